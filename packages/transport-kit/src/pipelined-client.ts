@@ -33,18 +33,18 @@ import type { Connection, ConnectionOwner } from './connection.js';
 import { Deadlines } from './deadlines.js';
 import { ENVELOPE_RESERVE, tickPeriod, type TransportLimits, type TransportTimings } from './limits.js';
 
-/** Encoded calls that may wait for the socket; the others wait as they are, and are known not to have been sent. */
+/** Limit on encoded calls that wait for the socket. Further calls stay unencoded, and so are known to be unsent. */
 const ENCODED_BYTES = 256 * 1024;
 
 export type ClientLimits = Pick<TransportLimits, 'maxQueuedBytes' | 'maxMessageBytes'>;
 
-/** What the node's build knows, as it said when the connection began. */
+/** The features that the node announced in the handshake. */
 export interface NodeFeatures {
-  /** Calls that stream both ways. */
+  /** Whether the node supports duplex calls. */
   readonly duplex?: boolean;
 }
 
-/** The client's half of a connection: many calls in flight, one frame for each turn. */
+/** The client side of a connection. Many calls can be in flight, and those of one event loop turn share a frame. */
 export class PipelinedClient implements ClientConnection, ConnectionOwner {
   readonly closed: Promise<void>;
   readonly #connection: Connection;
@@ -57,16 +57,16 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     () => this.#calls.values(),
     (call) => this.#end(call, new DeadlineExceededError(call.outcome)),
   );
-  /** Calls that have not been encoded, oldest first; those that ended meanwhile among them. */
+  /** Calls that have not been encoded, oldest first. Some may already have ended. */
   #waiting: ClientCall[] = [];
   #waitingBytes = 0;
-  /** What there is to say about calls that have been sent. */
+  /** Queued `pull`, `window`, `input` and `cancel` messages. */
   #notes: ClientMessage[] = [];
   #noteBytes = 0;
-  /** Calls that stream, and wait for room. */
+  /** Duplex calls that are blocked by backpressure. */
   readonly #crowded = new Set<ClientDuplex>();
   #lastId = 0;
-  /** Why no more calls are taken. */
+  /** Set once the connection is closed. Creates the error for new calls. */
   #over: (() => RaftError) | undefined;
 
   constructor(connection: Connection, limits: ClientLimits, timings: TransportTimings, features: NodeFeatures = {}) {
@@ -84,12 +84,12 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   }
 
   call(request: ServiceRequest, options: CallOptions = {}): Promise<ServiceResponse> {
-    // It may wait for the socket, while its caller uses the memory again.
+    // Copied, because the caller may reuse its buffer while the request is queued.
     return new Promise((resolve, reject) => this.#call(copyRequest(request), options, { resolve, reject }));
   }
 
   callThen(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {
-    // Who has put another `call` in its place, to trace calls say, has to see them all.
+    // If `call` was overridden, for tracing for example, the override must see every call.
     if (this.call === PipelinedClient.prototype.call) this.#call(request, options, end);
     else tellEnd(this.call(request, options), end);
   }
@@ -152,7 +152,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     return this.#connection.pendingBytes() + this.#noteBytes <= ENCODED_BYTES;
   }
 
-  /** Why a call cannot even begin, if so. */
+  /** The error that prevents a call from starting, if any. */
   #problem(request: AnyRequest, { signal, timeout }: CallOptions): RaftError | undefined {
     if (this.#over !== undefined) return this.#over();
     if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
@@ -187,7 +187,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     this.#connection.hasten(this.#waiting.length, this.#calls.size);
   }
 
-  /** Ends a call from our side. */
+  /** Fails a call locally, and cancels it at the node if it was sent. */
   readonly #end = (call: ClientCall, error: Error): void => {
     const wasSent = call.isSent;
     this.#calls.delete(call.id);
@@ -195,7 +195,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     if (wasSent) this.#note({ type: 'cancel', id: call.id });
   };
 
-  /** A stream whose reader has left. */
+  /** Cancels a stream whose reader has stopped iterating. */
   #forget(stream: ClientCall): void {
     if (this.#calls.delete(stream.id)) this.#note({ type: 'cancel', id: stream.id });
   }
@@ -222,7 +222,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       call.sent(now);
     }
     this.#waiting = taken === this.#waiting.length ? [] : this.#waiting.slice(taken);
-    // After the calls, because a pull may be for one of them; those for calls that wait still wait with them.
+    // A follow-up must come after its call, so it stays queued while the call is unsent.
     this.#notes = this.#notes.filter((note) => {
       const call = this.#calls.get(note.id);
       if (call !== undefined && !call.isSent) return true;
@@ -238,7 +238,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       (batch) => writeClientFrame(batch, this.#connection.allocate),
       (encoded) => this.#connection.offer('client', 'service', encoded),
       ({ id }, error) => {
-        // It has not left: nobody needs to hear of its end.
+        // The message was not sent, so the node needs no cancellation.
         const call = this.#calls.get(id);
         this.#calls.delete(id);
         call?.fail(error instanceof Error ? error : new InvalidArgumentError(String(error)));
@@ -259,7 +259,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       const { id } = message;
       const call = this.#calls.get(id);
       if (call === undefined) {
-        // Late for one that has been given up; never asked for, otherwise.
+        // A late response to an abandoned call is ignored. An id that was never issued is a protocol error.
         if (id > this.#lastId) throw new ProtocolError(`an answer to call ${String(id)}, which has not been made`);
         continue;
       }

@@ -1,12 +1,12 @@
-/** Where a pump puts what its source yields. */
+/** Receives the items of a `Pump`. */
 export interface Outlet<T> {
-  /** Whether the connection takes more now. Whoever says no calls `Pump.wake` later. */
+  /** Whether the connection accepts more now. After returning false, the sink must call `Pump.wake` later. */
   hasRoom(): boolean;
-  /** @returns what the item takes of the credit. */
+  /** @returns the credit that the item consumes. */
   put(item: T): number;
 }
 
-/** Carries what a source yields: asks it for the next item only where the receiver has given credit and the connection has room. */
+/** Moves items from a source to a sink. Pulls an item only if there is credit and the connection has capacity. */
 export class Pump<T> {
   readonly #outlet: Outlet<T>;
   #credit = 0;
@@ -54,13 +54,13 @@ export class Pump<T> {
     return this.#isStopped;
   }
 
-  /** The receiver takes so much more. */
+  /** Adds credit from the receiver. */
   grant(credit: number): void {
     this.#credit += credit;
     this.wake();
   }
 
-  /** Looks again whether there is room. */
+  /** Checks credit and capacity again. */
   wake(): void {
     const wake = this.#wake;
     this.#wake = undefined;
@@ -68,8 +68,8 @@ export class Pump<T> {
   }
 
   /**
-   * Puts the source away, without waiting for an item that is still being made: it may wait for this very end.
-   * @returns what rejects where the source cannot be put away.
+   * Closes the source without waiting for a pending item, which may itself be waiting for the close.
+   * @returns a promise that rejects if closing the source fails.
    */
   async stop(): Promise<void> {
     const iterator = this.#iterator;

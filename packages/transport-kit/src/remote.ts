@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-/** The other end of a socket, for people. */
+/** The remote address of a socket, for messages. */
 export function remoteOf(socket: Socket): string {
   const { remoteAddress, remotePort } = socket;
   if (remoteAddress === undefined) return 'a socket that has gone';

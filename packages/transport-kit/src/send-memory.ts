@@ -1,27 +1,27 @@
 import type { Allocate } from '@lolraft/raft-wire';
 
-/** What a busy turn sends on one connection fits twice: as messages, and as frames. */
+/** Holds a busy turn's output on one connection twice: as messages, and as frames. */
 const BLOCK_BYTES = 256 * 1024;
 
-/** The one block of this process that nobody has borrowed. */
+/** The process's free block, unless it is borrowed. */
 let spare: ArrayBuffer | undefined;
 
 /**
- * Memory for what a connection sends. The system mostly takes a frame within the call that writes it, so all connections can
- * use the same block in turn: it is in the processor's cache, and the garbage collector never hears of it.
+ * The send buffer of a connection. The kernel usually accepts a frame synchronously, so all connections can use the
+ * same block in turn. It stays in the CPU cache, and creates no garbage.
  */
 export class SendMemory {
   #block: ArrayBuffer | undefined;
   #used = 0;
 
-  /** A part of the block while that is borrowed and has room, and otherwise new memory. */
+  /** Allocates from the block if it is borrowed and has space, and otherwise from the heap. */
   readonly allocate: Allocate = (size) => {
     if (this.#block === undefined || this.#used + size > BLOCK_BYTES) return new Uint8Array(size);
     this.#used += size;
     return new Uint8Array(this.#block, this.#used - size, size);
   };
 
-  /** @returns false if it has the block already. */
+  /** @returns false if this instance has already borrowed a block. */
   borrow(): boolean {
     if (this.#block !== undefined) return false;
     this.#block = spare ?? new ArrayBuffer(BLOCK_BYTES);
@@ -30,7 +30,7 @@ export class SendMemory {
     return true;
   }
 
-  /** @param isFree Whether nothing needs the bytes any more. If not, the block stays with them, and is never written to again. */
+  /** @param isFree Whether the block's bytes are no longer needed. If false, the block is never reused. */
   release(isFree: boolean): void {
     if (isFree) spare = this.#block;
     this.#block = undefined;

@@ -2,15 +2,15 @@ import type { CallContext } from '@lolraft/raft-core';
 import type { CallMessage } from '@lolraft/raft-wire';
 import type { Mortal } from './deadlines.js';
 
-/** What a call costs beside its payload. */
+/** The memory of a call in addition to its payload. */
 const CALL_BYTES = 256;
 
-/** Bytes that a request holds while it is being answered. */
+/** The memory that a request holds while it is in flight. */
 export function costOf({ request }: CallMessage): number {
   return CALL_BYTES + ('payload' in request ? request.payload.length : 0);
 }
 
-/** A call of a client that is being answered: what its handler sees of the caller. */
+/** The server side of a client's call, and the context that its handler receives. */
 export class ServedCall implements CallContext, Mortal {
   readonly id: number;
   readonly cost: number;
@@ -20,9 +20,9 @@ export class ServedCall implements CallContext, Mortal {
   readonly credential: string | undefined;
   readonly forwarded: boolean;
   readonly remote: string | undefined;
-  /** Set by the connection that has a bound for its answers. */
+  /** Waits for capacity for the response. Set by connections that limit their queued responses. */
   room?: () => Promise<void> | undefined;
-  /** What its connection has reserved for the response. */
+  /** The bytes that the connection has reserved for the response. */
   reservedBytes = 0;
   #over: Error | undefined;
   #controller: AbortController | undefined;
@@ -39,7 +39,7 @@ export class ServedCall implements CallContext, Mortal {
     this.forwarded = message.forwarded ?? false;
   }
 
-  /** Made when it is first asked for: most handlers of short calls never look. */
+  /** Created lazily, since most handlers of short calls never use it. */
   get signal(): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
@@ -52,12 +52,12 @@ export class ServedCall implements CallContext, Mortal {
     return this.deadline === Infinity ? undefined : Math.max(0, this.deadline - performance.now());
   }
 
-  /** Whether nobody waits for the answer any more. */
+  /** Whether the client has stopped waiting for the response. */
   isOver(): boolean {
     return this.#over !== undefined;
   }
 
-  /** Nobody waits any more; `reason` becomes the signal's. */
+  /** Abandons the call, and aborts its signal with `reason`. */
   end(reason: Error): void {
     if (this.#over !== undefined) return;
     this.#over = reason;

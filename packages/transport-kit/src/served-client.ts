@@ -47,13 +47,13 @@ import type { ServiceHandlers } from './security/gate.js';
 import type { KeepAliveOptions } from './silence.js';
 import { WriteReservations } from './write-reservations.js';
 
-/** What an answer costs beside its value. */
+/** The size of a response in addition to its value. */
 const ANSWER_BYTES = 96;
-/** What a status may cost: it has many peers. */
+/** The estimated size of a status, which can list many peers. */
 const STATUS_BYTES = 2048;
-/** Messages that are handled in a row before others have their turn. */
+/** Messages that are handled before another connection gets its turn. */
 const PIECE = 16;
-/** The budget refuses no shorter response: backpressure limits those, and a refusal would save little. */
+/** Responses up to this size are exempt from the budget: backpressure limits them, and a refusal saves little. */
 const SMALL_BYTES = 16 * 1024;
 /** With a budget, a message has to arrive within this time, since its first part holds memory (milliseconds). */
 const ARRIVAL_MS = 60_000;
@@ -67,7 +67,7 @@ function sizeOf(message: ServerMessage): number {
   return ANSWER_BYTES + ('value' in message.response ? (message.response.value?.length ?? 0) : 0);
 }
 
-/** The server's half of a connection with a client. */
+/** The server side of a client connection. */
 export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   readonly connection: Connection;
   readonly #limits: TransportLimits;
@@ -76,11 +76,11 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   readonly #given = new GivenAnswers((answer) => this.#answered(answer));
   readonly #share: ClientShare;
   readonly #onEnd: () => void;
-  /** What has come and waits for its turn. Nothing more is read meanwhile, so this is what a read has brought at most, and the frame that it ended. */
+  /** Frames that wait for the scheduler. Reading pauses meanwhile, so they are bounded by one read plus one frame. */
   #frames: { readonly bytes: Uint8Array; readonly at: number }[] = [];
-  /** Of the frame that is being handled. */
+  /** The remaining messages of the current frame. */
   #messages: Iterator<ClientMessage> = [].values();
-  /** When it came: the deadlines of its calls count from then. */
+  /** When the current frame arrived. The deadlines of its calls count from then. */
   #cameAt = 0;
   #isBehind = false;
   readonly #calls = new CallTable<ServedCall>();
@@ -94,21 +94,21 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   readonly #responses: HeldBytes;
   readonly #memory: ClientMemory | undefined;
   readonly #writes: WriteReservations;
-  /** Since when the same message is arriving, in awake milliseconds. */
+  /** When the incomplete message began to arrive, by the `AwakeClock`. */
   #unfinishedSince: number | undefined;
   #cost = 0;
-  /** Bytes of messages that methods which stream have not read. */
+  /** Bytes of input that duplex handlers have not read. */
   #unread = 0;
-  /** Calls that are not worked on before their answers have room; the oldest first. */
+  /** Calls that are paused until there is capacity for their responses, oldest first. */
   #withoutRoom: { readonly call: ServedCall; readonly resolve: () => void }[] = [];
-  /** What this turn has answered. */
+  /** The messages produced in this turn. */
   #answers: ServerMessage[] = [];
   #answerBytes = 0;
-  /** Nothing more is asked of the handlers. */
+  /** No more calls are passed to the handlers. */
   #closing = false;
-  /** The client asks nothing more; the connection ends with the last answer. */
+  /** The client has half-closed. The connection closes after the last response. */
   #lastAsked = false;
-  /** Nothing more can be answered. */
+  /** No more responses can be sent. */
   #closed = false;
 
   constructor(
@@ -154,7 +154,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#unfinished.set(bytes);
   }
 
-  /** Ends a client that is silent, or does not finish its message. @param now Awake milliseconds. */
+  /** Disconnects a client that is silent, or does not finish its message. @param now The time of the `AwakeClock`. */
   tick(now: number, keepAlive: KeepAliveOptions): void {
     this.connection.tick(now, keepAlive);
     const isArriving = this.#unfinished.bytes > 0 && !this.#isBehind && this.hasRoom();
@@ -176,7 +176,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     return false;
   }
 
-  /** @returns whether there is more. */
+  /** @returns whether more messages may remain. */
   #handleSome(): boolean {
     for (let left = PIECE; left > 0; left--) {
       const next = this.#messages.next();
@@ -198,7 +198,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#isBehind = false;
   }
 
-  /** A client whose calls wait, or who does not read the answers, is not asked what else it wants. */
+  /** Pauses reading while the client has a backlog of calls, or does not read its responses. */
   #regulate(): void {
     this.#countResponses();
     this.connection.pause(this.#isBehind || !this.hasRoom());
@@ -279,7 +279,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   }
 
   #end(call: ServedCall): boolean {
-    // Over a new connection's life ids do not repeat, but after the end of this one the map is empty.
+    // Ids are unique within a connection, but the table is cleared when the connection closes.
     if (this.#calls.get(call.id) !== call) return false;
     this.#calls.delete(call.id);
     this.#cost -= call.cost;
@@ -312,7 +312,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     if (this.#end(call)) this.#answer({ type: 'failure', id: call.id, error: failure });
   }
 
-  /** Several questions may have found room at once that their answers have not got together. Such a one is asked again once there is some. */
+  /** Queries admitted together may exceed the capacity with their responses. Such a query runs again later. */
   #handleLater(call: ServedCall, request: ServiceRequest): void {
     if (this.#calls.get(call.id) !== call) return;
     this.#withoutRoom.push({
@@ -378,7 +378,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     void stream.run(() => duplexAnswers(this.#handlers, request, messages, stream), this);
   }
 
-  /** The next message of a caller that streams; undefined: there are no more. */
+  /** Handles the client's next message of a duplex call. Undefined marks the end of its input. */
   #input(stream: ServedDuplex, bytes: Uint8Array | undefined): void {
     if (bytes === undefined) {
       stream.messages.finish();
@@ -400,7 +400,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     stream.messages.push(bytes, size);
   }
 
-  /** Ends a stream from our side. */
+  /** Ends a stream from the server side. */
   #breakOff(stream: ServedStream, error: RaftError): void {
     this.#answer({ type: 'end', id: stream.id, error });
     stream.end(error);
@@ -417,7 +417,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     });
   }
 
-  /** One at a time, since its answer may take all the room; the next one comes when that is on its way. */
+  /** Resumes one call at a time, since its response may use all capacity. The next follows once that is flushed. */
   #admit(): void {
     if (!this.hasRoom()) return;
     this.#writes.resume();
@@ -442,7 +442,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       this.#breakOff(stream, new OverloadedError(NO_MEMORY, outcomeOf(item)));
       return;
     }
-    // It waits for the end of the turn, and a method may use the memory again for its next item.
+    // Copied, because the item is sent at the end of the turn, and the method may reuse its buffer.
     const kept = item.type === 'invokeItem' ? { ...item, bytes: copyBytes(item.bytes) } : item;
     this.#answer({ type: 'item', id, item: kept });
   }
@@ -503,7 +503,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     for (const stream of this.#streams) stream.wake();
   }
 
-  /** Sends what has been answered, and ends. */
+  /** Flushes the finished responses, and closes. */
   close(code: CloseCode, reason: string): void {
     this.#closing = true;
     this.#forgetFrames();
@@ -527,7 +527,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#streams.clear();
     this.#cost = 0;
     for (const held of [this.#unfinished, this.#requests, this.#responses, this.#writes]) held.close();
-    // One for all: to make thousands, each with its stack, takes long.
+    // All calls share one error, because capturing thousands of stack traces is slow.
     const error = new UnavailableError(`the connection of the caller is gone: ${reason}`, 'unknown');
     this.#share.add({
       work: () => {
@@ -539,7 +539,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   }
 }
 
-/** What a method of the app has done by the time that it brings an item, only the app knows. */
+/** An app's method may already have had an effect by the time it yields an item. */
 function outcomeOf(item: StreamItem): Outcome {
   return item.type === 'invokeItem' ? 'unknown' : 'not_applied';
 }

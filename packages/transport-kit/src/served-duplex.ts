@@ -11,15 +11,15 @@ import type { Inbox } from './inbox.js';
 import { ServedStream, type StreamSink } from './served-stream.js';
 
 /**
- * A call that streams both ways, at the node. `docs/protocol.md` has its messages. The data's way, for each direction:
+ * The server side of a duplex call. `docs/protocol.md` defines its messages. The data flow in each direction:
  *
  *     source -> Pump -> queue of the connection -> network -> Inbox -> reader
  *                 ^------------------ credit in bytes -----------'
  *
- * The caller's messages go from the `Pump` of a `ClientDuplex` to the `Inbox` here, and the answers from the pump of this stream to the inbox there.
- * A pump asks its source for a message only while it has credit, and credit comes from what was read. So each direction holds a window and
- * one message at most, and connections are always read, whoever is slow. Either half may end first. The end of the answers, or of the caller, ends
- * the call: pumps put their sources away, and inboxes tell their readers why.
+ * Requests go from the `Pump` of a `ClientDuplex` to the `Inbox` here, and responses go the opposite way.
+ * A pump pulls only while it has credit, which reading returns. So each direction buffers at most a window plus one
+ * message, and a slow reader never blocks the connection. Either half may end first. The call ends when the responses
+ * end or the client is gone: the pumps then close their sources, and the inboxes give their readers the reason.
  */
 export class ServedDuplex extends ServedStream {
   readonly messages: Inbox<Uint8Array>;
@@ -47,7 +47,10 @@ export class ServedDuplex extends ServedStream {
   }
 }
 
-/** What the node answers. @throws {MethodNotFoundError} where it takes no such calls. */
+/**
+ * Starts a duplex call, and returns its responses.
+ * @throws {MethodNotFoundError} if the node has no duplex handler.
+ */
 export function duplexAnswers(
   handlers: Pick<TransportHandlers, 'onDuplex'>,
   request: InvokeDuplexRequest,

@@ -9,8 +9,8 @@ import {
 import type { ServedCall } from './served-call.js';
 
 /**
- * What the caller is told. What is not one of our errors is a bug of the handler's, and not told to strangers.
- * @param onFault is told of it instead.
+ * The error to send to the client. Anything but a `RaftError` is a bug in the handler, and its details are hidden.
+ * @param onFault Receives such an error instead.
  */
 export function toCallerError(
   error: unknown,
@@ -18,7 +18,7 @@ export function toCallerError(
   onFault: (error: unknown) => void,
 ): RaftError {
   if (error instanceof RaftError) return error;
-  // Whoever was told to stop may say so in its own way.
+  // A cancelled handler may throw its own `AbortError`, which is not a bug.
   if (call?.isOver() !== true || !isAbort(error)) onFault(error);
   return new InternalError('the node met an unexpected error; its log says more', error);
 }
@@ -28,7 +28,7 @@ export function describeFault(error: unknown): string {
   return `answering a call failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }
 
-/** Why an answer does not go out. A write has been applied; that its answer does not get through does not change that. */
+/** The error for a response that cannot be sent. A write has been applied anyway, so its outcome is `unknown`. */
 export function tooLarge(response: ServiceResponse, reason: string): RaftError {
   return mayHaveEffect(response) ? new UnavailableError(reason, 'unknown') : new OverloadedError(reason);
 }

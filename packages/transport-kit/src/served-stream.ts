@@ -3,17 +3,17 @@ import type { CallMessage } from '@lolraft/raft-wire';
 import { Pump } from './pump.js';
 import { ServedCall } from './served-call.js';
 
-/** Where a stream puts what it yields. */
+/** Receives the items of a stream. */
 export interface StreamSink {
-  /** Whether the connection takes more now. */
+  /** Whether the connection accepts more items now. */
   hasRoom(): boolean;
   item(stream: ServedStream, item: StreamItem): void;
   end(stream: ServedStream, error: unknown): void;
-  /** The stream could not be put away. */
+  /** Closing the stream's source has failed. */
   fault(error: unknown): void;
 }
 
-/** A stream that is being sent: asks for an item only where the client has given credit and the connection has room. */
+/** The server side of a stream. Pulls an item only if the client has given credit and the connection has capacity. */
 export class ServedStream extends ServedCall {
   readonly #pump: Pump<StreamItem>;
   #sink: StreamSink | undefined;
@@ -30,7 +30,7 @@ export class ServedStream extends ServedCall {
     });
   }
 
-  /** What an item takes of the client's credit, which counts items. */
+  /** The credit that an item consumes. By default, credit counts items. */
   protected creditFor(_item: StreamItem): number {
     return 1;
   }
@@ -47,12 +47,12 @@ export class ServedStream extends ServedCall {
     sink.end(this, failure);
   }
 
-  /** The client takes `credit` more. */
+  /** Adds credit from the client. */
   pull(credit: number): void {
     this.#pump.grant(credit);
   }
 
-  /** Looks again whether there is room. */
+  /** Checks the connection's capacity again. */
   wake(): void {
     this.#pump.wake();
   }

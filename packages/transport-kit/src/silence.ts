@@ -8,15 +8,15 @@ export interface KeepAliveOptions {
 /** What to do about a connection now. */
 export type Verdict = 'fine' | 'ping' | 'dead';
 
-/** Judges from a counter of received bytes, so that receiving costs nothing. */
+/** Detects an idle connection by polling a byte counter, which adds no cost to receiving. */
 export class Silence {
   #bytes = -1;
   #since = 0;
   #pinged = false;
 
   /**
-   * @param now Awake milliseconds.
-   * @param bytes A count that grows with whatever proves that the other side lives.
+   * @param now The time of the `AwakeClock`, in milliseconds.
+   * @param bytes A counter that grows with any activity of the remote side.
    */
   judge(now: number, bytes: number, { interval, timeout }: KeepAliveOptions): Verdict {
     if (bytes !== this.#bytes) {

@@ -10,10 +10,10 @@ type Rule =
   | { readonly type: 'certificate'; readonly certificate: CertificateRule }
   | { readonly type: 'anonymous'; readonly role: AccessRole };
 
-/** What ends a line for any editor. */
+/** Matches the line endings of all platforms. */
 const LINE_END = /\r\n?|\n/;
 
-/** The rule of a line; undefined where it has none. @throws {InvalidArgumentError} that shows nothing of it. */
+/** Parses one line; undefined if it has no rule. @throws {InvalidArgumentError} that does not quote the line. */
 function parseRule(line: string, at: number): Rule | undefined {
   const words = line
     .replace(/(^|\s)#.*$/s, '')
@@ -53,7 +53,7 @@ function parseRule(line: string, at: number): Rule | undefined {
  *     certificate  CN:ops  admin
  *     anonymous    read
  *
- * @throws {InvalidArgumentError} that names the line, and shows nothing of it: somebody may have put a secret there.
+ * @throws {InvalidArgumentError} with the line's number but not its text, which may contain a secret.
  */
 export function parseAccessFile(text: string): AccessPolicy {
   const tokens: TokenRecord[] = [];
@@ -75,15 +75,15 @@ export function parseAccessFile(text: string): AccessPolicy {
 }
 
 /**
- * What is left of a policy once its file has become one that `parseAccessFile` refuses: who is on no line that can be read any more
- * loses what it had, and nobody gets more than it had.
+ * The policy to use after its file has become invalid: the intersection of the previous policy and the lines that
+ * still parse. So revocations take effect, and no caller gains rights.
  */
 export function narrowPolicy(former: AccessPolicy, text: string): AccessPolicy {
   const rules = text.split(LINE_END).flatMap((line, at): Rule[] => {
     try {
       return [parseRule(line, at) ?? []].flat();
     } catch (error) {
-      // A line that says nothing gives nothing; `parseAccessFile` has told of it.
+      // An invalid line grants nothing. `parseAccessFile` has reported the error.
       if (error instanceof InvalidArgumentError) return [];
       throw error;
     }

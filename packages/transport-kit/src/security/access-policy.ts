@@ -3,16 +3,16 @@ import { checkTokenId, type TokenRecord } from './token.js';
 
 /** A certificate that carries this name, and that the node trusts, has this role. */
 export interface CertificateRule {
-  /** `CN:alice`, `URI:spiffe://prod/app`, `DNS:app.example` or `email:alice@example.com`; the whole of it. */
+  /** An exact name: `CN:alice`, `URI:spiffe://prod/app`, `DNS:app.example` or `email:alice@example.com`. */
   readonly name: string;
   readonly role: AccessRole;
 }
 
-/** Who may call a node. Nodes among themselves are not in it: their certificates name them. */
+/** The clients that may call a node. Peers are not listed: their certificates identify them. */
 export interface AccessPolicy {
   readonly tokens: readonly TokenRecord[];
   readonly certificates: readonly CertificateRule[];
-  /** What a caller may do that shows neither a token nor a certificate that is named here; undefined: nothing. */
+  /** The role of a caller with neither a token nor a listed certificate. Undefined denies access. */
   readonly anonymous: AccessRole | undefined;
 }
 

@@ -5,24 +5,24 @@ import { isOutOfDate, namesOf } from './certificate-names.js';
 import type { NodeName } from './node-name.js';
 import { TokenTable } from './token.js';
 
-/** Somebody who has shown who it is. */
+/** An authenticated caller. */
 export type Caller = {
   /** For logs; holds no secret. */
   readonly name: string;
-  /** Milliseconds since 1970: until then, what it has shown is good. */
+  /** When the credential expires, in milliseconds since 1970. */
   readonly until: number;
 } & (
   | { readonly type: 'client'; readonly role: AccessRole }
-  /** Another node of the cluster: it looks, and passes on what its own callers ask. */
+  /** Another node of the cluster. It may read, and forward the requests of its own clients. */
   | { readonly type: 'node'; readonly node: NodeId }
 );
 
-/** What a connection shows by itself, before it says anything. */
+/** The credentials that a connection presents before its first request. */
 export interface Shown {
   readonly security: ChannelSecurity | undefined;
 }
 
-/** Finds out who calls, from a certificate or a token. The same for every transport. */
+/** Identifies a caller by certificate or token. Shared by all transports. */
 export class Authenticator {
   readonly #tokens: TokenTable;
   readonly #certificates: ReadonlyMap<string, AccessRole>;
@@ -37,7 +37,7 @@ export class Authenticator {
   }
 
   /**
-   * A token that is shown counts alone: a wrong one is not made good by a certificate.
+   * A token takes precedence: an invalid one is rejected even with a valid certificate.
    * @param now Milliseconds since 1970.
    * @throws {UnauthenticatedError}
    */

@@ -1,18 +1,18 @@
 import type { PeerCertificate } from 'node:tls';
 
-/** The kinds of names of a certificate that count here, as `kind:name`. */
+/** The supported kinds of subject alternative names. */
 const KINDS: ReadonlySet<string> = new Set(['URI', 'DNS', 'email']);
 
-/** One alternative name, as Node writes it: what could be mistaken for several is JSON text. */
+/** One subject alternative name in Node's format, which quotes an ambiguous value as a JSON string. */
 const ALTERNATIVE = /([A-Za-z ]+):("(?:[^"\\]|\\.)*"|[^,]*)(?:, |$)/y;
 
 /**
- * Who a certificate says that it is for: `CN:alice`, `URI:lol://node/n1`, `DNS:n1.example`. Says nothing about whether the
- * certificate is to be believed.
+ * The names in a certificate: `CN:alice`, `URI:lol://node/n1`, `DNS:n1.example`. Does not check whether the
+ * certificate is trusted.
  */
 export function namesOf(certificate: PeerCertificate): readonly string[] {
   const names: string[] = [];
-  // The types say that there is a text: there may be no subject, or an array of names, which is ambiguous.
+  // Despite the types, the subject may be missing, or CN may be an array, which is ambiguous.
   const { CN: common }: { CN?: unknown } = (certificate as Partial<PeerCertificate>).subject ?? {};
   if (typeof common === 'string' && common !== '') names.push(`CN:${common}`);
   const text = certificate.subjectaltname ?? '';
@@ -29,12 +29,12 @@ function unquote(text: string): string {
   try {
     return String(JSON.parse(text));
   } catch {
-    // Not as Node writes it: then it names nobody.
+    // A malformed name matches nothing.
     return '';
   }
 }
 
-/** Whether the time for which a certificate was signed is over, or has not begun. A connection may outlive it. */
+/** Whether a certificate has expired or is not yet valid. A connection can outlive its certificate. */
 export function isOutOfDate({ valid_from: from, valid_to: to }: PeerCertificate, now: number): boolean {
   const [begins, ends] = [Date.parse(from), Date.parse(to)];
   return !(begins <= now && now <= ends);

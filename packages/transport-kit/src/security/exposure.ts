@@ -1,10 +1,10 @@
 import { isIP } from 'node:net';
 
-/** What somebody has to know who lets a node listen like this; empty where there is nothing to say. */
+/** The security warnings for a listener's configuration, if any. */
 export function exposureOf(setup: {
   readonly host: string;
   readonly tls: boolean;
-  /** Whether certificates are asked for. */
+  /** Whether peers must present certificates. */
   readonly verifies: boolean;
   readonly policy: boolean;
 }): readonly string[] {
@@ -19,7 +19,7 @@ export function exposureOf(setup: {
   return problems;
 }
 
-/** Whether nobody but this machine reaches what listens there. */
+/** Whether the host is reachable only from this machine. */
 export function isLoopback(host: string): boolean {
   if (isIP(host) === 4) return host.startsWith('127.');
   return host === '::1' || host === 'localhost';

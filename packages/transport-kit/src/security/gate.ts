@@ -24,7 +24,7 @@ export type ServiceHandlers = Pick<
   'onCall' | 'onStream' | 'onDuplex' | 'onRefused' | 'services' | 'roleOf'
 >;
 
-/** The one place where it is decided who may call what, whatever a call comes over. */
+/** Holds the access policy for all of a node's connections, whatever their protocol. */
 export class Gate {
   #nodes: NodeName;
   #policy: AccessPolicy | undefined;
@@ -38,7 +38,7 @@ export class Gate {
     this.#authenticator = this.#make(policy);
   }
 
-  /** How certificates name nodes; told once the cluster is known. */
+  /** The pattern of node names in certificates. Set once the cluster id is known. */
   set nodes(nodes: NodeName) {
     this.#nodes = nodes;
     this.#authenticator = this.#make(this.#policy);
@@ -49,8 +49,9 @@ export class Gate {
   }
 
   /**
-   * @returns what has another policy count for every call from then on, also of connections that are open.
-   * @throws {InvalidArgumentError} where it is not valid.
+   * Validates a new policy.
+   * @returns a function that applies it to all later calls, including those on open connections.
+   * @throws {InvalidArgumentError} if the policy is invalid.
    */
   prepare(policy: AccessPolicy): () => void {
     const authenticator = this.#make(policy);
@@ -61,34 +62,34 @@ export class Gate {
     };
   }
 
-  /** Undefined: everybody may do everything. */
+  /** Undefined if there is no policy, so every caller has full access. */
   get authenticator(): Authenticator | undefined {
     return this.#authenticator;
   }
 
-  /** Grows with each policy. */
+  /** Incremented whenever the policy is replaced. */
   get version(): number {
     return this.#version;
   }
 }
 
-/** What a connection is to its gate. */
+/** Authenticates and authorizes the calls of one connection. */
 export class Visitor {
   readonly #gate: Gate;
   readonly #shown: Shown;
   readonly #onAdmitted: () => string | undefined;
   #isAdmitted = false;
-  /** Who the last call came from: connections seldom change their token. */
+  /** Caches the last caller, since a connection rarely changes its token. */
   #last: { readonly credential: string | undefined; readonly version: number; readonly caller: Caller } | undefined;
 
-  /** @param onAdmitted Called once it has first shown who it is; returns why it may not stay, where it may not. */
+  /** @param onAdmitted Admits the connection once it has authenticated, or returns the reason for rejecting it. */
   constructor(gate: Gate, shown: Shown, onAdmitted: () => string | undefined) {
     this.#gate = gate;
     this.#shown = shown;
     this.#onAdmitted = onAdmitted;
   }
 
-  /** Admits the connection at once where it needs no token; returns why it may not stay, where it may not. */
+  /** Admits the connection now if it needs no token. Returns the reason if it is rejected. */
   enter(): string | undefined {
     if (this.#isAdmitted) return undefined;
     const { authenticator } = this.#gate;
@@ -111,11 +112,11 @@ export class Visitor {
   }
 
   /**
-   * @param needs says which role a request needs; by default its type and `services` do.
+   * @param needs Returns the role that a request needs. By default, its type and `services` determine that.
    * @throws {UnauthenticatedError}
    * @throws {PermissionDeniedError}
-   * @throws {OverloadedError} where there is no room for the connection.
-   * @throws {RaftError} what `needs` throws.
+   * @throws {OverloadedError} if a connection limit is reached.
+   * @throws {RaftError} from `needs`.
    */
   check(
     request: AnyRequest,
@@ -127,12 +128,12 @@ export class Visitor {
     const problem = this.#admit();
     if (problem !== undefined) throw new OverloadedError(problem);
     if (caller === undefined) return;
-    // It has checked who asked it. Beyond that a node has no reason to be a client, but to look whom it joins.
+    // The forwarding node has authorized its own client. Otherwise, a node only needs to read, in order to join.
     if (caller.type === 'node' && forwarded && isPassedOn(request)) return;
     const needed = needs === undefined ? roleOf(request, services) : needs(request);
     if (caller.type === 'node') {
       if (grants('read', needed)) return;
-      throw new PermissionDeniedError(`${caller.name} may only read, and pass on what others ask`);
+      throw new PermissionDeniedError(`${caller.name} may only read, and forward client requests`);
     }
     if (grants(caller.role, needed)) return;
     throw new PermissionDeniedError(`${request.type} needs the role ${needed}, and ${caller.name} has ${caller.role}`);
@@ -151,7 +152,7 @@ export class Visitor {
   }
 }
 
-/** The handlers as a visitor may use them. */
+/** Wraps the handlers in the access checks of one connection. */
 export function guarded(handlers: ServiceHandlers, visitor: Visitor, remote: string): ServiceHandlers {
   const check = (request: AnyRequest, context: CallContext): void => {
     try {
@@ -162,7 +163,7 @@ export function guarded(handlers: ServiceHandlers, visitor: Visitor, remote: str
     }
   };
   const answer = answererOf(handlers);
-  // What a stream throws as it begins is its end; a call rejects.
+  // A failed check rejects a unary call. For a stream it throws, which ends the stream.
   return {
     onCall: callHandler((request, context, end) => {
       try {
@@ -188,7 +189,7 @@ export function guarded(handlers: ServiceHandlers, visitor: Visitor, remote: str
   };
 }
 
-/** The items, each after a look whether the caller may still have it: streams go on for days, and rights may end before. */
+/** Checks access again before each item: a stream can run for days, and outlive the caller's rights. */
 function whileAllowed<T>(items: AsyncIterable<T>, check: () => void): AsyncIterable<T> {
   return {
     [Symbol.asyncIterator]() {

@@ -1,17 +1,17 @@
 import { InvalidArgumentError, nodeId, type ClusterId, type NodeId } from '@lolraft/raft-core';
 
-/** How the certificate of a node names it, where nothing else is agreed on. */
+/** The default pattern of a node's name in its certificate. */
 export const DEFAULT_NODE_NAME = 'URI:lol://node/{node}';
 
 /**
- * Which name in a certificate stands for which node: a pattern such as `URI:lol://prod/node/{node}`, `DNS:{node}.lol.example`
- * or `CN:{node}`. `{cluster}` stands for the id of the cluster.
+ * Maps between node ids and certificate names by a pattern, such as `URI:lol://prod/node/{node}`,
+ * `DNS:{node}.lol.example` or `CN:{node}`. `{cluster}` stands for the cluster id.
  */
 export class NodeName {
   readonly #before: string;
   readonly #after: string;
 
-  /** @throws {InvalidArgumentError} where the pattern could not tell nodes apart. */
+  /** @throws {InvalidArgumentError} if the pattern is malformed or cannot distinguish nodes. */
   constructor(pattern: string, cluster: ClusterId) {
     const parts = pattern.replaceAll('{cluster}', cluster).split('{node}');
     const [before = '', after = ''] = parts;
@@ -28,7 +28,7 @@ export class NodeName {
     return `${this.#before}${node}${this.#after}`;
   }
 
-  /** The node that this name stands for; undefined where it is none of a node's. */
+  /** The node id in a name; undefined if the name does not match the pattern. */
   nodeOf(name: string): NodeId | undefined {
     if (name.length <= this.#before.length + this.#after.length) return undefined;
     if (!name.startsWith(this.#before) || !name.endsWith(this.#after)) return undefined;

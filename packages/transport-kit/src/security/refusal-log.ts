@@ -1,11 +1,8 @@
-/** Refusals that are told one by one before they are only counted, and milliseconds until one more may be told. */
+/** The size of the token bucket, and the milliseconds to refill one token. */
 const BURST = 200;
 const REFILL = 50;
 
-/**
- * Tells of refusals, but no more of them than somebody can read: whoever is refused can come again at once, and must not be
- * able to fill a disk with our log.
- */
+/** Rate-limits reports of refusals. A refused client can retry at once, and must not fill the disk with log lines. */
 export class RefusalLog {
   readonly #tell: (reason: string, remote: string) => void;
   readonly #now: () => number;
@@ -31,6 +28,6 @@ export class RefusalLog {
     this.#room--;
     const untold = this.#untold;
     this.#untold = 0;
-    this.#tell(untold === 0 ? reason : `${reason} (and ${String(untold)} before, of which nothing was said)`, remote);
+    this.#tell(untold === 0 ? reason : `${reason} (and ${String(untold)} earlier refusals that were not logged)`, remote);
   }
 }

@@ -1,14 +1,14 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { InvalidArgumentError, type AccessRole } from '@lolraft/raft-core';
 
-/** What a node keeps of a token: enough to know it again, and nothing that one could log in with. */
+/** The stored form of a token. It can verify the token, but cannot be used to authenticate. */
 export interface TokenRecord {
-  /** Names it in logs and in the file; no secret. */
+  /** Names the token in logs and in the access file. Not a secret. */
   readonly id: string;
   /** SHA-256 of the whole token, 64 hexadecimal digits. */
   readonly hash: string;
   readonly role: AccessRole;
-  /** Milliseconds since 1970 from which on it is not taken any more; `Infinity`: never. */
+  /** When the token expires, in milliseconds since 1970. `Infinity` means never. */
   readonly expires: number;
 }
 
@@ -23,7 +23,7 @@ export function checkTokenId(id: string): string {
   throw new InvalidArgumentError(`the token id ${JSON.stringify(id)} is not valid: 1 to 32 letters, digits and "-"`);
 }
 
-/** Draws a new token. Whoever calls this hands `token` out, once, and keeps only the record. */
+/** Generates a token. The caller should hand out `token` once, and store only the record. */
 export function createToken(
   id: string,
   role: AccessRole,
@@ -33,15 +33,15 @@ export function createToken(
   return { token, record: { id, role, expires, hash: digestOf(token).toString('hex') } };
 }
 
-// A hash for passwords would only be slow: there is nothing to guess in 256 random bits.
+// A slow password hash is unnecessary: 256 random bits cannot be guessed.
 function digestOf(token: string): Buffer {
   return createHash('sha256').update(token).digest();
 }
 
-/** Compared with where there is no such id, so that the answer takes as long. */
+/** Compared against for an unknown id, so that the timing is the same. */
 const NOBODY = Buffer.alloc(32);
 
-/** Records of tokens by id, and the one way to find one: to show the token. */
+/** Token records, which can be looked up only with the token itself. */
 export class TokenTable {
   readonly #records = new Map<string, { readonly record: TokenRecord; readonly digest: Buffer }>();
 
@@ -53,7 +53,7 @@ export class TokenTable {
     return this.#records.size;
   }
 
-  /** The record of this token, expired or not; undefined where there is none. */
+  /** The record of this token, even if it has expired; undefined for an unknown token. */
   find(token: string): TokenRecord | undefined {
     const id = TOKEN.exec(token)?.[1];
     const entry = id === undefined ? undefined : this.#records.get(id);

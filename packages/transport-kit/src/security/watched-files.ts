@@ -1,12 +1,11 @@
 import { stat } from 'node:fs/promises';
 
-/** Milliseconds between two looks. */
 const INTERVAL = 5000;
 
 /**
- * Looks at files now and then, and calls back when one of them has changed. By polling, because that works for files that
- * are replaced, for links that are turned round (as Kubernetes does it) and on every file system. A change that could not
- * be used, such as a certificate whose key has not been written yet, is tried again when something changes once more.
+ * Calls back when one of the files changes. Polling works on every file system, for replaced files, and for swapped
+ * symbolic links (as in Kubernetes). If a reload fails, for example because a certificate's key has not been written
+ * yet, it is retried at the next change.
  */
 export class WatchedFiles {
   readonly #files: readonly string[];
@@ -15,13 +14,13 @@ export class WatchedFiles {
   readonly #timer: NodeJS.Timeout;
   #seen: string | undefined;
   #running: Promise<void> | undefined;
-  /** How often somebody has asked for them to be read, and up to which asking they have been. */
+  /** The number of forced reloads that were requested, and that have been handled. */
   #wanted = 0;
   #done = 0;
   #closed = false;
 
   /**
-   * @param reload Reads the files anew; what it rejects with goes to `onError`, and what was read before stays.
+   * @param reload Reads the files again. A rejection goes to `onError`, and the previous contents stay in use.
    * @param interval Milliseconds.
    */
   constructor(
@@ -38,13 +37,13 @@ export class WatchedFiles {
     void this.#look(false);
   }
 
-  /** Reads them now, changed or not; resolves when that is done. */
+  /** Reloads now, even if nothing has changed. Resolves when done. */
   reload(): Promise<void> {
     return this.#look(true);
   }
 
   #look(force: boolean): Promise<void> {
-    // What is being read may be older than what made the caller ask.
+    // A reload in progress may predate the change that prompted this request.
     if (force) this.#wanted++;
     this.#running ??= this.#work().finally(() => (this.#running = undefined));
     return this.#running;
@@ -54,7 +53,7 @@ export class WatchedFiles {
     let done: number;
     do {
       done = this.#wanted;
-      // Before they are read: what changes after that is seen the next time.
+      // Take the signature before reading, so that the next poll sees any later change.
       const now = (await Promise.all(this.#files.map(signatureOf))).join('|');
       if (this.#isClosed()) return;
       const changed = this.#seen !== undefined && now !== this.#seen;
@@ -82,11 +81,11 @@ export class WatchedFiles {
 
 async function signatureOf(file: string): Promise<string> {
   try {
-    // The last is that of rights too: a file that could not be read may be one that can.
+    // `ctime` covers permission changes, which can make a file readable.
     const { ino, size, mtimeNs, ctimeNs } = await stat(file, { bigint: true });
     return [ino, size, mtimeNs, ctimeNs].join(':');
   } catch (error) {
-    // A file that is being replaced may be away for a moment.
+    // A file may be missing briefly while it is replaced.
     return error instanceof Error && 'code' in error ? String(error.code) : 'away';
   }
 }
