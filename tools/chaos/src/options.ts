@@ -5,7 +5,7 @@ import { DEFAULTS, type RunOptions, SHARDED_DEFAULTS } from './run.js';
 export const USAGE = `npm run chaos -- [options]
 
 Real kvs processes with a proxy on every link. Nodes are killed, paused and cut off while clients write and read; then every
-answer is checked: whether one order of the calls explains them, whether each write took effect once, whether local reads
+response is checked: whether one order of the calls explains them, whether each write took effect once, whether local reads
 saw what they had asked for, whether watches delivered every change once and in order, whether
 leases kept their keys, whether the cluster serves once it is healed, and whether all nodes have the same state.
 The nodes must have compared their replicas, and none may have reported a divergence.

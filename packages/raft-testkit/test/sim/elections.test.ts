@@ -108,7 +108,7 @@ describe('election scenarios', () => {
     await cluster.until('a new leader', () => rest.some((node) => stateOf(node).role === 'leader'));
   });
 
-  it('E5: two of four nodes with diverged terms do not prevent an election', async () => {
+  it('E5: two of four nodes elect no leader, and elect one soon after a third returns', async () => {
     const cluster = await settled({ seed: 6, nodes: 4 });
     const leader = leaderOf(cluster);
     const [early, ...rest] = othersOf(cluster, leader);

@@ -114,7 +114,7 @@ export function roleScenarios(site: Site): void {
       expect(node.calls.filter(({ type }) => type === 'query')).to.have.length(1);
     });
 
-    it('lets a node read the status and forward calls', async () => {
+    it('lets a node read and forward calls', async () => {
       const connection = await connect(authority.issue('b'));
       expect(await codes(connection)).to.deep.equal(['ok', 'PERMISSION_DENIED', 'PERMISSION_DENIED']);
       expect(await codeOf(connection.call(WRITE, { forwarded: true }))).to.equal('ok');

@@ -15,7 +15,7 @@ import { lockNotation, mapNotation, parseHistory, type Notation } from './notati
 const USAGE = `Usage: lol-history check FILE [--model map|lock] [--svg OUT] [--width N] [--bound N] [--json]
 
 Checks whether a service is linearizable, as far as a recorded history shows: whether one order of the calls explains all
-answers. If there is none, it draws the smallest part that contradicts itself. FILE can be - for standard input.
+responses. If there is none, it draws the smallest part that contradicts itself. FILE can be - for standard input.
 
 The file has one call per line, as JSON. Times are numbers of one clock, in any unit:
   {"process":"c1","called":0,"returned":1,"input":{"type":"put","key":"x","value":"a"},"output":{}}
