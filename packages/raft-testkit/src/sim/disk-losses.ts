@@ -150,7 +150,8 @@ export class DiskLosses {
       // A node that is down may be the only one with the newest configuration.
       if ([node, ...part].some((other) => other.group(index) === undefined)) return false;
       const has = (half: Configuration['voters']): number => {
-        // Once there are seats, a voter without one has no vote (rule 19), whatever entries it has from an earlier leader.
+        // Once there are seats, a voter without one has no vote (rule 19), even if it has entries from an earlier
+        // leader.
         const seated = half.filter(({ store }) => store !== undefined);
         return (seated.length > 0 ? seated : half).filter(({ id }) => [...part].some((other) => other.id === id))
           .length;

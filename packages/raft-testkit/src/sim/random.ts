@@ -1,6 +1,6 @@
 /**
- * The simulator's randomness (xoshiro128**, by Blackman and Vigna): 32-bit integer arithmetic only, so that a seed gives
- * the same run on every engine.
+ * The simulator's random generator (xoshiro128**, by Blackman and Vigna). It uses only 32-bit integer arithmetic, so a
+ * seed gives the same run on every engine.
  */
 export class SimRandom {
   readonly #s = new Int32Array(4);

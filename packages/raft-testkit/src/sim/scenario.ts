@@ -214,7 +214,8 @@ function consensusOf(random: SimRandom): ConsensusOptions {
     ]),
     snapshotPatience: electionTimeoutMin * 10,
     commitNoticeDelay: random.pick([0, 1, 10, 40]),
-    // Commits are far apart here: only a long delay makes a leader busy. Not drawn, so that known seeds keep their faults.
+    // Commits are far apart here, so only a long delay makes a leader busy. Not drawn, so that known seeds keep their
+    // faults.
     appendDelay: electionTimeoutMin % 3 === 0 ? 5 : 500,
     rest: true,
   };

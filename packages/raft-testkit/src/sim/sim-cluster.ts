@@ -93,7 +93,7 @@ export class SimulationError extends Error {
 }
 
 /**
- * A cluster of real hosts in one process, on simulated clocks, disks and network, with every invariant checked after every
+ * A cluster of real hosts in one process, on simulated clocks, disks and network. Invariants are checked after every
  * step. One seed decides everything that the caller does not.
  */
 export class SimCluster {

@@ -211,8 +211,8 @@ export class SimNetwork {
   }
 
   /**
-   * A host refuses a copy if the original responds, and tells the copy so. If the original is silent, no host can tell a
-   * copy from a restart, and nothing is promised. So the copy's dial then fails as if the link were cut.
+   * A host refuses a copy if the original responds, and notifies the copy. If the original is silent, a copy is
+   * indistinguishable from a restart and nothing is guaranteed, so the copy's dial fails as if the link were cut.
    */
   #refuseCopy(at: Station, copy: Station, home: number): void {
     const original = this.#stations[home];
