@@ -1,5 +1,5 @@
-// What raft-core takes from its host beyond the language: only what browsers and Node both have.
-// tsconfig.src.json alone reads this file; everything else compiles against the host's own types.
+// The globals that raft-core uses, all available in both browsers and Node. Only tsconfig.src.json reads this file.
+// Everything else compiles against the platform's own types.
 
 interface AbortSignal {
   readonly aborted: boolean;

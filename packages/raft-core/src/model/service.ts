@@ -3,9 +3,7 @@ import { copyForCall } from './copy-for-call.js';
 import { copyChanges, type MemberChange } from './membership.js';
 import type { VersionRange } from './versions.js';
 
-/**
- * What clients and administrators ask of a node, over any transport.
- */
+/** A unary request from a client or administrator, over any transport. */
 export type ServiceRequest =
   | WriteRequest
   | SessionRequest
@@ -29,7 +27,7 @@ export type ServiceResponse =
   | RaiseClusterVersionResponse
   | InvokeResponse;
 
-/** Asks for a sequence of answers that goes on until the caller ends it. */
+/** A request with a stream of responses. */
 export type StreamRequest = WatchStatusRequest | ReadSnapshotRequest | InvokeStreamRequest;
 export type StreamItem = StatusResponse | SnapshotPart | InvokeItem;
 
@@ -39,7 +37,7 @@ export function isStreamRequest(request: AnyRequest): request is StreamRequest {
   return STREAMS.has(request.type);
 }
 
-/** Whatever a client may ask of a node. */
+/** Any client request. */
 export type AnyRequest = ServiceRequest | StreamRequest | InvokeDuplexRequest;
 
 type RequestType = AnyRequest['type'];
@@ -52,17 +50,14 @@ const WITHOUT_EFFECT: ReadonlySet<RequestType> = new Set<RequestType>([
 ]);
 
 /**
- * Whether a request may change something: what has become of one that was sent, and is not answered, is then unknown. What a
- * method of an app's own service does, only the app knows.
+ * Whether a request may change state, so that its outcome is unknown if no response arrives. Methods of an app's
+ * services are assumed to.
  */
 export function mayHaveEffect({ type }: { readonly type: RequestType }): boolean {
   return !WITHOUT_EFFECT.has(type);
 }
 
-/**
- * The same request, which shares nothing with what its caller gave: for whoever keeps it longer than the call lasts,
- * until there is a connection, say.
- */
+/** Deep-copies a request that must outlive the function call, for example while waiting for a connection. */
 export function copyRequest<T extends AnyRequest>(request: T): T {
   switch (request.type) {
     case 'write':
@@ -85,9 +80,9 @@ export interface WriteRequest {
   readonly group: GroupId;
   /** 0 is "no session": a retry of such a write may apply twice. */
   readonly session: number;
-  /** Of the command within its session, from 1 on; 0 without one. */
+  /** The command's sequence number in its session, starting at 1. 0 without a session. */
   readonly sequence: number;
-  /** How many sequence numbers, up to this one, the client still waits for; 1 to `MAX_WINDOW`, and 0 without a session. */
+  /** How many sequence numbers up to this one the client still awaits: 1 to `MAX_WINDOW`, or 0 without a session. */
   readonly window: number;
   readonly payload: Uint8Array;
   /** By default `apply`. */
@@ -95,13 +90,13 @@ export interface WriteRequest {
 }
 
 /**
- * When a write is answered:
- * - `apply`: once the leader has applied it, with what the app said.
- * - `commit`: once it is committed: it will be applied, but what the app says to it is not told.
+ * When a write is acknowledged:
+ * - `apply`: once the leader has applied it, with the app's response.
+ * - `commit`: once it is committed. It will be applied, but the app's response is not returned.
  */
 export type Acknowledge = 'apply' | 'commit';
 
-/** The command is committed at `index`, and was applied there and answered `value`; undefined where only the commit was waited for. */
+/** The command is committed at `index`. `value` is the app's response, or undefined with `acknowledge: 'commit'`. */
 export interface WriteResponse {
   readonly type: 'write';
   readonly index: number;
@@ -110,33 +105,33 @@ export interface WriteResponse {
 
 export type SessionOperation = 'open' | 'keep' | 'close';
 
-/** Opens, keeps or closes a session, at the leader, through the log (thesis §6.3). */
+/** Opens, renews or closes a session on the leader, through the log (thesis §6.3). */
 export interface SessionRequest {
   readonly type: 'session';
   readonly group: GroupId;
   readonly operation: SessionOperation;
-  /** 0 where one is opened. */
+  /** 0 for `open`. */
   readonly session: number;
   /** With `keep`: all sequence numbers up to this one are settled, and may be forgotten. */
   readonly acknowledged: number;
 }
 
-/** Done at `index`. */
+/** The operation was applied at `index`. */
 export interface SessionResponse {
   readonly type: 'session';
   readonly session: number;
   readonly index: number;
-  /** It is gone when nothing was heard of it for longer than this, in milliseconds of log time. */
+  /** The session expires after this much inactivity, in milliseconds of log time. */
   readonly ttl: number;
-  /** Sequence numbers that may be under way at once. */
+  /** Maximum range of sequence numbers in flight. */
   readonly window: number;
 }
 
 /**
- * - `linearizable`: sees every write that was acknowledged to anybody before the call began (thesis §6.4).
- * - `lease`: the same without a round of messages while the leader holds a lease, provided that clocks run as
- *   `GroupSettings.maxClockDrift` says. Without a lease, or where the group's settings allow none, it is confirmed as `linearizable`.
- * - `local`: whatever this node has applied, at least up to `minIndex`; possibly stale, never torn.
+ * - `linearizable`: sees every write acknowledged to any client before the call began (thesis §6.4).
+ * - `lease`: the same without a round trip while the leader holds a lease, provided that clocks stay within
+ *   `GroupSettings.maxClockDrift`. Falls back to `linearizable` if there is no lease or leases are off.
+ * - `local`: reads this node's applied state, at `minIndex` or later. Possibly stale, never torn.
  */
 export type ReadLevel =
   | { readonly type: 'linearizable' }
@@ -150,7 +145,7 @@ export interface QueryRequest {
   readonly payload: Uint8Array;
 }
 
-/** `index` is the last one that the answer has seen. */
+/** `index` is the applied index that the response reflects. */
 export interface QueryResponse {
   readonly type: 'query';
   readonly index: number;
@@ -163,8 +158,8 @@ export interface StatusRequest {
 }
 
 /**
- * The node's status now, and again whenever its role, term, leader or configuration changes, and at least once per
- * `interval` milliseconds. A slow reader skips states, it never gets old ones late.
+ * Streams the node's status: immediately, on each change of role, term, leader or configuration, and at least every
+ * `interval` milliseconds. A slow reader skips states instead of receiving stale ones.
  */
 export interface WatchStatusRequest {
   readonly type: 'watchStatus';
@@ -177,13 +172,13 @@ export interface StatusResponse {
   readonly status: NodeStatus;
 }
 
-/** Takes a snapshot now, on the node asked, and waits until it is recorded. */
+/** Takes a snapshot on the receiving node, and waits until it is recorded. */
 export interface TakeSnapshotRequest {
   readonly type: 'takeSnapshot';
   readonly group: GroupId;
 }
 
-/** The newest snapshot of the node, which is the one taken, or one that is as new already. */
+/** The node's newest snapshot: the one just taken, or an existing one that is as recent. */
 export interface TakeSnapshotResponse {
   readonly type: 'takeSnapshot';
   readonly index: number;
@@ -191,16 +186,16 @@ export interface TakeSnapshotResponse {
 }
 
 /**
- * Changes the membership, at the leader, and waits until the change is made: who is to be a voter catches up first. The same
- * request may be sent again after a failure: what is reached already is not undone.
+ * Changes the membership on the leader and waits for completion. New voters catch up first. The request may be retried
+ * after a failure, and completed steps are not undone.
  */
 export interface ChangeMembershipRequest {
   readonly type: 'changeMembership';
   readonly group: GroupId;
   readonly changes: readonly MemberChange[];
-  /** Only if the configuration is still that of this index (see `MembershipStatus`). */
+  /** If set, the index that the current configuration must have (see `MembershipStatus`). */
   readonly expected: number | undefined;
-  /** Takes a learner as soon as it knows that it is one, and takes no notice of voters that are not reached. */
+  /** Promotes a learner as soon as it has the configuration, and ignores unreachable voters. */
   readonly force: boolean;
 }
 
@@ -210,7 +205,7 @@ export interface ChangeMembershipResponse {
   readonly index: number;
 }
 
-/** Hands leadership over (thesis §3.10), at the leader, to `target` or the fittest voter, and waits until that leads. */
+/** Makes the leader transfer leadership to `target` or the best voter (thesis §3.10), and waits for completion. */
 export interface TransferLeadershipRequest {
   readonly type: 'transferLeadership';
   readonly group: GroupId;
@@ -224,24 +219,24 @@ export interface TransferLeadershipResponse {
 }
 
 /**
- * Changes settings: all that are named, or none. Those of the node on the node asked, until it is started again; those of the
- * group (`group.` before their names) at the leader, through the log. Without any: tells what they are.
+ * Changes the named settings atomically. Node settings apply to the receiving node until it restarts. Group settings
+ * (prefix `group.`) go through the leader's log. With no settings, only returns the current values.
  */
 export interface TuneRequest {
   readonly type: 'tune';
   readonly group: GroupId;
   readonly settings: ReadonlyMap<string, SettingValue>;
-  /** For settings of the group: only if the configuration is still that of this index (see `MembershipStatus`). */
+  /** For group settings: the index that the current configuration must have (see `MembershipStatus`). */
   readonly expected?: number;
 }
 
-/** Numbers are milliseconds or bytes as their setting says; `Infinity` switches a bound off. */
+/** Numbers are in the setting's unit. `Infinity` disables a limit. */
 export type SettingValue = number | string | boolean;
 
 /**
- * - `node`: of the node asked, until it is started again.
- * - `group`: the members have agreed on it, and the log carries it.
- * - `fixed`: when the node starts, or for the whole cluster when that is founded.
+ * - `node`: applies to one node, until it restarts.
+ * - `group`: replicated through the log.
+ * - `fixed`: set at node startup, or for the entire cluster at bootstrap.
  */
 export type SettingScope = 'node' | 'group' | 'fixed';
 
@@ -249,15 +244,15 @@ export interface Setting {
   readonly name: string;
   readonly value: SettingValue;
   readonly scope: SettingScope;
-  /** What it is where nobody has said otherwise. This and what follows: where the node says so. */
+  /** The default value. This and the following fields are absent if the node does not report them. */
   readonly default?: SettingValue;
-  /** What a number counts: see `SettingUnit`. */
+  /** The unit of a number. See `SettingUnit`. */
   readonly unit?: string;
-  /** A number is possible from here... */
+  /** Inclusive minimum. */
   readonly min?: number;
-  /** ...to here, both included. */
+  /** Inclusive maximum. */
   readonly max?: number;
-  /** The texts that are possible. */
+  /** The allowed strings. */
   readonly choices?: readonly string[];
 }
 
@@ -267,14 +262,14 @@ export interface TuneResponse {
 }
 
 /**
- * Raises the version of the cluster (rule 20), at the leader: every member is to be connected, and to run a build that supports it.
- * There is no way back. The version that there is already is no error.
+ * Irreversibly raises the cluster version on the leader (rule 20). Every member must be connected and support it.
+ * Requesting the current version is not an error.
  */
 export interface RaiseClusterVersionRequest {
   readonly type: 'raiseClusterVersion';
   readonly group: GroupId;
   readonly version: number;
-  /** Only if the configuration is still that of this index (see `MembershipStatus`). */
+  /** If set, the index that the current configuration must have (see `MembershipStatus`). */
   readonly expected: number | undefined;
 }
 
@@ -290,7 +285,7 @@ export interface ReadSnapshotRequest {
   readonly group: GroupId;
 }
 
-/** Consecutive bytes of one resource, which has `size` of them; the stream ends after the last one. */
+/** One chunk of a resource of `size` bytes. The stream ends after the last chunk. */
 export interface SnapshotPart {
   readonly type: 'snapshotPart';
   readonly index: number;
@@ -299,7 +294,7 @@ export interface SnapshotPart {
   readonly bytes: Uint8Array;
 }
 
-/** Calls a method of a service that the app has mounted beside ours (see `MountedService`). It belongs to the host, not to a group. */
+/** Calls a method of an app's mounted service (see `MountedService`). Services belong to the host, not to a group. */
 export interface InvokeRequest {
   readonly type: 'invoke';
   /** With its package, such as `lol.lock.v1.Lock`. */
@@ -313,7 +308,7 @@ export interface InvokeResponse {
   readonly value: Uint8Array;
 }
 
-/** The same for a method that answers with a sequence. */
+/** Like `InvokeRequest`, for a server-streaming method. */
 export interface InvokeStreamRequest {
   readonly type: 'invokeStream';
   readonly service: string;
@@ -322,8 +317,8 @@ export interface InvokeStreamRequest {
 }
 
 /**
- * Begins a call of a method that streams both ways. The caller's messages come after it, one by one, and are answered by `InvokeItem`s;
- * neither waits for the other.
+ * Starts a bidirectional streaming call. The caller's messages follow it, and the responses are `InvokeItem`s. The two
+ * directions are independent.
  */
 export interface InvokeDuplexRequest {
   readonly type: 'invokeDuplex';
@@ -344,34 +339,34 @@ export interface PeerStatus {
   readonly address: string;
   readonly role: 'voter' | 'learner';
   readonly connected: boolean;
-  /** The cluster versions that its build knows, as it said when it was last connected; undefined where it never was. */
+  /** The cluster versions that the peer supported when it last connected. Undefined if it never has. */
   readonly versions: VersionRange | undefined;
-  /** Its data directory is refused: the answering node has met a later start of it. `raftctl replace` helps. */
+  /** The peer's data directory is rejected, because this node has seen a later start of it. Use `raftctl replace`. */
   readonly oldCopy?: boolean;
-  /** Undefined where the answering node is not the leader. */
+  /** Undefined if the responding node is not the leader. */
   readonly replication:
     | {
-        /** `snapshot`: what it lacks is compacted, and it fetches a snapshot. */
+        /** `snapshot`: the peer's next entries are compacted, so it is fetching a snapshot. */
         readonly state: 'probe' | 'replicate' | 'snapshot';
         readonly matchIndex: number;
         readonly nextIndex: number;
         readonly inflightMessages: number;
         readonly inflightBytes: number;
-        /** Milliseconds since the peer was last heard from in this term. */
+        /** Milliseconds since the last contact with the peer in this term. */
         readonly lastContact: number;
-        /** Milliseconds from the beginning of a round of heartbeats to its answer, the last time; undefined before the first. */
+        /** The last heartbeat round-trip time in milliseconds, if any. */
         readonly roundTrip: number | undefined;
-        /** How unusual its silence is, in phi; undefined where it is not known well enough. */
+        /** The failure detector's suspicion level. Undefined if there are too few samples. */
         readonly phi: number | undefined;
-        /** The snapshot that it was offered, and how many of its bytes it has. */
+        /** The offered snapshot, and the bytes that the peer has received. */
         readonly snapshot: { readonly index: number; readonly size: number; readonly received: number } | undefined;
       }
     | undefined;
 }
 
 /**
- * In a joint configuration `incoming` votes in the new half alone and `outgoing` in the old one; a voter has both, and outside of
- * one there are voters and learners only.
+ * During joint consensus, `incoming` votes only in the new half, `outgoing` only in the old half, and `voter` in both.
+ * Otherwise there are only voters and learners.
  */
 export type MemberRole = 'voter' | 'incoming' | 'outgoing' | 'learner';
 
@@ -379,23 +374,23 @@ export interface MemberStatus {
   readonly id: NodeId;
   readonly address: string;
   readonly role: MemberRole;
-  /** The data directory that the id stands for; undefined until a leader has met it. */
+  /** The data directory bound to the id. Undefined until a leader has reached the member. */
   readonly store: string | undefined;
   readonly priority: number;
 }
 
 /** The configuration in effect on a node. */
 export interface MembershipStatus {
-  /** Of its entry: what a change may be compared with. */
+  /** The index of the configuration's entry, for use as `expected` in a change. */
   readonly index: number;
   readonly committed: boolean;
   readonly joint: boolean;
   readonly members: readonly MemberStatus[];
-  /** Who has to catch up before the change under way can go on; empty at others than the leader. */
+  /** The learners that the current change is waiting for. Empty except on the leader. */
   readonly catchingUp: readonly CatchUpStatus[];
 }
 
-/** One on the way to a vote: it has the log up to `matchIndex`, and this round ends at `target`. */
+/** A learner awaiting promotion. It has the log up to `matchIndex`, and this round ends at `target`. */
 export interface CatchUpStatus {
   readonly id: NodeId;
   readonly matchIndex: number;
@@ -403,33 +398,33 @@ export interface CatchUpStatus {
   readonly round: number;
 }
 
-/** What a node does about snapshots. */
+/** A node's snapshot activity. */
 export interface SnapshotStatus {
-  /** Bytes of the newest one; 0 where there is none yet. */
+  /** Size of the newest snapshot in bytes, or 0 if there is none. */
   readonly size: number;
   /**
    * - `idle`
-   * - `taking`: one of the own state is being written.
-   * - `fetching`: one is on its way from the leader; `received` of `total` bytes are here.
-   * - `installing`: the app replaces its state.
-   * - `unreadable`: the recorded one cannot be read, and the app has no state until a newer one comes.
+   * - `taking`: writing a snapshot of the local state.
+   * - `fetching`: receiving a snapshot from the leader, with `received` of `total` bytes so far.
+   * - `installing`: the app is replacing its state.
+   * - `unreadable`: the recorded snapshot cannot be read, and the app has no state until it is replaced.
    */
   readonly activity: 'idle' | 'taking' | 'fetching' | 'installing' | 'unreadable';
   readonly received: number;
   readonly total: number;
-  /** Why the last attempt to take one failed, for people; undefined where it succeeded. */
+  /** Why the last snapshot attempt failed, in human-readable form. Undefined if it succeeded. */
   readonly failure: string | undefined;
 }
 
-/** What a node runs. */
+/** The build that a node runs. */
 export interface BuildStatus {
-  /** Of its packages, for people. */
+  /** The package version, for display. */
   readonly version: string;
-  /** The cluster versions that it knows. */
+  /** The supported cluster versions. */
   readonly versions: VersionRange;
 }
 
-/** Calls of one group on a node that are not settled. */
+/** The pending calls of one group on a node. */
 export interface PendingStatus {
   readonly writes: number;
   readonly writeBytes: number;
@@ -439,14 +434,14 @@ export interface PendingStatus {
 }
 
 export interface DiskStatus {
-  /** `slow`: a write has been under way for longer than half an election timeout; `full`: there is no room for entries. */
+  /** `slow`: a write has been pending for over half an election timeout. `full`: there is no space for entries. */
   readonly state: 'ok' | 'slow' | 'full';
-  /** Writes of the group that are not durable yet, and for how long the oldest of them has not been. */
+  /** The number of the group's writes that are not yet durable, and the age of the oldest. */
   readonly pendingWrites: number;
   readonly oldest: number;
 }
 
-/** A node's own account of one group. Times are milliseconds. */
+/** A node's view of one group. Times are in milliseconds. */
 export interface NodeStatus {
   readonly group: GroupId;
   readonly id: NodeId;
@@ -466,18 +461,18 @@ export interface NodeStatus {
   readonly snapshot: SnapshotStatus;
   readonly clusterVersion: number;
   readonly membership: MembershipStatus;
-  /** Suspicion of the leader, in phi (Hayashibara et al. 2004); undefined at the leader or where none is known. */
+  /** Suspicion of the leader, in phi (Hayashibara et al. 2004). Undefined on the leader, or if no leader is known. */
   readonly phi: number | undefined;
-  /** Why the group has stopped on this node, for people; undefined while it runs. */
+  /** Why the group has stopped on this node, in human-readable form. Undefined while it runs. */
   readonly failure: string | undefined;
   readonly peers: readonly PeerStatus[];
-  /** What follows is undefined where the node does not say it. */
+  /** The following fields are undefined if the node does not report them. */
   readonly build: BuildStatus | undefined;
-  /** Since the group began on this node. */
+  /** Time since the group started on this node. */
   readonly uptime: number | undefined;
   readonly pending: PendingStatus | undefined;
   readonly disk: DiskStatus | undefined;
-  /** Settings that are not what they are by default. */
+  /** Settings that differ from their defaults. */
   readonly settings: readonly ChangedSetting[];
   /** Absent unless the replica on this node differs from others, or from its own log. */
   readonly divergence?: DivergenceStatus;
@@ -489,7 +484,7 @@ export interface DivergenceStatus {
   readonly index: number;
   /** Whether the node has stopped serving and waits for the snapshot of a peer. */
   readonly repairing: boolean;
-  /** For people: what differs, and what to do. */
+  /** A human-readable description of the difference and the remedy. */
   readonly message: string;
 }
 

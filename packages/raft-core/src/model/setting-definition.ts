@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from './errors.js';
 
-/** What a number counts. */
+/** The unit of a numeric setting. */
 export type SettingUnit =
   | 'ms'
   | 'bytes'
@@ -16,9 +16,9 @@ export type SettingUnit =
   | 'phi'
   | 'factor';
 
-/** What a setting may be. From it follow what is refused, what is listed, and what `docs/tuning.md` has to say. */
+/** The valid values of a setting. Drives validation, listings and the content of `docs/tuning.md`. */
 export type SettingDefinition =
-  /** From `min` to `max`, both included; a `max` of Infinity lets a bound be switched off. */
+  /** From `min` to `max`, inclusive. A `max` of `Infinity` allows disabling the limit. */
   | {
       readonly kind: 'number';
       readonly unit: SettingUnit;
@@ -29,13 +29,13 @@ export type SettingDefinition =
   | { readonly kind: 'switch' }
   | { readonly kind: 'choice'; readonly choices: readonly string[] };
 
-/** The definitions of everything that `T` has. */
+/** A definition for each property of `T`. */
 export type SettingDefinitions<T> = { readonly [N in keyof T]-?: SettingDefinition };
 
-/** A size or count that fits a double, and is no "no bound". */
+/** The `max` of a setting that may be any size except `Infinity`. */
 export const FINITE = Number.MAX_SAFE_INTEGER;
 
-/** @throws {InvalidArgumentError} that says what is possible. */
+/** @throws {InvalidArgumentError} describing the valid values. */
 export function checkSettingValue(name: string, definition: SettingDefinition, value: unknown): void {
   const must = (what: string): never => {
     throw new InvalidArgumentError(`${name} must be ${what}, not ${String(value)}`);
@@ -57,7 +57,7 @@ export function checkSettingValue(name: string, definition: SettingDefinition, v
   }
 }
 
-/** @throws {InvalidArgumentError} on the first value that is not possible. */
+/** @throws {InvalidArgumentError} on the first invalid value. */
 export function checkSettings<T extends object>(definitions: SettingDefinitions<T>, values: T): void {
   for (const name of Object.keys(values) as (keyof T & string)[])
     if (Object.hasOwn(definitions, name)) checkSettingValue(name, definitions[name], values[name]);

@@ -1,13 +1,13 @@
 interface Step<K, V> {
   readonly key: K;
-  /** Undefined: the key was taken out. */
+  /** Undefined if the key was deleted. */
   readonly value: V | undefined;
   readonly map: ReadonlyMap<K, V>;
 }
 
 /**
- * Maps of few entries that never change: each change makes another one. Thousands of groups on the same hosts go through the same changes, and what the first
- * of them makes is for all. So such a map costs a group nothing, where one of its own takes 184 bytes even if it is empty.
+ * Small immutable maps with memoized updates. Thousands of groups on a host make the same updates, so they share the
+ * results. A private `Map` would cost each group 184 bytes even when empty.
  */
 export class SharedMaps<K, V> {
   readonly empty: ReadonlyMap<K, V> = new Map();

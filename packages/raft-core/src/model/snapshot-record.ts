@@ -4,10 +4,10 @@ import { CorruptionError, InvalidArgumentError, UnknownEntryError } from './erro
 import type { SnapshotRecord, SnapshotTag, TaggedRecord } from './state.js';
 import { readU64, writeU64 } from './u64.js';
 
-/** A tag is no longer than this, in bytes: what every file system and bucket takes. */
+/** Maximum length of a tag in bytes, which every file system and bucket supports. */
 export const MAX_TAG_BYTES = 1024;
 
-/** Characters of a realm (see `SnapshotStore.realm`), which travels with every offer. */
+/** Maximum length of a realm in characters (see `SnapshotStore.realm`). Every offer carries it. */
 export const MAX_REALM = 1024;
 
 /** The version of the resource's format that this build writes, and the newest that it reads (rule 20). */
@@ -18,7 +18,7 @@ const HAS_TAG = 1;
 /** Format, flags, length of the tag, five numbers of 64 bits, checksum, version. */
 const FIXED_BYTES = 4 + 5 * 8 + 4 + 4;
 
-/** Undefined for the founding record, which stands for the empty state. */
+/** Returns undefined for the initial record, which has no tag and represents the empty state. */
 export function tagged(record: SnapshotRecord): TaggedRecord | undefined {
   const { tag } = record;
   return tag === undefined ? undefined : { ...record, tag };
@@ -28,7 +28,7 @@ export function sameTag(a: SnapshotTag, b: SnapshotTag): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
 
-/** Whether two records stand for the very same bytes in the very same place: what was begun of the one serves the other. */
+/** Whether two records name the same resource with the same content, so that a partial fetch can be resumed. */
 export function sameResource(a: TaggedRecord, b: TaggedRecord): boolean {
   return (
     a.index === b.index && a.term === b.term && a.size === b.size && a.checksum === b.checksum && sameTag(a.tag, b.tag)
@@ -36,8 +36,8 @@ export function sameResource(a: TaggedRecord, b: TaggedRecord): boolean {
 }
 
 /**
- * A record as bytes: on the wire, and as the first section of a resource. Little endian: format, flags, length of the tag (2), index,
- * term, time, configuration index, size (8 each), checksum, version (4 each), the tag, the configuration.
+ * Encodes a record, for the wire and as the first section of a resource. Little endian: format, flags, tag length (2
+ * bytes), index, term, time, configuration index, size (8 each), checksum, version (4 each), tag, configuration.
  */
 export function encodeSnapshotRecord(record: SnapshotRecord): Uint8Array {
   const tag = record.tag ?? new Uint8Array(0);
@@ -61,9 +61,9 @@ export function encodeSnapshotRecord(record: SnapshotRecord): Uint8Array {
 }
 
 /**
- * The tag is a copy; the bytes are not kept.
- * @throws {UnknownEntryError} on a format, or a cluster version, that this build does not know.
- * @throws {CorruptionError} where the bytes are no record.
+ * Copies the tag, and does not retain `bytes`.
+ * @throws {UnknownEntryError} on an unknown format or cluster version.
+ * @throws {CorruptionError} if the bytes are not a valid record.
  */
 export function decodeSnapshotRecord(bytes: Uint8Array): SnapshotRecord {
   if (bytes.length < FIXED_BYTES) throw new CorruptionError(`a snapshot record of ${bytes.length} bytes is cut short`);

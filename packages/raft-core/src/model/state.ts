@@ -2,8 +2,8 @@ import type { Configuration } from './configuration.js';
 import type { NodeId } from './ids.js';
 
 /**
- * What a node promises across restarts: one atomic durable write (rule 1). `votedFor` belongs to `term` and is cleared
- * only when the term grows.
+ * Raft's persistent state, written atomically (rule 1). `votedFor` belongs to `term`, and is cleared only when the
+ * term increases.
  */
 export interface HardState {
   readonly term: number;
@@ -14,8 +14,8 @@ export interface HardState {
 export type SnapshotTag = Uint8Array;
 
 /**
- * The state up to `index`, as one resource. A group begins with a founding record at index 0 and term 0 that has no tag
- * (the empty state) and the bootstrap configuration, so that every log has a base and a configuration.
+ * Describes a snapshot of the state up to `index`. A group starts with an initial record at index 0 and term 0, with
+ * no tag (the empty state) and the bootstrap configuration. So every log has a base and a configuration.
  */
 export interface SnapshotRecord {
   /** Undefined: the empty initial state of the app. */
@@ -35,5 +35,5 @@ export interface SnapshotRecord {
   readonly version: number;
 }
 
-/** The record of a resource that exists; only the founding record has none. */
+/** A record that has a resource, which is any record except the initial one. */
 export type TaggedRecord = SnapshotRecord & { readonly tag: SnapshotTag };

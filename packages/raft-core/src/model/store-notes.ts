@@ -3,10 +3,10 @@ import { CorruptionError, UnknownEntryError } from './errors.js';
 import { NO_HISTORY, type StartHistory } from './incarnation.js';
 
 const FORMAT = 1;
-/** The checksum of all that follows it, and the format. */
+/** The checksum of all following bytes, then the format byte. */
 const HEAD_BYTES = 5;
 
-/** What a store remembers apart from its groups. */
+/** Local metadata of a store that belongs to no group. */
 export interface StoreNotes extends StartHistory {
   /** See `RaftHost.note`. */
   readonly note?: string | undefined;

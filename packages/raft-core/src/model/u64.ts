@@ -7,11 +7,11 @@ export function writeU64(view: DataView, offset: number, value: number): void {
   view.setUint32(offset + 4, Math.floor(value / TWO_32), true);
 }
 
-/** Returns -1 where the stored value is no safe integer; callers turn that into their own typed error. */
+/** Returns -1 if the value is not a safe integer. Callers turn that into their own typed error. */
 export function readU64(view: DataView, offset: number): number {
   const high = view.getUint32(offset + 4, true);
   const low = view.getUint32(offset, true);
-  // Without floating point, if it can: an engine keeps such a result in an object of its own.
+  // Avoid floating point if possible, because engines box such results.
   if (high === 0) return low;
   return high > MAX_HIGH ? -1 : high * TWO_32 + low;
 }

@@ -1,39 +1,39 @@
 import { ClusterVersionError, UnknownEntryError } from './errors.js';
 
-/** Cluster versions, both included. */
+/** An inclusive range of cluster versions. */
 export interface VersionRange {
   readonly min: number;
   readonly max: number;
 }
 
-/** What a peer's build knows, as its handshake said. */
+/** The capabilities of a peer's build, from its handshake. */
 export interface PeerBuild extends VersionRange {
-  /** Groups at rest. */
+  /** Whether the build supports quiescent groups. */
   readonly rests?: boolean;
 }
 
-/** The cluster version that this build founds with. */
+/** The cluster version that this build bootstraps with. */
 export const CLUSTER_VERSION = 1;
-/** What this build understands. */
+/** The cluster versions that this build supports. */
 export const CLUSTER_VERSION_MIN = 1;
 export const CLUSTER_VERSION_MAX = 5;
 export const BUILD_VERSIONS: VersionRange = { min: CLUSTER_VERSION_MIN, max: CLUSTER_VERSION_MAX };
 
-/** The version of the packages, for people. */
+/** The package version, for display. */
 export const BUILD = '0.1.0';
 
-/** Whether a build with these versions can be part of a cluster of that one. */
+/** Whether the range includes `clusterVersion`. */
 export function supports({ min, max }: VersionRange, clusterVersion: number): boolean {
   return clusterVersion >= min && clusterVersion <= max;
 }
 
-/** For people. */
+/** Formats a range for messages. */
 export function rangeText({ min, max }: VersionRange): string {
   return min === max ? `version ${min}` : `versions ${min} to ${max}`;
 }
 
 /**
- * A node whose build does not know the cluster's version takes no part in it: it would not know what the others mean.
+ * A node must not participate if its build does not support the cluster version.
  * @throws {UnknownEntryError}
  */
 export function checkVersion(clusterVersion: number, build: VersionRange): void {
@@ -44,11 +44,11 @@ export function checkVersion(clusterVersion: number, build: VersionRange): void 
 }
 
 /**
- * For `RaftApp.validate`: refuses a command that its cluster is too old for. A build that does not know it, and is a member or may become one,
- * would have to stop at it.
- * @param since the cluster version since which there are such commands.
- * @param what for people: `a guarded change`.
- * @throws {ClusterVersionError} not applied, and not to be retried before the version is raised.
+ * For `RaftApp.validate`: rejects a command that needs a later cluster version. A current or future member with an
+ * older build would have to stop at that command.
+ * @param since The cluster version that introduced the command.
+ * @param what Describes the command in the error message, such as `a guarded change`.
+ * @throws {ClusterVersionError} with outcome `not_applied`. Retry only after raising the version.
  */
 export function requireClusterVersion(since: number, clusterVersion: number, what: string): void {
   if (since <= clusterVersion) return;

@@ -8,15 +8,15 @@ export interface AppliedCommand {
   readonly term: number;
   /** Log time in milliseconds: elapsed leadership, equal on every replica, never a wall clock. */
   readonly time: number;
-  /** A view into the log; copy what is kept beyond the call. */
+  /** A view into the log. Copy it to keep it after the call. */
   readonly payload: Uint8Array;
 }
 
-/** Under what a command would be appended. */
+/** The context in which a command would be appended. */
 export interface CommandTerms {
   /**
-   * The cluster version that is in effect. Every member's build knows what belongs to it, those that take part now and
-   * those that come; what is newer may be written when it is raised (rule 20).
+   * The current cluster version. All present and future members support its features. Newer features may be written
+   * only after it is raised (rule 20).
    */
   readonly clusterVersion: number;
 }
@@ -28,25 +28,25 @@ export interface StoredSnapshot {
   /** Log time of that entry, in milliseconds. */
   readonly time: number;
   /**
-   * The bytes that the app gave once, in other pieces perhaps, each verified. May be called again, and left early.
-   * @throws {RaftError} from the iteration, where they cannot be read: pass it on.
+   * Reads the verified bytes that the app wrote, possibly in different chunks. May be called again or ended early.
+   * @throws {RaftError} during iteration if the bytes cannot be read. Let it propagate.
    */
   read(): AsyncIterable<Uint8Array>;
 }
 
-/** The bytes that an app has given so far, up to the piece before the one that it is asked for. */
+/** Describes the chunks that the app has yielded so far. */
 export interface GivenBytes {
-  /** CRC-32C of all of them. */
+  /** CRC-32C of those chunks. */
   readonly checksum: number;
 }
 
 /** A state as bytes, to be stored. */
 export interface SnapshotSource {
   /**
-   * Called once at most; left early where the snapshot is given up. Take what is there in slices: the loop belongs to
-   * others too. What it throws fails the snapshot and nothing else. Each piece is copied before the next one is asked for. A step
-   * that is under way when the snapshot is given up is not waited for.
-   * @param given tells of the pieces so far: an app that closes its state with a checksum need not go through the bytes for it.
+   * Yields the state in chunks. Called at most once. Keep each step short, so that the event loop is not blocked. Each
+   * chunk is copied before the next is requested. A throw fails only this snapshot. If the snapshot is cancelled,
+   * iteration ends without awaiting the current step.
+   * @param given The running checksum, so that an app that ends its state with a checksum need not compute it.
    */
   read(given?: GivenBytes): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   /** Called once, at the end, whether it was read or not. */
@@ -56,16 +56,16 @@ export interface SnapshotSource {
 export type MaybePromise<T> = T | Promise<T>;
 
 /**
- * Work that the node does step by step, and may leave between two of them: heartbeats, and everything else, have their turn then. Each step should
- * take well below a millisecond. It ends with its result; it is left early, by `return`, where nobody waits for that any more.
+ * Work split into steps, between which the node may yield to heartbeats and other tasks. Each step should take well
+ * under a millisecond. The iterator returns the result. The node calls `return` if the result is no longer needed.
  */
 export type Steps<T> = Iterator<undefined, T, undefined>;
 
 /** How the replicas of an app are compared, beyond the digest of its responses. */
 export interface AppComparison {
   /**
-   * The present state as bytes that are equal on all correct replicas, however they are cut into pieces. It is a view
-   * with the promises of `RaftApp.snapshot`. Without it, only the responses are compared.
+   * The current state as bytes that are equal on all correct replicas, regardless of chunking. It is a view with the
+   * guarantees of `RaftApp.snapshot`. Without it, only the responses are compared.
    */
   state?(): SnapshotSource;
   /** The part of a response that is compared, if correct replicas may differ in the rest. It gets no `AppError`. */
@@ -105,15 +105,15 @@ export interface RaftApp {
    */
   apply(commands: readonly AppliedCommand[]): MaybePromise<readonly Uint8Array[]>;
 
-  /** As `apply`, in steps, and called in its place where it is there. Queries wait until the last step is done. */
+  /** Like `apply`, but in steps. Replaces `apply` if defined. Queries wait for the last step. */
   applyInSteps?(commands: readonly AppliedCommand[]): Steps<readonly Uint8Array[]>;
 
-  /** Answers from the present state without changing it. What it throws goes to the caller and harms nothing else. */
+  /** Reads the current state without changing it. A throw fails only this query. */
   query(request: Uint8Array): MaybePromise<Uint8Array>;
 
   /**
-   * As `query`, in steps, and called in its place where it is there. Commands may be applied between two steps: the answer is that of the
-   * state before the first one all the same, so go on with a view of it.
+   * Like `query`, but in steps. Replaces `query` if defined. Commands may be applied between steps, but the response
+   * must reflect the state before the first step, so work on an immutable view.
    */
   queryInSteps?(request: Uint8Array): Steps<Uint8Array>;
 
@@ -121,34 +121,36 @@ export interface RaftApp {
   install(snapshot: StoredSnapshot | undefined): MaybePromise<void>;
 
   /**
-   * A view of the present state that stays as it is while `apply` goes on: taken synchronously, between two batches, at a
-   * cost that does not grow with the state (a persistent tree, copy on write). Read later. A throw fails this snapshot only.
+   * Returns a view of the current state that later `apply` calls do not change. It is taken synchronously between two
+   * batches and read later. Its cost must not grow with the state: use a persistent tree or copy-on-write. A throw
+   * fails only this snapshot.
    *
-   * The same state should give the same bytes on every replica. An app without `snapshot` and `fold` keeps its log for ever.
+   * The same state should give the same bytes on every replica. Without `snapshot` or `fold`, the log is never
+   * compacted.
    */
   snapshot?(): SnapshotSource;
 
   /**
-   * The next snapshot from the last one and the commands since, beside `apply` and without the present state; `old` is
-   * undefined for the empty initial state. The commands are those that `apply` saw, in log order; a batch is valid until the next one
-   * is asked for. Used where `snapshot` is missing or the group's compaction says so.
+   * Builds the next snapshot from the previous one and the commands since, concurrently with `apply` and without the
+   * live state. `old` is undefined for the empty initial state. The commands are those that `apply` saw, in log order,
+   * and each batch is valid until the next is requested. Used if `snapshot` is missing or the compaction options
+   * select it.
    */
   fold?(old: StoredSnapshot | undefined, commands: AsyncIterable<readonly AppliedCommand[]>): SnapshotSource;
 
-  /** Asked after each batch: whether the app would like a snapshot taken now. */
+  /** Called after each batch. Returns whether to take a snapshot now. */
   wantsSnapshot?(): boolean;
 
   /**
-   * Called before a command is appended, where it is given. Throw to refuse it: bytes that `apply` could not decode
-   * never enter the log, nor does a command that members with older builds could not decode (`requireClusterVersion`).
-   * The bytes are its writer's: copy what is kept beyond the call.
+   * Called before a command is appended. Throw to reject it. This keeps commands out of the log that `apply`, or a
+   * member with an older build, could not decode (see `requireClusterVersion`). The caller owns the bytes, so copy
+   * them to keep them after the call.
    */
   validate?(payload: Uint8Array, terms: CommandTerms): void;
 
   /**
-   * The role that a client needs to write this command, where nodes check who calls: `write` without this method. Must depend on the
-   * command alone. Nodes ask it of what clients send, before `validate`; throw for bytes that are no command. What this process writes
-   * itself needs no role.
+   * The role that a client needs for this command, if access control is on. Default: `write`. Must depend only on the
+   * command. Called before `validate`; throw if the bytes are not a command. Writes from this process need no role.
    */
   roleOfCommand?(payload: Uint8Array): AccessRole;
 
@@ -169,14 +171,14 @@ export interface RaftApp {
   attachToHost?(host: AppHost): void;
 
   /**
-   * Called at the leader before it hands leadership over, so that the app can write what only this node knows. The
-   * handover waits for at most `electionTimeoutMin`, and goes on after a `RaftError`.
+   * Called on the leader before a leadership transfer, so that the app can write state that only this node has. The
+   * transfer waits for at most `electionTimeoutMin`, and continues after a `RaftError`.
    */
   prepareHandover?(): Promise<void>;
 
   /**
-   * @internal Called before each local read is answered. A promise defers the read: this is called again when it
-   * resolves, and the read fails if it rejects. The read's timeout still counts. Must not throw.
+   * @internal Called before each local read is served. A promise defers the read: this is called again when it
+   * resolves, and the read fails if it rejects. The read's timeout still applies. Must not throw.
    */
   beforeLocalRead?(query: Uint8Array): Promise<void> | undefined;
 

@@ -2,14 +2,14 @@ import type { ServiceRequest, ServiceResponse } from '../model/service.js';
 import type { CallContext, ResponseEnd, TransportHandlers } from './transport.js';
 
 /**
- * Answers a client's call as `TransportHandlers.onCall` does, without a promise. It does not throw. It tells `end` once,
- * maybe before it returns, or in the middle of other work: `end` takes note of the answer, and does the rest later.
+ * The callback form of `TransportHandlers.onCall`. Never throws. It settles `end` once, possibly synchronously or in
+ * the middle of other work, so `end` should only record the response and defer anything else.
  */
 export type CallAnswerer = (request: ServiceRequest, context: CallContext, end: ResponseEnd) => void;
 
 const answerers = new WeakMap<TransportHandlers['onCall'], CallAnswerer>();
 
-/** The `onCall` of handlers that answer in this way. `answererOf` leads back. */
+/** Wraps a `CallAnswerer` as an `onCall` handler. `answererOf` unwraps it. */
 export function callHandler(answer: CallAnswerer): TransportHandlers['onCall'] {
   const onCall: TransportHandlers['onCall'] = (request, context) =>
     new Promise((resolve, reject) => answer(request, context, { resolve, reject }));
@@ -18,8 +18,8 @@ export function callHandler(answer: CallAnswerer): TransportHandlers['onCall'] {
 }
 
 /**
- * Asks these handlers: without a promise if their `onCall` is from `callHandler`. Whoever has put another function in its
- * place, to trace calls say, sees them all.
+ * Returns the callback form of `handlers.onCall`, which needs no promise if that came from `callHandler`. If `onCall`
+ * is replaced, for example for tracing, the replacement sees all calls.
  */
 export function answererOf(handlers: Pick<TransportHandlers, 'onCall'>): CallAnswerer {
   const { onCall } = handlers;
@@ -34,7 +34,7 @@ export function answererOf(handlers: Pick<TransportHandlers, 'onCall'>): CallAns
   };
 }
 
-/** Tells `end` how a promise has ended. */
+/** Settles `end` with the result of a promise. */
 export function tellEnd(answer: Promise<ServiceResponse>, end: ResponseEnd): void {
   answer.then(
     (response) => end.resolve(response),

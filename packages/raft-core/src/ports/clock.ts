@@ -5,8 +5,8 @@ export interface Timer {
 }
 
 /**
- * Time, randomness and turns. Everything above the ports takes them from here, so that a cluster is a deterministic
- * function of a seed where the clock is virtual.
+ * Time, randomness and scheduling. All code above the ports gets them here, so with a virtual clock a cluster is a
+ * deterministic function of its seed.
  */
 export interface Clock {
   /** Monotonic milliseconds, with fractions, from an arbitrary origin. Never goes back, whatever the wall clock does. */
@@ -16,8 +16,8 @@ export interface Clock {
   /** Calls `callback` once, `delay` milliseconds from now or later. Keeps the process alive until then. */
   setTimer(delay: number, callback: () => void): Timer;
   /**
-   * Calls `callback` after the input that is ready now has been delivered: the end of this turn of the event loop.
-   * What a turn produced leaves together, as one frame and one write.
+   * Calls `callback` at the end of this event-loop turn, after pending input has been delivered. Used to batch the
+   * output of a turn into one frame and one write.
    */
   defer(callback: () => void): void;
 }

@@ -6,88 +6,89 @@ import type { RaftStorage, StoreIdentity } from './storage.js';
 
 /** A storage that keeps its store in a directory. */
 export interface DirectoryStorage extends RaftStorage {
-  /** What was cut off at the end of its log when it was opened, since it could not be read; undefined: nothing. */
+  /** Where an unreadable log tail was truncated on open, if any. */
   readonly tornEnd: { readonly file: string; readonly offset: number } | undefined;
 }
 
 export interface DirectoryOptions {
-  /** Makes a store in a directory that is empty or missing; otherwise that is a `StorageFormatError`. Default true. */
+  /** Creates a store if the directory is empty or missing. If false, that is a `StorageFormatError`. Default: true. */
   readonly create?: boolean;
-  /** Bytes of the disk that are left free: with less, writes with entries are refused. */
+  /** Disk space to keep free. Below this, writes with entries are rejected. */
   readonly reserveBytes?: number;
 }
 
-/** What a new store takes over from the one whose place it takes. */
+/** The identity that a new store inherits from the store it replaces. */
 export interface StoreOrigin {
   readonly store: StoreId;
-  /** How often that one was opened. */
+  /** The open count of the old store. */
   readonly opened: number;
 }
 
-/** What is there of one group. */
+/** The stored metadata of one group. */
 export interface InspectedGroup {
   readonly group: GroupId;
-  /** Undefined where it is lost. */
+  /** Undefined if lost. */
   readonly hardState: HardState | undefined;
-  /** Undefined where it is lost. */
+  /** Undefined if lost. */
   readonly snapshot: SnapshotRecord | undefined;
-  /** The first entry that is to be held; behind the snapshot where there is none. */
+  /** The expected first index. For an empty log, the index after the snapshot. */
   readonly firstIndex: number;
-  /** The log is to reach at least so far. */
+  /** The log must extend at least to this index. */
   readonly reach: number;
 }
 
-/** A look into a store that no node uses, also where it is damaged and could not be opened. */
+/** An offline view of a store. Works even if the store is too damaged to open. */
 export interface StoreInspection extends AsyncDisposable {
   /** The data directory. */
   readonly path: string;
   readonly store: StoreId;
   readonly identity: StoreIdentity | undefined;
   readonly groups: readonly InspectedGroup[];
-  /** What is wrong beside the entries, for people. */
+  /** Human-readable problems other than damaged entries. */
   readonly problems: readonly string[];
   /**
-   * The entries of a group from `from` to `to`, in order, sound or not.
-   * @throws {CorruptionError} where nothing says any more where its log begins.
+   * The entries of a group from `from` to `to`, in order, including damaged ones.
+   * @throws {CorruptionError} if the start of the log cannot be determined.
    */
   entries(group: GroupId, from?: number, to?: number): AsyncIterable<InspectedEntry>;
   close(): Promise<void>;
 }
 
 /**
- * How a storage keeps its store in a data directory. Each durable storage offers one, so that whoever opens, checks, repairs or
- * converts a directory need not know which storage has made it. All but `open` are for nodes that do not run.
+ * The on-disk format of a durable storage. It lets tools open, check, repair or convert a directory without knowing
+ * which storage created it. All methods except `open` are for stopped nodes.
  */
 export interface DirectoryFormat {
-  /** As administrators say it. */
+  /** The name that administrators use. */
   readonly name: string;
-  /** Names of its files and folders in the directory. The first one names the store and its owner: without it there is none. */
+  /** The format's files and folders. The first identifies the store and its owner: without it there is no store. */
   readonly files: readonly [string, ...string[]];
 
   /** Opens the store as a node does. @throws as the storage's own `open` does. */
   open(directory: string, options?: DirectoryOptions): Promise<DirectoryStorage>;
 
   /**
-   * Makes a new store that goes on in the name of another one. It is not open then.
-   * @param directory Is made. @throws as `open` does.
+   * Creates a store with the identity of another one, and leaves it closed.
+   * @param directory The directory to create.
+   * @throws as `open` does.
    */
   succeed(directory: string, origin: StoreOrigin): Promise<void>;
 
   /**
-   * @param workplace A folder that may be made, and is removed by `close`: where looking would destroy what is left of a damaged
-   * store, a copy is looked at. Without it, such a store is refused.
-   * @throws {StorageFormatError} where there is no store, or one of a newer build.
-   * @throws {StorageLockedError} where the node runs.
-   * @throws {CorruptionError} where the damage leaves nothing to look at.
+   * @param workplace A scratch folder, created on demand and removed by `close`. If inspection could destroy the
+   * remains of a damaged store, a copy there is inspected. Without it, such a store is rejected.
+   * @throws {StorageFormatError} if there is no store, or it is from a newer build.
+   * @throws {StorageLockedError} if the node is running.
+   * @throws {CorruptionError} if the store is too damaged to inspect.
    */
   inspect(directory: string, workplace?: string): Promise<StoreInspection>;
 
   /**
-   * Puts something else in the place of one entry. Index, term and time stay. Whoever does so on one member and not on all of them
-   * makes their states differ: the log cannot tell.
+   * Replaces the content of one entry, keeping its index, term and time. Do this on all members: otherwise their
+   * states diverge, and log matching cannot detect it.
    *
-   * @param replacement Is given the entry; where it throws, nothing is changed.
-   * @throws {InvalidArgumentError} where the log does not hold the entry, or a snapshot covers it: what it did is in that.
+   * @param replacement Receives the old entry. If it throws, nothing is changed.
+   * @throws {InvalidArgumentError} if the log lacks the entry, or a snapshot already includes its effect.
    * @throws as `open` does.
    */
   replaceEntry(

@@ -9,19 +9,20 @@ const MAX_U32 = 0xffff_ffff;
 const FRESH: HardState = { term: 0, votedFor: undefined };
 
 /**
- * What a group is after a write: the arithmetic that every storage shares. Pure; `before` is undefined for a new group.
+ * Computes a group's stored state after a write. Pure, and shared by all storages. `before` is undefined for a new
+ * group.
  *
- * Refuses what a correct caller never asks for, so that a fault above the port cannot become a fault on the disk: a gap
- * in the log, a term that falls, a second vote in one term, an entry or snapshot of a term that the hard state has not
- * reached (rules 1, 3 and 14 of docs/safety.md).
+ * Rejects invalid writes, so that a bug above the port cannot corrupt the disk: a gap in the log, a decreasing term, a
+ * second vote in one term, or an entry or snapshot whose term exceeds the hard state's (rules 1, 3 and 14 of
+ * docs/safety.md).
  *
- * @throws {InvalidArgumentError} where `write` contradicts `before`. Nothing may have been written then.
+ * @throws {InvalidArgumentError} if `write` contradicts `before`. The storage must then write nothing.
  */
 export function planGroupWrite(before: StoredGroup | undefined, write: GroupWrite): StoredGroup {
   const { group } = write;
   if (before === undefined) {
     const { snapshot } = write;
-    if (snapshot === undefined) return refuse(write, 'a new group begins with its founding record');
+    if (snapshot === undefined) return refuse(write, 'a new group begins with its initial record');
     before = { group, hardState: FRESH, snapshot, firstIndex: snapshot.index + 1, lastIndex: snapshot.index };
   }
   const hardState = write.hardState ?? before.hardState;
@@ -73,8 +74,8 @@ export function planGroupWrite(before: StoredGroup | undefined, write: GroupWrit
 }
 
 /**
- * The check that needs the log itself: terms never fall along it. `before` is the term of the last entry that the write's
- * truncation leaves, or of the snapshot where it leaves none.
+ * Checks that terms never decrease along the log. `before` is the term of the last entry after the write's truncation,
+ * or of the snapshot if no entry remains.
  *
  * @throws {InvalidArgumentError} as `planGroupWrite` does.
  */
@@ -105,7 +106,7 @@ function checkSnapshot(write: GroupWrite, before: StoredGroup, hardState: HardSt
   ) {
     refuse(write, 'its snapshot record has a number out of range');
   }
-  // Only who joins begins with nobody.
+  // Only a joining node starts with a blank configuration.
   if (index > 0 || !isBlank(next.configuration)) validateConfiguration(next.configuration);
   if (next.index < before.snapshot.index || next.term < before.snapshot.term) {
     refuse(

@@ -6,7 +6,7 @@ import type {
 } from '../model/service-description.js';
 import type { CallContext } from './transport.js';
 
-/** What a method is told beside its request. Its `signal` also fires when the node closes. */
+/** The context of a method call. Its `signal` also fires when the node closes. */
 export type MethodContext = CallContext;
 
 interface RequestRole {
@@ -20,14 +20,14 @@ interface RequestRole {
 export interface UnaryMethod extends MethodDescription, RequestRole {
   readonly kind: 'unary';
   /**
-   * Only a leader answers. Where the method throws a `NotLeaderError`, a host that passes calls on (`HostOptions.forward`) asks the leader
-   * instead, once, and answers what that does. By default the caller is told.
+   * Marks a leader-only method. If it throws `NotLeaderError`, a host with `HostOptions.forward` forwards the call to
+   * the leader once and returns that response. By default the caller gets the error.
    */
   readonly passedOn?: boolean;
   /**
-   * Answers a call, if need be after minutes. The bytes are the method's to keep. What it throws goes to the caller as it is
-   * where it is a `RaftError`: of ours, such as `NotLeaderError`, or the app's own as an `AppError`. Anything else is told as
-   * `INTERNAL`, without its text. Once `signal` has fired nobody waits for the answer any more, and the method is to end.
+   * Handles a call, which may take minutes. The method may keep the request bytes. A thrown `RaftError`, such as
+   * `NotLeaderError` or `AppError`, reaches the caller unchanged. Any other error becomes `INTERNAL`, without its
+   * message. The method should end when `signal` fires.
    */
   handle(request: Uint8Array, context: MethodContext): Promise<Uint8Array>;
 }
@@ -35,8 +35,8 @@ export interface UnaryMethod extends MethodDescription, RequestRole {
 export interface StreamMethod extends MethodDescription, RequestRole {
   readonly kind: 'stream';
   /**
-   * Answers with a sequence. The next item is asked for when the caller has taken the last one, never before: what a method
-   * keeps for a slow reader meanwhile, it has to bound itself. Where the caller goes, `signal` fires and `return` is called.
+   * Returns a stream of responses. The next item is pulled only after the caller has consumed the previous one, so the
+   * method must bound any buffer for a slow reader. If the caller goes away, `signal` fires and `return` is called.
    * Throws as `UnaryMethod.handle` does.
    */
   handle(request: Uint8Array, context: MethodContext): AsyncIterable<Uint8Array>;
@@ -46,28 +46,28 @@ export type MountedMethod = UnaryMethod | StreamMethod;
 
 export interface DuplexMethod extends DuplexDescription {
   /**
-   * Talks with its caller: both sides send when they like, and either may end its half first.
+   * Handles a bidirectional stream. Both sides send at any time, and either may end its half first.
    *
-   * `messages` are the caller's, in order; they end when the caller has no more to say, and each one's bytes are the method's to keep. The
-   * call ends when the answers do, and what the caller still says is dropped. A caller that the method does not read, and a method that the
-   * caller does not read, are stopped after a few hundred KiB.
+   * `messages` yields the caller's messages in order until the caller ends its half. The method may keep their bytes.
+   * The call ends when the responses end, and later messages are dropped. Backpressure pauses either side after a few
+   * hundred unread KiB.
    *
-   * Where the caller goes, its time is over, or the node closes, `signal` fires, `messages` throw the reason, and `return` of the answers is
-   * called. Throws as `UnaryMethod.handle` does.
+   * If the caller goes away, the deadline passes or the node closes, then `signal` fires, `messages` throws the
+   * reason, and `return` is called on the responses. Throws as `UnaryMethod.handle` does.
    */
   handle(messages: AsyncIterable<Uint8Array>, context: MethodContext): AsyncIterable<Uint8Array>;
 }
 
-/** A service of the app, which clients call on the node's own transport, beside the one that every node has. */
+/** An app-defined service, served on the node's transport alongside the built-in one. */
 export interface MountedService extends ServiceDescription {
   readonly methods: Readonly<Record<string, MountedMethod>>;
   readonly duplex?: Readonly<Record<string, DuplexMethod>>;
   /**
-   * Calls and streams of this service that the node works on at once, over all its clients; over it a call is refused as
-   * overloaded, at once. By default 16,384. The transport bounds those of each connection besides.
+   * Maximum concurrent calls and streams of this service, across all clients. Further calls fail immediately as
+   * overloaded. Default: 16,384. The transport also has a limit per connection.
    */
   readonly maxCalls?: number;
 }
 
-/** Services, or what makes them of the host or node that they belong to, before anybody can call them. */
+/** Services, or a factory that builds them from their host or node before any call arrives. */
 export type Mounting<Owner> = readonly MountedService[] | ((owner: Owner) => readonly MountedService[]);

@@ -3,20 +3,20 @@ import { clusterId, groupId, nodeId, storeId } from '../model/ids.js';
 import type { SnapshotTag } from '../model/state.js';
 import type { SnapshotName, SnapshotOwner } from './snapshots.js';
 
-/** Of the longest ids and numbers. */
+/** The length of a tag with the longest ids and numbers. */
 const MAX_BYTES = 32 + 1 + 63 + 1 + 63 + 1 + 32 + 1 + (16 + 1 + 16 + 1 + 32);
 
-/** What a tag names. */
+/** A parsed tag. */
 export interface NamedSnapshot {
   readonly owner: SnapshotOwner;
   readonly name: SnapshotName;
 }
 
 /**
- * The tag of a resource: `cluster/group/node/store/index-term-nonce` as ASCII, about 120 bytes. The one form that all
- * stores here share: a place that is moved, or reached by another way, keeps its tags.
+ * The tag of a resource: `cluster/group/node/store/index-term-nonce` in ASCII, about 120 bytes. All stores share this
+ * form, so tags stay valid if a folder or bucket is moved or accessed differently.
  *
- * @throws {InvalidArgumentError} where a part is not of its form. They become paths and keys, so nothing else gets in.
+ * @throws {InvalidArgumentError} if a part is malformed. The check is strict, because tags become paths and keys.
  */
 export function snapshotTag(owner: SnapshotOwner, name: SnapshotName): SnapshotTag {
   return new TextEncoder().encode(`${snapshotOwnerPath(owner)}/${snapshotFileName(name)}`);
@@ -38,7 +38,7 @@ export function snapshotFileName({ index, term, nonce }: SnapshotName): string {
   return text;
 }
 
-/** Undefined for whatever `snapshotFileName` does not make. */
+/** The inverse of `snapshotFileName`. Returns undefined for any other text. */
 export function parseSnapshotFileName(text: string): SnapshotName | undefined {
   const match = /^(0|[1-9]\d{0,15})-(0|[1-9]\d{0,15})-([0-9a-f]{32})$/.exec(text);
   if (match === null) return undefined;
@@ -47,10 +47,10 @@ export function parseSnapshotFileName(text: string): SnapshotName | undefined {
   return { index, term, nonce: match[3] as string };
 }
 
-/** Undefined for whatever `snapshotTag` does not make. Tags come from logs and from peers: nothing about them is trusted. */
+/** The inverse of `snapshotTag`. Returns undefined for any other bytes: tags from logs and peers are untrusted. */
 export function parseSnapshotTag(tag: SnapshotTag): NamedSnapshot | undefined {
   if (tag.length > MAX_BYTES) return undefined;
-  // Not by a spread, which makes an object for each byte.
+  // A spread would allocate an object for each byte.
   const text = Reflect.apply(String.fromCharCode, undefined, tag) as string;
   const [cluster = '', group = '', node = '', store = '', file = '', ...more] = text.split('/');
   const name = parseSnapshotFileName(file);

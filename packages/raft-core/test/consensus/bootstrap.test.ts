@@ -583,7 +583,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     const mine = { term, accepted: false, prevIndex: 3, hintIndex: 50, hintTerm: 1, committed: true } as const;
     tell(net, 'a', 'd', { type: 'appendReply', ...mine });
     expect(net.node('a').of('stop')).to.have.length(0);
-    expect(net.node('a').of('peerFault').at(-1)?.why).to.include('founded apart');
+    expect(net.node('a').of('peerFault').at(-1)?.why).to.include('separately bootstrapped');
   });
 });
 
