@@ -15,7 +15,7 @@ export function wholeProgram(): Command {
   ]);
 }
 
-/** Runs the command line of this process, whatever it calls. */
+/** Runs the command line of this process, with all commands available. */
 export async function runWhole(): Promise<void> {
   endWithReader();
   await wholeProgram().parseAsync();

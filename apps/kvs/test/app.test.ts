@@ -31,7 +31,7 @@ function error(work: () => unknown): RaftError {
 const NOW = { clusterVersion: CLUSTER_VERSION };
 
 describe('the app', () => {
-  it('rule 20: lets no command into the log of a cluster that is too old for it', () => {
+  it('rule 20: rejects a command that needs a higher cluster version', () => {
     const app = new KvsApp();
     const guard = { name: 'lock', token: 1 };
     const commands: Command[] = [
@@ -63,7 +63,7 @@ describe('the app', () => {
         const others: Uint8Array[] = [];
         let last: Response | undefined;
         for (const [commands, query] of given) {
-          // As they lie in a block of the log, among other bytes.
+          // The payloads are views into a larger buffer, as in a block of the log.
           const block = Buffer.concat(commands.flatMap((c) => [Buffer.from('##'), encodeCommand(c)]));
           let at = 0;
           const views = commands.map((c) => {
@@ -84,7 +84,7 @@ describe('the app', () => {
     );
   });
 
-  it('answers every command that it can read, and lets into the log only what will not be refused as it stands', () => {
+  it('applies every decodable command, and rejects invalid ones before the log', () => {
     fc.assert(
       fc.property(fc.array(arbitrary.command, { maxLength: 10 }), (commands) => {
         const app = new KvsApp();
@@ -105,7 +105,7 @@ describe('the app', () => {
     );
   });
 
-  it('stops at a command that it cannot read, and says where', () => {
+  it('stops at an undecodable command, and names its index', () => {
     const app = new KvsApp();
     const unreadable = Uint8Array.of(0xa0, 0x06, 0x01);
     expect(error(() => app.validate(unreadable, NOW))).to.be.instanceOf(UnknownEntryError);
@@ -115,7 +115,7 @@ describe('the app', () => {
     expect(error(() => app.validate(Uint8Array.of(0x12, 0x7f, 0x00), NOW))).to.be.instanceOf(ProtocolError);
   });
 
-  it('refuses a value over its limit, wherever it stands, and takes one at the limit', () => {
+  it('rejects a value over the limit in any operation, and accepts one at the limit', () => {
     const app = new KvsApp({ maxValueBytes: 10 });
     const large = put('a', 'x'.repeat(11));
     app.validate(encodeCommand(put('a', 'x'.repeat(10))), NOW);
@@ -124,31 +124,31 @@ describe('the app', () => {
       expect(refusal).to.include({ code: 'ENTRY_TOO_LARGE', outcome: 'not_applied', retryable: false });
       expect(refusal.message).to.equal('a value of 11 bytes is over the limit of 10 bytes');
     }
-    // What another member let in is applied all the same: members differ in their limits, never in their states.
+    // A command that another leader accepted is still applied: limits may differ between members, but states may not.
     expect(decodeResponse(app.apply(applied([encodeCommand(large)]))[0]!).result.type).to.equal('put');
   });
 
-  it('refuses a limit that makes no sense', () => {
+  it('rejects an invalid limit', () => {
     for (const maxValueBytes of [0, 1.5, 33 * 1024 * 1024]) {
       expect(() => new KvsApp({ maxValueBytes })).to.throw(InvalidArgumentError, 'maxValueBytes');
     }
   });
 
-  it('answers queries, and refuses what is none', () => {
+  it('serves queries, and rejects bytes that are not a query', () => {
     const app = new KvsApp();
     app.apply(applied([encodeCommand(put('a', '1')), encodeCommand(put('b', '2'))]));
     expect(listing(decodeResponse(app.query(encodeQuery(range('a', '\0')))))).to.deep.equal(['a=1@2', 'b=2@3']);
     expect(error(() => app.query(Uint8Array.of(0x0a, 0x7f, 0x00)))).to.be.instanceOf(ProtocolError);
   });
 
-  it('starts anew from the empty state', async () => {
+  it('resets to the empty state', async () => {
     const app = new KvsApp();
     app.apply(applied([encodeCommand(put('a')), encodeCommand(del('b'))]));
     await app.install(undefined);
     expect(digest(app.store)).to.equal(digest(new KvsApp().store));
   });
 
-  it('starts from a snapshot of another, as it was when the view was taken', async () => {
+  it("installs another app's snapshot, as of the time it was taken", async () => {
     const [app, other] = [new KvsApp(), new KvsApp()];
     app.apply(applied([encodeCommand(put('a', '1')), encodeCommand(put('b', '1'))]));
     const then = digest(app.store);

@@ -54,7 +54,7 @@ describe('three stores in one cluster', function () {
     for (const host of hosts) await host.group('main').read(encodeQuery({ type: 'stats' }), { level });
   }
 
-  it('answer as one store, and are equal in the end', async () => {
+  it('respond as one store, and end with equal states', async () => {
     const puts = await Promise.all(Array.from({ length: 300 }, (_, i) => client.put(`k${i % 100}`, String(i))));
     expect(puts.map(({ revision }) => revision)).to.deep.equal(Array.from({ length: 300 }, (_, i) => i + 2));
     expect(text((await client.get('k7'))!.value)).to.equal('207');
@@ -79,7 +79,7 @@ describe('three stores in one cluster', function () {
     expect(new Set(apps.map(({ store }) => digest(store))).size).to.equal(1);
   });
 
-  it('refuse what can never be applied before it is in the log', async () => {
+  it('reject an invalid command before it enters the log', async () => {
     // The session of the client is an entry of its own.
     await client.put('first', 'v');
     const { lastIndex } = await client.status();
@@ -96,7 +96,7 @@ describe('three stores in one cluster', function () {
     expect((await client.status()).lastIndex).to.equal(lastIndex);
   });
 
-  it('go on under another leader, at the next revision', async () => {
+  it('continue at the next revision under a new leader', async () => {
     await client.put('a', '1');
     const { leader } = await client.status();
     await hosts.find(({ id }) => id === leader)?.close();

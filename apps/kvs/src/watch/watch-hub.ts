@@ -8,11 +8,11 @@ import { Cohort, type Interest, Watch } from './cohort.js';
 import type { WatchedRevision, WatchSink, WatchTerms } from './watch-sink.js';
 import { WatchedChange } from './watched-change.js';
 
-/** Cohorts that are behind stop at multiples of it, where they meet others and go on with them. */
+/** Cohorts that are behind stop at revisions that are multiples of this, so that they can merge there. */
 const MILESTONE = 256;
 /**
- * A step ends with the revision in which it has done so much work. One unit of work is a change that is read, an event
- * that is brought to a watch, or `UNIT_BYTES` of such events.
+ * A step ends after the revision in which it reaches so much work. One unit of work is a change that is read, an event
+ * that is delivered to a watch, or `UNIT_BYTES` of such events.
  */
 const STEP = 4_096;
 const UNIT_BYTES = 256;
@@ -20,18 +20,18 @@ const UNIT_BYTES = 256;
 const ENCODE_WORK = 4;
 /** After so much work, a step pauses within its revision until the next turn of the event loop. */
 const PAUSE = 2 * STEP;
-/** What an event takes beside its key and values, about (bytes). */
+/** The approximate size of an event without its key and values. */
 const EVENT_BYTES = 32;
-/** After so long, others have their turn (milliseconds). */
+/** The time slice, after which the hub yields to the event loop. */
 const SLICE_MS = 5;
-/** So long after a compaction, also one by retention, readers who were behind go on all the same (milliseconds). */
+/** For so long after a compaction, including one by retention, watches that were behind can still catch up. */
 const KEEP_MS = 5_000;
 
 /** The progress of one step of a cohort. */
 class Step {
-  /** The store's, or after a pause that of a view, which does not change. */
+  /** The store's history; after a pause, that of an unchanging view. */
   history: History;
-  /** Since the step began. */
+  /** The work since the step began. */
   work = 0;
   #pauseAt = PAUSE;
   #liveStore: Store | undefined;
@@ -54,55 +54,55 @@ class Step {
 }
 
 /**
- * All watches on one store, from what this node has applied.
+ * Serves all watches on one store, from the state that this node has applied.
  *
- * Nothing is queued for a watch. Changes are read from the store's history, for all watches together that have come to
- * the same revision: for most of them, that is the newest one. A watch whose reader has no room leaves the others, and
- * costs nothing until it has; then it reads the history from where it was, at its own speed, until it meets them again.
+ * No events are queued. Changes are read from the store's history, once for each cohort of watches at the same
+ * revision, which is usually the newest one. Under backpressure a watch leaves its cohort, and costs nothing until it
+ * resumes. It then reads the history from its own position and at its own speed, until it catches up with the others.
  */
 export class WatchHub {
   readonly #store: () => Store;
   readonly #keep: number;
-  /** By the revision that they have come to; those that have waited longest come first. */
+  /** The cohorts by revision. Those that have waited longest come first. */
   readonly #cohorts = new Map<number, Cohort>();
   /** The step under way. Its cohort is not in `#cohorts`, so no watch joins it in the middle of a revision. */
   #current: { readonly cohort: Cohort; readonly step: Stepwise<void> } | undefined;
   /** Views of the store from before its last compactions, with the timers that free them. */
   readonly #former = new Map<Store, NodeJS.Timeout>();
-  /** How many watches wait for their readers, by the revision that they have come to. */
+  /** The number of watches under backpressure, by their revision. */
   readonly #waiting = new Map<number, number>();
-  /** No watch that can go on has come to a lower revision. It saves a search on most writes. */
+  /** A lower bound for the revisions of all watches that can continue. It saves a search on most writes. */
   #slowestBound = Infinity;
-  /** As it was before a compaction of which nobody was told yet. */
+  /** The store before a compaction whose boundary is not recorded yet. */
   #uncompacted: Store | undefined;
   #boundary: Boundary | undefined;
-  /** Watches that end at a revision, and whom to tell. */
+  /** The watches that end at a revision, with their callbacks. */
   readonly #fenced = new Map<Watch, () => void>();
-  /** Watches that have not ended. */
+  /** The number of active watches. */
   #size = 0;
   #isScheduled = false;
   #isNewestsTurn = true;
   /** See `WatchedRevision`. */
   #serial = 0;
 
-  /** What the group can tell of keys that come and go. Undefined for a store without shards. */
+  /** Finds which changes this shard can deliver for keys that move. Undefined for a store without shards. */
   readonly sight: Seer | undefined;
 
-  /** @param keep Milliseconds for which readers may be behind a compaction. */
+  /** @param keep How long compacted history stays available to watches that are behind (milliseconds). */
   constructor(store: () => Store, keep = KEEP_MS, sight?: Seer) {
     this.#store = store;
     this.#keep = keep;
     this.sight = sight;
   }
 
-  /** That of the store. */
+  /** The store's revision. */
   get revision(): number {
     return this.#store().revision;
   }
 
   /**
-   * What such a watch wants of the revision up to which the store is compacted, without what keys were before.
-   * @returns undefined if it does not begin there, or that is not known any more: it is lost when the node ends.
+   * The matching changes of the compacted revision, without previous values.
+   * @returns undefined if the watch does not begin there, or the changes are unknown: a restart loses them.
    */
   boundary({ from, ...terms }: WatchTerms): WatchedRevision | undefined {
     const boundary = this.#knownBoundary;
@@ -115,7 +115,7 @@ export class WatchHub {
     );
   }
 
-  /** The first revision that `boundary` or `begin` tell. */
+  /** The oldest revision that `boundary` or `begin` can deliver. */
   get oldest(): number {
     return this.#knownBoundary?.revision ?? this.#store().compactRevision + 1;
   }
@@ -124,7 +124,7 @@ export class WatchHub {
     return this.#boundary?.revision === this.#store().compactRevision ? this.#boundary : undefined;
   }
 
-  /** Begins a watch. It tells its sink nothing before this turn of the event loop is over. */
+  /** Begins a watch. Its sink is not called in this turn of the event loop. */
   begin(terms: WatchTerms, sink: WatchSink): Watch {
     const watch = new Watch(terms, sink);
     this.#size++;
@@ -138,14 +138,14 @@ export class WatchHub {
     return watch;
   }
 
-  /** What is kept a little longer is for those who were there before. */
+  /** Cancels a watch that needs compacted history. Retained views serve only watches from before the compaction. */
   #refuse(watch: Watch, compactRevision: number): void {
     if (watch.hasEnded) return;
     this.#end(watch);
     watch.sink.compacted(compactRevision + 1);
   }
 
-  /** There is room again for what the watch has not taken. Does nothing if it does not wait. */
+  /** Resumes a watch after backpressure. Does nothing if the watch is not waiting. */
   resume(watch: Watch): void {
     if (!isWaiting(watch)) return;
     this.#countWaiting(watch, -1);
@@ -159,8 +159,8 @@ export class WatchHub {
   }
 
   /**
-   * Ends the watch once everything up to this revision has been taken: what comes later is for others to tell.
-   * @param onReached is told then; not if the watch ends before.
+   * Ends the watch once its sink has taken all changes up to this revision. Another shard delivers the later ones.
+   * @param onReached Called then, unless the watch ends earlier.
    */
   fence(watch: Watch, revision: number, onReached: () => void): void {
     watch.until = revision;
@@ -182,7 +182,7 @@ export class WatchHub {
     this.#size--;
   }
 
-  /** The store has come to another state, or is another one. */
+  /** Call it after the store has changed or was replaced. */
   changed(): void {
     this.#store().beforeRetention(this.#retaining);
     this.#keepBoundary();
@@ -190,8 +190,8 @@ export class WatchHub {
   }
 
   /**
-   * The store is about to give up some of its past. Readers may still be on their way to it, if only from a moment ago: so
-   * it stays there for them a little longer.
+   * Call it before the store compacts history. Watches may be slightly behind, so a view keeps that history for them a
+   * little longer.
    */
   compacting(): void {
     this.#keepBoundary();
@@ -224,7 +224,7 @@ export class WatchHub {
     }
   }
 
-  /** The lowest revision that a watch has come to, of those whose next changes still exist. */
+  /** The lowest revision of the watches whose next changes still exist. */
   #slowest(): number {
     let oldest = this.#store().compactRevision;
     for (const { compactRevision } of this.#former.keys()) oldest = Math.min(oldest, compactRevision);
@@ -292,7 +292,7 @@ export class WatchHub {
     if (this.#former.size > 0) this.#releaseViews();
   }
 
-  /** Every other step is for the newest ones: they do not wait for those who have much to read. */
+  /** Every second step goes to the newest cohort, so that it does not wait for those that are far behind. */
   #next(): Cohort | undefined {
     const { revision } = this;
     let chosen: Cohort | undefined;
@@ -314,7 +314,7 @@ export class WatchHub {
     return store;
   }
 
-  /** Brings the next changes to a cohort. */
+  /** Delivers the next changes to a cohort. */
   *#advance(cohort: Cohort): Stepwise<void> {
     const store = this.#storeFor(cohort.revision);
     this.#cohorts.delete(cohort.revision);
@@ -326,8 +326,8 @@ export class WatchHub {
   }
 
   /**
-   * The changes that follow are gone, or the store is another one that has not come so far. Some of the watches may want
-   * only what is still to come.
+   * Handles a cohort whose next changes are compacted, or that is ahead of a replaced store. Its watches that need
+   * only later revisions continue.
    */
   #rejoin(cohort: Cohort, store: Store): void {
     for (const watch of [...cohort.watches()]) {
@@ -354,7 +354,7 @@ export class WatchHub {
     this.#cohorts.set(cohort.revision, large);
   }
 
-  /** @returns the revision that it came to. Revisions are never split. */
+  /** @returns the revision that the cohort has reached. Revisions are never split. */
   *#read(cohort: Cohort, store: Store): Stepwise<number> {
     const milestone = (Math.floor(cohort.revision / MILESTONE) + 1) * MILESTONE;
     const last = Math.min(store.revision, milestone);
@@ -388,7 +388,7 @@ export class WatchHub {
     }
   }
 
-  /** Brings the changes of one revision to the watches of this range. */
+  /** Delivers the changes of one revision to the watches of this range. */
   *#tell(cohort: Cohort, interest: Interest, revision: number, step: Step): Stepwise<void> {
     const all = this.#revision(revision, interest.found, interest.foundBytes);
     interest.found = [];
@@ -456,7 +456,7 @@ function* encode(
   }
 }
 
-/** Whether the watch has left its cohort until its reader has room. */
+/** Whether the watch has left its cohort because of backpressure. */
 function isWaiting({ hasEnded, isLate, interest }: Watch): boolean {
   return !hasEnded && !isLate && interest === undefined;
 }

@@ -23,46 +23,49 @@ import type { Seer } from './sight.js';
 import { WatchHub } from './watch-hub.js';
 import { WatchStream } from './watch-stream.js';
 
-/** A reader hears at least so often how far its watches are (milliseconds). */
+/** The interval of progress notifications. */
 const NOTICE_MS = 5_000;
 /** Memory that the watches of a node may take: enough for a hundred thousand (bytes). */
 const MAX_BYTES = 128 * 1024 * 1024;
 
-/** A stream of watches, whatever it speaks. */
+/** A watch stream of any API. */
 export interface GroupStream {
-  /** Told when it changes for more than a moment. */
+  /** Set when the node loses or regains contact with a leader. Short losses are not reported. */
   set hasLeader(hasLeader: boolean);
   /** The group does not run here any more, or its replica waits for a repair. */
   fail(error: Error): void;
-  /** Only of a store with shards: see `WatchStream`. */
+  /** Only for a store with shards; see `WatchStream`. */
   place?(isFurther: boolean): void;
 }
 
-/** What a group adds whose keys come and go. */
+/** What the watches of a shard need in addition. */
 export interface ShardSite {
   readonly sight: Seer;
-  /** A query that every state answers, at no cost. */
+  /** A cheap query that every state can serve. */
   readonly probe: Uint8Array;
 }
 
 interface Joined {
   readonly hub: WatchHub;
-  /** Now. */
+  /** The value at the time of the join. */
   readonly hasLeader: boolean;
-  /** The shortest one of the group (milliseconds). */
+  /** The group's minimum election timeout (milliseconds). */
   readonly electionTimeout: number;
   readonly leave: () => void;
-  /** Takes memory for watches, or gives it back. @throws {OverloadedError} if the node has none left: then it takes nothing. */
+  /**
+   * Reserves memory for watches; negative bytes release it.
+   * @throws {OverloadedError} if the node has too little. Nothing is reserved then.
+   */
   readonly reserve: (bytes: number) => void;
 }
 
-/** What is watched of one group. */
+/** The watch state of one group. */
 interface WatchedGroup {
   readonly store: () => Store;
   readonly hub: WatchHub;
   readonly probe: Uint8Array | undefined;
   readonly streams: Set<GroupStream>;
-  /** While there are any. */
+  /** Set while the group has streams. */
   contact: Contact | undefined;
 }
 
@@ -79,8 +82,8 @@ export class WatchService {
   #bytes = 0;
 
   /**
-   * @param keep As `WatchHub` has it.
-   * @param whenReady A promise while native watches of a group have to wait: see `Readiness`.
+   * @param keep See `WatchHub`.
+   * @param whenReady Returns a promise while native watches of a group have to wait; see `Readiness`.
    */
   constructor(keep?: number, whenReady?: (id: GroupId) => Promise<void> | undefined) {
     this.#whenReady = whenReady;
@@ -88,9 +91,9 @@ export class WatchService {
   }
 
   /**
-   * Adds a group, or its state in the place of the former one.
-   * @param store is its state at any time.
-   * @returns what its app is to tell.
+   * Adds a group, or replaces the one with this id.
+   * @param store Returns the group's current state.
+   * @returns the callbacks for the group's app.
    */
   add(id: GroupId, store: () => Store): Pick<KvsAppOptions, 'onChange' | 'onCompaction'> {
     const { hub } = this.#add(id, store);
@@ -129,7 +132,7 @@ export class WatchService {
     this.#groups.delete(id);
   }
 
-  /** The service, for the node whose groups they are. */
+  /** Creates the service to mount on the host of the groups. */
   mount(host: RaftHost): MountedService {
     this.#host = host;
     host.events.on('stopped', ({ group, error }) => this.#failAll(group, error));
@@ -150,7 +153,7 @@ export class WatchService {
   }
 
   /**
-   * Tells a stream what becomes of a group from now on, until it leaves.
+   * Subscribes a stream to the leader changes and failures of a group, until it leaves.
    * @throws {GroupNotFoundError} if the group does not run here.
    * @throws {UnavailableError} if its replica waits for a repair.
    */
@@ -215,7 +218,7 @@ export class WatchService {
     return stream;
   }
 
-  /** @throws {PermissionDeniedError} if the keys are for etcd's users. */
+  /** @throws {PermissionDeniedError} if etcd's users are enabled. */
   #checkOpen(id: GroupId): void {
     const store = this.#groups.get(id)?.store();
     if (store !== undefined) checkOpen(store);
@@ -223,7 +226,7 @@ export class WatchService {
 
   #reserve(bytes: number): void {
     if (bytes > 0 && this.#bytes + bytes > MAX_BYTES)
-      throw new OverloadedError('this node has no room for more watches');
+      throw new OverloadedError('this node has no capacity for more watches');
     this.#bytes += bytes;
   }
 

@@ -3,24 +3,24 @@ import type { WatchedChange } from './watched-change.js';
 
 export interface WatchTerms {
   readonly bounds: Bounds;
-  /** The first revision whose changes are wanted; it may be one to come. */
+  /** The first revision to deliver. It may be in the future. */
   readonly from: number;
   /** Only changes of this kind. */
   readonly only?: 'puts' | 'deletions' | undefined;
 }
 
-/** What a watch wants of one revision. */
+/** The changes of one revision that match a watch. */
 export interface WatchedRevision {
   readonly revision: number;
-  /** In the order in which they were made. Valid during the call that brings them. */
+  /** In the order in which they were made. They are valid only during the call that delivers them. */
   readonly changes: readonly WatchedChange[];
-  /** About what their events take at most, with previous values. */
+  /** An approximate upper bound for the size of their events, with previous values. */
   readonly bytes: number;
-  /** The same number means the same changes, for another watch. */
+  /** Watches that get the same serial get the same changes. */
   readonly serial: number;
 }
 
-/** Whom a watch tells. It must not call the hub from within. */
+/** Receives the events of a watch. Its methods must not call the hub. */
 export interface WatchSink {
   /**
    * What `take` will pass to `WatchedChange.once` for all changes, if it does. The hub encodes a large revision with it
@@ -28,11 +28,10 @@ export interface WatchSink {
    */
   readonly encoder?: ((change: WatchedChange) => unknown) | undefined;
   /**
-   * Brings all that the watch wants of the next revision, or what is left of it.
-   * @returns how many of the changes it has taken. Less than all: there is no room, and the watch waits for
-   * `WatchHub.resume`.
+   * Delivers the matching changes of the next revision, or those that the sink has not taken yet.
+   * @returns how many the sink has taken. Fewer than all means backpressure: the watch waits for `WatchHub.resume`.
    */
   take(revision: WatchedRevision): number;
-  /** The watch has ended: changes that it has not seen are compacted. @param oldest is where one can begin now. */
+  /** A compaction has ended the watch. @param oldest The oldest revision at which a watch can begin. */
   compacted(oldest: number): void;
 }

@@ -11,17 +11,16 @@ import { type Encoder, type EventStream, StreamWatch } from './stream-watch.js';
 import type { WatchHub } from './watch-hub.js';
 import type { WatchedRevision } from './watch-sink.js';
 
-/** Events that wait for their reader, in bytes; the last one may be larger. The rest stays in the history. */
+/** The limit for buffered events; the last event may exceed it. Further changes stay in the history. */
 const ROOM = 64 * 1024;
-/** An answer is sent once it has so many bytes. */
+/** A response is complete once it has so many bytes. */
 const ANSWER_BYTES = 64 * 1024;
-/** What an update, and each watch that it is for, takes. */
+/** The overhead of an update, and of each further watch id in it. */
 const UPDATE_BYTES = 16;
 const ID_BYTES = 4;
 
 const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 
-/** What a stream is told of its node. */
 export interface StreamSite {
   /** A promise if the first request has to wait. If it rejects, the stream fails. */
   whenReady?(group: string): Promise<void> | undefined;
@@ -29,13 +28,13 @@ export interface StreamSite {
   hub(group: string): WatchHub;
   /** Called before each response. @throws {PermissionDeniedError} if the client may not read any more. */
   admit?(): void;
-  /** Takes memory for watches, or gives it back. @throws {OverloadedError} if there is none left. */
+  /** Reserves memory for watches; negative bytes release it. @throws {OverloadedError} if there is not enough. */
   reserve(bytes: number): void;
   /** The stream has ended. */
   onEnd(stream: WatchStream): void;
 }
 
-/** Updates that wait, and what tells whether others get the same. */
+/** A buffered update. `serial` and `encoder` show whether another watch can share it. */
 interface Waiting extends EncodedUpdate {
   readonly ids: number[];
   readonly serial: number;
@@ -52,12 +51,12 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   readonly #site: StreamSite;
   #hub: WatchHub | undefined;
   readonly #watches = new Map<number, StreamWatch>();
-  /** Those that wait for room. */
+  /** The watches that wait because of backpressure. */
   readonly #blocked = new BlockedWatches(() => this.#bytes < ROOM);
-  /** Of the changes for which a watch was blocked last. */
+  /** The serial of the changes on which a watch blocked last. */
   #blockedSerial = 0;
   #updates: Waiting[] = [];
-  /** Of `#updates`. */
+  /** The size of `#updates`. */
   #bytes = 0;
   #reserved = 0;
   #hasLeader: boolean | undefined;
@@ -71,7 +70,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#site = site;
   }
 
-  /** Does what the client asks, until it has no more to say: that ends no watch. Never rejects. */
+  /** Handles requests until the client half-closes the stream, which ends no watch. Never rejects. */
   async listen(messages: AsyncIterable<Uint8Array>): Promise<void> {
     try {
       for await (const bytes of messages) {
@@ -100,7 +99,10 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     for (const { id, credit } of request.credit) this.#watches.get(id)?.grant(credit);
   }
 
-  /** See `StreamWatch.place`. @param isFurther The keys of the group are the same: it has only come further. */
+  /**
+   * Checks again which changes the shard can deliver to each watch.
+   * @param isFurther True if only the revision has advanced, and the shard's ranges are unchanged.
+   */
   place(isFurther: boolean): void {
     for (const watch of [...this.#watches.values()]) if (!isFurther || watch.isWaiting) watch.place();
   }
@@ -122,7 +124,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   put(watch: StreamWatch, watched: WatchedRevision, encoder: Encoder, most: number): number {
     const { revision, changes, serial } = watched;
     const last = this.#updates.at(-1);
-    // What others on the stream get anyway takes no room.
+    // A watch that shares the last update adds only its id to the buffer.
     if (most === changes.length && last?.serial === serial && last.encoder === encoder && !last.more) {
       last.ids.push(watch.id);
       this.#bytes += ID_BYTES;
@@ -171,7 +173,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#serve();
   }
 
-  /** Says how far each watch is, if there is nothing else to say: so the reader knows that nothing is missing. */
+  /** If no update is buffered, sends the revision of each watch. So the client knows that it has missed nothing. */
   notice(): void {
     if (this.#updates.length > 0) return;
     const ids = new Map<number, number[]>();
@@ -190,7 +192,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#serve();
   }
 
-  /** Answers at the end of the turn, so that what it brings leaves together. */
+  /** Responds in a microtask, so that the updates of this turn share one response. */
   #serve(): void {
     if (this.#reader === undefined || this.#isServing) return;
     this.#isServing = true;
@@ -229,7 +231,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
         updates.push(update);
         continue;
       }
-      // Nobody may join what is half sent.
+      // No other watch may share a partly sent update.
       updates.push({ ...update, events: events.slice(0, count), more: true });
       this.#updates[sent] = { ...update, events: events.slice(count), serial: 0 };
       this.#bytes += UPDATE_BYTES + ID_BYTES * (ids.length - 1);

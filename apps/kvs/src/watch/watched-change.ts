@@ -13,13 +13,13 @@ export interface ChangeSource {
 }
 
 /**
- * A change of a key, for all who watch it: what one of them has made of it is there for the others. Valid during the
- * call that brings it.
+ * A change of a key. All its watches share it, and its cached encodings. It is valid only during the call that
+ * delivers it.
  */
 export class WatchedChange {
   readonly #source: ChangeSource;
   readonly #change: LoggedChange;
-  /** What the key was before; it need not have been there. */
+  /** The previous version, which may be a tombstone. */
   readonly #replaced: Version;
   #made: Version | undefined;
   readonly #results = new Map<(change: WatchedChange) => unknown, unknown>();
@@ -43,18 +43,18 @@ export class WatchedChange {
     return this.#replaced.keyBytes;
   }
 
-  /** The key as it is from then on; undefined if it was deleted. */
+  /** The new version; undefined for a deletion. */
   get kv(): KeyValue | undefined {
     const made = this.#version;
     return made === undefined ? undefined : toKeyValue(made);
   }
 
-  /** As it was before, also where that revision is compacted; undefined if it was not there. */
+  /** The previous version, even if its revision is compacted; undefined if the key did not exist. */
   get previous(): KeyValue | undefined {
     return this.#replaced.exists ? toKeyValue(this.#replaced) : undefined;
   }
 
-  /** Those of the leases that `kv` and `previous` name. */
+  /** The aliases for the leases of `kv` and `previous`. */
   get aliases(): LeaseAliases {
     return this.#source.leases.aliases;
   }
@@ -75,7 +75,7 @@ export class WatchedChange {
     return (this.#made ??= this.#source.history.madeBy(this.#change));
   }
 
-  /** What `make` makes of the change, which it does once, whoever asks. */
+  /** Returns `make(this)`, which is computed only once for each function. */
   once<T>(make: (change: WatchedChange) => T): T {
     if (!this.#results.has(make)) this.#results.set(make, make(this));
     return this.#results.get(make) as T;

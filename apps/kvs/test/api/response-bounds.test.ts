@@ -12,7 +12,7 @@ import { Store } from '../../src/state/store.js';
 const LARGE = new Uint8Array(1_000_000);
 
 describe('the bound of a response', () => {
-  it('follows what a key has, and what a recent put may give it', () => {
+  it('follows the size of a key, and of recent puts to it', () => {
     let now = 0;
     const store = Store.empty();
     const bounds = new ResponseBounds(LARGE.length, () => now);
@@ -27,7 +27,7 @@ describe('the bound of a response', () => {
     expect(update('coming')).to.be.below(10_000);
   });
 
-  it('follows what a range has', () => {
+  it('follows the size of a range', () => {
     const store = Store.empty();
     const deletion = (prefix: string): number =>
       new ResponseBounds(LARGE.length).of(deleteKeys({ prefix }, true), store);
@@ -57,7 +57,7 @@ describe('the bound of a response', () => {
     expect(bound).to.be.within(9 * LARGE.length, 12 * LARGE.length);
   });
 
-  it("does not take the first keys for those of etcd's sorted or filtered range", () => {
+  it("does not estimate etcd's sorted or filtered range by its first keys", () => {
     const store = Store.empty();
     execute(store, putKey('a', 'v'));
     execute(store, putKey('b', LARGE));

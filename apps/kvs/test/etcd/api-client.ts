@@ -35,7 +35,7 @@ export class ApiClient implements Disposable {
   readonly #endpoint: string;
   readonly #plain: Client;
   readonly #gzip: Client;
-  /** By user, from its last login. */
+  /** The token of each user's last login. */
   readonly #tokens = new Map<string | undefined, string>();
 
   constructor(endpoint: string) {
@@ -46,7 +46,7 @@ export class ApiClient implements Disposable {
     this.#gzip = new Client(endpoint, credentials.createInsecure(), gzip);
   }
 
-  /** The response, or `{ error }`. Of RangeStream it is all chunks merged, and of other streams the first response. */
+  /** The response, or `{ error }`. For RangeStream it is all chunks merged; for other streams, the first response. */
   async call(request: Request): Promise<Message> {
     const route = request.via === 'json' ? ROUTES[request.method.replace(/.*\./, '')] : undefined;
     const response = await (route === undefined ? this.#overGrpc(request) : this.#overJson(request, route));

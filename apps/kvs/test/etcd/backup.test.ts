@@ -80,7 +80,7 @@ describe("a store in etcd's database", () => {
     expect(past).to.be.above(1_000);
   });
 
-  it('says up to where it is compacted, and which leases there are', async () => {
+  it('has the compacted revision and the leases', async () => {
     const store = storeAfter([
       { type: 'leaseGrant', id: 2 ** 40, ttl: 60_001 },
       { ...put('a'), lease: 2 ** 40 },
@@ -107,7 +107,7 @@ describe("a store in etcd's database", () => {
 
   it('has users without their passwords, in the order of bytes, and does not enable them', async () => {
     const store = Store.empty();
-    // As texts, these two come in the other order.
+    // As strings, these two sort in the opposite order.
     const names = ['\u{1f600}', '\uffee'];
     const machine = { type: 'addUser', user: 'machine', password: null } as const;
     for (const change of [...PEOPLE, ...names.map((name) => addUser(name)), machine, allow('some', 'read', '', '\0')])
@@ -127,7 +127,7 @@ describe("a store in etcd's database", () => {
     expect(buckets.get('authRoles')?.map(([name]) => name)).to.deep.equal(['more', 'some']);
   });
 
-  it('is told once there is no change under way, and up to its last byte', async () => {
+  it('is streamed completely, once no transaction is in progress', async () => {
     const store = storeAfter([put('a')]);
     store.put(bytes('b'), bytes('x'));
     const told: Required<proto.SnapshotResponse.$Properties>[] = [];
@@ -145,7 +145,7 @@ describe("a store in etcd's database", () => {
     expect(told.map(({ remaining_bytes }) => remaining_bytes).slice(-2)).to.deep.equal([0, 0]);
   });
 
-  it('is put in order in many short steps', async () => {
+  it('is sorted in many short steps', async () => {
     const store = largeStore(20_000);
     const work = ChangeList.of(store);
     let steps = 0;
@@ -155,8 +155,8 @@ describe("a store in etcd's database", () => {
   });
 });
 
-describe('an order of numbers', () => {
-  it('is that of their size, and equal ones stay as they were', () => {
+describe('the radix sort', () => {
+  it('sorts by value, and is stable', () => {
     const number = fc.oneof(fc.nat(9), fc.nat(70_000), fc.maxSafeNat());
     fc.assert(
       fc.property(fc.array(number, { maxLength: 200 }), (numbers) => {

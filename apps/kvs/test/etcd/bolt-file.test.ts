@@ -28,7 +28,7 @@ function leaf(id: number, key: string, value: Buffer, flags = 0): Buffer {
   return Buffer.concat([head, Buffer.from(key), value]);
 }
 
-/** A file that our writer cannot make: each meta page leads to an inline bucket `a` with its transaction's number. */
+/** A file that our writer cannot make: each meta page points to an inline bucket `a` with its transaction id. */
 function handMade(pageBytes: number, transactions: readonly [number, number]): Buffer {
   const file = Buffer.alloc(4 * pageBytes);
   for (const [id, transaction] of transactions.entries()) {

@@ -9,10 +9,10 @@ const LEAF = 2;
 /** Keys and values as text with one character for each byte. */
 export type Bucket = readonly (readonly [key: string, value: string])[];
 
-/** Reads a database of bbolt, and complains about what is not as it has to be. It shares nothing with what writes them. */
+/** Reads and validates a bbolt database. It shares no code with the writer. */
 export class BoltReader {
   readonly #file: Buffer;
-  /** Pages that something leads to. */
+  /** The pages that are referenced. */
   readonly #seen = new Set<number>();
   readonly buckets = new Map<string, Bucket>();
 

@@ -5,7 +5,7 @@ import { type BoltBucket, BoltDatabase } from '../../src/etcd/bolt/database.js';
 import type { BoltEntry } from '../../src/etcd/bolt/open-page.js';
 import { type Bucket, BoltReader } from './bolt-reader.js';
 
-/** Uses the same memory for each key, as it may. */
+/** Reuses one buffer for all keys, which the contract allows. */
 function* entriesOf(bucket: Bucket): Generator<BoltEntry> {
   const memory = Buffer.alloc(40_000);
   for (const [key, value] of bucket) {
@@ -61,7 +61,7 @@ describe('a database of bbolt', () => {
     expect((await written({ long })).get('long')).to.deep.equal(long);
   });
 
-  it('has branches above branches where there are many entries', async () => {
+  it('has several levels of branches if there are many entries', async () => {
     const many = numbered(30_000, 'a value');
     expect((await written({ many })).get('many')).to.deep.equal(many);
   });

@@ -75,7 +75,7 @@ describe('more responses at once than a connection may hold', () => {
     expect(new Set(await Promise.all(Array.from({ length: CALLS }, write)))).to.deep.equal(new Set([SIZE]));
   });
 
-  it('are no matter for puts, which wait by flow control if their requests are as many', async () => {
+  it('do not affect puts, whose requests wait by flow control', async () => {
     const request = { key: Buffer.from('put'), value: Buffer.alloc(SIZE) };
     const responses = await Promise.all(Array.from({ length: CALLS }, () => call('Put', request)));
     expect(new Set(responses.map(({ header }) => String(header?.revision))).size).to.equal(CALLS);

@@ -9,7 +9,7 @@ import { ENABLE, PEOPLE } from '../users/support.js';
 
 const DAY = 24 * 60 * 60 * 1000;
 
-/** What matters of a certificate that is valid for so many days from now on. */
+/** The relevant fields of a certificate that expires in so many days. */
 function certificateOf(CN: string, days = 1): PeerCertificate {
   const subject = { CN };
   return { subject, valid_to: new Date(Date.now() + days * DAY).toUTCString() } as unknown as PeerCertificate;
@@ -28,7 +28,7 @@ function callersWith(require: TlsOptions['require']): Callers {
 }
 
 describe('the user that a certificate names', () => {
-  it('counts only where everybody needs a certificate', () => {
+  it('counts only if all clients need a certificate', () => {
     const certificate = certificateOf('alice');
     for (const require of [undefined, 'peers', 'nobody'] as const)
       expect(callersWith(require).userIn({ certificate })).to.equal(undefined);
@@ -38,7 +38,7 @@ describe('the user that a certificate names', () => {
     expect(callers.userIn({ certificate: undefined })).to.equal(undefined);
   });
 
-  it('is there, and the certificate has not expired since the connection began', () => {
+  it('must exist, and the certificate must not have expired since the connection began', () => {
     const callers = callersWith('everybody');
     const userOf = (certificate: PeerCertificate): string => callers.userOf(callers.userIn({ certificate }));
     expect(() => userOf(certificateOf('alice', -1))).to.throw('etcdserver: user name is empty');

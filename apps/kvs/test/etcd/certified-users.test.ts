@@ -9,7 +9,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { etcdctl, skipWithout, type Said, serveEtcd, serveKvs, type Served } from './support.js';
 
-/** Who asks, by its certificate, and what; both servers see it in this order. */
+/** The name in the certificate, and the command. Both servers get the steps in this order. */
 const STEPS: readonly (readonly [name: string, ...args: string[]])[] = [
   ['root', 'put', 'a', 'of before'],
   ['nobody', 'get', 'a'],
@@ -85,7 +85,7 @@ describe("etcd's users with certificates", () => {
     folder.remove();
   });
 
-  it('are those that the certificates name, unless a token says something else', async () => {
+  it('are named by their certificates, unless a token overrides that', async () => {
     for (const [name, ...args] of STEPS) {
       const [ours, theirs] = await Promise.all([as(kvs, name, args), as(etcd, name, args)]);
       expect(ours, `${name}: ${args.join(' ')}`).to.deep.equal(theirs);
@@ -112,7 +112,7 @@ describe("etcd's users with certificates", () => {
       expect(await as(served, 'root', ['auth', 'enable'])).to.include({ code: 0, error: '' });
     const refused = [400, 'etcdserver: user name is empty'];
     for (const served of [kvs, etcd]) expect(await ask(served, '')).to.deep.equal(refused);
-    // There, etcd does not even answer those who have a name.
+    // At the gateway, etcd does not even respond to a client whose certificate has a name.
     expect(await ask(kvs, 'root')).to.deep.equal(refused);
   });
 });

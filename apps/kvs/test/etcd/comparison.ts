@@ -14,7 +14,7 @@ type Both<T> = readonly [ours: T, theirs: T];
 
 /** Sends each request to kvs and to etcd, and fails if they differ in a way that is not known. */
 export class Comparison implements Disposable {
-  /** The stores', as of the last response. */
+  /** The revision of both stores at the last response. */
   revision = 1;
   /** How many requests of each method have succeeded, and how many were refused. */
   readonly counts: Record<string, [number, number]> = {};
@@ -86,9 +86,9 @@ export class Comparison implements Disposable {
     await until(() => this.#logs.every(({ watches }, i) => watches[watch_id]?.length !== lengths[i]), 'the cancel');
   }
 
-  /** Waits until all watches have caught up, and compares what they have brought. */
+  /** Waits until all watches have caught up, and compares their events. */
   async compareWatches(): Promise<void> {
-    // Nobody responds to a progress request while a watch starts in the future.
+    // Neither server responds to a progress request while a watch starts in the future.
     while (this.revision < this.#latestStart) await this.asRoot('KV.Put', { key: Buffer.from('a') });
     const [ours, theirs] = this.#logs;
     const { length } = ours.progress;

@@ -13,7 +13,7 @@ interface Step {
 const ctl = (...args: string[]): Step => ({ args });
 const txn = (...parts: string[]): Step => ({ args: ['txn'], input: `${parts.join('\n\n')}\n\n` });
 
-/** What people do with etcdctl; both servers see them in this order. */
+/** Typical uses of etcdctl. Both servers get them in this order. */
 const STEPS: readonly Step[] = [
   ctl('get', 'nothing'),
   ctl('put', 'a', '1'),
@@ -86,7 +86,7 @@ describe('etcdctl', () => {
     await Promise.all([kvs?.[Symbol.asyncDispose](), etcd?.[Symbol.asyncDispose]()]);
   });
 
-  it('says the same of kvs as of etcd, whichever node it asks', async () => {
+  it('prints the same for every node of kvs as for etcd', async () => {
     for (const [i, { args, input }] of STEPS.entries()) {
       const node = kvs.endpoints[i % kvs.endpoints.length] as string;
       const [ours, theirs] = await Promise.all([etcdctl([node], args, input), etcdctl(etcd.endpoints, args, input)]);
@@ -94,9 +94,9 @@ describe('etcdctl', () => {
     }
   });
 
-  it('watches the same changes, from the past and as they come', async () => {
+  it('watches the same historical and live changes', async () => {
     const prefix = 'watched/';
-    // Both stores are at other revisions: so the first one is found by a key.
+    // The two stores are at different revisions, so the start revision is read from a key.
     const begin = async (endpoints: readonly string[]): Promise<string> => {
       await etcdctl(endpoints, ['put', `${prefix}0`, 'first']);
       const { stdout } = await etcdctl(endpoints, ['get', `${prefix}0`, '-w', 'json']);
@@ -119,7 +119,7 @@ describe('etcdctl', () => {
         const running = endpoints.flatMap((endpoint) => watches.map((args) => new RunningCtl([endpoint], args)));
         const last = new RunningCtl(endpoints, ['watch', prefix, '--prefix', '--rev', revision]);
         try {
-          // Those that begin now have begun when they see a change, however often it takes one.
+          // A watch from now has begun once it sees a change, so the write is repeated until then.
           const late = running.filter((_, i) => i % watches.length === 1);
           await until(async () => {
             await etcdctl(endpoints, ['put', `${prefix}2`, 'begin']);
@@ -178,7 +178,7 @@ describe('etcdctl', () => {
         await run('lease', 'revoke', id);
         await run('get', 'leased/', '--prefix');
         await run('lease', 'grant', '9000000001');
-        // One that nobody renews ends by itself.
+        // A lease that is not renewed expires.
         const short =
           /lease ([0-9a-f]+)/.exec((await etcdctl(endpoints, ['lease', 'grant', '2'])).stdout)?.[1] ?? 'none';
         await etcdctl(endpoints, ['put', 'leased/4', 'd', '--lease', short]);
@@ -190,7 +190,7 @@ describe('etcdctl', () => {
     expect(seen[0]).to.deep.equal(seen[1]);
   });
 
-  it('copies the keys of an etcd, and what changes there from then on', async () => {
+  it('mirrors the keys of an etcd, and its later changes', async () => {
     const put = (key: string, value: string): Promise<Said> =>
       etcdctl(etcd.endpoints, ['put', `mirrored/${key}`, value]);
     await put('1', 'before');
@@ -219,7 +219,7 @@ describe('etcdctl', () => {
     expect(members.stdout.split('\n').filter((line) => line.includes('started'))).to.have.length(3);
   });
 
-  it('compares what the members have, and removes one of them', async () => {
+  it('compares the hashes of the members, and removes a member', async () => {
     const { stdout: hashes } = await etcdctl(kvs.endpoints, ['endpoint', 'hashkv', '-w', 'json']);
     const all = (JSON.parse(hashes) as { HashKV: { hash: number } }[]).map(({ HashKV }) => HashKV.hash);
     expect(all).to.have.length(3);
@@ -237,7 +237,7 @@ describe('etcdctl', () => {
     expect((await etcdctl([first], ['member', 'list'])).stdout).to.not.include('n2');
   });
 
-  it('adds a node that waits for it, by its address alone', async () => {
+  it('adds a waiting node by its address alone', async () => {
     const [first = ''] = kvs.endpoints;
     const port = await freePort();
     const address = `127.0.0.1:${String(port)}`;

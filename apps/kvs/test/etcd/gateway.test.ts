@@ -24,7 +24,7 @@ const REQUESTS: readonly (readonly [string, object])[] = [
     },
   ],
   ['kv/deleterange', { key: of('a'), range_end: of('c'), prev_kv: true }],
-  // Of leases, older clients ask below `kv`.
+  // Older clients use paths under `kv` for leases.
   ['lease/grant', { ID: '7', TTL: '60' }],
   ['kv/put', { key: of('leased'), value: of('5'), lease: '7' }],
   ...['lease/leases', 'kv/lease/leases'].map((path) => [path, {}] as const),
@@ -64,7 +64,7 @@ describe("etcd's API as JSON over HTTP", () => {
       JSON.stringify(json, (name, value: unknown) => (/^(cluster_id|member_id|raft_term)$/.test(name) ? '?' : value)),
     );
 
-  it('is answered as by etcd', async () => {
+  it('responds as etcd does', async () => {
     for (const [path, body] of REQUESTS) {
       const answers = await Promise.all([kvs, etcd].map((served) => ask(served, `/v3/${path}`, body)));
       const [ours, theirs] = await Promise.all(
@@ -74,7 +74,7 @@ describe("etcd's API as JSON over HTTP", () => {
     }
   });
 
-  it('streams what is watched', async () => {
+  it('streams watch events', async () => {
     const [ours, theirs] = await Promise.all(
       [kvs, etcd].map(async (served) => {
         const left = new AbortController();
@@ -91,7 +91,7 @@ describe("etcd's API as JSON over HTTP", () => {
         while (!seen.includes('DELETE')) seen += Buffer.from((await reader?.read())?.value ?? []).toString();
         left.abort();
         const lines = seen.trimEnd().split('\n');
-        // How many changes come together is a matter of time.
+        // How events are grouped depends on timing.
         const results = lines.map((line) => (JSON.parse(line) as { result: { events?: object[] } }).result);
         return [results[0], results.flatMap(({ events }) => events ?? [])];
       }),
@@ -125,7 +125,7 @@ describe("etcd's API as JSON over HTTP", () => {
     );
   });
 
-  it('goes back to no other release, and says so as etcd', async () => {
+  it("rejects a downgrade with etcd's errors", async () => {
     const refusals = {
       'invalid downgrade target version': [{ version: '3.4' }, { action: 'ENABLE', version: '3.4.0' }],
       'wrong downgrade target version format': [{}, { action: 'ENABLE', version: 'x' }],
@@ -150,7 +150,7 @@ describe("etcd's API as JSON over HTTP", () => {
     expect(await hash('hash')).to.not.equal(before);
   });
 
-  it('deletes more keys at once than other changes may', async () => {
+  it('deletes more keys at once than the transaction limit', async () => {
     const [transactions, size] = [320, 128];
     for (let i = 0; i < transactions; i++) {
       const success = Array.from({ length: size }, (_, at) => ({ request_put: { key: of(`many/${i}/${at}`) } }));

@@ -150,7 +150,7 @@ describe('the import of a database of etcd', () => {
       await expectRefusal(ofEtcd({ auth: ENABLED, authUsers: [user] }), 'none has a password');
   });
 
-  it('gives a store of kvs back, without its history', async () => {
+  it('restores a store of kvs, without its history', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(arbitrary.command, { maxLength: 50, size: 'max' }), async (commands) => {
         const inSeconds = (ttl: number): number => 1_000 * Math.ceil(ttl / 1_000);

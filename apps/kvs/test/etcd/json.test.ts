@@ -10,7 +10,7 @@ import { parseJsonValues } from '../../src/json/scan.js';
 const { RangeRequest, TxnRequest, RangeResponse } = proto;
 
 describe("messages of etcd's API as JSON", () => {
-  it('have the names of the .proto file, numbers as texts and bytes in base64, and no defaults', () => {
+  it('have the names of the .proto file, numbers as strings, bytes in base64, and no defaults', () => {
     const header = { cluster_id: 5, member_id: 7, revision: 2 ** 40, raft_term: 0 };
     const kvs = [{ key: Buffer.from('a'), value: new Uint8Array(0), create_revision: 3, lease: -1 }];
     expect(toJson('RangeResponse', { header, kvs, more: false, count: 1 })).to.deep.equal({
@@ -23,7 +23,7 @@ describe("messages of etcd's API as JSON", () => {
     });
   });
 
-  it('are taken in either spelling, with numbers as texts or numbers', () => {
+  it('are accepted in either spelling, with numbers as strings or numbers', () => {
     const expected = { key: Uint8Array.of(97), range_end: Uint8Array.of(0), limit: 5, sort_order: 2, sort_target: 1 };
     const spellings = [
       { key: 'YQ==', range_end: 'AA==', limit: '5', sort_order: 'DESCEND', sort_target: 'VERSION' },
@@ -33,7 +33,7 @@ describe("messages of etcd's API as JSON", () => {
     for (const json of spellings) expect(fromJson('RangeRequest', json)).to.deep.equal(expected);
   });
 
-  it('say where they are wrong', () => {
+  it('are rejected with the name of the invalid field', () => {
     const wrong: readonly (readonly [unknown, string])[] = [
       [[], 'RangeRequest must be an object'],
       ...['ä', 'hello', '1', 'YQ=', 'Y=Q=', 'YWJj=='].map((key) => [{ key }, 'key must be a text of base64'] as const),
@@ -65,7 +65,7 @@ describe("messages of etcd's API as JSON", () => {
     expect(() => fromJson('TxnRequest', { success })).to.throw('only one of request_range and request_delete_range');
   });
 
-  it('mean the same as their bytes', () => {
+  it('are equivalent to their protobuf encoding', () => {
     const bytes = fc.uint8Array({ maxLength: 5 });
     const number = fc.maxSafeInteger();
     const range = fc.record({ key: bytes, limit: number, sort_order: fc.nat(2), count_only: fc.boolean() });

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { PROGRAM } from '../support/program.js';
 
 const MODULE = 'k8s.io/apiserver@v0.37.2';
-/** Those whose tests start etcd. */
+/** The packages whose tests start etcd. */
 const PACKAGES = ['pkg/storage/etcd3', 'pkg/storage/storagebackend/factory', 'pkg/storage/cacher'] as const;
 const SERVER = fileURLToPath(new URL('../../../test/etcd/programs/kubernetes/testserver.go', import.meta.url));
 const DOCUMENT = new URL('../../../../../docs/etcd.md', import.meta.url);
@@ -29,13 +29,13 @@ interface Told {
   readonly Output?: string;
 }
 
-/** Where Go has the module, which it fetches if need be; undefined if there is no Go, or no such module to be had. */
+/** The directory of the Go module, which is fetched if needed; undefined if Go or the module is unavailable. */
 function findModule(): string | undefined {
   const { status, stdout } = spawnSync('go', ['mod', 'download', '-json', MODULE], { encoding: 'utf8' });
   return status === 0 ? (JSON.parse(stdout) as { readonly Dir: string }).Dir : undefined;
 }
 
-/** A copy of the module whose tests start kvs in place of etcd: Go lets nobody change its own. */
+/** Copies the module, since Go's cache is read-only, and makes its tests start kvs instead of etcd. */
 function adapt(module: string, copy: string): void {
   cpSync(module, copy, { recursive: true });
   spawnSync('chmod', ['-R', 'u+w', copy]);
@@ -46,7 +46,7 @@ function adapt(module: string, copy: string): void {
     if (name.endsWith('.go') && name !== 'apf_context.go') rmSync(path.join(flowControl, name));
 }
 
-/** Runs all tests. Those that consist of others count only where they fail by themselves. */
+/** Runs all tests. A test with subtests counts only if it fails by itself. */
 async function run(folder: string): Promise<Outcome> {
   const terms = ['-json', '-p', '1', '-vet=off', '-count', '1', '-timeout', '60m'];
   const child = spawn('go', ['test', ...terms, ...PACKAGES.map((name) => `./${name}`)], {

@@ -113,7 +113,7 @@ function* requests(): Generator<Range> {
 const failureOf = (work: Promise<unknown>): Promise<string> => work.then(() => 'none', String);
 
 describe('a long range of etcd', () => {
-  it('has every order, filter and limit, now and in the past', async () => {
+  it('supports every order, filter and limit, at the current and at earlier revisions', async () => {
     const node = new Node();
     const past = { revision: node.state.revision, records: [...node.state.records()] };
     execute(node.state, { type: 'deleteRange', key: keyOf(100), rangeEnd: keyOf(260), prevKv: false });

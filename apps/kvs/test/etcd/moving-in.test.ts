@@ -116,7 +116,7 @@ describe('a move from etcd to kvs', () => {
     expect(await errorOf('get', 'key/0')).to.include('user name is empty');
   });
 
-  it("goes on above etcd's revision, and calls etcd's history compacted", async () => {
+  it("continues above etcd's revision, and reports etcd's history as compacted", async () => {
     const [endpoint = ''] = endpoints;
     const header = await ask(endpoint, ...ROOT, 'get', 'x', '-w', 'fields');
     expect(Number(/"Revision" : (\d+)/.exec(header)?.[1])).to.be.above(revision);

@@ -17,8 +17,8 @@ interface Answer {
   };
 }
 
-/** Both servers do the same; what they say is compared. */
-describe('locks and elections that the server makes', () => {
+/** Runs each scenario on both servers, and compares the responses. */
+describe('server-side locks and elections', () => {
   let servers: Served[] = [];
 
   before(async function () {
@@ -38,7 +38,7 @@ describe('locks and elections that the server makes', () => {
     return { status: answer.status, body: (await answer.json()) as Answer['body'] };
   }
 
-  /** Has each server do it, whichever node is asked; leases are each server's own. */
+  /** Runs a scenario on each server, at any of its nodes. Lease ids differ between the servers. */
   async function compare(
     act: (ask: (path: string, body: object) => Promise<Answer>, served: Served) => Promise<unknown>,
   ): Promise<unknown> {
@@ -52,7 +52,7 @@ describe('locks and elections that the server makes', () => {
     return ours;
   }
 
-  it('let one after the other have a lock, with the clients that make it themselves', async () => {
+  it('grant a lock in order, and exclude clients that lock on their own side', async () => {
     const said = await compare(async (call, { endpoints }) => {
       const leases = [await call('lease/grant', { TTL: 600 }), await call('lease/grant', { TTL: 600 })];
       const [first = '', second = ''] = leases.map(({ body }) => body.ID ?? '');
@@ -61,7 +61,7 @@ describe('locks and elections that the server makes', () => {
           .replace(BigInt(first).toString(16), 'FIRST')
           .replace(BigInt(second).toString(16), 'SECOND');
       const got = [hidden(await call('lock/lock', { name: of('door'), lease: first }))];
-      // Once more is the same.
+      // A repeated call gets the same key.
       const held = await call('lock/lock', { name: of('door'), lease: first });
       got.push(hidden(held));
       const other = new RunningCtl(endpoints, ['lock', 'door']);
@@ -94,7 +94,7 @@ describe('locks and elections that the server makes', () => {
       .split('\n')
       .filter((line) => line !== '');
 
-  it('elect, and tell who leads', async () => {
+  it('elect a leader, and report it', async () => {
     await compare(async (call, { endpoints }) => {
       const [endpoint = ''] = endpoints;
       const nobody = await call('election/leader', { name: of('boss') });
@@ -126,7 +126,7 @@ describe('locks and elections that the server makes', () => {
     });
   });
 
-  it('forget those who give up', async () => {
+  it('remove a waiter that gives up', async () => {
     const [{ endpoints } = { endpoints: [] }] = servers;
     const [endpoint = ''] = endpoints;
     const { body } = await ask(endpoint, 'lock/lock', { name: of('gate') });

@@ -20,14 +20,14 @@ import {
 
 const PROGRAMS = fileURLToPath(new URL('../../../test/etcd/programs', import.meta.url));
 
-/** Runs a program that uses three nodes of kvs, and kills their leader in the middle; resolves with what it says at its end. */
+/** Runs a client program on three nodes of kvs, and kills their leader midway. Resolves with its final report. */
 async function tellThroughKill<T = Told>(
   kvs: Served,
   command: string,
   args: (endpoints: readonly string[]) => readonly string[],
 ): Promise<T> {
   const leader = await leaderOf(kvs);
-  // Some clients know one address only: not that of the node that dies.
+  // Some clients use only one address, which must not be that of the killed node.
   const endpoints = kvs.endpoints.filter((_, i) => i !== leader);
   const child = spawn(command, args(endpoints), { stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = once(child, 'close');
@@ -58,7 +58,7 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
   after(async () => {
     await kvs?.[Symbol.asyncDispose]();
   });
-  /** The next client finds three nodes again, and nothing of the one before. */
+  /** Gives the next client three nodes again, and an empty store. */
   afterEach(async () => {
     client?.close();
     client = undefined;
@@ -91,7 +91,7 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
         await etcd.put(`count/${n}`).value(n);
         written.push(n);
       } catch {
-        // The one that was under way may have been done or not.
+        // The write in flight may or may not have been applied.
       }
     }
     await killed;

@@ -4,7 +4,7 @@ import { refusal } from '../../src/etcd/errors.js';
 import { Queue, type QueueSite } from '../../src/etcd/queue.js';
 
 describe('the queue of a lock or an election', () => {
-  it('loses a caller that is refused, but not one whose call is repeated under the next leader', async () => {
+  it('removes a rejected caller, but not one whose call is retried under the next leader', async () => {
     const changesAfter = async (error: Error): Promise<number> => {
       let changes = 0;
       const store = { read: () => Promise.reject(error), change: () => Promise.resolve(changes++) };

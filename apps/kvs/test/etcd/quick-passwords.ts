@@ -1,5 +1,4 @@
-// Loaded ahead of a node (node --import), which then hashes passwords in no time: for tests that log in again and again, and ask for
-// something else.
+// A preload (node --import) that makes password hashing instant, for tests that log in often but test something else.
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 

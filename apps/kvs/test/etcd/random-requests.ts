@@ -18,7 +18,7 @@ type Drawn = readonly [method: string, message: Message];
 export const MANY = Array.from({ length: 640 }, (_, i) => Buffer.from(`m/${String(i).padStart(3, '0')}`));
 const LETTERS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l'];
 const SORT_TARGETS = ['KEY', 'KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'];
-/** Numbers beyond 2^53 are texts. */
+/** Numbers beyond 2^53 are strings. */
 const [LEAST, GREATEST] = [String(-(2n ** 63n)), String(2n ** 63n - 1n)];
 const LEASES = [1, 2, '7587869141234567891', GREATEST];
 /** Ranges of permissions; the last two are empty. No two begin alike: see "Permissions" in docs/etcd.md. */
@@ -39,7 +39,7 @@ export const ROLES = ['red', 'green', 'blue'];
 /** Draws requests of etcd's API. Many are refused: revisions lie in the future or are compacted, leases are gone. */
 export class RandomRequests {
   readonly #random: Random;
-  /** The store's, as of the last response. */
+  /** The store's revision at the last response. */
   revision = 1;
 
   constructor(random: Random) {
@@ -55,7 +55,7 @@ export class RandomRequests {
     return this.#request(draw < 90 ? this.#ofCluster() : this.#ofUsers());
   }
 
-  /** Somebody without a token, root, or mostly a user. */
+  /** Usually a user; sometimes root, or a caller without a token. */
   user(): string {
     return this.#chance(0.05) ? 'nobody' : this.#random.pick(['root', ...USERS]);
   }

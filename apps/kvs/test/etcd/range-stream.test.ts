@@ -65,7 +65,7 @@ describe('a range of etcd as a stream', () => {
   const keysOf = (chunks: readonly Chunk[]): string =>
     chunks.flatMap(({ kvs: found }) => (found ?? []).map(({ key }) => Buffer.from(key ?? '').toString())).join('');
 
-  it('comes in pages of one revision, and says at its end what is of the whole range', async () => {
+  it('comes in pages of one revision, with the header and count in the last one', async () => {
     const chunks = await ask({}, () => put('bb', Buffer.from('new')));
     expect(chunks).to.have.length.above(1);
     expect(keysOf(chunks)).to.equal('abc');
@@ -99,7 +99,7 @@ describe('a range of etcd as a stream', () => {
     expect(json.kvs.map(({ key }) => atob(key)).join('')).to.equal(keys);
   });
 
-  it('refuses what needs all keys before the first one, and what every range refuses', async () => {
+  it('rejects sorting, filters and invalid ranges', async () => {
     const codeOf = (request: object): Promise<unknown> =>
       ask(request).then(
         () => 'none',

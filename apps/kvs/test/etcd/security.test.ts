@@ -42,7 +42,7 @@ describe("callers of etcd's API", () => {
     folder.remove();
   });
 
-  it('show a token as their password, and may do what its role allows', async () => {
+  it('log in with a token as their password, and get its role', async () => {
     expect(await as(`writer:${writer.token}`, 'put', 'a', '1')).to.include({ code: 0 });
     expect((await as(`reader:${reader.token}`, 'get', 'a')).stdout).to.equal('a\n1\n');
     expect((await as(`reader:${reader.token}`, 'put', 'a', '2')).error).to.include('etcdserver: permission denied');
@@ -52,7 +52,7 @@ describe("callers of etcd's API", () => {
     expect((await as(`writer:${writer.token}`, 'defrag')).code).to.not.equal(0);
   });
 
-  it('show it to the gateway as a header', async () => {
+  it('send the token to the gateway in a header', async () => {
     const ask = async (headers: Readonly<Record<string, string>>): Promise<[number | undefined, string]> => {
       const url = `https://${kvs?.endpoints[0] ?? ''}/v3/kv/range`;
       const response = await new Promise<IncomingMessage>((resolve, reject) => {

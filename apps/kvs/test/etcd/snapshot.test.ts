@@ -17,7 +17,7 @@ describe("etcd's snapshots", () => {
   const folder = makeDataFolder(undefined, 'etcd-snapshot');
   let kvs: Served;
   let asked = 0;
-  /** Asks one node after the other. */
+  /** Uses the nodes in turn. */
   const run = async (...args: readonly string[]): Promise<string> => {
     const { code, stdout, error } = await etcdctl([kvs.endpoints[asked++ % kvs.endpoints.length] ?? ''], args);
     expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
@@ -44,7 +44,7 @@ describe("etcd's snapshots", () => {
     folder.remove();
   });
 
-  it('are taken of kvs, and an etcd goes on with all that was in it', async () => {
+  it('are taken from kvs, and restored completely in etcd', async () => {
     for (let i = 0; i < 12; i++) await run('put', `key/${String(i % 8)}`, `${String(i)} `.repeat(i ** 4));
     await run('del', 'key/3', 'key/5');
     await run('compaction', '9');
@@ -85,7 +85,7 @@ describe("etcd's snapshots", () => {
   it('hold one revision, whatever is written while they are read', async () => {
     const post = (method: string, request?: object): Promise<Response> =>
       fetch(`http://${kvs.endpoints[0] ?? ''}/v3/${method}`, { method: 'POST', body: JSON.stringify(request) ?? null });
-    // More than what lies between the two of them.
+    // More than the buffers between server and client hold.
     const value = 'x'.repeat(2 ** 20);
     for (let i = 0; i < 12; i++) await post('kv/put', { key: btoa(`large/${String(i)}`), value });
     const put = (): Promise<Response> => post('kv/put', { key: btoa('changed'), value: btoa('x') });

@@ -64,7 +64,7 @@ async function serve(
   }
 }
 
-/** The number of the node that leads, as it says itself. @throws if there is none. */
+/** The index of the node that reports that it leads. @throws if there is none. */
 export async function leaderOf({ endpoints }: Served, token?: string): Promise<number> {
   const headers = token === undefined ? {} : { authorization: token };
   for (const [i, endpoint] of endpoints.entries()) {
@@ -75,14 +75,16 @@ export async function leaderOf({ endpoints }: Served, token?: string): Promise<n
   throw new Error('no node leads');
 }
 
-/** How many numbers a client writes, one after the other, while the leader is killed; the programs in `programs` know it too. */
+/**
+ * How many numbers a client writes in sequence while the leader is killed. The clients in `programs` assume it too.
+ */
 export const WRITES = 80;
 
-/** What became of them. */
+/** A client's report of those writes. */
 export interface Told {
-  /** Those that were acknowledged. */
+  /** The acknowledged numbers. */
   readonly written: readonly number[];
-  /** What its watch has told. */
+  /** The numbers that the client's watch received. */
   readonly seen: readonly number[];
 }
 
@@ -96,7 +98,7 @@ interface ServeTerms {
   readonly scheme?: string;
   /** Modules that each node loads first. */
   readonly preloads?: readonly URL[];
-  /** Asks a node something that it answers once it serves. */
+  /** A request that succeeds once the node serves. */
   readonly ready?: (endpoint: string) => Promise<Said>;
 }
 
@@ -118,7 +120,7 @@ export function serveKvs(nodes: number, more: readonly string[] = [], terms: Ser
 }
 
 interface EtcdTerms extends ServeTerms {
-  /** That there is already; left out: a new one. */
+  /** An existing directory. Default: a new one. */
   readonly dataDir?: string;
   /** By default the one that is installed. */
   readonly program?: string;
@@ -142,11 +144,11 @@ export function serveEtcd(more: readonly string[] = [], terms: EtcdTerms = {}): 
 export interface Said {
   readonly code: number | null;
   readonly stdout: string;
-  /** What is wrong, without the client's own log. */
+  /** The error message, without the client's own log. */
   readonly error: string;
 }
 
-/** Runs etcdctl, which reads this text. */
+/** Runs etcdctl with this text as its standard input. */
 export function etcdctl(endpoints: readonly string[], args: readonly string[], input = ''): Promise<Said> {
   return new Promise((resolve, reject) => {
     // It gives up after two to five seconds, which a busy machine may need.
@@ -165,13 +167,13 @@ export function etcdctl(endpoints: readonly string[], args: readonly string[], i
         .join('\n');
       resolve({ code, stdout, error });
     });
-    // One that has ended already reads nothing.
+    // The process may have exited already.
     child.stdin.on('error', () => undefined);
     child.stdin.end(input);
   });
 }
 
-/** An etcdctl that goes on until it is told to end, such as `watch`. */
+/** An etcdctl that runs until it is stopped, such as `watch`. */
 export class RunningCtl implements AsyncDisposable {
   stdout = '';
   hasEnded = false;

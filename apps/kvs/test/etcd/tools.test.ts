@@ -53,7 +53,7 @@ describe("tools at the port of etcd's API", () => {
     await kvs[Symbol.asyncDispose]();
   });
 
-  it('see that it serves, once and from then on', async () => {
+  it('check and watch its health', async () => {
     const health = open(service);
     const check = (name: string): Promise<object> =>
       new Promise((resolve, reject) => {
@@ -73,7 +73,7 @@ describe("tools at the port of etcd's API", () => {
   });
 
   for (const version of ['v1', 'v1alpha']) {
-    it(`are told of all services by reflection ${version}, and can call them`, async () => {
+    it(`find all services by reflection ${version}, and can call them`, async () => {
       const folder = path.dirname(createRequire(import.meta.url).resolve('@grpc/reflection/package.json'));
       const file = path.join(folder, `build/proto/grpc/reflection/${version}/reflection.proto`);
       const name = `grpc.reflection.${version}.ServerReflection`;
@@ -124,9 +124,9 @@ describe("tools at the port of etcd's API", () => {
     for (const version of Object.values(versions)) expect(version).to.match(/^\d+\.\d+\.\d+$/);
   });
 
-  it('may send a body that nobody asks for, as Patroni does', async () => {
+  it('may send a body with a GET, as Patroni does', async () => {
     const { port, hostname } = new URL(`http://${kvs.endpoints[0]!}`);
-    // fetch refuses to.
+    // fetch does not allow a body with a GET.
     const asked = request({ port, hostname, path: '/version', headers: { 'content-length': 2 } }).end('{}');
     const [answer] = (await once(asked, 'response')) as [IncomingMessage];
     answer.resume();

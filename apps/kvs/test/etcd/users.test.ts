@@ -11,7 +11,7 @@ import { etcdctl, skipWithout, leaderOf, RunningCtl, type Said, serveEtcd, serve
 const ROOT = ['--user', 'root:rootpw'];
 const ALICE = ['--user', 'alice:pw'];
 
-/** What people do with users and roles; both servers see it in this order. */
+/** Typical uses of users and roles. Both servers get them in this order. */
 const STEPS: readonly (readonly string[])[] = [
   ['auth', 'enable'],
   ['user', 'add', 'alice:pw'],
@@ -93,7 +93,7 @@ function comparable({ code, stdout, error }: Said): Said {
   return { code, stdout: stdout.replaceAll(own, '$1?'), error };
 }
 
-/** What the gateway says. */
+/** Posts a request to the gateway, and returns its response. */
 async function ask(endpoint: string, path: string, request: object, token?: string): Promise<Record<string, unknown>> {
   const headers = token === undefined ? {} : { authorization: token };
   const answer = await fetch(`http://${endpoint}/v3/${path}`, {
@@ -107,7 +107,7 @@ async function ask(endpoint: string, path: string, request: object, token?: stri
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 describe('administrators of the access file', () => {
-  it('get in where the password of root is lost, and others of the file do not', async function () {
+  it('keep access if the password of root is lost, unlike the other tokens of the file', async function () {
     skipWithout(this, 'etcdctl');
     const folder = makeDataFolder(undefined, 'etcd-users');
     const [ops, writer] = [createToken('ops', 'admin', Infinity), createToken('writer', 'write', Infinity)];
@@ -156,7 +156,7 @@ describe("etcd's users and roles", () => {
     await kvs?.[Symbol.asyncDispose]();
   });
 
-  it('are managed and obeyed as by etcd, whichever node is asked', async () => {
+  it('are managed and enforced as in etcd, at every node', async () => {
     await using etcd = await serveEtcd();
     for (const [i, args] of STEPS.entries()) {
       const [ours, theirs] = await Promise.all([etcdctl([at(i)], args), etcdctl(etcd.endpoints, args)]);
@@ -188,7 +188,7 @@ describe("etcd's users and roles", () => {
       await must(...ROOT, 'user', 'grant-role', 'alice', 'some');
     });
 
-    it('close the own API of kvs, which has no users', async () => {
+    it('close the native API, which has no users', async () => {
       // Patroni asks for these before it logs in.
       const { members } = (await ask(at(0), 'cluster/member/list', {})) as { members: { peerURLs: [string] }[] };
       const endpoints = members.map(({ peerURLs: [url] }) => url).join();
@@ -207,7 +207,7 @@ describe("etcd's users and roles", () => {
       expect(await must(...ALICE, 'get', 'mine/1', '--print-value-only')).to.equal('seen\n');
     });
 
-    it('keep leases from those who may not change their keys', async () => {
+    it('deny a lease to users that may not write its keys', async () => {
       const id = /lease ([0-9a-f]+)/.exec(await must(...ROOT, 'lease', 'grant', '600'))?.[1] ?? 'none';
       await must(...ROOT, 'put', 'others', 'x', '--lease', id);
       for (const args of [
@@ -225,7 +225,7 @@ describe("etcd's users and roles", () => {
       await must(...ALICE, 'lease', 'list');
     });
 
-    it('let only root compact, and tell strangers no status', async () => {
+    it('let only root compact, and deny the status to anonymous callers', async () => {
       expect((await etcdctl(kvs.endpoints, [...ALICE, 'compact', '2'])).error).to.include('permission denied');
       await must(...ROOT, 'compact', '2');
       for (const path of ['maintenance/status', 'maintenance/alarm'])
@@ -237,13 +237,13 @@ describe("etcd's users and roles", () => {
       expect(status).to.equal(400);
     });
 
-    it('let leases end by themselves', async () => {
+    it('let leases expire', async () => {
       const id = /lease ([0-9a-f]+)/.exec(await must(...ALICE, 'lease', 'grant', '2'))?.[1] ?? 'none';
       await must(...ALICE, 'put', 'mine/short', 'x', '--lease', id);
       await until(async () => (await must(...ALICE, 'get', 'mine/short')) === '', 'the lease ends');
     });
 
-    it('take a token on every node, also after the leader was killed and all were started again', async () => {
+    it('accept a token on every node, also after the leader is killed and all nodes restart', async () => {
       const login = { name: 'alice', password: 'pw' };
       const { token: first } = (await ask(at(0), 'auth/authenticate', login)) as { token: string };
       const leader = await leaderOf(kvs, first);

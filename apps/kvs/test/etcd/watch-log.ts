@@ -3,7 +3,7 @@ import type { ApiClient } from './api-client.js';
 import { plain } from './comparable.js';
 import type { Message } from './random-requests.js';
 
-/** A stream of watches, and what it has brought. How events are grouped into responses depends on timing. */
+/** Records the responses of a watch stream. How events are grouped into responses depends on timing. */
 export class WatchLog implements Disposable {
   /** By watch id: its events, and the responses that create and end it. */
   readonly watches: Record<string, Message[]> = {};
@@ -29,7 +29,7 @@ export class WatchLog implements Disposable {
   #take({ events, fragment, ...response }: Message): void {
     const { watch_id, created, canceled, header, compact_revision } = response;
     if (events.length === 0 && !created && !canceled) {
-      // A notice for one watch comes by the clock.
+      // Progress notifications for a single watch depend on the clock.
       if (watch_id === -1) this.progress.push(header);
       return;
     }
