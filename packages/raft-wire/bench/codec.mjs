@@ -26,7 +26,7 @@ function rate(run) {
 
 function report(name, messages, encode, decode) {
   const bytes = encode();
-  // A decoder owns what it gets, so each run gets the same bytes, which nothing writes to.
+  // The decoder takes ownership of its input but never writes to it, so all runs can share it.
   const encoded = rate(encode) * messages;
   const decoded = rate(() => decode(bytes)) * messages;
   const k = (n) => `${Math.round(n / 1000)} k/s`.padStart(10);

@@ -1,4 +1,4 @@
-/** Gives so many bytes to write to. They need not be zero. */
+/** Allocates `size` writable bytes, which need not be zeroed. */
 export type Allocate = (size: number) => Uint8Array;
 
 export const allocateNew: Allocate = (size) => new Uint8Array(size);

@@ -3,10 +3,10 @@ import { ENTRY_HEADER_BYTES } from '../model/entry.js';
 import { CorruptionError, UnknownEntryError } from '../model/errors.js';
 import { readU64 } from '../model/u64.js';
 
-/** An entry as it is stored, or a place where there ought to be one. */
+/** A stored entry, or a gap where one is expected. */
 export interface InspectedEntry {
   readonly index: number;
-  /** Undefined where there is no entry at all. Not to be relied upon where there is a problem. */
+  /** Undefined if the entry is missing. Unreliable if `problem` is set. */
   readonly header:
     | {
         readonly term: number;
@@ -16,33 +16,30 @@ export interface InspectedEntry {
         readonly sequence: number;
       }
     | undefined;
-  /** As it is stored, header included. */
+  /** The stored bytes, including the header. */
   readonly bytes: Uint8Array;
-  /** Why it is none that a log may hold, for people; undefined for a sound entry. */
+  /** Why the entry is invalid, in human-readable form. Undefined for a valid entry. */
   readonly problem: string | undefined;
 }
 
 const NOTHING = new Uint8Array(0);
 
-/**
- * Judges the stored entries of one group in order, sound or not: where opening a store would end at the first problem, this
- * goes on behind it.
- */
+/** Checks the stored entries of one group in order. Unlike opening a store, it continues after a problem. */
 export class StoredEntries {
   #next: number;
   #term = 0;
 
-  /** @param from The first entry that is looked at. */
+  /** @param from The first index to check. */
   constructor(from: number) {
     this.#next = from;
   }
 
-  /** The entry behind the last one that was judged. */
+  /** The next expected index. */
   get next(): number {
     return this.#next;
   }
 
-  /** What ought to be there, up to the one before `to`: nothing where nothing is missing. */
+  /** Reports the gap before index `to`, if there is one. */
   missing(to: number): InspectedEntry[] {
     const from = this.#next;
     if (from >= to) return [];
@@ -51,7 +48,7 @@ export class StoredEntries {
     return [{ index: from, header: undefined, bytes: NOTHING, problem }];
   }
 
-  /** @param bytes As they are stored; they become a part of what is returned. */
+  /** @param bytes The stored bytes. The result retains them. */
   judge(index: number, bytes: Uint8Array): InspectedEntry {
     const header = headerOf(bytes);
     const before = this.#term;
@@ -60,7 +57,7 @@ export class StoredEntries {
     try {
       const term = EntryBatch.decode(index, bytes).term(index);
       if (term < before) return { ...found, problem: `it has term ${term} after term ${before}` };
-      // The term of a damaged entry says nothing about those behind it.
+      // Track only the terms of valid entries.
       this.#term = term;
       return { ...found, problem: undefined };
     } catch (error) {
@@ -69,14 +66,14 @@ export class StoredEntries {
     }
   }
 
-  /** The storage gives no more, and there was more, or may have been. */
+  /** Reports that the remainder of the log cannot be read. */
   unreadable(why: string): InspectedEntry {
     const problem = `it cannot be read, nor what follows it: ${why}`;
     return { index: this.#next, header: undefined, bytes: NOTHING, problem };
   }
 }
 
-/** Stored entries in a row, cut where their lengths say; what cannot be cut is the last piece. Views of the bytes. */
+/** Splits packed entries into views by their length fields. An unparsable remainder becomes the last piece. */
 export function cutEntries(bytes: Uint8Array): Uint8Array[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const pieces: Uint8Array[] = [];

@@ -12,91 +12,91 @@ import type {
   StreamRequest,
 } from '../model/service.js';
 
-/** Who is at the other end of a peer connection, as its handshake said. */
+/** The identity of a peer, from its handshake. */
 export interface PeerIdentity {
   readonly node: NodeId;
   readonly store: StoreId;
-  /** Drawn at each start of a host: tells a restarted peer from its former self. */
+  /** Generated at each start of a host, so that a restart can be detected. */
   readonly incarnation: number;
   /** Range of cluster versions that the peer's build understands. */
   readonly clusterVersionMin: number;
   readonly clusterVersionMax: number;
-  /** Largest message that the peer receives, as its `TransportCapabilities` say. Undefined where it does not tell. */
+  /** The largest message that the peer accepts, from its `TransportCapabilities`. Undefined if not reported. */
   readonly maxMessageBytes?: number;
-  /** Its build knows groups at rest (see `HostBeat`). Nobody rests on the word of one that does not say so. */
+  /** Whether the peer supports quiescent groups (see `HostBeat`). Otherwise no group rests with it. */
   readonly rests?: boolean;
-  /** Its build knows `PeerRequest`. No request is sent to a peer that does not say so. */
+  /** Whether the peer supports `PeerRequest`. Otherwise none is sent to it. */
   readonly responds?: boolean;
   /**
-   * Earlier starts of its store, at most 16 integers from 0 to 2^53 - 1. They tell the store from an old copy of it.
-   * A transport carries them unchanged, also an empty list. Absent if the peer keeps no history.
+   * Earlier starts of the peer's store, used to detect old copies: at most 16 integers from 0 to 2^53 - 1. A transport
+   * carries them unchanged, even an empty list. Absent if the peer keeps no history.
    */
   readonly history?: readonly number[];
 }
 
-/** What the host tells its transport about itself; the content of its handshakes. */
+/** The host's identity, which its transport sends in handshakes. */
 export interface LocalIdentity extends PeerIdentity {
   readonly cluster: ClusterId;
 }
 
-/** What accompanies a call from a client. */
+/** The context of a client call. */
 export interface CallContext {
   /** Fires when the caller gave up, its connection broke, or its deadline passed. */
   readonly signal: AbortSignal;
-  /** Milliseconds that the caller still waits; undefined where it named no deadline. */
+  /** Milliseconds until the caller's deadline. Undefined if there is none. */
   readonly remaining: number | undefined;
-  /** W3C `traceparent`, where the caller sent one. */
+  /** W3C `traceparent`, if the caller sent one. */
   readonly traceparent: string | undefined;
-  /** W3C `tracestate`, where one came with it. Absent also where the transport does not carry it. */
+  /** W3C `tracestate`, if the caller sent one and the transport carries it. */
   readonly tracestate?: string | undefined;
-  /** The caller's bearer credential, where it sent one. Never logged. */
+  /** The caller's bearer credential, if any. Never logged. */
   readonly credential: string | undefined;
-  /** Another node has passed the call on: it is not passed on again. */
+  /** Whether another node forwarded the call. It is not forwarded again. */
   readonly forwarded: boolean;
-  /** Whether this process itself asks, and no client. Default: no. */
+  /** Whether the call comes from this process instead of a client. Default: false. */
   readonly isLocal?: boolean;
-  /** Where the caller is, for people; undefined where the transport does not say. */
+  /** The caller's address for display, if the transport reports it. */
   readonly remote?: string | undefined;
   /**
-   * Undefined: there is room for an answer on the caller's connection. Else work for it had better wait until the promise resolves, and ask
-   * again then. Left out where the transport does not say.
+   * Optional backpressure. Returns undefined if the connection can accept a response. Otherwise await the promise and
+   * check again before producing the response.
    */
   room?(): Promise<void> | undefined;
 }
 
 /**
- * What a transport reports. The handlers are called from the event loop, never from within a call into the transport,
- * never before `start` or after `close` has resolved, and do not throw.
+ * The callbacks of a transport. They are called from the event loop, never from within a call into the transport, and
+ * never before `start` or after `close` has resolved. They do not throw.
  */
 export interface TransportHandlers {
   /**
-   * Services of the app, beside the one that every node has. Requests for them come through `onCall` and `onStream` like all
-   * others, so a transport need not look here; one that other programs speak, such as gRPC, offers them under their own names.
+   * The app's mounted services. Their requests use `onCall` and `onStream` like all others, so a transport may ignore
+   * this. A standard protocol such as gRPC uses it to expose them under their own names.
    */
   readonly services?: readonly ServiceDescription[];
   /**
-   * The role that a request needs here, where apps and services have a say. Absent: what `roleOf` says of it.
+   * The role that a request needs, taking apps and services into account. Default: the exported `roleOf`.
    * @throws {RaftError} for a request that no role could make.
    */
   roleOf?(request: AnyRequest): AccessRole;
   /**
-   * Messages of one peer in the order of their classes' queues. Entry batches, and chunks of snapshots, own their bytes or
-   * share a block that nothing else writes to. Entry batches are verified; a chunk is its receiver's to verify. What a newer build
-   * wrote, and this one cannot read, is told as `NotUnderstood`.
+   * Delivers a peer's messages, in order within each class. Entry batches and snapshot chunks own their bytes or share
+   * an immutable block. Batches are already verified, but the receiver must verify chunks. Unreadable content from a
+   * newer build arrives as `NotUnderstood`.
    */
   onMessages(from: PeerIdentity, envelopes: readonly ReceivedEnvelope[]): void;
   /**
-   * Whether the cluster has bound this very store to the peer's id. Two nodes may answer to one id, where clusters are mixed up: a connection with
-   * the one that is known is not given up for one with another, and takes the place of it. Absent: nobody is known.
+   * Whether the cluster has bound this store to the peer's id. If clusters are mixed up, two nodes may claim one id. A
+   * connection to the bound store then always wins over the other. If absent, no store counts as bound.
    */
   knows?(peer: PeerIdentity): boolean;
-  /** A connection to the peer has passed its handshake. Also called when a new one replaces an old one, after `onPeerDown`. */
+  /** A connection has completed its handshake. If it replaces an old one, `onPeerDown` is called first. */
   onPeerUp(peer: PeerIdentity): void;
-  /** The peer's connection has closed: with a reason for people. */
+  /** The peer's connection has closed, with a human-readable reason. */
   onPeerDown(peer: PeerIdentity, reason: string): void;
   /**
-   * Optional to call: a node did not answer at the address of `setPeers`, and did at this one, which it says is its own. Peers tell
-   * it of this node too.
+   * Optional to call: a node did not respond at its `setPeers` address, but did at this one, which it advertises.
+   * Peers may also report this about the local node.
    */
   onFound?(node: NodeId, address: string): void;
   /** Optional to call: a node of another cluster has responded at the address of `node`. Called at each such dial. */
@@ -112,24 +112,24 @@ export interface TransportHandlers {
    * is in the other one's `history`. May be called again at each dial.
    */
   onOriginalRunning?(peer: NodeId): void;
-  /** Messages that were dropped because a bounded queue was full, or no connection was there. */
+  /** Messages were dropped because a queue was full or there was no connection. */
   onDropped(peer: NodeId, messages: number): void;
   /** A connection was refused, or a dial failed: for events and logs. */
   onRefused(reason: string, remote: string): void;
   /**
-   * Answers a client's call; a rejection with a `RaftError` goes to the caller as it is. The payload of a write or a
-   * query is copied before this returns, so it may be a view of what was received. `answererOf` asks without a promise.
+   * Handles a client's call. A `RaftError` rejection reaches the caller unchanged. The payload of a write or query is
+   * copied before this returns, so it may be a view of the receive buffer. `answererOf` gives a callback form.
    */
   onCall(request: ServiceRequest, context: CallContext): Promise<ServiceResponse>;
   /**
-   * Answers a client's call with a sequence. The transport asks for the next item only when there is room on the
-   * connection, and calls `return` when the client has gone.
+   * Handles a streaming call. The transport pulls the next item only when the connection has capacity, and calls
+   * `return` when the client has gone.
    */
   onStream(request: StreamRequest, context: CallContext): AsyncIterable<StreamItem>;
   /**
-   * Answers a call that streams both ways. What was said of `onStream` is so here too. `messages` ends with the caller's half; where the call
-   * is over before, it throws why. The transport takes no more from the caller than a bounded number of bytes that nobody has read
-   * yet, and keeps no other call waiting for them. Absent: there are no such calls.
+   * Handles a bidirectional streaming call, with the rules of `onStream`. `messages` ends with the caller's half, or
+   * throws the reason if the call ends first. The transport buffers a bounded number of unread bytes, without blocking
+   * other calls. Absent if such calls are not supported.
    */
   onDuplex?(
     request: InvokeDuplexRequest,
@@ -138,40 +138,36 @@ export interface TransportHandlers {
   ): AsyncIterable<InvokeItem>;
 }
 
-/** What went to a peer and came from it; never becomes less while the transport remembers the peer. */
+/** Traffic counters of a peer. They never decrease while the transport remembers the peer. */
 export interface PeerTraffic {
   readonly messagesSent: number;
-  /** Of encoded messages, as they were handed to the network; without what frames and sockets add. */
+  /** Bytes of encoded messages, without framing and socket overhead. */
   readonly bytesSent: number;
   readonly messagesReceived: number;
   readonly bytesReceived: number;
 }
 
 export interface TransportCapabilities {
-  /**
-   * Largest message, in bytes of payload, that it carries whole, both ways. Entries that do not fit in one never
-   * enter the log.
-   */
+  /** The largest message payload in either direction, in bytes. Entries that do not fit never enter the log. */
   readonly maxMessageBytes: number;
   /**
-   * Milliseconds after `start` within which a running peer that knows this node's address has dialled it. A node
-   * bootstraps no cluster by itself before. Absent: no time is needed.
+   * Milliseconds after `start` within which a running peer that knows this node's address will have dialled it.
+   * Automatic bootstrap waits this long. Default: 0.
    */
   readonly redialTime?: number;
 }
 
 /**
- * Carries messages between peers and calls from clients. Peer messages are lossy, unduplicated and, within a class (see
- * `classOf`), ordered while a connection lives; `control` overtakes `bulk`, and both overtake `background`, which `bulk`
- * without end does not keep waiting for ever. Queues are bounded, each class for itself: over the bound, messages are dropped
- * and counted, never kept.
+ * Carries messages between peers and calls from clients. Peer messages may be lost but not duplicated, and are ordered
+ * per connection and class (see `classOf`). `control` overtakes `bulk`, and both overtake `background`, but `bulk`
+ * never starves it. Each class has a bounded queue, and excess messages are dropped and counted.
  */
 export interface Transport {
   readonly capabilities: TransportCapabilities;
 
   /**
-   * Listens and begins to deliver.
-   * @throws where the listening address cannot be had; the message names it.
+   * Starts listening and delivering.
+   * @throws if the listening address cannot be bound. The message names the address.
    */
   start(identity: LocalIdentity, handlers: TransportHandlers): Promise<void>;
 
@@ -179,17 +175,17 @@ export interface Transport {
   readonly address: string;
 
   /**
-   * Optional: whether a member can be reached at an address, as far as its form tells. Asked before one is taken into a configuration.
-   * @throws {InvalidArgumentError} that says how such an address is written.
+   * Optional: checks the syntax of an address. Called before it enters a configuration.
+   * @throws {InvalidArgumentError} describing the expected syntax.
    */
   checkAddress?(address: string): void;
 
   /**
-   * The peers to keep connections to, by address. Replaces the last set: a connection that this side dialled to a peer that is
-   * not in it closes once it is idle, so that what was sent before goes out; one that the peer dialled is the peer's to close. A
-   * peer whose address has changed is dialled there, and the connection to the former one goes.
-   * @param others where a peer may be if it does not answer at its address. A transport may take no notice of them; one that does
-   * tells of what it finds there (`TransportHandlers.onFound`).
+   * Replaces the set of peers to stay connected to. An outgoing connection to an unlisted peer closes once its queued
+   * messages are sent. An incoming one is left for the peer to close. If a peer's address changes, the old connection
+   * closes and the new address is dialled.
+   * @param others Fallback addresses for peers that do not respond. A transport may ignore them. If it finds a peer at
+   * one, it calls `TransportHandlers.onFound`.
    */
   setPeers(peers: ReadonlyMap<NodeId, string>, others?: ReadonlyMap<NodeId, string>): void;
 
@@ -200,13 +196,13 @@ export interface Transport {
   isOpen?(address: string, node?: NodeId): Promise<boolean>;
 
   /**
-   * Queues messages to a peer. Synchronous, never throws for a peer's sake; returns false where they were dropped.
-   * The connection may be one that the peer opened, also of a peer that `setPeers` does not name (rule 8). What is sent in
-   * one turn of the event loop leaves together.
+   * Queues messages to a peer synchronously. Returns false if they were dropped, and never throws because of the peer.
+   * May use an incoming connection, even from a peer that `setPeers` does not list (rule 8). Messages of one
+   * event-loop turn are sent together.
    */
   send(to: NodeId, envelopes: readonly PeerEnvelope[]): boolean;
 
-  /** Optional: what went to and came from each peer that it knows, over all its connections. For metrics. */
+  /** Optional: the traffic of each known peer across all its connections, for metrics. */
   traffic?(): ReadonlyMap<NodeId, PeerTraffic>;
 
   /** Ends every connection and listener, and everything that `start` began. Idempotent. */
@@ -215,17 +211,17 @@ export interface Transport {
 
 export interface CallOptions {
   readonly signal?: AbortSignal;
-  /** Milliseconds that the caller waits; sent along. */
+  /** The timeout in milliseconds. Also sent to the node. */
   readonly timeout?: number;
   readonly traceparent?: string;
-  /** W3C `tracestate`; it goes nowhere without a `traceparent`. Of a long one, as many entries as there is room for. */
+  /** W3C `tracestate`. Sent only with a `traceparent`, and truncated to the entries that fit. */
   readonly tracestate?: string;
   readonly credential?: string;
-  /** This is a node that passes on what it was asked; by default false. */
+  /** Set by a node that forwards a call. Default: false. */
   readonly forwarded?: boolean;
 }
 
-/** Hears once how a call has ended, as a promise would. Neither method throws. */
+/** Receives the result of a call once, like a promise's resolvers. Neither method throws. */
 export interface ResponseEnd {
   resolve(response: ServiceResponse): void;
   reject(error: unknown): void;
@@ -234,25 +230,25 @@ export interface ResponseEnd {
 /** One client connection. Many calls may be in flight. */
 export interface ClientConnection {
   /**
-   * The request is copied or encoded before this returns: its caller may use the memory again at once, however long
-   * the connection takes.
-   * @throws {RaftError} as the server raised it; `UnavailableError` where the connection broke, `unknown` if the request
-   * may have arrived.
+   * The request is copied or encoded before this returns, so the caller may reuse its memory immediately.
+   * @throws {RaftError} as the server raised it, or `UnavailableError` if the connection broke. The outcome is then
+   * `unknown` if the request may have arrived.
    */
   call(request: ServiceRequest, options?: CallOptions): Promise<ServiceResponse>;
   /**
-   * Optional: as `call`, without a promise and without a copy, for a caller that never changes the request. `end` is not told before this
-   * has returned.
+   * Optional: like `call`, but without a promise or a copy. The caller must not mutate the request. `end` is never
+   * settled synchronously.
    */
   callThen?(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void;
   /** Ends when the server ends it, when the caller leaves the loop, or when `signal` fires; throws as `call` does. */
   stream(request: StreamRequest, options?: CallOptions): AsyncIterable<StreamItem>;
   /**
-   * Sends `messages` while it brings the answers. Begins when it is read, and ends as `stream` does: when the answers end, whether the messages
-   * have or not. `messages` is asked for the next one only when the node has room for it, and put away (`return`) when the call is over. What
-   * it throws ends the call, and is thrown here. Each message is copied or encoded before the next one is asked for. Absent: the transport has no
-   * such calls.
-   * @throws {MethodNotFoundError} also where the node's build is older than such calls.
+   * Sends `messages` while yielding responses. Starts when iterated, and ends like `stream`, even if `messages` has
+   * not ended. Absent if the transport does not support it.
+   *
+   * A message is pulled only when the node has capacity, and is copied or encoded before the next is pulled. `return`
+   * is called on `messages` when the call ends. An error from `messages` ends the call and is rethrown here.
+   * @throws {MethodNotFoundError} also if the node's build predates duplex calls.
    */
   duplex?(
     request: InvokeDuplexRequest,
@@ -260,8 +256,8 @@ export interface ClientConnection {
     options?: CallOptions,
   ): AsyncIterable<InvokeItem>;
   /**
-   * Grows with whatever proves that the node lives, be it no answer: bytes that were received, say. One that is stopped, or not
-   * reached, must not have it grow. Undefined where the transport does not know: then only answers count.
+   * A counter that grows with any evidence that the node is alive, such as received bytes. It must not grow while the
+   * node is stopped or unreachable. If undefined, only responses count as evidence.
    */
   readonly received?: number;
   /** Resolves when the connection has ended, for whatever reason. */
@@ -269,13 +265,13 @@ export interface ClientConnection {
   close(): Promise<void>;
 }
 
-/** The client's half of a transport. */
+/** The client side of a transport. */
 export interface ClientTransport {
-  /** Optional: whether an address can be one, as far as its form tells. @throws {InvalidArgumentError} */
+  /** Optional: checks the syntax of an address. @throws {InvalidArgumentError} */
   checkAddress?(address: string): void;
   /**
-   * @throws {UnavailableError} where nobody answers.
-   * @throws {ProtocolError} where somebody else does.
+   * @throws {UnavailableError} if nothing responds at the address.
+   * @throws {ProtocolError} if a different kind of server responds.
    */
   connect(address: string, options?: { readonly signal?: AbortSignal }): Promise<ClientConnection>;
 }

@@ -1,10 +1,10 @@
-/** What an item of a list carries: its neighbours, which belong to the list. */
+/** The links of a list item. Only the list changes them. */
 export interface Linked<T> {
   previous: T | undefined;
   next: T | undefined;
 }
 
-/** A doubly linked list of items that each are in one list at most: all in constant time, and in a known order. */
+/** An intrusive doubly linked list with constant-time updates. An item is in at most one list. */
 export class LinkedList<T extends Linked<T>> {
   #first: T | undefined;
   #last: T | undefined;

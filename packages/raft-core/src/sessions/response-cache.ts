@@ -2,10 +2,12 @@ import type { GroupSettings } from '../model/group-settings.js';
 import { LinkedList, type Linked } from './linked-list.js';
 import { SequenceMap } from './sequence-map.js';
 
-/** What a kept response takes besides its bytes. */
+/** Bytes charged per cached response in addition to its content. */
 const OVERHEAD_BYTES = 64;
 
-/** Responses of one session, by sequence number, oldest first. Shared with frozen copies: changed in place only within the epoch that made it. */
+/**
+ * A session's responses by sequence number, oldest first. Copy-on-write: mutated only in the epoch that created it.
+ */
 type Responses = SequenceMap<Uint8Array>;
 
 interface CachedSession extends Linked<CachedSession> {
@@ -16,16 +18,16 @@ interface CachedSession extends Linked<CachedSession> {
   epoch: number;
 }
 
-/** The kept responses of each session that has any. */
+/** The cached responses of each session that has any. */
 export type FrozenResponses = ReadonlyMap<number, ReadonlyMap<number, Uint8Array>>;
 
 /**
- * The responses of commands that were applied, for clients that ask again. Bounded for each session and for all; what is evicted is a function
- * of the log, because it decides what a retry is told.
+ * Caches the responses of applied commands for client retries, bounded per session and in total. Eviction is a
+ * deterministic function of the log, because it decides the result of a retry.
  */
 export class ResponseCache {
   readonly #sessions = new Map<number, CachedSession>();
-  /** In order of their last activity. */
+  /** Least recently active first. */
   readonly #order = new LinkedList<CachedSession>();
   #settings: GroupSettings;
   #epoch = 0;
@@ -35,12 +37,12 @@ export class ResponseCache {
     this.#settings = settings;
   }
 
-  /** With what each takes besides its content. */
+  /** Total size, including overhead. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Another bound may be lower. */
+  /** Applies new limits, evicting as needed. */
   configure(settings: GroupSettings): void {
     this.#settings = settings;
     for (const session of [...this.#order]) this.#evict(session);
@@ -51,7 +53,7 @@ export class ResponseCache {
     return this.#sessions.get(session)?.responses.get(sequence);
   }
 
-  /** A session is heard of, and does not wait for what is up to `floor` any more. */
+  /** Marks a session as active and drops its responses up to `floor`. */
   touch(id: number, floor: number): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
@@ -64,7 +66,7 @@ export class ResponseCache {
     if (own.size === 0) this.end(id);
   }
 
-  /** The bytes are the cache's from here on. */
+  /** Takes ownership of `value`. */
   add(id: number, sequence: number, value: Uint8Array): void {
     const session = this.#sessions.get(id) ?? this.#begin(id, new SequenceMap());
     this.#own(session).add(sequence, value);
@@ -97,14 +99,14 @@ export class ResponseCache {
     this.#count(session, -(value.length + OVERHEAD_BYTES));
   }
 
-  /** Down to what one session may keep. */
+  /** Enforces the per-session limits. */
   #evict(session: CachedSession): void {
     const { maxSessionResponses, maxSessionResponseBytes } = this.#settings;
     while (session.responses.size > maxSessionResponses || session.bytes > maxSessionResponseBytes)
       this.#evictFrom(session);
   }
 
-  /** Down to what all may keep: a session that is quiet has less use for its responses than one that is busy. */
+  /** Enforces the total limit, starting with the least recently active session. */
   #evictOldest(): void {
     while (this.#bytes > this.#settings.maxResponseBytes) {
       const { first } = this.#order;
@@ -120,7 +122,7 @@ export class ResponseCache {
     if (own.size === 0) this.end(session.id);
   }
 
-  /** The session is gone. */
+  /** Drops all responses of a session. */
   end(id: number): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
@@ -130,13 +132,13 @@ export class ResponseCache {
     session.bytes = 0;
   }
 
-  /** Everything as it is now; at a cost in the number of sessions, not of their responses. */
+  /** Returns an immutable view in O(sessions), regardless of the number of responses. */
   freeze(): FrozenResponses {
     this.#epoch++;
     return new Map(Array.from(this.#order, ({ id, responses }) => [id, responses]));
   }
 
-  /** Takes up the responses of a session that was frozen elsewhere; in the order of their last activity. */
+  /** Restores a session's responses from a snapshot. Call it in order of last activity. */
   restore(id: number, responses: ReadonlyMap<number, Uint8Array>): void {
     if (responses.size === 0) return;
     const session = this.#begin(id, new SequenceMap(responses));

@@ -1,18 +1,18 @@
 /**
- * Values by the sequence numbers of a session. As a `Map`, it goes through them in the order in which they were added.
+ * A map keyed by a session's sequence numbers. Like a `Map`, it iterates in insertion order.
  *
- * They lie in the order of their numbers, since nearly all come at the upper end and go at the lower one. A `Map` makes a new table
- * again and again for that, and its old tables keep what has gone until all memory is searched for garbage.
+ * It is a sorted array, because nearly all keys are added at the top and removed at the bottom. Under that pattern a
+ * `Map` rehashes repeatedly, and its old tables retain removed values until a full garbage collection.
  */
 export class SequenceMap<V> implements ReadonlyMap<number, V> {
-  /** Rising, behind `#first` places that are not used any more. */
+  /** Sorted by sequence number. The first `#first` slots are unused. */
   #slots: Slot<V>[] = [];
   #first = 0;
   #arrivals = 0;
-  /** All above this number have come in their order. */
+  /** All keys above this one were added in ascending order. */
   #orderedAbove = -1;
 
-  /** @param entries have each number once. */
+  /** @param entries Must have unique keys. */
   constructor(entries: Iterable<readonly [number, V]> = []) {
     for (const [sequence, value] of entries) this.add(sequence, value);
   }
@@ -21,7 +21,7 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
     return this.#slots.length - this.#first;
   }
 
-  /** Where the number is, or would be. */
+  /** The position of the key, or its insertion point. */
   #placeOf(sequence: number): number {
     let low = this.#first;
     let high = this.#slots.length;
@@ -47,12 +47,12 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
     return this.get(sequence) !== undefined;
   }
 
-  /** @param sequence is not there yet. */
+  /** @param sequence Must not be in the map. */
   add(sequence: number, value: V): void {
     const slot = { sequence, value, arrival: this.#arrivals++ };
     const place = this.#placeOf(sequence);
     if (this.#slots.length === 0) {
-      // The first `push` would make room for 17, and most sessions have one command at a time.
+      // The first `push` would allocate 17 slots, and most sessions have one command at a time.
       this.#slots = [slot];
     } else if (place === this.#slots.length) {
       this.#slots.push(slot);
@@ -62,7 +62,7 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
     }
   }
 
-  /** Removes the one with the lowest number, if that is not above `sequence`. */
+  /** Removes the entry with the lowest key, if that is at most `sequence`. */
   takeUpTo(sequence: number): V | undefined {
     if (this.size === 0 || this.#at(this.#first).sequence > sequence) return undefined;
     const slot = this.#at(this.#first++);
@@ -75,7 +75,7 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
     return value;
   }
 
-  /** Removes the one that was added first. */
+  /** Removes the entry that was added first. */
   takeOldest(): V | undefined {
     let oldest = this.#first;
     for (let at = oldest + 1; at < this.#slots.length && this.#at(at).sequence <= this.#orderedAbove; at++)
@@ -111,8 +111,8 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
 
 interface Slot<V> {
   readonly sequence: number;
-  /** Undefined once it has gone. */
+  /** Undefined once removed. */
   value: V | undefined;
-  /** How many were added before it. */
+  /** Position in insertion order. */
   readonly arrival: number;
 }

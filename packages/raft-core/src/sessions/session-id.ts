@@ -1,7 +1,7 @@
 /** A group that is recovered while its clients run goes on at the next multiple of this term. Restores skip less. */
 export const RECOVERY_TERMS = 2 ** 40;
 const IDS_PER_RECOVERY = 2 ** 44;
-/** So that each id is a safe integer. */
+/** The recovery count wraps here, so that ids remain safe integers. */
 const RECOVERIES = 256;
 
 /**

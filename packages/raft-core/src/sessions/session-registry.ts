@@ -13,10 +13,10 @@ import { SequenceMap } from './sequence-map.js';
 import { sessionIdAt } from './session-id.js';
 import { readSessionPayload } from './session-payload.js';
 
-/** What a session entry or a command in a session says of itself, apart from what it is to do. */
+/** The fields of an entry that session tracking needs. */
 export interface SessionEntry {
   readonly index: number;
-  /** Absent: one before any recovery. */
+  /** If absent, a term before any recovery is assumed. */
   readonly term?: number;
   /** Log time in milliseconds. */
   readonly time: number;
@@ -27,23 +27,23 @@ export interface SessionEntry {
   readonly payload: Uint8Array;
 }
 
-/** What becomes of a committed entry; decided alike on every replica. */
+/** How to handle a committed entry. The same on every replica. */
 export type Verdict =
   /** A command for the app. */
   | { readonly type: 'apply' }
-  /** Nothing for the app, and nothing to complain of. */
+  /** The entry succeeds without involving the app. */
   | { readonly type: 'done' }
   /** The command was applied before, at `index`. */
   | { readonly type: 'duplicate'; readonly index: number }
-  /** It has no effect. */
+  /** The entry is rejected. */
   | { readonly type: 'refused'; readonly error: RaftError };
 
 const APPLY: Verdict = { type: 'apply' };
 const DONE: Verdict = { type: 'done' };
 
-/** What is known of one session. */
+/** The state of one session. */
 export interface SessionState {
-  /** Log time of the last entry that named it, in milliseconds. */
+  /** Log time of the session's last entry, in milliseconds. */
   active: number;
   /** All sequence numbers up to this one are acknowledged and forgotten. */
   floor: number;
@@ -51,7 +51,7 @@ export interface SessionState {
   readonly applied: Map<number, number>;
 }
 
-/** The same as the registry has it. Shared with frozen copies: changed in place only within the epoch that made it. */
+/** The registry's form of `SessionState`. Copy-on-write: mutated only in the epoch that created it. */
 interface HeldState extends Omit<SessionState, 'applied'> {
   readonly applied: SequenceMap<number>;
 }
@@ -67,7 +67,7 @@ export interface FrozenSession {
   readonly state: Readonly<Omit<SessionState, 'applied'>> & { readonly applied: ReadonlyMap<number, number> };
 }
 
-/** What becomes of an entry that concerns no session; undefined for one that does. */
+/** The decision for an entry without a session. Undefined for any other entry. */
 export function verdictWithoutSession({ kind, session }: SessionEntry): Verdict | undefined {
   if (kind === EntryKind.Session) return undefined;
   if (kind !== EntryKind.Command) return DONE;
@@ -78,17 +78,16 @@ function copyOf({ active, floor, applied }: FrozenSession['state']): HeldState {
   return { active, floor, applied: new SequenceMap(applied) };
 }
 
-/** Told of what the registry has forgotten. */
+/** Called when a session is closed or expires. */
 export type Ended = (session: number) => void;
 
 /**
- * Which sessions there are, and which of their commands were applied (thesis §6.3). A function of the log alone: it is told of every entry in
- * order and says of each, before any is handed to the app, whether the app is to see it. Time is log time; local clocks have no
- * say.
+ * Tracks the sessions and their applied commands (thesis §6.3). It sees every entry in order, before the app does, and
+ * decides whether to apply it. It depends only on the log, and uses log time instead of local clocks.
  */
 export class SessionRegistry {
   readonly #sessions = new Map<number, Session>();
-  /** In order of their last activity. */
+  /** Least recently active first. */
   readonly #order = new LinkedList<Session>();
   readonly #ended: Ended;
   #settings: GroupSettings;
@@ -117,7 +116,7 @@ export class SessionRegistry {
     return this.#sessions.has(session);
   }
 
-  /** Where a command of a session was applied; undefined where it was not, or is forgotten. */
+  /** The index at which a command was applied. Undefined if it was not applied or has been forgotten. */
   appliedAt(session: number, sequence: number): number | undefined {
     return this.#sessions.get(session)?.state.applied.get(sequence);
   }
@@ -130,7 +129,7 @@ export class SessionRegistry {
     );
   }
 
-  /** Those that were quiet for too long are at the front. */
+  /** Expired sessions are at the front of the list. */
   #expire(time: number): void {
     const { sessionTtl } = this.#settings;
     for (;;) {
@@ -153,7 +152,7 @@ export class SessionRegistry {
     return DONE;
   }
 
-  /** A live session is never ended to make room for another. */
+  /** A live session is never evicted for a new one. */
   #open(id: number, time: number): Verdict {
     const { maxSessions } = this.#settings;
     if (this.#sessions.size >= maxSessions) return { type: 'refused', error: new TooManySessionsError(maxSessions) };
@@ -204,7 +203,7 @@ export class SessionRegistry {
     return session.state;
   }
 
-  /** A delayed copy of an older command knows an older floor: it never falls. */
+  /** The floor never decreases, although a delayed command may carry an older one. */
   #raise(state: HeldState, floor: number): void {
     if (floor <= state.floor) return;
     while (state.applied.takeUpTo(floor) !== undefined) this.#sequences--;
@@ -218,13 +217,13 @@ export class SessionRegistry {
     this.#ended(session.id);
   }
 
-  /** Everything as it is now, in order of last activity; at a cost in the number of sessions, not of what they remember. */
+  /** Returns an immutable view in order of last activity. O(sessions), regardless of the number of commands. */
   freeze(): FrozenSession[] {
     this.#epoch++;
     return Array.from(this.#order, ({ id, state }) => ({ id, state }));
   }
 
-  /** Takes up a session that was frozen elsewhere; in the order of `freeze`. */
+  /** Restores a session from a snapshot. Call it in the order of `freeze`. */
   restore(id: number, state: SessionState): void {
     this.#add(id, copyOf(state));
     this.#sequences += state.applied.size;

@@ -12,16 +12,16 @@ import {
   type Verdict,
 } from './session-registry.js';
 
-/** How an entry ended: the response of the app, what a former copy of the command was answered, or why it has no effect. */
+/** The result of an entry: the app's response, the cached response for a duplicate, or the reason for rejection. */
 export type Applied = Uint8Array | FormerAnswer | RaftError;
 
-/** The answer to a command that was applied before, at `index`. */
+/** The response to a command that was already applied at `index`. */
 export interface FormerAnswer {
   readonly index: number;
   readonly value: Uint8Array;
 }
 
-/** A table as it was at one moment, whatever becomes of it. Sessions are in order of their last activity. */
+/** An immutable view of a table. Sessions are in order of last activity. */
 export interface FrozenSessions {
   readonly sessions: readonly FrozenSession[];
   readonly responses: FrozenResponses;
@@ -29,11 +29,11 @@ export interface FrozenSessions {
 
 const NO_RESPONSE = new Uint8Array(0);
 
-/** What a table has once there was a session. */
+/** Created with the first session. */
 interface Sessions {
   readonly registry: SessionRegistry;
   readonly cache: ResponseCache;
-  /** What `judge` has decided, and the cache is to hear of in its turn. */
+  /** Changes from `judge` and `configure`, which the cache applies when their index is settled. */
   later: Later[];
 }
 
@@ -42,12 +42,12 @@ type Later = { readonly index: number } & ({ readonly ended: number } | { readon
 /**
  * The sessions of a group (thesis §6.3; rule 15): a function of the log, equal on every replica.
  *
- * An entry passes it twice, each time in log order: `judge` before its batch is handed to the app, `settle` with the app's
- * response. What `judge` decides never depends on which responses are kept, and these change in `settle` alone: so it makes no difference how
- * a replica cuts the log into batches.
+ * Each entry passes through twice, in log order: `judge` before its batch is applied, and `settle` with the app's
+ * response. `judge` never depends on the response cache, which changes only in `settle`. So the result is independent
+ * of batch boundaries.
  */
 export class SessionTable {
-  /** Undefined until there is a session: of thousands of groups, most never have one. */
+  /** Created lazily, because most groups never have a session. */
   #sessions: Sessions | undefined;
   #judging = 0;
   #settings: GroupSettings;
@@ -75,12 +75,12 @@ export class SessionTable {
     return this.#sessions?.registry.sequences ?? 0;
   }
 
-  /** As of the last entry that was judged. */
+  /** The settings as of the last entry passed to `judge`. */
   get settings(): GroupSettings {
     return this.#settings;
   }
 
-  /** What all kept responses take. */
+  /** Total size of the cached responses. */
   get bytes(): number {
     return this.#sessions?.cache.bytes ?? 0;
   }
@@ -92,14 +92,17 @@ export class SessionTable {
     return verdict ?? this.#made.registry.judge(entry);
   }
 
-  /** The settings of the configuration entry at `index` count from there on. */
+  /** Applies the settings of the configuration entry at `index`, from that entry on. */
   configure(index: number, settings: GroupSettings): void {
     this.#settings = settings;
     this.#sessions?.registry.configure(settings);
     this.#sessions?.later.push({ index, settings });
   }
 
-  /** @param response the app's, where the verdict was `apply`; copied where it is kept. Undefined: nobody can have asked. */
+  /**
+   * @param response The app's response, if the decision was `apply`. It is copied if cached.
+   * @returns The result, or undefined if no caller can be waiting for this entry.
+   */
   settle(
     { index, kind, session, sequence, window }: Omit<SessionEntry, 'time' | 'payload'>,
     verdict: Verdict,
@@ -109,7 +112,7 @@ export class SessionTable {
     if (session !== 0) this.#made.cache.touch(session, sequence - window);
     switch (verdict.type) {
       case 'apply':
-        // The app, or whoever is given the response, may go on to use its bytes.
+        // Copy, because the app or the caller may reuse the bytes.
         if (session !== 0 && response !== undefined) this.#made.cache.add(session, sequence, copyBytes(response));
         return response;
       case 'done':
@@ -121,7 +124,7 @@ export class SessionTable {
     }
   }
 
-  /** In place of `settle`, for all entries up to `index`, where responses are of no use. */
+  /** Replaces `settle` for all entries up to `index`, if the responses are not needed. */
   forgo(index: number): void {
     this.#catchUp(index);
   }
@@ -145,21 +148,21 @@ export class SessionTable {
   }
 
   /**
-   * What a command that was applied at or before `applied`, the last entry that is settled, was answered; undefined where it was not, or is
-   * forgotten.
+   * The response to a command applied at or before `applied`, the last settled index. Undefined if the command was not
+   * applied by then or has been forgotten.
    */
   answered(session: number, sequence: number, applied: number): FormerAnswer | AppliedResponseEvictedError | undefined {
     const index = this.#sessions?.registry.appliedAt(session, sequence);
     return index === undefined || index > applied ? undefined : this.#former(session, sequence, index);
   }
 
-  /** Everything as it is now: only while no entry is judged and not settled. At a cost in the number of sessions alone. */
+  /** Returns an immutable view in O(sessions). Call it only when no entry is between `judge` and `settle`. */
   freeze(): FrozenSessions {
     const { registry, cache } = this.#sessions ?? {};
     return { sessions: registry?.freeze() ?? [], responses: cache?.freeze() ?? new Map() };
   }
 
-  /** Takes up a session of a frozen table, in its order; this table is new. The responses are the table's from here on. */
+  /** Restores a session into a new table, in the order of `freeze`. Takes ownership of the responses. */
   restore({ id, state, responses }: StoredSession): void {
     const { registry, cache } = this.#made;
     registry.restore(id, state);
@@ -167,7 +170,7 @@ export class SessionTable {
   }
 }
 
-/** One session with everything that is known of it. */
+/** A session with its state and cached responses. */
 export interface StoredSession {
   readonly id: number;
   readonly state: SessionState;

@@ -4,8 +4,8 @@ import { leastIndexOf } from './session-id.js';
 import type { FrozenSessions, StoredSession } from './session-table.js';
 
 /**
- * A session table as bytes, in a snapshot. Little endian; nothing at all where there are no sessions. First the version of this format (1 byte)
- * and the number of sessions (4), then each session, the one that was quiet for longest first:
+ * The session table in a snapshot. Little endian, and empty if there are no sessions. The format version (1 byte)
+ * and the number of sessions (4), then each session, least recently active first:
  *
  * | bytes | field |
  * |---|---|
@@ -15,7 +15,7 @@ import type { FrozenSessions, StoredSession } from './session-table.js';
  * | 4 | number of commands above the floor that were applied, and then each, in log order: |
  * | 8 | sequence |
  * | 8 | index |
- * | 4 | 0 where its response is not kept, otherwise one more than it has bytes |
+ * | 4 | 0 if the response is not cached, otherwise its length plus 1 |
  * | | the response |
  */
 const VERSION = 1;
@@ -23,7 +23,7 @@ const HEAD_BYTES = 5;
 const SESSION_BYTES = 28;
 const COMMAND_BYTES = 20;
 
-/** The bytes in small pieces, which are the receiver's. */
+/** Yields the encoding in small chunks. Responses are not copied, so the chunks must not be mutated. */
 export function* encodeSessions({ sessions, responses }: FrozenSessions): Generator<Uint8Array, void, undefined> {
   if (sessions.length === 0) return;
   const head = fields(HEAD_BYTES);
@@ -58,7 +58,7 @@ function bytesOf({ buffer }: DataView): Uint8Array {
   return new Uint8Array(buffer);
 }
 
-/** Reads through pieces as if they were one. */
+/** Reads across chunk boundaries. */
 class PieceReader {
   readonly #pieces: readonly Uint8Array[];
   #piece = 0;
@@ -95,8 +95,8 @@ class PieceReader {
 }
 
 /**
- * The sessions of a table, one by one, from what `encodeSessions` gave in whatever pieces.
- * @throws {CorruptionError | UnknownEntryError} from the iteration.
+ * Decodes the output of `encodeSessions`, in any chunking, one session at a time.
+ * @throws {CorruptionError | UnknownEntryError} during iteration.
  */
 export function* decodeSessions(pieces: readonly Uint8Array[]): Generator<StoredSession, void, undefined> {
   const reader = new PieceReader(pieces);

@@ -45,7 +45,7 @@ import {
   UnknownEntryError,
 } from '@lolraft/raft-core';
 
-/** Codes without a class of their own stand for themselves. */
+/** Codes without their own class map to `RaftError`. */
 const CLASSES = {
   INVALID_ARGUMENT: InvalidArgumentError,
   ENTRY_TOO_LARGE: EntryTooLargeError,
@@ -92,7 +92,7 @@ const CLASSES = {
   INTERNAL: InternalError,
 } satisfies Record<ErrorCode, unknown>;
 
-/** The class of errors with this code; `RaftError` where this build does not know it. */
+/** The error class for a code, or `RaftError` for an unknown code. */
 export function classOfCode(code: string): (typeof CLASSES)[ErrorCode] {
   return Object.hasOwn(CLASSES, code) ? CLASSES[code as ErrorCode] : RaftError;
 }

@@ -30,7 +30,7 @@ export function encodeError(error: WireError): Uint8Array {
   return writer.take();
 }
 
-/** @throws {ProtocolError} on what is no error, or has a part of the wrong form or length. */
+/** @throws {ProtocolError} if the bytes are malformed, or a field has an invalid form or length. */
 export function decodeError(bytes: Uint8Array): WireError {
   return decoding('an error', () => errorFromProto(proto.RaftError.decode(asReader(new WireReader(bytes)))));
 }
@@ -57,13 +57,13 @@ export function errorFromProto(message: proto.RaftError.$Properties | null | und
   return {
     code,
     message: bounded('the message of an error', text, MAX_MESSAGE_BYTES),
-    // What is not known to be without effect may have had one.
+    // Any other outcome is treated as unknown.
     outcome: outcome === proto.Outcome.OUTCOME_NOT_APPLIED ? 'not_applied' : 'unknown',
     retryable,
     leader: m.leader ? hintFromProto(m.leader) : undefined,
     index: m.index ?? undefined,
     ...(m.app ? { app: appFromProto(m.app) } : undefined),
-    // 0 is none: a window has room for the oldest command at least.
+    // 0 means absent, because a window is at least 1.
     ...(m.sessionWindow
       ? { sessionWindow: inRange('the window of a session', m.sessionWindow, 1, MAX_WINDOW) }
       : undefined),

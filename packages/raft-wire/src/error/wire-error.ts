@@ -10,27 +10,24 @@ import {
 } from '@lolraft/raft-core';
 import { classOfCode } from './classes.js';
 
-/** An error as it travels: a plain value, the same over every wire. */
+/** A serialized error: a plain value, the same on every transport. */
 export interface WireError {
   /** Mostly one of `ErrorCode`; a newer build may know more. */
   readonly code: string;
   readonly message: string;
   readonly outcome: Outcome;
   readonly retryable: boolean;
-  /** With `NOT_LEADER`, where a leader is known. */
+  /** With `NOT_LEADER`, if a leader is known. */
   readonly leader: LeaderHint | undefined;
   /** With `APP_FAILED` and `RESPONSE_EVICTED`: the index of the entry. */
   readonly index: number | undefined;
-  /** With `APP_ERROR`: what the app says. */
+  /** With `APP_ERROR`: the app's code and details. */
   readonly app?: { readonly code: string; readonly details: Uint8Array } | undefined;
-  /**
-   * With `INVALID_ARGUMENT`, where a command was too far ahead of what its session has acknowledged: how far it may
-   * be.
-   */
+  /** With `INVALID_ARGUMENT`: the session window, if the command exceeded it. */
   readonly sessionWindow?: number | undefined;
 }
 
-/** What a code on the wire looks like, known or not. */
+/** The syntax of an error code, known or not. */
 export const CODE = /^[A-Z0-9_]{1,64}$/;
 
 function hasIndex(error: RaftError): error is AppFailedError | AppliedResponseEvictedError {
@@ -38,9 +35,8 @@ function hasIndex(error: RaftError): error is AppFailedError | AppliedResponseEv
 }
 
 /**
- * What a caller is told of an error. A `RaftError` travels with its code, message, outcome and hints; anything else
- * becomes `INTERNAL` with a fixed message, because its own may tell of things that are nobody's business. Stacks and
- * causes never travel.
+ * Serializes an error for a caller. A `RaftError` keeps its code, message, outcome and hints. Any other error becomes
+ * `INTERNAL` with a fixed message, to avoid leaking details. Stacks and causes are never sent.
  */
 export function toWireError(error: unknown): WireError {
   if (!(error instanceof RaftError && CODE.test(error.code))) {
@@ -57,13 +53,13 @@ export function toWireError(error: unknown): WireError {
 }
 
 /**
- * The error that `toWireError` was given, as an instance of the class of its code; of `RaftError` itself where this build
- * does not know the code. Its stack is that of this call.
+ * The inverse of `toWireError`. Returns an instance of the code's class, or of `RaftError` for an unknown code. The
+ * stack is that of this call.
  */
 export function fromWireError(wire: WireError): RaftError {
   const { code, message, outcome, retryable } = wire;
   const errorClass = classOfCode(code);
-  // The base constructor on the class's prototype: the classes' own constructors would word the message anew.
+  // Run only the base constructor, because subclass constructors would build a new message.
   const error = Reflect.construct(RaftError, [code, message, { outcome, retryable }], errorClass) as RaftError;
   if (error instanceof NotLeaderError) Object.assign(error, { leader: wire.leader });
   if (error instanceof AppError) {

@@ -22,12 +22,12 @@ export const FRAME_HEADER_BYTES = 12;
 export const FLAG_FIRST = 1;
 export const FLAG_LAST = 2;
 
-/** What a message is, and so which codec reads it. */
+/** The type of a message, which selects its codec. */
 export type FrameType = 'hello' | 'helloReply' | 'peer' | 'client' | 'server';
 
 /**
- * Peers' messages are `control`, `bulk` or `background` (see `classOf` of raft-core), handshakes `control`, and the calls and
- * answers of clients all of one class, `service`: only peers have something that must overtake.
+ * Peer messages are `control`, `bulk` or `background` (see `classOf` in raft-core), and handshakes are `control`. All
+ * client traffic is `service`, because only peers need priorities.
  */
 export type FrameClass = MessageClass | 'service';
 
@@ -55,7 +55,7 @@ export interface FrameHeader {
   readonly total: number;
 }
 
-/** @throws {InvalidArgumentError} where messages of this type never travel in this class. */
+/** @throws {InvalidArgumentError} if this type is not allowed in this class. */
 export function checkClass(type: FrameType, cls: FrameClass): void {
   if (!CLASSES_OF[type].includes(cls)) throw new InvalidArgumentError(`a ${type} message does not travel as ${cls}`);
 }
@@ -70,9 +70,8 @@ export function writeFrameHeader(view: DataView, offset: number, header: FrameHe
 }
 
 /**
- * Reads the header at `offset` and checks it for itself, not against what came before.
- * @throws {ProtocolError} where it, or the piece that it announces, is not whole, or has an unknown version, type, class
- * or flag.
+ * Reads and validates the header at `offset`, without regard to earlier pieces.
+ * @throws {ProtocolError} if the header or its piece is truncated, or the version, type, class or a flag is unknown.
  */
 export function readFrameHeader(view: DataView, offset: number): FrameHeader {
   const left = view.byteLength - offset;
