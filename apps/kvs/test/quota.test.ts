@@ -34,7 +34,7 @@ function isRefused(command: Command): boolean {
   }
 }
 
-/** Puts until it is refused; says how many there were. */
+/** Puts until a put is rejected. Returns how many were accepted. */
 function fill(): number {
   for (let i = 0; ; i++) {
     const command = put(`key${i}`);
@@ -44,7 +44,7 @@ function fill(): number {
 }
 
 describe('the quota of the state', () => {
-  it('refuses what puts something, and lets in what makes room, until there is some', () => {
+  it('rejects puts until there is free space, and accepts commands that free some', () => {
     const keys = fill();
     expect(keys).to.be.within(QUOTA / 300, QUOTA / 150);
     const full: Command[] = [
@@ -66,7 +66,7 @@ describe('the quota of the state', () => {
     expect(isRefused(put('a'))).to.equal(false);
   });
 
-  it('counts what was let in and is not applied yet', () => {
+  it('counts commands that are admitted but not applied yet', () => {
     let letIn = 0;
     while (letIn < 1_000 && !isRefused(put(`key${letIn}`))) letIn++;
     expect(letIn).to.be.within(QUOTA / 300, QUOTA / 150);
@@ -77,7 +77,7 @@ describe('the quota of the state', () => {
     expect(isRefused(put('a'))).to.equal(false);
   });
 
-  it('applies whatever is in the log, as a member does that has another quota, or none', () => {
+  it('does not stop commands that are already in the log', () => {
     fill();
     const { size } = app.store;
     for (let i = 0; i < 100; i++) apply(put(`more${i}`));
@@ -85,7 +85,7 @@ describe('the quota of the state', () => {
     expect([del('key0'), compact(2)].map(isRefused), 'far over it').to.deep.equal([false, false]);
   });
 
-  it('warns once before it is reached and once when it is, and again when it was far away meanwhile', () => {
+  it('warns once when nearly full and once when full, and again after the use has dropped', () => {
     // As on a leader, which compacts history before it refuses a put.
     const retention: Command = { type: 'setRetention', revisions: 1, bytes: 1 };
     apply(retention);
@@ -137,12 +137,12 @@ describe('the quota of the state', () => {
     expect(() => validate(put('a'))).to.not.throw();
   });
 
-  it('leaves room for a second state and for the process by default', () => {
+  it('leaves memory for a second state and for the process by default', () => {
     const quotas = [128, 512, 1_024, 2_048, 8_192].map((memory) => quotaWithin(memory * 2 ** 20) / 2 ** 20);
     expect(quotas).to.deep.equal([16, 128, 320, 704, 3_776]);
   });
 
-  it('opens a snapshot that is larger, and takes deletes', async () => {
+  it('allows installing a larger snapshot, and then accepts deletes', async () => {
     fill();
     const view = app.snapshot();
     const { size } = app.store;
@@ -154,7 +154,7 @@ describe('the quota of the state', () => {
     expect([put('a'), del('key0')].map(isRefused)).to.deep.equal([true, false]);
   });
 
-  it('is a part of the memory by default, and a number of bytes', () => {
+  it('defaults to a part of the memory, and must be a number of bytes', () => {
     expect(defaultQuotaBytes()).to.be.above(50 * 2 ** 20);
     for (const quotaBytes of [0, 1.5, -1])
       expect(() => new KvsApp({ quotaBytes })).to.throw(InvalidArgumentError, 'quotaBytes');

@@ -21,7 +21,7 @@ class Stream {
   readonly hub = new WatchHub(() => this.store);
   readonly watches: EtcdWatches;
   responses: proto.WatchResponse.$Properties[] = [];
-  /** So many more responses fill the stream. */
+  /** The number of responses until backpressure begins. */
   room = Infinity;
 
   constructor(site: Partial<WatchSite> = {}) {
@@ -74,7 +74,7 @@ class Stream {
 }
 
 describe("a stream of watches of etcd's API", () => {
-  it('answers all progress requests that come while its client does not read with one response', () => {
+  it('sends one response for all progress requests that arrive during backpressure', () => {
     const stream = new Stream();
     stream.room = 1;
     for (let i = 0; i < 1_000; i++) stream.watches.receive({ progress_request: {} });

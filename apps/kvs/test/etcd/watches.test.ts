@@ -15,7 +15,7 @@ const { FilterType } = proto.WatchCreateRequest;
 const show = (value: Uint8Array | null | undefined): string => text(value ?? bytes(''));
 
 describe("watches of etcd's API", () => {
-  it('take no more memory than the node has for them, and give it back', () => {
+  it('stay within the memory limit of the node, and release their memory', () => {
     const store = Store.empty();
     const told: proto.WatchResponse.$Properties[] = [];
     let free = 2_500;
@@ -75,7 +75,7 @@ describe("watches of etcd's API", () => {
                   .map(({ kv, prev_kv }) => `${show(kv?.key)}=${show(kv?.value)} was ${show(prev_kv?.value)}`)
                   .join(),
               );
-            // No room: what is left of the compacted revision is told all the same.
+            // Backpressure: the events of the compacted revision are sent anyway.
             return request.fragment !== true;
           },
           fail: (error) => expect.fail(String(error)),

@@ -251,7 +251,7 @@ describe("64-bit numbers in etcd's API", () => {
     }
   });
 
-  it('shows the ids at a node that was down while the others cut their logs, and when a lease expires', async () => {
+  it('shows the ids at a node that was down while the others compacted their logs, and when a lease expires', async () => {
     const cluster = served[1] as Served;
     const index = cluster.endpoints.indexOf(kvs.endpoint);
     const connect = (at: number): void => {

@@ -13,7 +13,7 @@ import { pino } from 'pino';
 import { KVS } from '../../src/node-app.js';
 import { until } from '../process/support/processes.js';
 
-describe('keys over HTTP, and who has a certificate', () => {
+describe('client certificates in the HTTP API', () => {
   const authority = new Authority('authority');
   let folder = '';
   let server: Server | undefined;
@@ -54,18 +54,18 @@ describe('keys over HTTP, and who has a certificate', () => {
     return response.statusCode;
   }
 
-  it('give each the rights of the access file', async () => {
+  it('get their rights from the access file', async () => {
     const accessFile = file('access', 'certificate CN:dashboard read\ncertificate CN:orders write\n');
     const port = await start({ httpTls: 'mutual', accessFile });
     expect(await status(port, 'PUT', authority.issueFor('orders'))).to.equal(200);
     expect(await status(port, 'GET', authority.issueFor('dashboard'))).to.equal(200);
     expect(await status(port, 'PUT', authority.issueFor('dashboard'))).to.equal(403);
     expect(await status(port, 'GET', authority.issueFor('somebody'))).to.equal(401);
-    // Over HTTP a node may only look.
+    // Over HTTP, a node's certificate allows only reads.
     expect(await status(port, 'PUT', authority.issue('n2'))).to.equal(403);
   });
 
-  it('are for nobody without one where the node lets nobody else call it', async () => {
+  it('are required if the node requires them of all clients', async () => {
     const port = await start({ tlsRequire: 'everybody' });
     const answer = await fetch(`http://127.0.0.1:${port}/v1/keys`);
     expect([answer.status, ((await answer.json()) as { code: string }).code]).to.deep.equal([401, 'UNAUTHENTICATED']);

@@ -9,7 +9,7 @@ import { groupStores, type SessionGroup } from '../../src/http/group-store.js';
 import { kvsRoutes } from '../../src/http/routes.js';
 import type { Store } from '../../src/state/store.js';
 
-/** A group of one node that has everything applied at once, and remembers how it was written to. */
+/** A group of one node that applies each write at once, and records its options. */
 class OneNode implements SessionGroup {
   readonly written: object[] = [];
   readonly #app = new KvsApp();
@@ -44,7 +44,7 @@ describe('the routes of keys over HTTP', () => {
     if (role !== 'read' && headers.authorization === 'reader') throw new PermissionDeniedError('not for you');
   };
 
-  /** Renews what there is; of nothing the time is known. */
+  /** Renews existing leases, but knows no remaining times. */
   const lessor = async (_method: string, request: Uint8Array): Promise<Uint8Array> =>
     encodeTtls(decodeNamedLeases(request).leases.map((id) => node.store.leases.get(id)?.ttl ?? 0));
 
@@ -89,7 +89,7 @@ describe('the routes of keys over HTTP', () => {
     expect(node.written).to.have.lengthOf(1);
   });
 
-  it('change a key only as it was expected, and once in a session', async () => {
+  it('change a key only at the expected revision, and only once in a session', async () => {
     expect(await ask('PUT', '/v1/keys/a?ifRevision=0', '1')).to.deep.equal([200, { revision: 2 }]);
     expect((await ask('PUT', '/v1/keys/a?ifRevision=0', '2'))[0]).to.equal(409);
     expect((await ask('DELETE', '/v1/keys/a?ifRevision=1'))[0]).to.equal(409);
@@ -123,7 +123,7 @@ describe('the routes of keys over HTTP', () => {
       expect((await ask('POST', `/v1/leases${wrong}`))[0], wrong).to.equal(400);
   });
 
-  it('give the pages of a range as of the first, whatever is changed meanwhile', async () => {
+  it('return all pages of a range at the revision of the first', async () => {
     for (const key of 'abcde') await ask('PUT', `/v1/keys/${key}`, 'old');
     const [, first] = await ask('GET', '/v1/keys?limit=2');
     for (const key of 'cf') await ask('PUT', `/v1/keys/${key}`, 'new');
@@ -138,7 +138,7 @@ describe('the routes of keys over HTTP', () => {
     );
   });
 
-  it('refuse what is too large or makes no sense, and write nothing', async () => {
+  it('reject oversized and invalid requests, and write nothing', async () => {
     const wrong: readonly (readonly [method: string, path: string, body: string | undefined, status: number])[] = [
       ['PUT', '/v1/keys/a', 'x'.repeat(1_001), 413],
       ['PUT', '/v1/keys/a?ifRevision=x', '1', 400],

@@ -8,7 +8,7 @@ import { txnOf } from '../../src/json/txn.js';
 const parse = (json: unknown) => txnOf(Fields.of(json, 'the transaction'));
 
 describe('a transaction in JSON', () => {
-  it('is what the client would send', () => {
+  it('equals the request that the client would send', () => {
     const { txn, guard } = parse({
       if: [
         { key: 'a', value: '1' },
@@ -48,7 +48,7 @@ describe('a transaction in JSON', () => {
     ]);
   });
 
-  it('is refused by the name of what is wrong', () => {
+  it('is rejected with the name of the invalid field', () => {
     const put = { op: 'put', key: 'a', value: '1' };
     const deep = (depth: number): object => ({ op: 'txn', then: depth === 0 ? [put] : [deep(depth - 1)] });
     const wrong: readonly (readonly [unknown, RegExp])[] = [

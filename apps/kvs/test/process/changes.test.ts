@@ -11,7 +11,7 @@ import { RecordedLoad } from './support/recorded-load.js';
 
 const FOUNDERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 10;
-/** Milliseconds between two rounds of a worker: what is waited for needs the processor too. */
+/** Milliseconds between two rounds of a worker. The pause leaves CPU time for the nodes. */
 const PAUSE = 150 / LOAD;
 const decoder = new TextDecoder();
 
@@ -21,7 +21,7 @@ async function expectAll(fleet: Fleet, writes: NumberedWrites, ids: readonly str
     expect(await writes.problemOn(fleet.transport, fleet.node(id).address, false), id).to.equal(undefined);
 }
 
-/** The member that leads, once one does, as all of `ids` see it. */
+/** Waits until all of `ids` agree on a leader, and returns it. */
 async function leaderOf(fleet: Fleet, ids: readonly string[]): Promise<string> {
   let statuses: (NodeStatus | undefined)[] = [];
   await until(async () => {
@@ -35,7 +35,7 @@ async function leaderOf(fleet: Fleet, ids: readonly string[]): Promise<string> {
 describe('a cluster', function () {
   this.timeout(300_000);
   let fleet: Fleet;
-  /** Who belongs to it; all of them run when a test begins. */
+  /** The current members. All of them run when a test begins. */
   let members: readonly string[] = FOUNDERS;
 
   before(async () => {
@@ -47,7 +47,7 @@ describe('a cluster', function () {
     await fleet.clear(...members);
   });
 
-  it('whose nodes are restarted one after the other loses no call of a client that tries again', async () => {
+  it('loses no call of a retrying client during a rolling restart', async () => {
     await using client = new KvsClient({
       transport: fleet.transport,
       endpoints: fleet.addressesOf(...FOUNDERS),
@@ -74,7 +74,7 @@ describe('a cluster', function () {
     const workers = [worker(), worker(), worker()];
     try {
       const first = await leaderOf(fleet, FOUNDERS);
-      // The leader goes first, so that at least once somebody has to take over.
+      // The leader restarts first, so there is at least one failover.
       for (const id of [first, ...FOUNDERS.filter((each) => each !== first)]) {
         const before = await leaderOf(fleet, FOUNDERS);
         expect(await fleet.terminate(id)).to.deep.equal({ code: 0, signal: null });
@@ -102,7 +102,7 @@ describe('a cluster', function () {
     await writes.many(BETWEEN, 3);
     const left = [...FOUNDERS];
     while (left.length > 1) {
-      // Of two the leader, of three a follower.
+      // Of three nodes a follower is removed, and of two the leader.
       const leader = await leaderOf(fleet, left);
       const id = left.length === 2 ? leader : (left.find((each) => each !== leader) ?? '');
       await administrator.changeMembership([{ type: 'remove', id: nodeId(id) }]);
@@ -118,7 +118,7 @@ describe('a cluster', function () {
       await writes.many(BETWEEN, 3);
       await load.more(BETWEEN);
     }
-    // Each of the three can be missed again.
+    // The cluster tolerates the loss of a node again.
     const killed = await leaderOf(fleet, left);
     await fleet.kill(killed);
     await writes.untilServed();
@@ -133,7 +133,7 @@ describe('a cluster', function () {
     members = left;
   });
 
-  it('whose leader is killed in a joint configuration ends the change, and loses nothing acknowledged', async () => {
+  it('completes a change whose leader is killed in the joint configuration, and loses no acknowledged write', async () => {
     const founders = members;
     await using load = new RecordedLoad(fleet, founders);
     const joining = ['k1', 'k2', 'k3'];
@@ -157,7 +157,7 @@ describe('a cluster', function () {
       const isBound = committed && all.every(({ store }) => store !== undefined);
       return isBound && peers.every(({ replication }) => (replication?.matchIndex ?? 0) >= index);
     });
-    // No majority of the new half answers, so the joint configuration stays until they go on.
+    // No majority of the new voters responds, so the joint configuration stays until they resume.
     const paused = joining.slice(1).map((id) => fleet.node(id).process);
     for (const process of paused) process?.kill('SIGSTOP');
     try {
@@ -171,7 +171,7 @@ describe('a cluster', function () {
       for (const process of paused) process?.kill('SIGCONT');
     }
 
-    // A later leader ends what it inherits; where none has it, the change is asked for again.
+    // A later leader completes the change if it has the entry. Otherwise the change is requested again.
     const administrator = fleet.client(...founders, ...joining);
     const isNew = ({ membership }: NodeStatus): boolean =>
       membership.committed && !membership.joint && membership.members.every(({ id }) => joining.includes(id));
@@ -183,7 +183,7 @@ describe('a cluster', function () {
       return false;
     }, 'the change is made');
     await Promise.all(founders.filter((id) => id !== leader).map((id) => fleet.removed(id)));
-    // It did not live to see it, and is told.
+    // The killed leader missed its removal, and learns of it now.
     await fleet.launch(leader);
     await fleet.removed(leader);
     await writes.untilServed();

@@ -14,7 +14,7 @@ import { RecordedLoad } from './support/recorded-load.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 const ALARM = '"msg":"replicas differ"';
-/** The `bin/kvs.cjs` of a built release without the comparison. By default this build stands in, with it turned off. */
+/** The `bin/kvs.cjs` of a release without the comparison. Default: this build, with the comparison turned off. */
 const RELEASED = process.env['LOL_RELEASED_KVS'];
 
 /** The entry that raises the version of a new store must not be counted as a report. */
@@ -73,7 +73,7 @@ describe('the comparison of replicas', function () {
             ),
         'it listens',
       );
-      // The gateway tells the failure of a stream in its first message, with gRPC's code for UNAVAILABLE.
+      // The gateway reports the failure of a stream in its first message, with gRPC's code for UNAVAILABLE.
       const reader = (await post()).body?.getReader();
       expect(new TextDecoder().decode((await reader?.read())?.value), route).to.match(/code":14\b/);
       await reader?.cancel();
@@ -81,7 +81,7 @@ describe('the comparison of replicas', function () {
   });
 
   it('raises no alarm while members without it come and go, under load', async () => {
-    // A released build cannot run in a store that this build has founded.
+    // A released build cannot run in a store that this build has bootstrapped.
     await using fleet = await Fleet.found(IDS, 3, [], RELEASED);
     await using load = new RecordedLoad(fleet, IDS);
     const writes = new NumberedWrites(fleet.client(...IDS));

@@ -7,17 +7,17 @@ import { SingleNode } from './support/serve.js';
 
 const GROUP = groupId('main');
 
-describe('a node that is asked for much', function () {
+describe('a node under memory pressure', function () {
   this.timeout(300_000);
 
-  it('makes no answer before there is room for it, and so refuses none', async () => {
+  it('delays responses until there is capacity, and so rejects none', async () => {
     await using node = await SingleNode.create();
     await node.start();
     await using client = new KvsClient({ transport: new WsClientTransport(), endpoints: [node.address] });
     await client.put('large', new Uint8Array(1_500_000), { timeout: 60_000 });
     const connection = await new WsClientTransport().connect(node.address);
     const payload = encodeQuery(getKey('large'));
-    // More than a connection may owe its client.
+    // More than a connection may buffer for its client.
     const answers = await Promise.all(
       Array.from({ length: 60 }, () =>
         connection.call(
@@ -30,7 +30,7 @@ describe('a node that is asked for much', function () {
     for (const answer of answers) expect(answer.type === 'query' && answer.value.length).to.be.above(1_500_000);
   });
 
-  it('refuses puts at its quota, and takes them again when keys are deleted and their past is given up', async () => {
+  it('rejects puts at its quota, and accepts them again after deletes and compaction', async () => {
     process.env['KVS_QUOTA_BYTES'] = '500000';
     try {
       await using node = await SingleNode.create();
@@ -47,7 +47,7 @@ describe('a node that is asked for much', function () {
       expect(refusal).to.be.instanceOf(QuotaExceededError);
       expect(await client.count('all')).to.be.above(0);
       const { revision } = await client.deleteRange('all');
-      // Of so small a store, the past may have gone by itself.
+      // In so small a store, the history may be compacted already.
       const { compactRevision } = await client.stats();
       if (compactRevision < revision) await client.compact(revision);
       await client.put('after', '1');

@@ -16,12 +16,12 @@ describe('kvs serve and its directory', function () {
     });
     after(() => node[Symbol.asyncDispose]());
 
-    it('that another process has open', async () => {
+    it('is refused while another process has it open', async () => {
       const { code, stderr } = await node.failToStart();
       expect(code).to.equal(1);
       expect(stderr).to.match(/^kvs: .*(in use|open|locked)/);
       expect(stderr).to.include(node.dataDir);
-      // And the one that has it is not harmed.
+      // The process that holds the directory is unaffected.
       await put(node.client, 'still', 'here');
     });
 
@@ -37,7 +37,7 @@ describe('kvs serve and its directory', function () {
       await put(node.client, 'key', 'again');
     });
 
-    it('once it is damaged: never less than was acknowledged', async () => {
+    it('is never served without acknowledged writes after damage', async () => {
       for (let i = 0; i < 50; i++) await put(node.client, `key${i}`, 'value');
       await node.stop();
       damage(node.dataDir);
@@ -47,7 +47,7 @@ describe('kvs serve and its directory', function () {
     });
   });
 
-  it('a directory that holds something else', async () => {
+  it('refuses a directory with foreign files', async () => {
     await using node = await SingleNode.create();
     const dataDir = path.join(node.folder, 'photos');
     mkdirSync(dataDir);
@@ -61,7 +61,7 @@ describe('kvs serve and its directory', function () {
   });
 });
 
-/** Cuts what the largest file of the storage holds in two: its log. There may be room behind that, which is zeros. */
+/** Cuts the content of the storage's largest file, its log, in half. The file may end with preallocated zeros. */
 function damage(dataDir: string): void {
   const files = readdirSync(dataDir, { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(log|sst)$/.test(name))

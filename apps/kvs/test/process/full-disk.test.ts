@@ -14,7 +14,7 @@ const MIB = 1024 * 1024;
 describe('kvs serve and a full disk', function () {
   this.timeout(300_000);
 
-  it('refuses writes while the reserve is reached, keeps answering reads, and goes on when there is room', async function () {
+  it('rejects writes at the reserve, keeps serving reads, and recovers when space is freed', async function () {
     await using node = await SingleNode.create();
     const disk = path.join(node.folder, 'disk');
     mkdirSync(disk);

@@ -28,7 +28,7 @@ describe('a full store', function () {
   this.timeout(300_000);
 
   for (const hasShards of [false, true])
-    it(`says so, stays ready, and takes puts again after a delete${hasShards ? ', with shards' : ''}`, async () => {
+    it(`reports that, stays ready, and accepts puts again after a delete${hasShards ? ', with shards' : ''}`, async () => {
       await using node = await SingleNode.create();
       const http = await findFreePorts(2);
       const etcd = http + 1;
@@ -77,7 +77,7 @@ describe('a full store', function () {
       expect(await kvs('compact')).to.include('compacted');
     });
 
-  it('gets the room that the history of other shards has, whichever node leads them', async () => {
+  it('frees space by compacting other shards, whichever node leads them', async () => {
     const ids = ['n1', 'n2', 'n3'];
     const fleet = await Fleet.found(ids, ids.length, ['--shards', '3', '--quota-bytes', String(QUOTA)]);
     await using store = new ShardedStore(fleet, ids);

@@ -11,7 +11,7 @@ import { SingleNode } from './support/serve.js';
 
 const run = promisify(execFile);
 
-describe('a node whose address is one of gRPC', function () {
+describe('a node with a gRPC address', function () {
   this.timeout(300_000);
 
   it('is served and called over gRPC by the same commands', async () => {
@@ -30,7 +30,7 @@ describe('a node whose address is one of gRPC', function () {
         ),
       'it shows its status',
     );
-    // Its metrics go the same way, without a page for them.
+    // The metrics are available over gRPC too, without an HTTP server.
     await using client = new RaftClient({ transport: new GrpcClientTransport(), endpoints: [node.address] });
     const { families } = await readMetrics(client, { prefixes: ['lol_raft_role', 'lol_raft_proposals_total'] });
     const values = families.map(({ metric, series }) => [

@@ -112,7 +112,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect([gone.status, gone.json.code]).to.deep.equal([404, 'KEY_NOT_FOUND']);
   });
 
-  it('lists page by page, as of one moment', async () => {
+  it('lists page by page, at one revision', async () => {
     const [leader, follower] = await leaderAndFollower();
     await client.txn(
       [],
@@ -138,7 +138,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect((await ask(leader, 'GET', '/v1/keys?next=AAAA')).json).to.include({ code: 'INVALID_ARGUMENT' });
   });
 
-  it('does transactions, and refuses what makes no sense', async () => {
+  it('runs transactions, and rejects invalid ones', async () => {
     const [, follower] = await leaderAndFollower();
     const txn = (value: unknown, token?: string) => ask(follower, 'POST', '/v1/txn', JSON.stringify(value), token);
     const order = {
@@ -168,7 +168,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
     ]);
   });
 
-  it('gives everybody the rights of the Raft port, and reads no large body of a stranger', async () => {
+  it('enforces the rights of the Raft port, and reads no large body from an unauthenticated caller', async () => {
     const [leader, follower] = await leaderAndFollower();
     for (const id of [leader, follower]) {
       const reader = tokens.read.token;
@@ -201,7 +201,7 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect((await client.get('large'))?.value.length).to.equal(1_000_000);
   });
 
-  it('writes once what is sent again, by curl, over a change of leaders', async () => {
+  it('applies a write that curl retries only once, across a leader change', async () => {
     const [leader, follower] = await leaderAndFollower();
     const opened = await ask(follower, 'POST', '/v1/sessions');
     expect(opened.status).to.equal(201);

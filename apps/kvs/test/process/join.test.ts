@@ -9,7 +9,7 @@ import { withEnvironment } from './support/resources.js';
 describe('kvs serve --join', function () {
   this.timeout(300_000);
 
-  it('waits to be added, also over a restart, and follows then; once it belongs to the cluster it needs no member to start', async () => {
+  it('waits to be added, also across a restart, and as a member starts without the others', async () => {
     await using fleet = await Fleet.found(['n1']);
     const { address } = await fleet.join('n2', ['n1']);
     const waits = `waits to be added to the cluster: raftctl add n2 ${address} --endpoints ${fleet.node('n1').address}`;
@@ -23,7 +23,7 @@ describe('kvs serve --join', function () {
     await client.changeMembership([{ type: 'add', id: nodeId('n2'), address, role: 'voter' }]);
     expect(fleet.log('n2')).to.match(/"voters":\["n1","n2"\],"learners":\[\],"msg":"configuration"/);
 
-    // Both at once: whoever is first has nobody to ask.
+    // Both stop, so the first to restart has no member to contact.
     await Promise.all(['n1', 'n2'].map((id) => fleet.terminate(id)));
     await fleet.start('n2');
     expect(fleet.log('n2')).to.include('no member answers yet; the directory knows its cluster');
@@ -46,7 +46,7 @@ describe('kvs serve --join', function () {
     );
   });
 
-  it('ends when nobody answers in time, or it is told to', async () => {
+  it('exits if no member responds in time, or on a signal', async () => {
     await using fleet = await Fleet.found([]);
     fleet.declare('n1', undefined, []);
     for (const id of ['n2', 'n3']) fleet.declare(id, undefined, ['n1']);

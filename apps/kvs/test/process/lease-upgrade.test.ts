@@ -33,7 +33,7 @@ const RELEASED = process.env['LOL_RELEASED_KVS'];
     };
 
     for (const id of IDS) await restart(id);
-    // The way back is still open.
+    // A downgrade is still possible.
     await restart('n1', RELEASED);
     await restart('n1');
     expect((await administrator.status()).clusterVersion).to.equal(2);

@@ -9,7 +9,7 @@ import { until } from './support/processes.js';
 
 const FOUNDERS = ['n1', 'n2', 'n3'];
 const TTL = 6_000;
-/** Milliseconds between two looks at all leases: their nodes need the processor too. */
+/** Milliseconds between two checks of all leases. The pause leaves CPU time for the nodes. */
 const PAUSE = 200 / LOAD;
 
 interface Owner {
@@ -17,7 +17,7 @@ interface Owner {
   readonly keys: readonly string[];
 }
 
-/** Owners of leases with two keys each, and somebody who looks all the time whether they are there. */
+/** Owners of leases with two keys each, and a loop that checks that the keys exist. */
 class Owners implements AsyncDisposable {
   readonly client: KvsClient;
   readonly violations: string[] = [];
@@ -44,7 +44,7 @@ class Owners implements AsyncDisposable {
     return owner;
   }
 
-  /** How many of the keys of an owner are there, all seen at one moment. */
+  /** How many keys of an owner exist, in one atomic read. */
   async count({ keys }: Pick<Owner, 'keys'>): Promise<number> {
     const { results } = await this.client.txn([], keys.map(getKey));
     return results.reduce((sum, result) => sum + (result.type === 'range' ? result.count : 0), 0);
@@ -56,7 +56,7 @@ class Owners implements AsyncDisposable {
         try {
           const there = await this.count(owner);
           this.looks++;
-          // Asked after the answer: whoever holds the lease now has held it all the time.
+          // Checked after the response: a lease that is alive now was alive during the read.
           if (there < 2 && owner.lease.isAlive) this.violations.push(`${owner.lease.id} lives, and has ${there} keys`);
           if (there === 1) this.violations.push(`${owner.lease.id} has lost one key, and not the other`);
         } catch (error) {
@@ -77,7 +77,7 @@ class Owners implements AsyncDisposable {
 describe('leases in real processes', function () {
   this.timeout(300_000);
 
-  it('end together and never early, whether their leader is killed or stands still', async () => {
+  it('delete their keys atomically and never early, whether the leader is killed or paused', async () => {
     await using fleet = await Fleet.found(FOUNDERS);
     await using owners = new Owners(fleet);
     await using forgetful = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf(...FOUNDERS) });
@@ -103,7 +103,7 @@ describe('leases in real processes', function () {
     const { process } = fleet.node(paused);
     process?.kill('SIGSTOP');
     try {
-      // It wakes up with deadlines that are long over, and another leader.
+      // The paused node resumes with expired deadlines, after another node has become leader.
       await until(async () => (await leader()) !== paused, 'another node leads');
       await until(async () => (await owners.count(second)) === 0, 'the time of a lease is over');
     } finally {

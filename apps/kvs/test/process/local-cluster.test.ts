@@ -37,7 +37,7 @@ class Start {
     return this.#child.exitCode !== null || this.#child.signalCode !== null;
   }
 
-  /** Waits until it has said this after the first `from` characters. */
+  /** Waits for this text in the output, after the first `from` characters. */
   async says(text: string | RegExp, from = 0): Promise<void> {
     const found = (): boolean => {
       const said = this.output.slice(from);
@@ -51,7 +51,7 @@ class Start {
     if (!found()) throw new Error(`it ended without saying ${String(text)}:\n${this.output}`);
   }
 
-  /** Who leads, as far as it has said. */
+  /** The last leader that the output has named. */
   get leader(): string | undefined {
     const last = [...this.output.matchAll(/ (n\d) leads, in term/g)].at(-1)?.[1];
     return last ?? this.nodes.find(({ role }) => role === 'leader')?.id;
@@ -103,7 +103,7 @@ describe('the local cluster', function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('the demo tells its story, and every check holds', async () => {
+  it('the demo runs, and every check passes', async () => {
     const demo = start('--demo', '--writes', '50');
     expect(await demo.exited, demo.output).to.equal(0);
     expect(demo.output).to.include('everything held');
@@ -118,7 +118,7 @@ describe('the local cluster', function () {
       .and.to.match(/^ {2}n4 +[1-9]\d* +\d+$/m);
   });
 
-  it('Ctrl-C ends everything with exit code 0, and started again it has its data', async () => {
+  it('Ctrl-C stops all nodes with exit code 0, and a restart keeps the data', async () => {
     const first = start('--data', folder);
     await first.says('Ctrl-C ends all');
     const { nodes } = first;
@@ -128,8 +128,8 @@ describe('the local cluster', function () {
     try {
       await put(client, 'hello', 'world', { idempotent: true });
 
-      // A leader that dies is reported, and comes back when it is asked for. Another node may have taken over before it was
-      // killed, or before its end was noticed: then there is no gap to tell of. It may lead again when it is back, too.
+      // A killed leader is reported, and restarts on request. If another node took over before the kill, or before the
+      // exit was noticed, there is no gap to report. The restarted node may also lead again.
       const victim = nodes.find(({ id }) => id === first.leader) ?? nodes[0];
       const id = victim?.id ?? '';
       const killed = first.output.length;
@@ -146,7 +146,7 @@ describe('the local cluster', function () {
       await first.says(`${id} starts again`, restarted);
       await first.says(new RegExp(`starts again[^]*${id} (is a follower of n\\d|leads), in term`), restarted);
 
-      // One that hangs does not hold up the end.
+      // A hanging node does not delay the shutdown.
       const paused = nodes.find((node) => node !== victim)?.pid ?? 0;
       process.kill(paused, 'SIGSTOP');
       first.kill('SIGINT');
@@ -165,7 +165,7 @@ describe('the local cluster', function () {
       const four = start('--data', folder, '--nodes', '5');
       expect(await four.exited).to.equal(1);
 
-      // Killed without a chance to say good-bye, it leaves no node behind either.
+      // Even SIGKILL leaves no node behind.
       second.kill('SIGKILL');
       await second.exited;
       await until(() => second.nodes.every(({ pid }) => !isAlive(pid)), 'the nodes end with it');
@@ -186,7 +186,7 @@ describe('the local cluster', function () {
     await new Promise((resolve) => other.close(resolve));
   });
 
-  it('shows the last words of a node that cannot start', async () => {
+  it('shows the last output of a node that cannot start', async () => {
     writeFileSync(path.join(folder, 'n2'), 'a file where a directory should be');
     const one = start('--data', folder);
     expect(await one.exited).to.equal(1);
@@ -194,7 +194,7 @@ describe('the local cluster', function () {
     expect(readFileSync(path.join(folder, 'n2.log'), 'utf8')).to.include('kvs: ');
   });
 
-  it('explains itself', async () => {
+  it('prints its help', async () => {
     const help = start('--help');
     expect(await help.exited).to.equal(0);
     for (const option of ['--data', '--nodes', '--base-port', '--storage', '--demo', '--shards'])

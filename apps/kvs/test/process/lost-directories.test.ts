@@ -12,7 +12,10 @@ for (const storage of STORAGE_NAMES)
 
     let processes: Processes;
 
-    /** Writes that all three have, then some that n2 does not have. `older` is what n3 had between them. Nobody runs then. */
+    /**
+     * Writes to all three nodes, then without n2, and stops all nodes. `older` is n3's directory between the two
+     * phases.
+     */
     before(async () => {
       processes = await Processes.start(storage);
       const { cluster, folder } = processes;
@@ -23,7 +26,7 @@ for (const storage of STORAGE_NAMES)
       copyDirectory(path.join(folder, 'n3'), path.join(folder, 'older'));
       await cluster.startNode('n3');
       await cluster.whenLed();
-      // Else it could not tell that a start of n3 is an older one.
+      // Otherwise n2 could not detect that n3 starts from an older copy.
       await processes.hasMet(cluster.node('n2'));
       await cluster.kill('n2');
       processes.startStream();
@@ -34,7 +37,7 @@ for (const storage of STORAGE_NAMES)
     });
     after(() => processes[Symbol.asyncDispose]());
 
-    /** What the nodes had when the last one was killed. */
+    /** Restores the directories as they were when the last node was killed. */
     async function putBack(): Promise<void> {
       const { cluster, folder } = processes;
       for (const { id } of cluster.nodes) {
@@ -44,7 +47,7 @@ for (const storage of STORAGE_NAMES)
       }
     }
 
-    it('found no new cluster where two directories are emptied, and leave the third one as it is', async () => {
+    it('bootstrap no new cluster if two directories are wiped, and leave the third unchanged', async () => {
       const { cluster, folder } = processes;
       await putBack();
       const held = async (): Promise<number> => {
@@ -69,7 +72,7 @@ for (const storage of STORAGE_NAMES)
       expect(await held()).to.be.at.least(before);
     });
 
-    it('lose nothing where one is started from an older copy, beside one that is behind', async () => {
+    it('lose nothing if one starts from an older copy while another is behind', async () => {
       const { cluster, folder, writes } = processes;
       await putBack();
       await rm(path.join(folder, 'n3'), { recursive: true });

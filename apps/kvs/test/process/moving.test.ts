@@ -8,10 +8,10 @@ import { RecordedLoad } from './support/recorded-load.js';
 
 const FOUNDERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 15;
-/** Milliseconds between two writes: what is done under load needs the processor too. */
+/** Milliseconds between two writes. The pause leaves CPU time for the nodes. */
 const PAUSE = 120 / LOAD;
 
-/** Each old node is to be replaced by a new one, which runs already and waits for that. */
+/** The changes that replace each old node with a new one, which is already running and waits to join. */
 async function replacements(fleet: Fleet, from: readonly string[], to: readonly string[]): Promise<MemberChange[]> {
   await Promise.all(to.map((id) => fleet.join(id, from)));
   return from.map((id, i): MemberChange => {
@@ -29,14 +29,14 @@ describe('a cluster of three processes moves to three other ones under load', fu
   });
   after(() => fleet[Symbol.asyncDispose]());
 
-  // Where the first move ends, the second one begins.
+  // The second move starts from the result of the first.
   for (const [how, together, from, to] of [
     ['one node at a time', false, FOUNDERS, ['m1', 'm2', 'm3']],
     ['all at once', true, ['m1', 'm2', 'm3'], ['k1', 'k2', 'k3']],
   ] as const) {
     it(`${how}: nothing acknowledged is lost, clients follow, and the old processes end by themselves`, async () => {
       await fleet.clear(...from);
-      // All that these two know are the old nodes.
+      // These two clients know only the old nodes.
       await using load = new RecordedLoad(fleet, from);
       const writes = new NumberedWrites(fleet.client(...from));
       const streaming = new AbortController();
@@ -67,7 +67,7 @@ describe('a cluster of three processes moves to three other ones under load', fu
       expect(membership.members.map(({ id, role }) => `${id} ${role}`)).to.deep.equal(to.map((id) => `${id} voter`));
       expect(membership.joint).to.equal(false);
 
-      // One that was removed says so, when it is started again, although nobody of its time runs any more.
+      // A removed node reports its removal at a restart, although none of its former peers runs.
       const again = await fleet.launch(from[0]);
       expect(await again.exited).to.deep.equal({ code: 3, signal: null });
       expect(again.logTail(1)[0]).to.match(new RegExp(`^kvs: ${from[0]} was removed from the cluster`));

@@ -9,18 +9,18 @@ import { answered, LARGE_VALUE, until } from './support/processes.js';
 import { bytesServed, bytesWritten, withEnvironment } from './support/resources.js';
 
 const LARGE_COUNT = 4;
-/** The log is to begin after it: all large values lie before. */
+/** The log is compacted beyond this index. All large values come before it. */
 const COMPACTED = 15;
 const FOUNDERS = ['n1', 'n2', 'n3'];
 
-/** What the others did while one caught up that had nothing. */
+/** The work of the other nodes while an empty node caught up. */
 interface CatchUp {
   readonly what: string;
-  /** Bytes that they wrote to all of their files and sockets, where the system counts them. */
+  /** The bytes that they wrote to files and sockets, if the system counts them. */
   readonly written: number | undefined;
-  /** Bytes of snapshots that they say that they sent. */
+  /** The snapshot bytes that they report as sent. */
   readonly served: number;
-  /** Of the snapshot that was installed. */
+  /** The size of the installed snapshot. */
   readonly size: number;
 }
 
@@ -48,7 +48,7 @@ class Scene {
     return scene;
   }
 
-  /** Has a node without anything take part by this change, and tells what that cost the others. */
+  /** Adds an empty node by this change, and returns what that cost the others. */
   async admit(what: string, id: string, others: readonly string[], change: MemberChange): Promise<CatchUp> {
     const { fleet, writes } = this;
     const processes = others.map((other) => fleet.node(other).process?.pid);
@@ -76,7 +76,7 @@ class Scene {
   }
 }
 
-/** One loses its disk and comes back under its id, then another is replaced under a new one, then a fourth joins. */
+/** One node loses its disk and returns under its id, another is replaced under a new id, and then a fourth joins. */
 async function admitThree(): Promise<CatchUp[]> {
   const scene = await Scene.create();
   await using fleet = scene.fleet;
@@ -85,7 +85,7 @@ async function admitThree(): Promise<CatchUp[]> {
 
   await fleet.terminate(lost);
   fleet.wipe(lost);
-  // It is not taken for the one that it was: whoever has its id and not its disk has to be let in.
+  // A node with a known id but a new disk is refused until it is admitted.
   const refused = await fleet.launch(lost);
   expect(await refused.exited).to.deep.equal({ code: 1, signal: null });
   expect(fleet.log(lost)).to.match(/kvs: the cluster knows another data directory under the id/);
@@ -114,7 +114,7 @@ async function admitThree(): Promise<CatchUp[]> {
   return catchUps;
 }
 
-describe('nodes without anything, in a cluster whose log begins at a snapshot', function () {
+describe('empty nodes in a cluster whose log begins at a snapshot', function () {
   this.timeout(300_000);
   let restore: () => void;
   beforeEach(() => {
@@ -124,14 +124,14 @@ describe('nodes without anything, in a cluster whose log begins at a snapshot', 
     restore();
   });
 
-  it('read the snapshot from the bucket that all share, and nobody sends any of it', async () => {
+  it('read the snapshot from the shared bucket, so no node sends it', async () => {
     for (const { what, served, size, written } of await withBucket(admitThree)) {
       expect(served, what).to.equal(0);
       if (written !== undefined) expect(written, `${what}, with ${size} bytes`).to.be.below(size / 4);
     }
   });
 
-  it('get it from the leader where each has a folder of its own', async () => {
+  it('get the snapshot from the leader if each node has its own folder', async () => {
     for (const { what, served, size } of await admitThree()) expect(served, what).to.be.at.least(size);
   });
 });

@@ -10,7 +10,7 @@ import { copyDirectory, Processes, until } from './support/processes.js';
 /** Writes by which one state is newer than another. */
 const SOME = 5;
 
-/** Puts back an older copy of a follower's directory; the node does not run then. */
+/** Restores an older copy of a follower's directory, and leaves the node stopped. */
 async function putBackOldCopy(processes: Processes): Promise<LocalNode> {
   const { cluster, writes, folder } = processes;
   await writes.many(SOME, 1);
@@ -39,7 +39,7 @@ describe('a node whose directory was put back from an old copy', function () {
   /** Copies that were put aside. */
   const oldCopies = (): string[] => readdirSync(processes.folder).filter((name) => name.includes('.old-copy-'));
 
-  it('comes back with an empty one, gets everything and its vote, and keeps the copy aside', async () => {
+  it('rejoins with an empty directory, catches up, regains its vote, and keeps the copy aside', async () => {
     const { cluster, writes } = processes;
     const victim = await putBackOldCopy(processes);
     const before = (await processes.client.status()).membership.members.find(({ id }) => id === victim.id)?.store;
@@ -61,7 +61,7 @@ describe('a node whose directory was put back from an old copy', function () {
     await processes.check();
   });
 
-  it('goes on with a replacement that somebody has begun', async () => {
+  it('continues a replacement that has already begun', async () => {
     const { cluster, writes } = processes;
     const victim = await putBackOldCopy(processes);
     // As long as a member is connected, it is not lost.
@@ -125,7 +125,7 @@ describe('a node whose directory was put back from an old copy', function () {
     await cluster.startNode(victim.id);
   });
 
-  it('ends, and changes nothing, if its log is behind a symbolic link', async () => {
+  it('exits, and changes nothing, if its log is behind a symbolic link', async () => {
     const { cluster, folder } = processes;
     const victim = await putBackOldCopy(processes);
     const directory = path.join(folder, victim.id);
@@ -143,7 +143,7 @@ describe('a node whose directory was put back from an old copy', function () {
     await cluster.startNode(victim.id);
   });
 
-  it('ends, and changes nothing, if the original runs', async () => {
+  it('exits, and changes nothing, if the original runs', async () => {
     const { cluster, writes, folder } = processes;
     const { plan } = cluster;
     const victim = await putBackOldCopy(processes);
@@ -169,7 +169,7 @@ describe('a node whose directory was put back from an old copy', function () {
     await processes.check();
   });
 
-  it('ends, and changes nothing, if another member does not answer', async () => {
+  it('exits, and changes nothing, if another member does not respond', async () => {
     const { cluster, folder } = processes;
     const victim = await putBackOldCopy(processes);
     const before = oldCopies();

@@ -15,7 +15,7 @@ import { until } from './support/processes.js';
 
 const COMMAND = fileURLToPath(new URL('../../../bin/kvs.mjs', import.meta.url));
 
-describe('a process of kvs serve, to those who run it', () => {
+describe('a process of kvs serve, for operators', () => {
   let folder = '';
   let node: NodeProcess | undefined;
   beforeEach(() => {
@@ -47,7 +47,7 @@ describe('a process of kvs serve, to those who run it', () => {
       () => false,
     );
 
-  it('serves health and metrics, says that it drains, goes on meanwhile, and ends with 0', async () => {
+  it('serves health and metrics, keeps serving while it drains, and exits with 0', async () => {
     const http = await findFreePorts(1);
     const url = `http://127.0.0.1:${http}`;
     await start('ws', http, ['--drain-delay', '600000', '--log-level', 'warn']);
@@ -69,7 +69,7 @@ describe('a process of kvs serve, to those who run it', () => {
     expect(log()).to.contain('"msg":"ended at once"');
   });
 
-  it('over TLS answers those alone who show a certificate, and kvs health does', async () => {
+  it('over TLS serves only clients with a certificate, such as kvs health', async () => {
     const authority = new Authority('ours');
     const own = authority.issue('n1');
     const file = (name: string, content: string): string => {
@@ -92,7 +92,7 @@ describe('a process of kvs serve, to those who run it', () => {
     expect(log()).to.contain('"signal":"SIGTERM","msg":"closing"');
   });
 
-  it('ends with 1 where what it needs may come later, so that whoever runs it starts it again', async () => {
+  it('exits with 1 if an address is unavailable, so that its supervisor restarts it', async () => {
     const other = createServer().listen(0, '127.0.0.1');
     await once(other, 'listening');
     const { port } = other.address() as AddressInfo;
@@ -112,7 +112,7 @@ describe('a process of kvs serve, to those who run it', () => {
     }
   });
 
-  it('goes on at SIGHUP, though it has no certificates to read anew', async () => {
+  it('survives SIGHUP without certificates to reload', async () => {
     const http = await findFreePorts(1);
     const url = `http://127.0.0.1:${http}`;
     await start('ws', http, []);
@@ -124,7 +124,7 @@ describe('a process of kvs serve, to those who run it', () => {
     expect(await node?.exited).to.deep.equal({ code: 0, signal: null });
   });
 
-  it('is alive and not ready while it looks for its cluster, and ends with 0 then too', async () => {
+  it('is alive but not ready while it looks for its cluster, and exits with 0 then too', async () => {
     const [http, port, nobody] = [await findFreePorts(1), await findFreePorts(1), await findFreePorts(1)];
     const args = ['--id', 'n4', '--listen', `127.0.0.1:${port}`, '--join', `ws://127.0.0.1:${nobody}`];
     const more = ['--data-dir', path.join(folder, 'n4'), '--http-listen', String(http)];

@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardedStore } from './support/sharded-store.js';
 
-describe('a store whose shards begin at texts that stand for no bytes', function () {
+describe('a store whose shard boundaries are strings that encode no key', function () {
   this.timeout(120_000);
 
   it('serves ranges, lists and watches over them', async () => {

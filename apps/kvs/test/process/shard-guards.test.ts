@@ -30,7 +30,7 @@ describe('guards of a store with shards', function () {
 
     await put('z', 7);
     await refuses('z', 6, 7);
-    // Nobody has shown the newer token to the shard of this key.
+    // The shard of this key has not seen the newer token.
     await put('a', 6);
     // Its keys go to a new group, and come back.
     await admin.split('y');
@@ -52,7 +52,7 @@ describe('guards of a store with shards', function () {
     const crossing = client.txn([], [putKey('a', ''), putKey('z', '')], [], { guard });
     expect(await crossing.catch((error: unknown) => error)).to.be.instanceOf(CrossShardError);
     await put('z', 8);
-    // Whoever leads next knows the tokens too.
+    // The next leader knows the tokens too.
     for (const id of ['n2', 'n3']) await store.counts(id);
     await fleet.kill('n1');
     await refuses('a', 7, 8);

@@ -104,7 +104,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     }
   });
 
-  it('lists keys page by page over all shards, and each shard as of one moment', async () => {
+  it('lists keys page by page over all shards, each shard at one revision', async () => {
     for (const key of KEYS) expect((await ask(1, 'PUT', pathOf(key), 'old'))[0]).to.equal(200);
     let [, page] = await ask(1, 'GET', '/v1/keys?limit=5');
     expect(page).to.include({ count: KEYS.length, revision: 0 });
@@ -124,7 +124,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     expect(some.next).to.equal(undefined);
   });
 
-  it('does transactions within a shard, and names the shards of others', async () => {
+  it('runs transactions within a shard, and names the shards of a cross-shard one', async () => {
     const txn = (...keys: string[]): string => JSON.stringify({ then: keys.map((key) => ({ op: 'get', key })) });
     expect((await ask(1, 'POST', '/v1/txn', txn('z/1', 'z/2')))[1]).to.include({ succeeded: true });
     const [status, { code, details }] = await ask(1, 'POST', '/v1/txn', txn('1', 'z'));
@@ -188,7 +188,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     expect(await version()).to.equal(2);
   });
 
-  it('gives everybody the rights of the Raft port', async () => {
+  it('enforces the rights of the Raft port', async () => {
     expect((await ask(1, 'GET', pathOf('z/key'), undefined, reader.token))[0]).to.equal(200);
     for (const node of [0, 1]) {
       expect((await ask(node, 'PUT', pathOf('z/key'), 'no', reader.token))[0]).to.equal(403);
@@ -196,7 +196,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     }
   });
 
-  it('says what shards do not have', async () => {
+  it('reports the features that shards do not support', async () => {
     for (const [method, url, body] of [
       ['POST', '/v1/sessions', undefined],
       ['GET', '/v1/keys?group=other', undefined],

@@ -35,7 +35,7 @@ describe('leases of a store with shards', function () {
     await fleet.kill('n1');
     await admin.split('m');
     await store.restart('n1');
-    // The first keys, and with them the places of all leases, go to a new group.
+    // The first key range, which owns all leases, moves to a new group.
     const [, second] = (await admin.map()).shards;
     await admin.move({ from: '', to: second?.from }, ['n1', 'n2', 'n3']);
     await client.leases.revoke(revoked.id);
@@ -77,7 +77,7 @@ describe('leases of a store with shards', function () {
     await gone(client, '/early');
   });
 
-  it('end in each shard that decides about some, and take no guarded put then', async () => {
+  it('expire in each shard that owns some, and accept no guarded put then', async () => {
     await using store = await ShardedStore.found(['n1'], 2);
     const { admin, client } = store;
     await store.cut(2);

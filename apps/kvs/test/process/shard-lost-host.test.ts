@@ -91,7 +91,8 @@ describe('a store with shards that began on one node', function () {
       return 'repaired';
     };
 
-    // Its first command names no other host. The service repairs it only if it finds the directory before it is refused.
+    // The node's original flags name no other host. It is repaired only if it finds the directory before it is
+    // refused.
     if ((await startEmpty()) === 'ended') expect(fleet.log('n1')).to.include('STORE_REFUSED');
 
     const node = fleet.node('n1');

@@ -6,10 +6,10 @@ import { failure } from '../support/failure.js';
 import { until } from './support/processes.js';
 import { ShardedStore } from './support/sharded-store.js';
 
-describe('the past of a store with shards', function () {
+describe('the history of a store with shards', function () {
   this.timeout(300_000);
 
-  it('is that of each shard since its keys have moved, until it is compacted or too old', async () => {
+  it('is kept by each shard since its last move, until it is compacted or too old', async () => {
     await using store = await ShardedStore.found(['n1'], 2);
     const { admin, client, fleet } = store;
     await store.cut(2);
@@ -96,7 +96,7 @@ describe('the past of a store with shards', function () {
     }, 'it is too old');
   });
 
-  it('does not hold up who reads a range when the store gets its shards: every key comes once', async () => {
+  it('lets a range read continue while the store gets shards: every key comes once', async () => {
     await using store = await ShardedStore.found(['n1'], 1);
     const { admin, client } = store;
     await store.cut(1);
@@ -108,7 +108,7 @@ describe('the past of a store with shards', function () {
       ['d', 'all'],
     ] as const) {
       const found: string[] = [];
-      // One that knows of no other shard yet.
+      // A client that knows of no other shard yet.
       await using reader = new KvsClient({ transport: store.fleet.transport, endpoints: client.raft.addresses });
       for await (const { key } of reader.range(range)) {
         if (found.push(Buffer.from(key).toString()) !== 1) continue;

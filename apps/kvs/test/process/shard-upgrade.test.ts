@@ -74,7 +74,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
     const refused = await raftctl(KVS, 'cluster-version', 'raise', '5', '--yes').catch(String);
     expect(refused).to.match(/no group was raised, because n4 .* upgrade it/);
     await restart('n4');
-    // The way back is still open.
+    // A downgrade is still possible.
     await restart('n1', RELEASED);
     await restart('n1');
     expect(Math.max(...(await versions()))).to.be.at.most(RELEASED_VERSION);

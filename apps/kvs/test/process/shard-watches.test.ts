@@ -7,11 +7,11 @@ import { WatchReader } from './support/watch-reader.js';
 describe('watches of a store with shards', function () {
   this.timeout(600_000);
 
-  it('tell each change of a key once and in order, while keys move and nodes are killed: nothing acknowledged is lost', async () => {
+  it('deliver each acknowledged change of a key once and in order, while keys move and nodes are killed', async () => {
     await using store = await ShardedStore.found(['n1', 'n2', 'n3'], 3);
     const { admin, client } = store;
     const keys = ['1', '5', 'a', 'f', 'm', 'mm', 'n', 'z'];
-    // While the store is cut into shards.
+    // The store is still being split into shards.
     const all = await WatchReader.begin(client, 'all');
     const one = await WatchReader.begin(client, { key: 'm' });
     const some = await WatchReader.begin(client, { prefix: 'm' });
@@ -20,7 +20,7 @@ describe('watches of a store with shards', function () {
     await more(load, 20);
     await store.cut(3);
     await store.splitAndMerge('m', load);
-    // There and back again, by a client that knows the shards from the beginning.
+    // A split and a merge, watched by a client that knows the shards from the start.
     const lists: WatchReader[] = [];
     for (const at of ['f', 'mm', 'f', 'mm']) {
       lists.push(await WatchReader.list(client));

@@ -35,7 +35,7 @@ describe('a store without shards', function () {
     expect((await store.client.put('user/000', 'later')).revision).to.be.above(newest);
   }
 
-  it('gets them when its nodes start again one by one, while it serves: revisions stay, watches and leases go on', async () => {
+  it('gets shards by a rolling restart: revisions stay, and watches and leases continue', async () => {
     const ids = ['n1', 'n2', 'n3'];
     const fleet = await Fleet.found(ids, 3);
     await using store = new ShardedStore(fleet, ids);
@@ -103,7 +103,7 @@ describe('a store without shards', function () {
     expect(await store.keys()).to.deep.equal(['a']);
   });
 
-  it('becomes one with shards elsewhere by a backup, and keeps the revisions of its keys', async () => {
+  it('is restored from a backup as a store with shards, and keeps the revisions of its keys', async () => {
     await using source = new ShardedStore(await Fleet.found(['n1'], 1), ['n1']);
     const kept = await filled(source.client);
     const file = path.join(source.fleet.folder, 'backup.kvs');

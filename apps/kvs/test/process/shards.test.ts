@@ -21,11 +21,11 @@ describe('kvs serve --shards', function () {
     it(`serves the same client and commands on ${ids.length} node${ids.length > 1 ? 's' : ''}, also after a restart`, async () => {
       await using store = await ShardedStore.found(ids, 6);
       const { client, fleet } = store;
-      // While it is cut into shards.
+      // The store is still being split into shards.
       await Promise.all(KEYS.map((key) => client.put(key, `value of ${key}`)));
       const { shards } = await store.cut(6);
       expect(new Set(shards.map(({ group }) => group)).size).to.equal(6);
-      // Most of many groups have nothing to do: they send nothing then.
+      // With many groups most are idle, and idle groups send nothing.
       const { settings } = await client.status();
       expect(settings.find(({ name }) => name === 'consensus.rest')).to.include({ value: true });
 
@@ -81,7 +81,7 @@ describe('kvs serve --shards', function () {
     expect(text((await client.get('z'))?.value)).to.equal('v');
   });
 
-  it('moves keys by a token of its nodes where callers have to show who they are', async () => {
+  it('moves keys with the token of its nodes if callers have to authenticate', async () => {
     const folder = makeDataFolder(undefined, 'shards-access');
     try {
       const [nodes, user] = [createToken('nodes', 'admin', Infinity), createToken('user', 'write', Infinity)];
@@ -99,7 +99,7 @@ describe('kvs serve --shards', function () {
     }
   });
 
-  it('lets a node that comes later take its share, and clients know that one alone', async () => {
+  it('gives a new node its share, and serves clients that know only that node', async () => {
     await using store = await ShardedStore.found(['n1', 'n2', 'n3'], 4);
     const { admin, client, fleet } = store;
     await Promise.all(KEYS.map((key) => client.put(key, key)));

@@ -10,15 +10,15 @@ import { bytesServed, bytesWritten, withEnvironment } from './support/resources.
 const LARGE_COUNT = 4;
 
 interface CatchUp {
-  /** What the two others wrote meanwhile, to whatever it was. */
+  /** The bytes that the two other nodes wrote to files and sockets meanwhile. */
   readonly written: number | undefined;
-  /** Bytes of snapshots that the two others say that they sent. */
+  /** The snapshot bytes that the two other nodes report as sent. */
   readonly served: number;
-  /** Of the snapshot that was installed. */
+  /** The size of the installed snapshot. */
   readonly size: number;
 }
 
-/** A follower is away for longer than the others keep their log, and comes back while nothing else goes on. */
+/** A follower is down until the others have compacted their logs, and returns to an idle cluster. */
 async function catchUp(): Promise<CatchUp> {
   await using processes = await Processes.start();
   const { cluster, writes, folder } = processes;
@@ -61,7 +61,7 @@ describe('a follower that was away longer than the log is kept', function () {
     }
   });
 
-  it('gets it from the leader where each node has a folder of its own', async () => {
+  it('gets the snapshot from the leader if each node has its own folder', async () => {
     const restore = withEnvironment(settings);
     try {
       const { served, size, written: sent } = await catchUp();

@@ -9,11 +9,11 @@ import { get } from '../../src/local-cluster/store-calls.js';
 import { LARGE_VALUE, Processes, until } from './support/processes.js';
 import { isPartial, resources, withEnvironment } from './support/resources.js';
 
-/** Enough that taking, fetching and installing each last long enough to be caught at it. */
+/** Enough data that taking, fetching and installing a snapshot each last long enough to be interrupted. */
 const LARGE_COUNT = 8;
 const ROUNDS = 10;
 
-/** Looks every millisecond. */
+/** Polls every millisecond. */
 async function soon(condition: () => boolean, bound = 120_000): Promise<boolean> {
   const end = performance.now() + bound;
   while (!condition()) {
@@ -77,14 +77,14 @@ class Scene implements AsyncDisposable {
     return this.processes.cluster.kill(this.victim.id);
   }
 
-  /** Kills the victim as soon as it is at it; returns whether it had not gone on meanwhile, as can be seen once it is dead. */
+  /** Kills the victim as soon as a phase begins. Returns whether it died before the phase was over. */
   async killedWhile(isAtIt: () => boolean, isOver: () => boolean): Promise<boolean> {
     if (!(await soon(() => isAtIt() || isOver()))) throw new Error(`it never was at it:\n${this.log}`);
     await this.kill();
     return isAtIt();
   }
 
-  /** The others forget the log that the victim, which is down, lacks. */
+  /** Makes the others compact the entries that the stopped victim lacks. */
   async leaveBehind(): Promise<void> {
     const { cluster, writes } = this.processes;
     await writes.many(30, 4);
@@ -96,7 +96,7 @@ class Scene implements AsyncDisposable {
     );
   }
 
-  /** Everything acknowledged is on every node, and in the folders is what is recorded, once. */
+  /** Checks that every node has all acknowledged writes, and that each folder has only the recorded snapshot. */
   async check(): Promise<void> {
     const { processes } = this;
     await processes.writes.many(20, 4);
@@ -105,7 +105,7 @@ class Scene implements AsyncDisposable {
     expect(await get(processes.client, `large${LARGE_COUNT - 1}`)).to.equal(LARGE_VALUE);
     for (const node of processes.cluster.nodes) {
       const left = (): string[] => resources(this.folderOf(node));
-      // One that was offered to a follower stays for a minute.
+      // A snapshot that was offered to a follower stays for a minute.
       await until(
         () => !left().some(isPartial) && left().length <= (node === this.victim ? 1 : 2),
         () => `nothing is left over in the folder of ${node.id}: ${left().join(', ')}`,
@@ -146,7 +146,7 @@ async function killWhileTaking(scene: Scene): Promise<void> {
   await scene.check();
 }
 
-/** Kills the victim while it catches up by a snapshot, once the new files in its folder say that it is so far. */
+/** Kills the victim while it catches up by a snapshot, once its new files show that the phase has begun. */
 async function killWhileCatchingUp(scene: Scene, hasBegun: (files: readonly string[]) => boolean): Promise<void> {
   let killed = false;
   for (let round = 0; round < ROUNDS && !killed; round++) {
@@ -159,7 +159,7 @@ async function killWhileCatchingUp(scene: Scene, hasBegun: (files: readonly stri
       () => hasBegun(scene.files.filter((name) => !before.includes(name))) && !isInstalled(),
       isInstalled,
     );
-    // The leader keeps the log until it hears that the victim has its snapshot: so that one has to live until then.
+    // The leader keeps its log until the victim confirms the snapshot, so the victim has to run until then.
     if (!killed) await scene.comeBack();
   }
   expect(killed, 'it was caught at it').to.equal(true);
@@ -179,16 +179,16 @@ describe('a node that is killed', function () {
     restore();
   });
 
-  it('while it takes a snapshot, and then while it fetches one, has lost nothing, and what it had begun goes', async () => {
+  it('while it takes a snapshot, and then while it fetches one, loses nothing and removes the partial files', async () => {
     await using scene = await Scene.create();
     await killWhileTaking(scene);
     await killWhileCatchingUp(scene, (files) => files.some(isPartial));
   });
 
-  // Of its own: a leader keeps the log behind a snapshot that it has offered, so nobody is left behind for a while.
-  it('while it installs a snapshot, has it in the end, and nothing else', async () => {
+  // A separate test: a leader keeps the log after an offered snapshot, so no node needs another one for a while.
+  it('while it installs a snapshot, ends with that snapshot and no other file', async () => {
     await using scene = await Scene.create();
-    // A file that is whole, while the app does not have its state yet.
+    // The file is complete, but the app has not installed it yet.
     await killWhileCatchingUp(scene, (files) => files.some((name) => !isPartial(name)));
   });
 });

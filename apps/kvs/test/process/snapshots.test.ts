@@ -13,9 +13,9 @@ import { answered, Processes, until } from './support/processes.js';
 import { resources, withEnvironment } from './support/resources.js';
 import { SingleNode } from './support/serve.js';
 
-/** Before a node goes away, so that there is a snapshot. */
+/** The writes before a node stops: enough for a snapshot. */
 const WRITES = 50;
-/** Small enough for many snapshots, as every node takes them from its environment. */
+/** Environment variables for all nodes, with limits that cause many snapshots. */
 const SMALL = { KVS_SNAPSHOT_ENTRIES: '20', KVS_SNAPSHOT_TRAILING: '5' };
 
 async function kvs(
@@ -47,7 +47,7 @@ describe('snapshots of three processes', function () {
     const others = cluster.nodes.filter((node) => node !== away);
     const now = await Promise.all(others.map((node) => processes.status(node)));
     const last = Math.max(...now.map(({ lastIndex }) => lastIndex));
-    // Both of them: either may lead when it is back.
+    // Wait for both: either may lead when the follower returns.
     await until(
       () => others.every(({ status }) => (status?.firstIndex ?? 0) > last),
       'the others have compacted what it lacks',
@@ -120,7 +120,7 @@ describe('snapshots of three processes', function () {
       const recorded = (await answered(() => processes.client.status(node))).snapshotIndex;
       expect(recorded, 'the node has what was waited for').to.be.at.least(index);
 
-      // Ended by hand while the node does not answer: nothing is left of it.
+      // A save that is interrupted while the node does not respond leaves no file.
       const paused = await processes.follower();
       paused.process?.kill('SIGSTOP');
       const save = ['snapshot', 'save', path.join(folder, 'never.kvs'), '--node', paused.address];
@@ -151,7 +151,7 @@ describe('snapshots of three processes', function () {
       expect(get).to.include({ code: 0, out: 'value2\n' });
       expect((await kvs('put', 'key4', 'value4', ...endpoints)).code).to.equal(0);
 
-      // Once founded, a node does not read the file any more.
+      // After the bootstrap, a node does not read the file again.
       await started[2]?.stop(10_000);
       rmSync(file);
       started[2] = await serve('m3');

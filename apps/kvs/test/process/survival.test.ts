@@ -16,7 +16,7 @@ const WORKERS = 8;
 const KILLS = 3;
 /** Writes that are acknowledged between two kills. */
 const BETWEEN = 40;
-/** Milliseconds between two writes of a worker: a start needs the processor too. */
+/** Milliseconds between two writes of a worker. The pause leaves CPU time for a starting node. */
 const PAUSE = 50 / LOAD;
 
 describe('three processes', function () {
@@ -27,7 +27,7 @@ describe('three processes', function () {
   });
   after(() => processes[Symbol.asyncDispose]());
 
-  it('what is put through one node is there on every other', async () => {
+  it('a put through one node is visible on every other', async () => {
     const { endpoints } = processes.cluster;
     const kvs = async (endpoint: string, ...args: string[]) =>
       (await run(process.execPath, [PROGRAM, ...args, '--endpoints', endpoint])).stdout;
@@ -41,7 +41,7 @@ describe('three processes', function () {
     // One endpoint is enough to see all of them.
     let rows: string[] = [];
     const leaders = (): string[] => rows.filter((row) => row.includes(' leader '));
-    // On a busy machine it may look just while another one is elected.
+    // On a busy machine, the command may run during an election.
     for (let attempt = 0; attempt < 10 && leaders().length !== 1; attempt++) {
       await processes.cluster.whenLed();
       const lines = (await kvs(third, 'status')).trimEnd().split('\n');
@@ -62,7 +62,7 @@ describe('three processes', function () {
     await processes.more(15);
     await cluster.whenLed();
     expect((await processes.leader()).id).not.to.equal(first.id);
-    // Asked for twice, as by an impatient person: it is one process all the same.
+    // Two concurrent starts still make one process.
     await Promise.all([cluster.startNode(first.id), cluster.startNode(first.id)]);
     const { process } = first;
     await processes.more(15);
@@ -71,7 +71,7 @@ describe('three processes', function () {
     await processes.check();
     expect(first.process, 'the process that was started').to.equal(process).and.not.equal(undefined);
 
-    // All at once, and what was acknowledged is still there.
+    // Acknowledged writes survive a kill of all nodes at once.
     await Promise.all(cluster.nodes.map(({ id }) => cluster.kill(id)));
     await Promise.all(cluster.nodes.map(({ id }) => cluster.startNode(id)));
     await cluster.whenLed();
@@ -149,8 +149,8 @@ describe('three processes', function () {
     }
   });
 
-  // The last one: the cluster has two nodes from then on.
-  it('a wiped directory of a voter is refused, with what to do; the others go on', async () => {
+  // This test must be the last: it leaves the cluster with two nodes.
+  it('a voter with a wiped directory is refused with advice, and the others continue', async () => {
     const { cluster, writes } = processes;
     const before = writes.acknowledged;
     await writes.many(20, 1);

@@ -11,7 +11,7 @@ import { RecordedLoad } from './support/recorded-load.js';
 const FOUNDERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 8;
 
-/** Who leads, once all agree on it. */
+/** Waits until all nodes agree on a leader, and returns it. */
 async function leaderOf(fleet: Fleet, ids: readonly string[]): Promise<string> {
   let statuses: (NodeStatus | undefined)[] = [];
   await until(async () => {
@@ -41,20 +41,20 @@ const failure = (call: Promise<unknown>): Promise<unknown> =>
 describe('two builds in one cluster', function () {
   this.timeout(300_000);
 
-  it('are upgraded node by node, and back, and again, and raised, under load', async () => {
+  it('survive a rolling upgrade, a downgrade, another upgrade and a version raise, under load', async () => {
     await using fleet = await Fleet.found(FOUNDERS);
     await using load = new RecordedLoad(fleet, FOUNDERS);
     const writes = new NumberedWrites(fleet.client(...FOUNDERS));
     const administrator = fleet.client(...FOUNDERS);
     await writes.many(BETWEEN, 3);
 
-    // Half way, and all the way, the leader last.
+    // Upgrade some nodes, and then all, the leader last.
     const old = await leaderOf(fleet, FOUNDERS);
     for (const id of [...FOUNDERS.filter((each) => each !== old), old]) await change(id, 'next', fleet, load);
     const { build } = await fleet.says('n1', 'is the next build', (status) => status.build?.versions.max === 6);
     expect(build?.version).to.match(/^next-/);
     await writes.many(BETWEEN, 3);
-    // And back: nothing was written that the older build cannot read, and it can lead those that it came from.
+    // Downgrade: the older build can read all that was written, and can lead nodes of the newer one.
     await change(old, 'this', fleet, load);
     await administrator.transferLeadership(nodeId(old));
     await writes.many(BETWEEN, 3);
@@ -78,12 +78,12 @@ describe('two builds in one cluster', function () {
     }, 'the version is raised once the leader has met all of them');
     for (const id of FOUNDERS) await fleet.says(id, 'has version 6', ({ clusterVersion }) => clusterVersion === 6);
     expect(await failure(administrator.write(guarded))).to.equal(undefined);
-    // The new leader begins its term with what only the next build knows.
+    // The new leader begins its term with an entry that only the next build knows.
     await administrator.transferLeadership(nodeId(other));
     await writes.many(BETWEEN, 3);
     await load.more(BETWEEN);
 
-    // From here on there is no way back: the older build does not start.
+    // A downgrade is now impossible: the older build does not start.
     await fleet.terminate(last);
     fleet.node(last).build = 'this';
     const refused = await fleet.launch(last);

@@ -21,7 +21,7 @@ describe('watches of three processes', function () {
     await using processes = await Processes.start();
     const { cluster } = processes;
     await using watches = new RecordedWatches(cluster.transport, cluster.endpoints);
-    // Clients choose their nodes by chance: some watch each of them.
+    // Clients choose their nodes at random, so several watches are needed to cover all nodes.
     for (let i = 0; i < 6; i++) await watches.watch(`all ${i}`, 'all');
     for (const prefix of ['k1', 'l', 'nothing']) await watches.watch(`prefix ${prefix}`, { prefix });
     await watches.watch('slow', 'all', 100);
@@ -30,7 +30,7 @@ describe('watches of three processes', function () {
     const leader = await processes.leader();
     await cluster.kill(leader.id);
     await watches.more(80);
-    // What it lacks is compacted by now, or will be soon: it comes by snapshot.
+    // The entries that the node lacks are compacted, or soon will be, so it needs a snapshot.
     const others = cluster.nodes.filter((node) => node !== leader);
     const { lastIndex } = await processes.status(others[0]!);
     await until(

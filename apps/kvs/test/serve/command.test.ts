@@ -54,7 +54,7 @@ describe('kvs serve --check-config', () => {
     });
   });
 
-  it("takes etcd's flags that mean the same, and a URL where etcd has one", () => {
+  it("accepts etcd's equivalent flags, with URLs as in etcd", () => {
     const cluster = ['--initial-cluster', 'n1=ws://127.0.0.1:7001', '--initial-cluster-state', 'new'];
     const rest = ['--initial-cluster-token', 'secret', '--quota-backend-bytes', '1000000000'];
     const own = ['serve', '--check-config', '--name', 'n1', ...cluster, ...rest, '--listen-client-urls'];
@@ -76,7 +76,7 @@ describe('kvs serve --check-config', () => {
       expect(kvs(['serve', '--check-config', '--id', 'n1', flag, ',']).code, flag).to.equal(2);
   });
 
-  it('ends with 2 and one line that says what is wrong', () => {
+  it('exits with 2 and a one-line error', () => {
     for (const args of [
       ['serve', '--id', 'n1'],
       ['serve', '--config', path.join(folder, 'none.json')],
@@ -123,7 +123,7 @@ describe('kvs serve without any setting', function () {
   }
 
   it('is one node at the default address, which keeps its data and says where', async function () {
-    // Somebody may run one on this machine.
+    // Another node may already use the default port.
     if (!(await isFree(7001))) this.skip();
     const client = (...args: string[]) =>
       spawnSync(process.execPath, [PROGRAM, ...args], { encoding: 'utf8', env }).stdout;
@@ -140,7 +140,7 @@ describe('kvs serve without any setting', function () {
     expect(found).to.equal('kept\n');
   });
 
-  it('founds nothing where a setting is there, and others are missing', () => {
+  it('bootstraps nothing if some settings are present and others are missing', () => {
     const { code, err } = kvs(['serve', '--data-dir', folder], { KVS_ID: '' });
     expect([code, err.startsWith('kvs: id must be')]).to.deep.equal([2, true]);
   });

@@ -73,7 +73,7 @@ describe('the files of a node', function () {
     expect(await check('joins.json')).to.deep.equal(joins);
   });
 
-  it('are the same as Windows saves them', async () => {
+  it('are read the same in the form that Windows saves', async () => {
     const { out } = await check('node.jsonc');
     for (const name of ['access', 'ca.pem', 'n1.pem', 'n1.key']) {
       const text = readFileSync(file(name), 'utf8');
@@ -120,7 +120,7 @@ describe('the files of a node', function () {
     expect(await tlsCaOf({ KVS_TLS_CA: 'client.pem' })).to.equal('client.pem');
   });
 
-  it('say to kvs health whom to ask, and let in who shows the token of a file', async () => {
+  it('give kvs health its endpoint, and admit a caller with the token from a file', async () => {
     const token = readTokenFile(file('dashboard.token')) ?? '';
     const hash = createHash('sha256').update(token).digest('hex');
     const access = readFileSync(file('access'), 'utf8');

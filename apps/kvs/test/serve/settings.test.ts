@@ -19,7 +19,7 @@ describe('settings of kvs serve', () => {
       dataDir: 'data/n2',
       listen: '127.0.0.1:7002',
       initial: 'new',
-      // What the directory is kept by.
+      // The storage engine is taken from the directory.
       storage: undefined,
       snapshots: 'dir:data/n2/snapshots',
       snapshotEntries: 1_000_000,
@@ -33,7 +33,7 @@ describe('settings of kvs serve', () => {
     ]);
   });
 
-  it('are the same as texts, from flags and environment, and as values, from a file', () => {
+  it('are the same as strings from flags and environment, and as values from a file', () => {
     const texts = checkSettings({ id: 'n1', members: MEMBERS, maxValueBytes: '1000', groups: 'a, b' });
     const values = checkSettings({
       id: 'n1',
@@ -53,7 +53,7 @@ describe('settings of kvs serve', () => {
     expect(() => checkSettings({ id: 'n4', clusterId: cluster })).to.throw(InvalidArgumentError, /listen/);
   });
 
-  it('of a node that joins name members of the cluster in place of the founders', () => {
+  it('of a node that joins name current members instead of the initial ones', () => {
     const join = 'ws://127.0.0.1:7001, ws://127.0.0.1:7002';
     const settings = checkSettings({ id: 'n4', listen: '127.0.0.1:7004', join });
     expect(settings).to.include({ initial: 'existing', joinTimeout: 60_000, listen: '127.0.0.1:7004' });

@@ -13,10 +13,10 @@ function commandsOf({ host }: Node): string[] {
   return types;
 }
 
-describe('the past of a store', function () {
+describe('the history of a store', function () {
   this.timeout(120_000);
 
-  it('is kept as a new store is told first of all, once, whoever leads', async () => {
+  it('gets its retention as the first command of a new store, once, whichever node leads', async () => {
     await using cluster = await Cluster.start(3, { quotaBytes: 2 ** 30 });
     const client = cluster.client();
     await cluster.done(client.put('a', '1'));
@@ -65,7 +65,7 @@ describe('the past of a store', function () {
     expect((await cluster.done(client.stats())).retention).to.deep.equal(all);
   });
 
-  it('is given up by its age, on all nodes alike', async () => {
+  it('is compacted by age, equally on all nodes', async () => {
     await using cluster = await Cluster.start(3, { historyTime: 10_000 });
     const client = cluster.client();
     const { revision } = await cluster.done(client.put('a', '1'));

@@ -6,7 +6,7 @@ import { describe, it } from 'mocha';
 
 const TTL = 5_000;
 
-/** A keeper on a node that leads, and of which the test decides what becomes of expiries. */
+/** A keeper on a leader. The test decides the outcome of its expiry commands. */
 class Node {
   readonly clock = new VirtualClock();
   readonly leases = new Map<number, LeaseTerms>([[7, { epoch: 1, ttl: TTL }]]);
@@ -26,12 +26,12 @@ class Node {
 }
 
 describe('the keeper of leases whose ids are used again', () => {
-  it('gives the next lease its whole time, also while the end of the former one is on its way', async () => {
+  it('gives the next lease its full time, also while the expiry of the previous one is in flight', async () => {
     const node = new Node();
     node.keeper.stateChanged();
     await node.clock.advance(TTL + 200);
     expect(node.expiries).to.have.length(1);
-    // Its owner has revoked it meanwhile, and somebody else was granted one of the same id.
+    // Meanwhile the owner has revoked the lease, and another client was granted the same id.
     node.leases.delete(7);
     node.keeper.ended(7);
     node.leases.set(7, { epoch: 2, ttl: TTL });

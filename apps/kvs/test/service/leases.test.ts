@@ -7,13 +7,13 @@ import { Cluster, type Node } from './support/cluster.js';
 
 const lastIndex = ({ host }: Node): number => host.group('main').consensusState.log.lastIndex;
 const versionOf = ({ host }: Node): number => host.group('main').status().clusterVersion;
-/** What the keeper may be late by: some beats. */
+/** How late the keeper may be: a few ticks. */
 const LATE = 500;
 
 describe('leases', function () {
   this.timeout(120_000);
 
-  it('keep their keys while they are renewed, without an entry of the log, and take all away at one revision', async () => {
+  it('keep their keys while they are renewed, without log entries, and delete all keys at one revision', async () => {
     await using cluster = await Cluster.start();
     const client = cluster.client();
     const { id } = await cluster.done(client.leases.grant(3_000));
@@ -37,10 +37,10 @@ describe('leases', function () {
     expect(await cluster.done(client.leases.timeToLive(id))).to.equal(undefined);
   });
 
-  it('end by themselves, if nobody has ever renewed them', async () => {
+  it('expire if they were never renewed', async () => {
     await using cluster = await Cluster.start();
     const client = cluster.client();
-    // The leader has begun to keep leases before this one is there.
+    // The leader's keeper starts before this lease exists.
     expect(await cluster.done(client.leases.renew(7))).to.equal(0);
     const { id } = await cluster.done(client.leases.grant(3_000));
     await cluster.done(client.put('a', '1', { lease: id }));
@@ -73,7 +73,7 @@ describe('leases', function () {
     await cluster.clock.until(() => old.app.store.size === 0, 'the old leader has learned of it');
   });
 
-  it('are renewed by any node, which passes that on', async () => {
+  it('are renewed at any node, which forwards the request', async () => {
     await using cluster = await Cluster.start(3, { forward: true });
     const client = cluster.client();
     const { id } = await cluster.done(client.leases.grant(3_000));
@@ -89,7 +89,7 @@ describe('leases', function () {
     expect(await cluster.done(client.leases.renew(id))).to.equal(3_000);
   });
 
-  it('hold on to keys as puts say', async () => {
+  it('attach and detach keys as puts specify', async () => {
     await using cluster = await Cluster.start(1);
     const client = cluster.client();
     const [one, other] = [
@@ -134,7 +134,7 @@ describe('leases', function () {
     lease.signal.addEventListener('abort', () => {
       lostWith = leader.app.store.size;
     });
-    // Nobody is reached any more.
+    // The client reaches no node any more.
     cluster.network.cut(['mem:n1', 'mem:n2', 'mem:n3'], ['client']);
     for (const node of cluster.nodes.values()) cluster.isolate(node);
     await cluster.clock.advance(4_000);
@@ -144,7 +144,7 @@ describe('leases', function () {
     await cluster.clock.until(() => leader.app.store.size === 0, 'the cluster ends it too', { within: 20_000 });
   });
 
-  it('that a client holds end when it gives them back, or closes', async () => {
+  it('that a client holds end when it revokes them, or closes', async () => {
     await using cluster = await Cluster.start(1);
     const client = cluster.client();
     const [one, other] = [
@@ -199,7 +199,7 @@ describe('the first use of leases', function () {
     expect([...cluster.nodes.values()].map(versionOf)).to.deep.equal([1, 1, 1]);
   });
 
-  it('is refused while a member does not, and works from the moment that all do', async () => {
+  it('is rejected while a member lacks support, and works as soon as all have it', async () => {
     await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } } });
     const refusal = await cluster.fails(cluster.client().leases.grant(1_000));
     expect(refusal).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });

@@ -6,7 +6,7 @@ import { execute } from '../../src/state/machine.js';
 import { put } from '../support/requests.js';
 import { inPieces, largeStore, stateBytes } from '../support/states.js';
 
-/** Memory that a view takes, of 1,000 that are held at once. The least of some tries: code that is not optimized yet makes garbage. */
+/** The memory of one view, averaged over 1,000. It is the minimum of several runs: unoptimized code makes garbage. */
 function bytesOfView(view: () => unknown): number {
   return Math.min(...Array.from({ length: 5 }, () => bytesOfViews(view)));
 }
@@ -48,7 +48,7 @@ describe('the cost of a snapshot', function () {
     expect(store.size).to.equal(100_000);
   });
 
-  it('to read is paid piece by piece: nothing is made before it is asked for', () => {
+  it('to read is paid piece by piece: the encoding is lazy', () => {
     const app = new KvsApp();
     const source = app.snapshot();
     const pieces = source.read() as Iterable<Uint8Array>;
@@ -63,14 +63,14 @@ describe('the cost of a snapshot', function () {
     expect(() => source.read(), 'a view that was let go').to.throw('closed');
   });
 
-  it('to install is paid in slices, even where the bytes come without a pause', async () => {
+  it('to install is paid in slices, even if the bytes arrive without a pause', async () => {
     const bytes = stateBytes(largeStore(50_000));
     let turns = 0;
     const others = setInterval(() => turns++, 1);
     const store = await decodeState(inPieces(bytes, bytes.length));
     clearInterval(others);
     expect(store.size).to.equal(50_000);
-    // It takes some fifty milliseconds, in slices of ten; without them, nobody has a turn.
+    // The install takes about 50 ms, in slices of 10 ms. Without slices, the event loop would get no turn.
     expect(turns).to.be.above(2);
   });
 });

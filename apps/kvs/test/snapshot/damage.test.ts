@@ -38,7 +38,9 @@ async function refusal(bytes: Uint8Array): Promise<Error> {
   throw new Error('it was taken for a state');
 }
 
-/** Items of the bytes of a state, without their lengths, and the way back with a checksum that is right again. */
+/**
+ * Splits an encoded state into its items, without their lengths. `joined` encodes them again with a valid checksum.
+ */
 function itemsOf(bytes: Buffer): Buffer[] {
   const items: Buffer[] = [];
   for (let at = 1; at < bytes.length; ) {
@@ -62,7 +64,7 @@ function joined(items: readonly Uint8Array[]): Buffer {
 describe('damage to the bytes of a state', function () {
   this.timeout(300_000);
 
-  it('is found at every position: bits that are turned, an early end, bytes that are too many', async () => {
+  it('is detected at every position: flipped bits, truncation and extra bytes', async () => {
     for (const story of [STORY, LEASED]) {
       const bytes = stateBytes(storeAfter(story));
       for (let at = 1; at < bytes.length; at++) {
@@ -96,7 +98,7 @@ describe('damage to the bytes of a state', function () {
     );
   });
 
-  it('is found in bytes that are no state at all', async () => {
+  it('is detected in bytes that are not a state', async () => {
     await fc.assert(
       fc.asyncProperty(fc.uint8Array({ maxLength: 200 }), async (bytes) => {
         expect(await refusal(Buffer.concat([Buffer.of(1), bytes]))).to.be.instanceOf(CorruptionError);
@@ -105,14 +107,14 @@ describe('damage to the bytes of a state', function () {
     );
   });
 
-  it('is found where the checksum is right and the state is none: nothing that no commands lead to is taken', async () => {
+  it('is detected with a valid checksum if no sequence of commands produces the state', async () => {
     // One change for each revision: those of one revision may have another order in another state.
     const story = STORY.map((command) => (command.type === 'txn' ? del('b') : command));
     const items = itemsOf(stateBytes(storeAfter(story)));
     expect(digest(await stateOf(joined(items)))).to.equal(digest(storeAfter(story)));
     let refused = 0;
     for (const [i, item] of items.entries()) {
-      // Without an item, with one twice, and with two in each other's place.
+      // Drop an item, duplicate one, and swap two.
       const variants = [
         items.filter((one) => one !== item),
         items.flatMap((one) => (one === item ? [one, one] : [one])),
@@ -128,16 +130,16 @@ describe('damage to the bytes of a state', function () {
     expect(refused).to.be.above(20);
   });
 
-  it('is found where a key is what its last change has replaced', async () => {
+  it('is detected if a key has the version that its last change replaced', async () => {
     const items = itemsOf(stateBytes(storeAfter([put('a', '1'), compact(2), put('a', '2')])));
     const [head, , change] = items;
-    // Behind its revision and kind, a change has what was there before.
+    // After its revision and kind, a change has the replaced record.
     expect(await refusal(joined([head!, change!.subarray(2), change!]))).to.be.instanceOf(CorruptionError);
   });
 
-  it('is found in every number, where the checksum is right: each follows from the others', async () => {
+  it('is detected in every number, with a valid checksum: each follows from the others', async () => {
     const items = itemsOf(stateBytes(storeAfter(STORY)));
-    // What no other number depends on: how much is kept, and leases, which nothing counts yet.
+    // The items with data that no other number depends on, such as the retention.
     const free = new Set<string>();
     for (const [i, item] of items.entries()) {
       for (let at = 0; at < item.length; at++) {
@@ -150,13 +152,13 @@ describe('damage to the bytes of a state', function () {
           expect(error, `byte ${at} of item ${i}`).to.be.instanceOf(CorruptionError);
           continue;
         }
-        // It was taken: then it is a state, with which one can go on and which comes back as it is.
+        // The state was accepted, so it must be usable and survive a round trip.
         execute(store, put('z'));
         expect(digest(await stateOf(stateBytes(store)))).to.equal(digest(store));
         free.add(`${i}`);
       }
     }
-    // Texts of keys and values are free, and so is the retention.
+    // The bytes of keys and values are unconstrained, and so is the retention.
     expect(free.size).to.be.within(1, items.length);
   });
 
@@ -176,7 +178,7 @@ describe('damage to the bytes of a state', function () {
     expect(digest(app.store)).to.equal(digest(storeAfter(STORY)));
   });
 
-  it('of the reading is passed on as it is, and leaves the state as it was', async () => {
+  it('that is a read error is rethrown, and leaves the state unchanged', async () => {
     const app = new KvsApp();
     const lost = new Error('the disk is gone');
     const read = async function* () {
@@ -189,7 +191,7 @@ describe('damage to the bytes of a state', function () {
     expect(app.store.size).to.equal(0);
   });
 
-  it('is told apart from a version that this build does not know', async () => {
+  it('is distinguished from an unknown version', async () => {
     for (const version of [0, 8, 254]) {
       const bytes = stateBytes(storeAfter(STORY));
       bytes[0] = version;
@@ -199,7 +201,7 @@ describe('damage to the bytes of a state', function () {
     }
   });
 
-  it('by lengths that are claimed costs no memory', async () => {
+  it('in a length field allocates no memory', async () => {
     const claims = Buffer.from([1, 0xff, 0xff, 0xff, 0x7f, 1, 2, 3]);
     const error = await refusal(claims);
     expect(error).to.be.instanceOf(CorruptionError);

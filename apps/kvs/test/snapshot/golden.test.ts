@@ -9,7 +9,7 @@ import { compact, del, listing, put, range, text, txn } from '../support/request
 import type { Store } from '../../src/state/store.js';
 import { changesOf, stateBytes, stateOf, storeAfter } from '../support/states.js';
 
-/** Beside the source, not beside the compiled test. What has been released never changes. */
+/** Reads a golden file from the source folder, not from dist. A released format never changes. */
 function golden(version: number): Buffer {
   const file = new URL(`../../../test/snapshot/golden/v${version}.hex`, import.meta.url);
   return Buffer.from(readFileSync(file, 'utf8').replaceAll(/\s/g, ''), 'hex');
@@ -47,7 +47,7 @@ describe('the bytes of a state, version 1', () => {
   });
 });
 
-/** With guards: of names in another order than they came, one of them with a newest token beyond 32 bits. */
+/** With guards: their names are not added in order, and one token exceeds 32 bits. */
 const GUARDED: readonly Command[] = [
   ...COMMANDS,
   { type: 'guarded', guard: { name: 'nightly', token: 7 }, change: put('c', 'seven') },
@@ -55,7 +55,7 @@ const GUARDED: readonly Command[] = [
   { type: 'guarded', guard: { name: 'nightly', token: 9 }, change: del('c') },
 ];
 
-/** With leases: ids in another order than they came, one beyond 32 bits, one without keys, and one that has ended. */
+/** With leases: their ids are not granted in order, one exceeds 32 bits, one has no keys, and one has ended. */
 const LEASED: readonly Command[] = [
   ...GUARDED,
   { type: 'leaseGrant', id: 2 ** 40 + 7, ttl: 30_000 },
@@ -88,7 +88,7 @@ describe('the bytes of a state, version 3', () => {
     expect(store.retention.revisions).to.equal(2 ** 53 - 1);
   });
 
-  it('are only used where they are needed: older builds read what else there is', () => {
+  it('are used only if needed, so that older builds can read all other states', () => {
     const store = storeAfter([...GUARDED, { type: 'leaseGrant', id: 9, ttl: 100 }]);
     expect(stateBytes(store)[0]).to.equal(3);
     execute(store, { type: 'leaseRevoke', id: 9 });

@@ -5,7 +5,7 @@ import { KeyNumbers } from '../../src/snapshot/key-numbers.js';
 import { neverThere } from '../../src/state/history.js';
 
 describe('a hash of keys', () => {
-  it('follows from every byte, the length and the seed', () => {
+  it('depends on every byte, the length and the seed', () => {
     const seed = Int32Array.of(1, 2);
     for (let length = 0; length <= 9; length++) {
       const key = new Uint8Array(length);
@@ -17,16 +17,16 @@ describe('a hash of keys', () => {
     expect([...newHashSeed()]).to.not.deep.equal([...newHashSeed()]);
   });
 
-  it('spreads keys that differ in little', () => {
+  it('spreads similar keys', () => {
     const seed = newHashSeed();
     const places = new Set(Array.from({ length: 4_096 }, (_, i) => hashOf(Buffer.from(`key-${i}`), seed) & 0xffff));
-    // Thrown at random, some 3,970 are hit.
+    // A random hash would hit about 3,970 slots.
     expect(places.size).to.be.above(3_800);
   });
 });
 
 describe('a table of numbers of keys', () => {
-  it('holds what a map does, whatever falls on one place', () => {
+  it('behaves like a map, despite collisions', () => {
     const names = Array.from({ length: 5_000 }, (_, i) => Buffer.from(`${i % 7}/${i}`));
     const table = new KeyNumbers((number, key) => names[Math.abs(number) - 1]?.equals(key.keyBytes) === true);
     for (const [i, name] of names.entries()) {

@@ -26,11 +26,11 @@ async function begun(backup: Uint8Array, now: number): Promise<Store> {
 
 const NOW = Date.UTC(2027, 0);
 
-describe('a cluster that is founded from a backup', () => {
-  it('has the same keys, and gives no revision that the old cluster may have given', async () => {
+describe('a cluster that is bootstrapped from a backup', () => {
+  it('has the same keys, and reuses no revision of the old cluster', async () => {
     const old = storeAfter([put('a', '1'), put('b', '1')]);
     const backup = stateBytes(old);
-    // What the backup does not know, and some client has read.
+    // A write after the backup, which a client may have read.
     execute(old, put('a', '2'));
     const { revision } = old;
     const store = await begun(backup, NOW);

@@ -12,7 +12,7 @@ import { runs } from '../support/load.js';
 import { bytes, code, compact, del, listing, put, range, txn } from '../support/requests.js';
 import { largeStore, stateBytes, stateOf, storeAfter } from '../support/states.js';
 
-/** Long stories, in which keys come back, and histories that are compacted, dropped and begun anew. */
+/** Long command sequences, in which keys are created again, and the history is compacted, dropped and restarted. */
 const commands = fc.array(arbitrary.command, { maxLength: 60, size: 'max' });
 const retention = (revisions: number, retained = 2 ** 40): Command => ({
   type: 'setRetention',
@@ -23,7 +23,7 @@ const retention = (revisions: number, retained = 2 ** 40): Command => ({
 describe('the state as bytes', function () {
   this.timeout(300_000);
 
-  it('comes back the same in every respect, and goes on the same', async () => {
+  it('survives a round trip, and behaves the same afterwards', async () => {
     await fc.assert(
       fc.asyncProperty(commands, commands, fc.integer({ min: 1, max: 200 }), async (before, after, cut) => {
         const store = storeAfter(before);
@@ -38,7 +38,7 @@ describe('the state as bytes', function () {
     );
   });
 
-  it('answers reads of the past, and of what is compacted, as before', async () => {
+  it('serves reads of old and of compacted revisions as before', async () => {
     await fc.assert(
       fc.asyncProperty(commands, fc.array(arbitrary.query, { maxLength: 20 }), async (before, queries) => {
         const store = storeAfter(before);
@@ -50,7 +50,7 @@ describe('the state as bytes', function () {
     );
   });
 
-  it('is the same for the same state, whatever led there', () => {
+  it('is the same for equal states, however they were reached', () => {
     const merged = (...orders: Command[][]) => orders.map((order) => stateBytes(storeAfter(order)).toString('hex'));
     const ab = txn([], [put('a'), put('b')]);
     const ba = txn([], [put('b'), put('a')]);
@@ -58,7 +58,7 @@ describe('the state as bytes', function () {
     expect(one).to.equal(other);
     const [short, long] = merged(
       [retention(0), put('a'), put('c'), put('b'), put('a')],
-      // The same keys and counts, by way of a refusal, a change that is none, and another retention until the end.
+      // The same keys and counts, reached through a rejected command, a no-op, and a temporary retention.
       [put('a'), put('c'), compact(99), txn([], [], []), put('b'), del('nothing'), put('a'), retention(0)],
     );
     expect(short).to.equal(long);
@@ -122,7 +122,7 @@ describe('the state as bytes', function () {
 
   it('of many small keys comes in pieces that are nearly full', () => {
     const pieces = [...encodeState(largeStore(15_000))].map(({ length }) => length);
-    // The end stands alone: it has the checksum of what came before.
+    // The last item has its own piece, since it holds the checksum of the earlier ones.
     for (const length of pieces.slice(0, -2)) expect(length).to.be.within(60_000, 65_536);
   });
 
@@ -149,7 +149,7 @@ describe('the state as bytes', function () {
     );
   });
 
-  it('shares large values between the past and the present, as the store that it was made of does', async () => {
+  it('shares large values between history and live keys, as the original store does', async () => {
     const values = ['1', '2', '3'].map((digit) => digit.repeat(100_000));
     const restored = await stateOf(stateBytes(storeAfter(values.map((value) => put('a', value)))));
     const [first, second, third] = [...restored.history.since(0)];

@@ -8,7 +8,7 @@ import { digest } from '../../src/state/digest.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { runs } from '../support/load.js';
 
-/** Applies commands in batches of these sizes in turn. @returns all answers, and the state. */
+/** Applies commands in batches of these sizes in turn. @returns all responses, and the state. */
 function apply(commands: readonly Command[], sizes: readonly number[]): readonly unknown[] {
   const app = new KvsApp();
   const answers: string[] = [];
@@ -27,7 +27,7 @@ function apply(commands: readonly Command[], sizes: readonly number[]): readonly
 describe('batches of commands', function () {
   this.timeout(60_000);
 
-  it('do not matter for answers, the state, and how much of the past is kept', () => {
+  it('do not affect the responses, the state, or the retained history', () => {
     const tight = fc.record({
       type: fc.constant('setRetention' as const),
       revisions: fc.integer({ min: 1, max: 8 }),

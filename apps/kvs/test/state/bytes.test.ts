@@ -2,8 +2,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readVarint, varintLength, writeVarint } from '../../src/state/bytes.js';
 
-describe('numbers of varying length', () => {
-  it('come back as they were, on both sides of every length and of what fits into 31 and 32 bits', () => {
+describe('varints', () => {
+  it('survive a round trip at every length boundary, and around 31 and 32 bits', () => {
     const edges = Array.from({ length: 54 }, (_, bits) => 2 ** bits).flatMap((power) => [power - 1, power, power + 1]);
     for (const value of edges.filter(Number.isSafeInteger)) {
       const bytes = Buffer.alloc(12, 0xff);

@@ -39,7 +39,7 @@ describe('commands that older builds do not know', () => {
     { type: 'setRetention', revisions: MAX_RETENTION_REVISIONS + 1, bytes: 1 },
   ];
 
-  it('wait for the cluster version that has them, wherever they stand', () => {
+  it('wait for their cluster version, also when nested', () => {
     expect(old.map(sinceOf)).to.deep.equal(old.map(() => 1));
     expect(recent.map(sinceOf)).to.deep.equal(recent.map(() => 2));
     const app = new KvsApp();

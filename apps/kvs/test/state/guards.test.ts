@@ -20,7 +20,7 @@ const keys = (store: Store): string[] => listing(answer(store, range('a', '\0'))
 const NOW = { clusterVersion: CLUSTER_VERSION };
 
 describe('guarded changes', () => {
-  it('are made with a token that is as new as any, and refused with an older one', () => {
+  it('are applied with the newest token, and rejected with an older one', () => {
     const store = storeAfter([guarded(5, put('a', 'one')), guarded(5, put('a', 'two')), guarded(7, put('b', 'x'))]);
     const before = digest(store);
     for (const change of [put('a', 'late'), del('a'), txn([], [put('c')])]) {
@@ -35,7 +35,7 @@ describe('guarded changes', () => {
     expect(execute(store, guarded(7, del('a'))).result).to.include({ type: 'deleteRange', deleted: 1 });
   });
 
-  it('raise the newest token also where they change nothing, but not where the store refuses them', () => {
+  it('raise the newest token even if they change nothing, but not if the store rejects them', () => {
     const store = storeAfter([guarded(5, del('nothing'))]);
     expect(store.newestToken('lock')).to.equal(5);
     const many = txn([], [range('a', '', { revision: 99 })]);
@@ -43,7 +43,7 @@ describe('guarded changes', () => {
     expect(store.newestToken('lock')).to.equal(5);
   });
 
-  it('have so many names and no more, and names and tokens that make sense', () => {
+  it('have a limited number of names, and need a valid name and token', () => {
     const store = Store.empty();
     for (let i = 0; i < MAX_GUARDS; i++) execute(store, guarded(1, del('x'), `lock ${i}`));
     expect(execute(store, guarded(1, put('a'), 'more')).result).to.include({ code: 'TOO_MANY_GUARDS' });
@@ -57,7 +57,7 @@ describe('guarded changes', () => {
     expect(encodeCommand(decodeCommand(encodeCommand(command)))).to.deep.equal(encodeCommand(command));
   });
 
-  it('are in snapshots, of version 2, and a state without them is as it was', async () => {
+  it('are in snapshots of version 2, and a state without them keeps version 1', async () => {
     const plain = [put('a', 'one'), compact(2), put('b')];
     const store = storeAfter([...plain, guarded(5, put('c')), guarded(2, put('d'), 'ключ')]);
     const bytes = stateBytes(store);

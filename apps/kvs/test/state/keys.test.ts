@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { compareKeys, keyBytes, toKey } from '../../src/state/keys.js';
 
 describe('keys as strings', () => {
-  it('are ordered as their bytes, and give them back', () => {
+  it('sort like their bytes, and convert back to them', () => {
     const key = fc.uint8Array({ maxLength: 6 });
     fc.assert(
       fc.property(key, key, (a, b) => {
@@ -16,7 +16,7 @@ describe('keys as strings', () => {
     );
   });
 
-  it('are those of the bytes given, not of the memory around them', () => {
+  it('use only the bytes of a view, not its entire buffer', () => {
     expect(toKey(Buffer.from('0123456789').subarray(2, 5))).to.equal('234');
   });
 });

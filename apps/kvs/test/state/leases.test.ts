@@ -18,12 +18,12 @@ describe('the keys of a lease', () => {
 
   const left = (): string[] => listing(answer(store, range('a', 'z'))).map((line) => line.slice(0, 1));
 
-  it('go with it, together and alone', () => {
+  it('are deleted with it atomically, and no others are', () => {
     execute(store, { type: 'leaseRevoke', id: ONE });
     expect(left()).to.deep.equal(['d']);
   });
 
-  it('are another one’s, or nobody’s, once they are put again', () => {
+  it('move to another lease, or to none, when they are put again', () => {
     execute(store, { ...put('a'), lease: OTHER });
     execute(store, put('b'));
     execute(store, { type: 'leaseRevoke', id: ONE });
@@ -32,7 +32,7 @@ describe('the keys of a lease', () => {
     expect(left()).to.deep.equal(['b']);
   });
 
-  it('stay its own when a transaction that would change that fails', () => {
+  it('stay attached if a transaction that would detach them fails', () => {
     const changes = [{ ...put('a'), lease: OTHER }, put('b'), del('c'), { ...put('d'), lease: ONE }, put('e')];
     expect(code(execute(store, txn([], [...changes, range('a', '', { revision: 2 ** 40 })])))).to.be.a('string');
     execute(store, { type: 'leaseRevoke', id: ONE });

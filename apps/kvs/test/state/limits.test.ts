@@ -30,7 +30,7 @@ function filled(keys: number, value = 'v'): Store {
   return store;
 }
 
-describe('what is refused whatever the state', () => {
+describe('requests that are invalid in any state', () => {
   it('keys that are empty or too long', () => {
     expect(fault(put(''))).to.match(/empty/);
     expect(fault(put('k'.repeat(MAX_KEY_BYTES)))).to.equal(undefined);
@@ -72,7 +72,7 @@ describe('what is refused whatever the state', () => {
     for (const request of fine) expect(fault(request)).to.equal(undefined);
   });
 
-  it('a lease that makes no sense', () => {
+  it('an invalid lease', () => {
     const grant = (id: number, ttl: number): Command => ({ type: 'leaseGrant', id, ttl });
     expect(fault(grant(1, MIN_LEASE_TTL))).to.equal(undefined);
     expect(fault(grant(2 ** 53 - 1, MAX_LEASE_TTL))).to.equal(undefined);
@@ -82,7 +82,7 @@ describe('what is refused whatever the state', () => {
     expect(fault({ type: 'leaseRevoke', id: 0 })).to.match(/whole number from 1/);
   });
 
-  it('a put that gives what it is to keep', () => {
+  it('a put that both sets and keeps a value or lease', () => {
     expect(fault({ ...put('a', ''), keepValue: true, lease: 1 })).to.equal(undefined);
     expect(fault({ ...put('a'), keepValue: true })).to.match(/a value is given/);
     expect(fault({ ...put('a'), keepLease: true, lease: 1 })).to.match(/a lease is given/);
@@ -97,7 +97,7 @@ describe('what is refused whatever the state', () => {
   });
 });
 
-describe('what is bounded by the state', () => {
+describe('limits that depend on the state', () => {
   it('a page: by keys and by bytes, but never less than one key', () => {
     const small = filled(PAGE_KEYS + 5);
     const page = answer(small, range('k', '\0')).result;
@@ -117,7 +117,7 @@ describe('what is bounded by the state', () => {
     expect(one.type === 'range' && one.kvs.length).to.equal(1);
   });
 
-  it('an answer: refused where it would be too large, without a trace', () => {
+  it('a response: rejected without effect if it would be too large', () => {
     const store = filled(40, 'x'.repeat(1_000_000));
     const before = digest(store);
     const response = execute(store, txn([], [put('z'), del('k', 'l', true)]));
@@ -141,7 +141,7 @@ describe('what is bounded by the state', () => {
 });
 
 describe('values', () => {
-  it('may be empty, and are told from missing ones', () => {
+  it('may be empty, which differs from missing', () => {
     const store = Store.empty();
     execute(store, { ...put('a'), value: bytes('') });
     const { result } = answer(store, txn([when('a', '=', { field: 'value', value: bytes('') })], []));

@@ -21,7 +21,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 describe('the store, against a model of it', function () {
   this.timeout(300_000);
 
-  it('answers commands and queries as the model does, and clones stay as they were', () => {
+  it('responds to commands and queries as the model does, and leaves clones unchanged', () => {
     const seen = new Map<string, number>();
     const count = (what: string) => seen.set(what, (seen.get(what) ?? 0) + 1);
     const histories = fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
@@ -65,7 +65,7 @@ describe('the store, against a model of it', function () {
       ...['leaseGrant leaseGrant', 'leaseGrant LEASE_EXISTS', 'leaseRevoke leaseRevoke', 'leaseExpire leaseExpire'],
     ];
     const untried = () => wanted.filter((what) => (seen.get(what) ?? 0) <= 5);
-    // What was never tried is not tested. Some outcomes are rare, so it goes on until each has come.
+    // Some outcomes are rare, so the test continues until each has occurred.
     fc.assert(histories, runs(200));
     for (let more = 0; more < 50 && untried().length > 0; more++) fc.assert(histories, { numRuns: 100 });
     expect(untried()).to.deep.equal([]);

@@ -13,13 +13,13 @@ type Keys = ReadonlyMap<string, string>;
 
 const name = (n: number) => `key/${String(n).padStart(3, '0')}`;
 
-/** Many changes at one revision, so that a story goes through several chunks of the history. */
+/** Many changes at one revision, so that a run spans several chunks of the history. */
 const writes = fc.record({
   from: fc.nat(299),
   every: fc.constantFrom(1, 7, 100),
   count: fc.integer({ min: 1, max: 120 }),
   value: fc.constantFrom('', 'v', 'value', 'x'.repeat(40), 'y'.repeat(2_000)),
-  /** Whether a read at the end fails, which takes all of it back. */
+  /** Whether a final read fails, which rolls the transaction back. */
   fails: fc.constantFrom(false, false, false, true),
 });
 const step = fc.oneof(
@@ -56,10 +56,10 @@ const manyPuts = ({
   return [txn([], fails ? [...operations, range('a', '', { revision: 2 ** 40 })] : operations), puts];
 };
 
-describe('the past, against a copy of all keys for each revision', function () {
+describe('the history, against a copy of all keys for each revision', function () {
   this.timeout(300_000);
 
-  it('is read as it was, in every view, whatever is taken back, dropped and changed since', () => {
+  it('reads correctly in every view, after any rollbacks, compactions and writes', () => {
     let chunks = 0;
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
@@ -107,7 +107,7 @@ describe('the past, against a copy of all keys for each revision', function () {
     expect(chunks, 'no history was long enough').to.be.above(4);
   });
 
-  it('is counted right also after it was counted among changes that were taken back', () => {
+  it('is counted correctly after a count within a transaction that was rolled back', () => {
     const store = Store.empty();
     const keys = Array.from({ length: 600 }, (_, i) => name(i));
     const half = (from: number) =>
@@ -124,7 +124,7 @@ describe('the past, against a copy of all keys for each revision', function () {
     expect(answer(store, countThen).result).to.include({ count: 300 });
   });
 
-  /** How often changes are looked at meanwhile. */
+  /** Counts the lookups of changes during a call. */
   const looks = (during: () => void): number => {
     let looked = 0;
     // eslint-disable-next-line @typescript-eslint/unbound-method -- called with its own `this` below
@@ -141,7 +141,7 @@ describe('the past, against a copy of all keys for each revision', function () {
     return looked;
   };
 
-  it('of a key that changed ten thousand times is found in some steps', () => {
+  it('of a key that changed ten thousand times is found in few steps', () => {
     const store = Store.empty();
     for (let i = 0; i < 10_000; i++) execute(store, put('a', String(i)));
     for (const revision of [2, 3, 4_097, 9_999, 10_001]) {
@@ -153,7 +153,7 @@ describe('the past, against a copy of all keys for each revision', function () {
     }
   });
 
-  it('of a key that came and went five thousand times is found in some steps', () => {
+  it('of a key that was created and deleted five thousand times is found in few steps', () => {
     const store = Store.empty();
     for (let i = 0; i < 5_000; i++) {
       execute(store, put('a', String(i)));
@@ -170,18 +170,18 @@ describe('the past, against a copy of all keys for each revision', function () {
     }
   });
 
-  it('costs a key nothing that changes some times, and another one a look for every few changes', () => {
+  it('needs no lookup for a key with few changes, and one for every few changes otherwise', () => {
     const store = Store.empty();
     const changing = (key: string, from: number, to: number): number =>
       looks(() => {
         for (let i = from; i < to; i++) execute(store, put(key, String(i)));
       });
-    // One look of each change is for what retention may drop.
+    // Retention makes one lookup for each change.
     expect(changing('a', 0, 16)).to.be.at.most(16);
     expect(changing('b', 0, 10_000)).to.be.below(1.3 * 10_000);
   });
 
-  it("is not taken for that of another key, whose change has the same number as this key's in another store", () => {
+  it('is not confused by a link hint from another store that points to another key', () => {
     const [first, second] = [Store.empty(), Store.empty()];
     const change = (store: Store, keys: string[], from: number, to: number): void => {
       for (let i = from; i < to; i++)
@@ -194,8 +194,8 @@ describe('the past, against a copy of all keys for each revision', function () {
   });
 });
 
-describe('what a reader was given', () => {
-  it('stays as it is when the key changes in its place', () => {
+describe('a returned value', () => {
+  it('stays unchanged when the key is overwritten in place', () => {
     const store = Store.empty();
     execute(store, put('a', 'first'));
     const { result } = answer(store, range('a'));

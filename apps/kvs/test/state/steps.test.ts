@@ -7,7 +7,7 @@ import { answer, answering, execute, executing } from '../../src/state/machine.j
 import { Store } from '../../src/state/store.js';
 import { compact, del, listing, put, range, txn } from '../support/requests.js';
 
-/** Things that a step visits at most. */
+/** The maximum number of items that a step visits. */
 const STEP = 256;
 const name = (i: number, length = 8) => String(i).padStart(length, '0');
 
@@ -34,7 +34,7 @@ function fill(store: Store, count: number, length = 8, from = 0): void {
 const PLACE = { index: 1, term: 1 };
 
 describe('long requests come in steps', () => {
-  it('deletes, and the end of what they leave in the history', () => {
+  it('deletes, and the compaction of their history', () => {
     const store = Store.empty();
     fill(store, MAX_TXN_KEYS);
     const steps = stepsOf(executing(store, del('0', '\0'), PLACE, new Effort()));
@@ -69,7 +69,7 @@ describe('long requests come in steps', () => {
     ]);
   });
 
-  it('more of them where keys or values are long: bytes count, not only pieces', () => {
+  it('more steps for long keys or values: bytes count, not only items', () => {
     const [short, long] = [16, 4_000].map((length) => {
       const store = Store.empty();
       fill(store, 2_048, length);
@@ -81,7 +81,7 @@ describe('long requests come in steps', () => {
     expect(stepsOf(answering(store, range('v', 'w'), new Effort()))).to.equal(9);
   });
 
-  it('and a refusal on the way takes all of it back', () => {
+  it('a failure in a later step rolls back all steps', () => {
     const store = Store.empty();
     fill(store, 10_000);
     for (let i = 0; i < 40; i++) execute(store, put(`large${i}`, 'x'.repeat(1_000_000)));
@@ -91,7 +91,7 @@ describe('long requests come in steps', () => {
     expect([store.size, store.bytes, store.memoryBytes, store.history.size, store.revision]).to.deep.equal(before);
   });
 
-  it('a query answers from the state that it began with, whatever is applied between its steps', () => {
+  it('a query reads the state that it began with, whatever is applied between its steps', () => {
     const app = new KvsApp();
     const apply = (...commands: Parameters<typeof encodeCommand>[0][]) =>
       app.apply(commands.map((command, i) => ({ index: i + 1, term: 1, time: 0, payload: encodeCommand(command) })));
@@ -119,11 +119,11 @@ describe('long requests come in steps', () => {
   });
 });
 
-describe('reads of the past', () => {
+describe('reads of old revisions', () => {
   const pastSteps = (store: Store, revision: number, limit: number) =>
     stepsOf(answering(store, range('0', '\0', { revision, limit }), new Effort()));
 
-  it('cost what is asked for, however much has changed since', () => {
+  it('cost in proportion to their result, however much has changed since', () => {
     const store = Store.empty();
     fill(store, 1_000);
     const { revision } = store;
@@ -134,7 +134,7 @@ describe('reads of the past', () => {
     expect(stepsOf(answering(store, many, new Effort()))).to.be.at.most(2);
   });
 
-  it('also where thousands of keys have come since, or had gone before, ahead of what is asked for', () => {
+  it('stay cheap if thousands of newer or deleted keys precede the result', () => {
     const store = Store.empty();
     fill(store, 50_000, 8, 100_000);
     for (let i = 100_000; i < 150_000; i += 25_000) execute(store, del(name(i), name(i + 25_000)));
@@ -146,7 +146,7 @@ describe('reads of the past', () => {
     expect(pastSteps(store, revision, 1)).to.be.at.most(20);
   });
 
-  it('skip none of several that were there behind thousands that have come since', () => {
+  it('miss no key that follows thousands of newer ones', () => {
     const store = Store.empty();
     for (const key of ['8a', '8c', '9']) execute(store, put(key, 'old'));
     const { revision } = store;
@@ -156,7 +156,7 @@ describe('reads of the past', () => {
     expect(keys).to.deep.equal(['8a', '8c', '9']);
   });
 
-  it('find what was there, over a long history with many creations and deletions', () => {
+  it('are correct over a long history with many creations and deletions', () => {
     const store = Store.empty();
     execute(store, { type: 'setRetention', revisions: 60_000, bytes: 2 ** 40 });
     const known: { revision: number; all: string[]; some: string[] }[] = [];
@@ -168,7 +168,7 @@ describe('reads of the past', () => {
     for (let i = 0; i < 50_000; i++) {
       random = (random * 48_271) % 2_147_483_647;
       const key = name(random % 700);
-      // Whole spans come and go, so that many are missing in a row.
+      // Entire ranges are created and deleted, so that many consecutive keys are missing.
       execute(store, Math.floor(i / 3_000 + (random % 700) / 100) % 3 === 0 ? del(key) : put(key, String(i)));
       if (i % 1_999 === 0) known.push({ revision: store.revision, ...look(0) });
     }

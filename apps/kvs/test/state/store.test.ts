@@ -26,7 +26,7 @@ describe('revisions', () => {
     expect(result.kvs[0]).to.include({ createRevision: 6, modRevision: 7, version: 2, lease: 0 });
   });
 
-  it('of the past can be read: keys that were changed, deleted and created since', () => {
+  it('can be read after keys were changed, deleted and created', () => {
     run(put('a', '1'), put('b', '1'), put('a', '2'), del('b'), put('c', '1'), put('b', '2'));
     expect(read('a', '\0', 1)).to.deep.equal([]);
     expect(read('a', '\0', 2)).to.deep.equal(['a=1@2']);
@@ -51,7 +51,7 @@ describe('ranges', () => {
     expect(read('a', 'a')).to.deep.equal([]);
   });
 
-  it('are counted whole, whatever the limit', () => {
+  it('are counted completely, whatever the limit', () => {
     const page = answer(store, range('a', 'c', { limit: 2 })).result;
     expect(page).to.include({ type: 'range', more: true, count: 4 });
     expect(answer(store, range('a', 'c', { limit: 4 })).result).to.include({ more: false, count: 4 });
@@ -63,13 +63,13 @@ describe('ranges', () => {
     expect(answer(store, range('x', 'y', { countOnly: true })).result).to.deep.include({ kvs: [], count: 0 });
   });
 
-  it('are given without values where only keys are asked for', () => {
+  it('have no values if only keys are requested', () => {
     expect(listing(answer(store, range('a', 'c', { keysOnly: true, limit: 1 })))).to.deep.equal(['a=@2']);
   });
 });
 
 describe('puts and deletes', () => {
-  it('answer with what was there before, where they are asked', () => {
+  it('return the previous values on request', () => {
     const results = run(
       put('a', '1', true),
       put('a', '2', true),
@@ -94,7 +94,7 @@ describe('puts and deletes', () => {
 });
 
 describe('transactions', () => {
-  it('do one branch or the other', () => {
+  it('run one branch or the other', () => {
     run(put('a', '1'));
     const once = txn([when('a', '=', { field: 'version', number: 1 })], [put('a', '2')], [range('a')]);
     const [first, second] = run(once, once);
@@ -104,7 +104,7 @@ describe('transactions', () => {
     expect(listing(second.result.results[0]!)).to.deep.equal(['a=2@3']);
   });
 
-  it('create a key only if it is not there, by comparing its version with 0', () => {
+  it('create a key only if it does not exist, by comparing its version with 0', () => {
     const create = txn([when('a', '=', { field: 'version', number: 0 })], [put('a')]);
     expect(run(create, create).map(({ result }) => result.type === 'txn' && result.succeeded)).to.deep.equal([
       true,
@@ -112,7 +112,7 @@ describe('transactions', () => {
     ]);
   });
 
-  it('read what they have changed, and the past as it was', () => {
+  it('read their own writes, and old revisions unchanged', () => {
     run(put('a', 'old'));
     const reads = [range('a', 'c'), range('a', 'c', { revision: 2 }), range('a', 'c', { countOnly: true })];
     const { result } = execute(store, txn([], [put('a', 'new'), put('b', 'new'), ...reads, del('z', '\0')]));
@@ -122,7 +122,7 @@ describe('transactions', () => {
     expect(result.results[4]).to.include({ count: 2 });
   });
 
-  it('change nothing where one of their reads fails', () => {
+  it('change nothing if one of their reads fails', () => {
     run(put('a', 'old'), put('b', 'old'), compact(3));
     const before = store.history.size;
     for (const revision of [2, 9]) {
@@ -141,7 +141,7 @@ describe('transactions', () => {
     expect(read('b')).to.deep.equal(['b=then@2']);
   });
 
-  it('compare a whole range, and a missing value with nothing', () => {
+  it('compare every key of a range, and fail any comparison with a missing value', () => {
     run(put('a', 'x'), put('b', 'y'));
     const succeeds = (...compare: Parameters<typeof when>) => {
       const { result } = answer(store, txn([when(...compare)], []));
@@ -168,7 +168,7 @@ describe('transactions', () => {
 });
 
 describe('compaction', () => {
-  it('gives up the past, but not what it left', () => {
+  it('discards history, but not the keys that it wrote', () => {
     run(put('a', '1'), put('a', '2'), put('b'), del('b'), compact(4));
     expect(code(answer(store, range('a', '', { revision: 3 })))).to.equal('COMPACTED');
     expect(read('a', '\0', 4)).to.deep.equal(['a=2@3', 'b=v@4']);
@@ -182,7 +182,7 @@ describe('compaction', () => {
     expect(store.history.size).to.equal(0);
   });
 
-  it('is done for what exceeds the number of revisions to keep', () => {
+  it('drops the revisions beyond the retention count', () => {
     run(
       { type: 'setRetention', revisions: 3, bytes: 1e9 },
       ...Array.from({ length: 10 }, (_, i) => put('a', String(i))),
@@ -193,21 +193,21 @@ describe('compaction', () => {
     expect(code(answer(store, range('a', '', { revision: 7 })))).to.equal('COMPACTED');
   });
 
-  it('is done for what exceeds the bytes to keep', () => {
+  it('drops the revisions beyond the retention bytes', () => {
     const large = 'x'.repeat(1000);
     run({ type: 'setRetention', revisions: 1000, bytes: 5000 }, ...Array.from({ length: 20 }, () => put('a', large)));
     expect(store.history.bytes).to.be.within(2000, 5000);
     expect(store.history.size).to.be.within(2, 5);
     expect(store.compactRevision).to.equal(store.revision - store.history.size);
     expect(read('a', '', store.compactRevision)).to.have.lengthOf(1);
-    // A single revision that is over the bound leaves nothing but the present.
+    // A single revision over the limit leaves no history.
     run({ type: 'setRetention', revisions: 1000, bytes: 10 });
     expect(store.history.size).to.equal(0);
     expect(store.compactRevision).to.equal(store.revision);
     expect(read('a', '', store.revision)).to.have.lengthOf(1);
   });
 
-  it('drops what it gives up from whatever part of the history, and leaves the rest', () => {
+  it('drops exactly the compacted changes, at any point of the history', () => {
     const history = () => [...store.history.since(0)].map(({ revision, key }) => `${revision}${key}`);
     const all = Array.from({ length: 1000 }, (_, i) => `${i + 2}k${i % 7}`);
     run(...all.map((_, i) => put(`k${i % 7}`)));
@@ -220,7 +220,7 @@ describe('compaction', () => {
     expect(store.history.bytes).to.equal(0);
   });
 
-  it('keeps the last ten thousand revisions unless told otherwise', () => {
+  it('keeps the last ten thousand revisions by default', () => {
     expect(store.retention).to.equal(DEFAULT_RETENTION);
     run(...Array.from({ length: 10_500 }, (_, i) => put(`k${i % 700}`)));
     expect(store.compactRevision).to.equal(501);

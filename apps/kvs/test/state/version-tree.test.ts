@@ -31,7 +31,7 @@ function contentOf(tree: VersionTree, from?: string): [string, string][] {
 
 const sorted = (model: Model): [string, string][] => [...model].sort(([a], [b]) => compareKeys(a, b));
 
-/** Whatever can be asked of a tree, at some of its keys and between them. */
+/** Compares all queries of a tree with the model, at some keys and between them. */
 function expectSame(tree: VersionTree, model: Model): void {
   const all = sorted(model);
   expect(contentOf(tree)).to.deep.equal(all);
@@ -48,8 +48,8 @@ function expectSame(tree: VersionTree, model: Model): void {
 }
 
 /**
- * Few prefixes, so that pages share some and others do not; lengths on both sides of a byte of length, and of a page's
- * entry.
+ * Few prefixes, so that some pages have a common one. The lengths are on both sides of a one-byte varint, and of the
+ * inline limit.
  */
 const key = fc
   .tuple(
@@ -72,7 +72,7 @@ const step = fc.oneof(
 describe('the tree of versions', function () {
   this.timeout(300_000);
 
-  it('holds what a sorted map does, and its clones stay as they were, whatever is changed on either side', () => {
+  it('behaves like a sorted map, and is independent of its clones', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 300, size: 'max' }), (steps) => {
         let tree = new VersionTree();
@@ -112,7 +112,7 @@ describe('the tree of versions', function () {
     );
   });
 
-  it('holds tens of thousands of keys in any order, and gives their memory back', () => {
+  it('holds tens of thousands of keys in any order, and frees their memory', () => {
     const size = 20_000;
     const name = (i: number) => `key/${String((i * 7_919) % size).padStart(9, '0')}`;
     const tree = new VersionTree();
@@ -120,7 +120,7 @@ describe('the tree of versions', function () {
     const full = tree.capacity;
     // Key, value and some 30 bytes.
     expect(full / size).to.be.below(13 + 12 + 40);
-    // Of other sizes than before, again and again: nothing is left behind.
+    // Repeated overwrites with other sizes must leak no memory.
     for (let round = 0; round < 3; round++)
       for (let i = 0; i < size; i += 2) put(tree, name(i), 'x'.repeat((i + 7 * round) % 30));
     expect(tree.capacity).to.be.below(1.5 * full);
@@ -135,7 +135,7 @@ describe('the tree of versions', function () {
     );
   });
 
-  it('leaves full pages behind where keys come in order', () => {
+  it('fills its pages if keys are inserted in order', () => {
     const tree = new VersionTree();
     for (let i = 0; i < 50_000; i++) put(tree, `key/${String(i).padStart(9, '0')}`, 'v'.repeat(20));
     expect(tree.capacity / 50_000).to.be.below(13 + 20 + 36);

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 
 const latin1 = (text: string) => new Uint8Array(Buffer.from(text, 'latin1'));
 
-// Few keys, so that they meet; with bytes at both ends of the range, and prefixes of each other.
+// Few keys, so that operations overlap. They have the lowest and highest bytes, and are prefixes of each other.
 const KEYS = ['\0', 'a', 'a\0', 'a\xff', 'ab', 'b', 'c\x80', '\xff', '\xff\xff'];
 
 export const key = fc.constantFrom(...KEYS).map(latin1);
@@ -80,7 +80,7 @@ function txnOf(operations: readonly fc.Arbitrary<Operation>[]): fc.Arbitrary<Txn
   })).txn;
 }
 
-// Most of them are to get as far as their last operation.
+// Most transactions should reach their last operation.
 export const txn = txnOf([plainPut, plainPut, plainPut, put, deleteRange, range, range]);
 export const query: fc.Arbitrary<Query> = fc.oneof(
   { weight: 3, arbitrary: range },
@@ -95,7 +95,7 @@ export const query: fc.Arbitrary<Query> = fc.oneof(
   },
 );
 
-/** An epoch of 1 stands for that of the lease which there is. */
+/** The epoch 1 stands for the epoch of the existing lease. */
 export const expiry = fc.record({
   type: fc.constant('leaseExpire' as const),
   term: fc.constantFrom(1, 1, 1, 2),

@@ -3,7 +3,7 @@ import { withEnvironment } from './resources.js';
 
 const BUCKET = 'lol-processes';
 
-/** Runs something while the nodes that are started keep their snapshots in one bucket, of a server in this process. */
+/** Runs a function. The nodes that it starts keep their snapshots in one bucket of an in-process server. */
 export async function withBucket<T>(run: () => Promise<T>): Promise<T> {
   const server = await startFauxqs({ port: 0, host: '127.0.0.1', logger: false });
   server.createBucket(BUCKET);

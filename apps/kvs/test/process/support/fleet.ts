@@ -19,26 +19,26 @@ export interface FleetNode {
   readonly dataDir: string;
   readonly logFile: string;
   readonly args: readonly string[];
-  /** The last one, whether it runs or not. */
+  /** The latest process, whether it still runs or not. */
   process: NodeProcess | undefined;
-  /** What it is started as from now on. */
+  /** The build for the node's next start. */
   build: 'this' | 'next';
   /** Another program in place of that build. */
   program?: string | undefined;
 }
 
-/** Real processes that found a cluster, join it and leave it, in a temporary folder. */
+/** Real processes that bootstrap a cluster, join it and leave it, in a temporary folder. */
 export class Fleet implements AsyncDisposable {
   readonly folder = mkdtempSync(path.join(tmpdir(), 'lol-fleet-'));
   readonly transport = new WsClientTransport();
-  /** What nodes are told from their next start on, beside who they are. */
+  /** Extra flags for each node's next start. */
   flags: readonly string[];
   readonly #nodes = new Map<string, FleetNode>();
   readonly #free: number[];
   readonly #clients: RaftClient[] = [];
-  /** By which nodes are asked for their status. */
+  /** The connections for status requests. */
   readonly #connections = new Map<string, Promise<ClientConnection>>();
-  /** The program of the next build, once a node is one. */
+  /** The program of the next build, made on first use. */
   #next: Promise<string> | undefined;
 
   private constructor(firstPort: number, count: number, flags: readonly string[]) {
@@ -46,7 +46,7 @@ export class Fleet implements AsyncDisposable {
     this.#free = Array.from({ length: count }, (_, i) => firstPort + i);
   }
 
-  /** Founds a cluster of these nodes; there is room for so many nodes in all. */
+  /** Bootstraps a cluster of these nodes, with capacity for so many nodes in total. */
   static async found(
     ids: readonly string[],
     room = 8,
@@ -97,7 +97,7 @@ export class Fleet implements AsyncDisposable {
     return ids.map((id) => this.node(id).address);
   }
 
-  /** A node that is to join, and does not run. */
+  /** Declares a node that will join, without starting it. */
   declare(id: string, dataDir: string | undefined, via: readonly string[]): FleetNode {
     return this.#add(id, this.#port(), ['--join', this.addressesOf(...via).join()], dataDir);
   }
@@ -123,7 +123,7 @@ export class Fleet implements AsyncDisposable {
     );
   }
 
-  /** Starts a node, whatever becomes of it. */
+  /** Starts a node, and does not wait until it serves. */
   async launch(id: string): Promise<NodeProcess> {
     const node = this.node(id);
     const program = node.program ?? (node.build === 'next' ? await (this.#next ??= nextBuild()) : PROGRAM);
@@ -149,7 +149,7 @@ export class Fleet implements AsyncDisposable {
     await process?.exited;
   }
 
-  /** Deletes all that a node that does not run has on its disk. */
+  /** Deletes the data of a stopped node. */
   wipe(id: string): void {
     rmSync(this.node(id).dataDir, { recursive: true, force: true });
   }
@@ -175,7 +175,7 @@ export class Fleet implements AsyncDisposable {
     await client.deleteRange('all', { idempotent: true });
   }
 
-  /** What a node says of itself; undefined where it does not answer. */
+  /** A node's status; undefined if it does not respond. */
   async status(id: string): Promise<NodeStatus | undefined> {
     const { address } = this.node(id);
     try {
@@ -194,14 +194,14 @@ export class Fleet implements AsyncDisposable {
   async #disconnect(address: string): Promise<void> {
     const connecting = this.#connections.get(address);
     this.#connections.delete(address);
-    // There is nothing to close where it could not be made.
+    // There is nothing to close if the connection failed.
     await connecting?.then(
       (connection) => connection.close(),
       () => undefined,
     );
   }
 
-  /** Resolves when a node says of itself what is expected. */
+  /** Resolves when a node's status meets the condition. */
   async says(
     id: string,
     what: string,
@@ -220,7 +220,7 @@ export class Fleet implements AsyncDisposable {
     return last as NodeStatus;
   }
 
-  /** Resolves when a node's process has ended by itself, as one that was removed. */
+  /** Resolves when a node's process has exited because the node was removed. */
   async removed(id: string): Promise<void> {
     const { process } = this.node(id);
     await until(

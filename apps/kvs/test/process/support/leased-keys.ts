@@ -1,7 +1,7 @@
 import type { KvsClient } from '@lolraft/kvs-client';
 import { until } from './processes.js';
 
-/** In each of the first shards, and behind them. */
+/** Keys in each of the first shards, and after them. */
 export const KEYS = ['1', '5', 'a', 'f', 'm', 'mm', 'n', 'z'];
 
 export async function present(client: KvsClient, prefix: string): Promise<string[]> {

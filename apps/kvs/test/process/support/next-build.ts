@@ -1,7 +1,7 @@
 import { changedProgram } from '@lolraft/tool-process-kit';
 
 interface Patch {
-  /** A part of a compiled module's address, and its end. */
+  /** A part of a compiled module's path, and the end of that path. */
   readonly folder: string;
   readonly file: string;
   readonly from: string;
@@ -11,8 +11,8 @@ interface Patch {
 const CORE = '/raft-core/';
 
 /**
- * The next build knows cluster version 6, which has an entry kind of its own: each new leader then begins its term with one of those.
- * Before the raise it writes what this build does. So with guarded changes, which are a kind of command of version 6 to it.
+ * The next build knows cluster version 6, which has a new entry kind: each new leader begins its term with such an
+ * entry. Before the raise it writes the same as this build. It also treats guarded changes as commands of version 6.
  */
 const PATCHES: readonly Patch[] = [
   {
@@ -38,7 +38,7 @@ const PATCHES: readonly Patch[] = [
   { folder: '/kvs/', file: '/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 6' },
 ];
 
-/** `kvs` of the next build, as a file for `node`: the sources of this one, changed. So two builds meet in one cluster. */
+/** The path of the next build's `kvs`: this build with patches. It lets a cluster run two builds. */
 export async function nextBuild(): Promise<string> {
   const done = new Set<Patch>();
   const program = await changedProgram(new URL('../../../src/main.js', import.meta.url), (address, before) =>

@@ -23,10 +23,10 @@ const OPTIONS = {
   keep: false,
 } as const;
 
-/** Milliseconds between two looks, at first and at most: so that what is waited for has the processor. */
+/** The initial and the maximum polling interval (milliseconds). Pauses leave CPU time for the nodes. */
 const PAUSE = 10;
 const LONGEST_PAUSE = 60;
-/** Between two writes of a stream: what is done meanwhile needs the processor too. */
+/** Milliseconds between two writes of a stream. */
 const STREAM_PAUSE = 40 / LOAD;
 
 /** Copies a data directory, without the sockets that killed processes leave in its folder `lock`. */
@@ -34,7 +34,7 @@ export function copyDirectory(from: string, to: string): void {
   cpSync(from, to, { recursive: true, filter: (name) => path.basename(name) !== 'lock' });
 }
 
-/** `what` may be a function that is asked at the end, to tell how far it came. */
+/** `what` may be a function, which is called at the timeout to describe the progress. */
 export async function until(
   condition: () => boolean | Promise<boolean>,
   what: string | (() => string),
@@ -48,7 +48,7 @@ export async function until(
   }
 }
 
-/** Asks again while nobody answers: on a busy machine a node may be silent for longer than a client waits for a sign of it. */
+/** Retries while no node responds: on a busy machine, a node may be silent for longer than the keep-alive timeout. */
 export async function answered<T>(ask: () => Promise<T>, bound = 120_000): Promise<T> {
   const end = performance.now() + bound;
   for (;;) {
@@ -77,7 +77,7 @@ export class Processes implements AsyncDisposable {
     this.writes = new NumberedWrites(this.client);
   }
 
-  /** @param storage What keeps the data; by default the usual one. */
+  /** @param storage The storage engine. Default: that of `kvs serve`. */
   static async start(storage?: StorageKind): Promise<Processes> {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-processes-'));
     const cluster = await LocalCluster.open(
@@ -99,7 +99,7 @@ export class Processes implements AsyncDisposable {
     return processes;
   }
 
-  /** Who leads, once somebody is known to: on a busy machine there may be an election at any time. */
+  /** Waits until a leader is known: on a busy machine there may be an election at any time. */
   async leader(): Promise<LocalNode> {
     await until(() => this.cluster.leader !== undefined, 'a leader');
     return this.cluster.leader ?? this.leader();
@@ -113,7 +113,7 @@ export class Processes implements AsyncDisposable {
     return found;
   }
 
-  /** What a node says of itself now, as far as it does in time. */
+  /** A node's current status, if it responds in time. */
   status({ address }: LocalNode): Promise<NodeStatus> {
     return answered(() => this.client.status(address));
   }
@@ -124,13 +124,13 @@ export class Processes implements AsyncDisposable {
     return until(async () => (await this.status(node)).appliedIndex >= lastIndex, `${node.id} has everything`);
   }
 
-  /** Waits until a node has met all others, and would know that again if it were killed. */
+  /** Waits until a node has met all others, and has stored that durably. */
   async hasMet(node: LocalNode): Promise<void> {
     await until(
       async () => (await this.status(node)).peers.every(({ connected }) => connected),
       `${node.id} is connected with all others`,
     );
-    // What it has learnt is stored before this is.
+    // The node stores what it knows of its peers before it stores this write.
     await this.writes.one();
     const { lastIndex } = this.writes;
     await until(async () => (await this.status(node)).durableIndex >= lastIndex, `${node.id} has stored everything`);
@@ -146,7 +146,7 @@ export class Processes implements AsyncDisposable {
     for (let n = 0; n < count; n++) await put(this.client, `large${n}`, LARGE_VALUE, { idempotent: true });
   }
 
-  /** From now on one number after the other is written. */
+  /** Starts to write consecutive numbers. */
   startStream(): void {
     this.#streaming = new AbortController();
     this.#stream = this.writes.until(this.#streaming.signal, STREAM_PAUSE);
@@ -164,8 +164,8 @@ export class Processes implements AsyncDisposable {
   }
 
   /**
-   * @param inOrder as `NumberedWrites.problemOn` has it
-   * @throws where some node lacks an acknowledged write, or has one twice, out of order, or refused.
+   * @param inOrder See `NumberedWrites.problemOn`.
+   * @throws if a node lacks an acknowledged write, or has a write that is duplicated, out of order or rejected.
    */
   async check(inOrder = true): Promise<void> {
     for (const { id, address } of this.cluster.nodes) {

@@ -7,20 +7,20 @@ import { LOAD } from '../../support/load.js';
 import { until } from './processes.js';
 
 const KEYS = 6;
-/** Milliseconds between two calls of a client: what is done under load needs the processor too. */
+/** Milliseconds between two calls of a client. The pause leaves CPU time for the nodes. */
 const PAUSE = 150 / LOAD;
 const decoder = new TextDecoder();
 
 /**
- * Clients that read, write and swap a few keys all the time, each call once, and write down when and with what answer. Each client
- * knows no more nodes than it was told at the beginning.
+ * Clients that continuously read, write and swap a few keys without retries, and record the times and results. Each
+ * client starts with only the initial endpoints.
  */
 export class RecordedLoad {
   readonly operations: Operation<MapInput, MapOutput>[] = [];
   readonly #clients: KvsClient[];
   readonly #running: Promise<void>[];
   readonly #stop = new AbortController();
-  /** What was last seen of a key, so that swaps succeed now and then. */
+  /** The last value seen for each key, so that some swaps succeed. */
   readonly #lastKnown = new Map<string, string | null>();
   #answered = 0;
   #value = 0;
@@ -55,7 +55,7 @@ export class RecordedLoad {
         this.#answered++;
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
-        // What is known to be without effect is not part of the history.
+        // A call that is known to have had no effect is not part of the history.
         if (error.outcome === 'unknown' && input.type !== 'get')
           this.operations.push({ input, output: undefined, called, returned: Infinity, process });
       }
@@ -85,7 +85,7 @@ export class RecordedLoad {
     }
   }
 
-  /** Waits for `count` more answers; for more of them in a long run. */
+  /** Waits for `count` more responses; for more in a soak run. */
   async more(count: number): Promise<void> {
     const goal = this.#answered + count * LOAD;
     await until(
@@ -95,7 +95,7 @@ export class RecordedLoad {
     );
   }
 
-  /** Calls of which nobody knows what became of them. */
+  /** The number of calls with an unknown outcome. */
   get unknown(): number {
     return this.operations.filter(({ output }) => output === undefined).length;
   }
@@ -106,7 +106,7 @@ export class RecordedLoad {
     await Promise.all(this.#clients.map((client) => client.close()));
   }
 
-  /** Ends the load. @throws where no order of the calls explains their answers. */
+  /** Ends the load. @throws if the history is not linearizable. */
   async check(): Promise<void> {
     await this.stop();
     const verdict = checkLinearizability(mapModel(), this.operations);

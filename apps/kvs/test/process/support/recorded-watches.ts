@@ -6,7 +6,7 @@ import { LOAD } from '../../support/load.js';
 import { until } from './processes.js';
 
 const KEYS = 40;
-/** Milliseconds between two writes of a writer: what is done under load needs the processor too. */
+/** Milliseconds between two writes of a writer. The pause leaves CPU time for the nodes. */
 const PAUSE = 80 / LOAD;
 /** So large that a slow reader soon has to read from the history. */
 const VALUE = 'x'.repeat(3_000);
@@ -14,23 +14,23 @@ const decoder = new TextDecoder();
 
 interface Running {
   readonly record: RecordedWatch & { readonly changes: RecordedChange[] };
-  /** It was told everything up to there. */
+  /** The watch has received all changes up to this revision. */
   last: number;
   ended: Promise<void> | undefined;
 }
 
-/** Clients that write and watch, and write down what they were told. */
+/** Clients that write and watch, and record what they receive. */
 export class RecordedWatches implements AsyncDisposable {
   readonly #transport: ClientTransport;
   readonly #endpoints: readonly string[];
   readonly #clients: KvsClient[] = [];
   readonly #writes: RecordedChange[] = [];
   readonly #watches: Running[] = [];
-  /** Of watches that have ended. */
+  /** The errors of watches that have ended. */
   readonly #failures: string[] = [];
   readonly #stop = new AbortController();
   readonly #writers: Promise<void>[];
-  /** Whether slow readers are. */
+  /** Whether the slow readers still pause. */
   #isSlow = true;
 
   constructor(transport: ClientTransport, endpoints: readonly string[], writers = 3) {
@@ -62,7 +62,7 @@ export class RecordedWatches implements AsyncDisposable {
           [putKey(one, text), isDeleted ? deleteKey(other) : putKey(other, text)],
         );
         this.#writes.push({ revision, key: one, value });
-        // Nobody is told of a key that was not there.
+        // Deleting a key that does not exist makes no event.
         if (!isDeleted) this.#writes.push({ revision, key: other, value });
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
@@ -71,7 +71,7 @@ export class RecordedWatches implements AsyncDisposable {
     }
   }
 
-  /** Begins a watch, of a client of its own. @param pause milliseconds after each revision, of a slow reader. */
+  /** Begins a watch with its own client. @param pause A slow reader's delay after each revision (milliseconds). */
   async watch(name: string, keys: WatchedKeys, pause = 0): Promise<void> {
     const watch = this.#client().watch(keys);
     const first = (await watch.started()) + 1;
@@ -101,7 +101,7 @@ export class RecordedWatches implements AsyncDisposable {
     await until(() => this.written >= goal, `${goal} acknowledged changes`);
   }
 
-  /** Stops the writers, and waits until everybody knows everything. @returns what is wrong with what they were told. */
+  /** Stops the writers, and waits until all watches have caught up. @returns the violations in their events. */
   async finish(): Promise<string[]> {
     this.#stop.abort();
     this.#isSlow = false;

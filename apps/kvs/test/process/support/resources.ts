@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-/** Names of the files of snapshots below a folder, whole and begun. */
+/** The names of the complete and partial snapshot files under a folder. */
 export function resources(folder: string): string[] {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -10,7 +10,7 @@ export function resources(folder: string): string[] {
 
 export const isPartial = (name: string): boolean => name.endsWith('.partial');
 
-/** Sets environment variables that child processes inherit; returns what takes them back. */
+/** Sets environment variables that child processes inherit. Returns a function that restores them. */
 export function withEnvironment(variables: Readonly<Record<string, string>>): () => void {
   const before = Object.keys(variables).map((name) => [name, process.env[name]] as const);
   Object.assign(process.env, variables);
@@ -22,14 +22,14 @@ export function withEnvironment(variables: Readonly<Record<string, string>>): ()
   };
 }
 
-/** Bytes that a process has written to all of its files and sockets; undefined where the system does not count them. */
+/** The bytes that a process has written to files and sockets; undefined if the system does not count them. */
 export function bytesWritten(pid: number | undefined): number | undefined {
   const file = `/proc/${String(pid)}/io`;
   if (!existsSync(file)) return undefined;
   return Number(/^wchar: (\d+)$/m.exec(readFileSync(file, 'utf8'))?.[1]);
 }
 
-/** Bytes of snapshots that a node says in its log to have sent to others. */
+/** The snapshot bytes that a node's log reports as sent. */
 export function bytesServed(log: string): number {
   return [...log.matchAll(/"bytes":(\d+),"msg":"snapshot served"/g)].reduce((sum, [, bytes]) => sum + Number(bytes), 0);
 }

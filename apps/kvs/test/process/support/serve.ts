@@ -13,7 +13,7 @@ export interface Ended {
   readonly stderr: string;
 }
 
-/** A cluster of one process in a temporary folder: for what a node says about its directory. */
+/** A cluster of one process in a temporary folder, for tests of the data directory. */
 export class SingleNode implements AsyncDisposable {
   readonly folder: string;
   readonly address: string;
@@ -64,7 +64,9 @@ export class SingleNode implements AsyncDisposable {
     this.#process = undefined;
   }
 
-  /** Starts the node in a way that must fail, and tells how it did. Its address is another one, which is not the matter. */
+  /**
+   * Starts the node in a way that must fail, and returns the failure. It uses another address, so ports do not clash.
+   */
   async failToStart(
     given: {
       readonly id?: string;

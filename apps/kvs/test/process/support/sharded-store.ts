@@ -6,7 +6,7 @@ import { Fleet } from './fleet.js';
 import { until } from './processes.js';
 import { withEnvironment } from './resources.js';
 
-/** A store with shards, and whoever uses it. */
+/** A store with shards, and its clients. */
 export class ShardedStore implements AsyncDisposable {
   readonly fleet: Fleet;
   readonly client: KvsClient;
@@ -42,13 +42,13 @@ export class ShardedStore implements AsyncDisposable {
     return map as ShardMap;
   }
 
-  /** Starts a node again, and waits until it counts in each of its groups: also in those that were founded without it. */
+  /** Restarts a node, and waits until it counts in all its groups, including those bootstrapped without it. */
   async restart(id: string): Promise<void> {
     await this.fleet.start(id);
     await this.counts(id);
   }
 
-  /** Resolves once a node counts in each of its groups: until then, they may need all others. */
+  /** Resolves once a node counts for the quorum of each of its groups. Until then, they may need all other members. */
   async counts(id: string): Promise<void> {
     const connection = await this.fleet.transport.connect(this.fleet.node(id).address);
     try {
@@ -60,7 +60,7 @@ export class ShardedStore implements AsyncDisposable {
     }
   }
 
-  /** Splits the keys and brings them together again, while clients count. One of the nodes n1 and n2 is killed during each, and comes back. */
+  /** Splits a shard and merges it again under load. During each step, n1 or n2 is killed and restarted. */
   async splitAndMerge(at: string, load: Counters): Promise<void> {
     const split = this.admin.split(at);
     await this.fleet.kill('n2');
@@ -101,7 +101,7 @@ async function hasMet(connection: ClientConnection, group: string): Promise<bool
   }
 }
 
-/** Waits until each client has counted so much further. */
+/** Waits until each client has advanced its counter by so much. */
 export async function more(load: Counters, by: number): Promise<void> {
   const goals = [...load.counts].map(([key, count]) => [key, count + by] as const);
   const isThere = (): boolean => goals.every(([key, goal]) => (load.counts.get(key) ?? 0) >= goal);

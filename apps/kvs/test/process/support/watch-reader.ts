@@ -4,7 +4,7 @@ import { until } from './processes.js';
 
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 
-/** Reads a watch of keys that `Counters` write, and finds every change that is missing, comes twice or is out of order. */
+/** Reads a watch of the keys of `Counters`, and detects missing, duplicated and reordered changes. */
 export class WatchReader {
   /** The newest value of each key. */
   readonly counts = new Map<string, number>();
@@ -12,7 +12,7 @@ export class WatchReader {
   readonly #watch;
   readonly ended: Promise<void>;
 
-  /** @param listed what it knows already. */
+  /** @param listed The keys as they were before the watch. */
   private constructor(watch: Watch, listed: readonly KeyValue[] = []) {
     this.#watch = watch;
     for (const { key, value, modRevision } of listed) {
@@ -54,7 +54,7 @@ export class WatchReader {
     this.counts.set(key, before + 1);
   }
 
-  /** Waits until it has come as far as the writers. */
+  /** Waits until the watch has caught up with the writers. */
   async reaches(counts: ReadonlyMap<string, number>, keys: readonly string[]): Promise<void> {
     const isThere = (): boolean => keys.every((key) => this.counts.get(key) === counts.get(key));
     const state = (): string => `${JSON.stringify([...counts])}, but: ${JSON.stringify([...this.counts])}`;

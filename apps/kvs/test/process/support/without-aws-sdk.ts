@@ -1,4 +1,4 @@
-// Loaded ahead of a process (node --import), in which the AWS SDK then cannot be loaded: neither by a module nor by a bundle.
+// A preload (node --import) that makes loading the AWS SDK fail, both from a module and from a bundle.
 import Module, { register } from 'node:module';
 
 const HOOKS = `export function resolve(specifier, context, next) {

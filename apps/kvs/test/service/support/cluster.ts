@@ -13,9 +13,9 @@ export interface Node {
 }
 
 interface ClusterOptions extends Partial<KvsServiceOptions> {
-  /** Whether nodes pass calls on to the leader. */
+  /** Whether nodes forward calls to the leader. */
   readonly forward?: boolean;
-  /** By node: what its build knows. */
+  /** The cluster versions that each node's build supports. */
   readonly builds?: Readonly<Record<string, VersionRange>>;
   /** A member that does not start with the others. */
   readonly absent?: string;
@@ -123,7 +123,7 @@ export class Cluster implements AsyncDisposable {
     );
   }
 
-  /** Lets the clock go on until the call has ended. */
+  /** Advances the clock until the call has ended. */
   async done<T>(call: Promise<T>, what = 'the call', within = 20_000): Promise<T> {
     let over = false;
     const end = (): void => {
