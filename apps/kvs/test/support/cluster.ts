@@ -22,7 +22,7 @@ export class StoreCluster implements AsyncDisposable {
   readonly nodes: StoreNode[] = [];
   readonly #clients: KvsClient[] = [];
 
-  /** @param options.keep As `WatchHub` has it. */
+  /** @param options.keep See `WatchHub`. */
   static async start({ ids = ['n1', 'n2', 'n3'], isOld = false, keep = 300_000 } = {}): Promise<StoreCluster> {
     const cluster = new StoreCluster();
     const members = ids.map((id) => ({ id, address: `mem:${id}` }));
@@ -35,7 +35,7 @@ export class StoreCluster implements AsyncDisposable {
           transport: cluster.network.transport(address),
           storage: new MemoryStorage(),
           snapshots: new MemorySnapshots(),
-          // A node that is cut off is to need a snapshot, also if it has just got one.
+          // A partitioned node must need a snapshot, even if it has just received one.
           compaction: { trailingEntries: 5, fetchingBytes: 0 },
           // A build from before there were watches has no such service.
           services: isOld ? [] : (own: RaftHost) => [watches.mount(own)],
@@ -54,7 +54,7 @@ export class StoreCluster implements AsyncDisposable {
     return client;
   }
 
-  /** A client that reaches this node and no other, whatever it hears of. */
+  /** A client that reaches only this node, even if it learns of others. */
   clientOf({ address }: StoreNode): KvsClient {
     const transport = this.network.client();
     const client = new KvsClient({

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 
-/** What a call fails with, which has to fail. */
+/** The error of a call that must fail. */
 export async function failure(call: Promise<unknown>): Promise<unknown> {
   return call.then(
     () => expect.fail('it did not fail'),

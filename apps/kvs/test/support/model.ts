@@ -29,8 +29,8 @@ class Refused extends Error {
 }
 
 /**
- * The store as simply as it can be said: a copy of all keys for each revision, in maps from hexadecimal, whose order is
- * that of the bytes. Failures have no messages here.
+ * The simplest model of the store: a copy of all keys for each revision. The maps have hexadecimal keys, which sort
+ * like the bytes. Failures have no messages here.
  */
 export class Model {
   readonly #leases = new Map<number, { readonly ttl: number; readonly epoch: number }>();
@@ -51,7 +51,7 @@ export class Model {
     return { revision: this.revision, result };
   }
 
-  /** Of a lease that there is, or 0. */
+  /** 0 if the lease does not exist. */
   epochOf(id: number): number {
     return this.#leases.get(id)?.epoch ?? 0;
   }
@@ -91,7 +91,7 @@ export class Model {
     return { type: 'lease', lease: this.#info(id), keys, more: limit > 0 && keys.length < behind.length };
   }
 
-  /** All keys of a lease go at one revision, and the lease with them. */
+  /** Deletes a lease, and all its keys at one revision. */
   #end(id: number): number {
     const doomed = this.#keysOf(id);
     this.#leases.delete(id);

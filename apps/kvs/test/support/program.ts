@@ -1,4 +1,4 @@
 import { LOCAL_KVS } from '../../src/local-cluster/local-kvs.js';
 
-/** `kvs`, as a file for `node`. */
+/** The path of the `kvs` script. */
 export const PROGRAM = LOCAL_KVS.program;

@@ -63,7 +63,7 @@ export function listing(response: Response | OperationResult): string[] {
   return result.kvs.map((kv) => `${text(kv.key)}=${text(kv.value)}@${kv.modRevision}`);
 }
 
-/** The code of a failure; undefined where it is none. */
+/** The code of a failure; undefined for any other response. */
 export function code(response: Response): string | undefined {
   return response.result.type === 'failure' ? response.result.code : undefined;
 }

@@ -31,11 +31,11 @@ export function largeStore(size: number): Store {
 }
 
 export function stateBytes(store: Store): Buffer {
-  // Copied one by one: a piece is valid until the next one is asked for.
+  // Each piece is copied, since it is valid only until the iterator advances.
   return Buffer.concat(Array.from(encodeState(store), (piece) => Buffer.from(piece)));
 }
 
-/** As a stream whose pieces end at multiples of `cut`, and are overwritten once the next one is asked for. */
+/** A stream whose pieces end at multiples of `cut`, and are overwritten when the iterator advances. */
 export async function* inPieces(all: Uint8Array, cut = 64 * 1024): AsyncGenerator<Uint8Array, void, undefined> {
   for (let at = 0; at < all.length; at += cut) {
     const piece = new Uint8Array(all.subarray(at, at + cut));

@@ -14,7 +14,7 @@ describe('the tokens of users', () => {
     return users;
   };
 
-  it('are taken by every node that has the same state, and by no other', () => {
+  it('are accepted by every node that has the same state, and by no other', () => {
     const users = people();
     const token = new Tokens(() => users).issue('alice');
     const copy = users.clone();
@@ -29,7 +29,7 @@ describe('the tokens of users', () => {
       expect(new Tokens(() => users).userOf(bad), bad).to.equal(undefined);
   });
 
-  it('end after five minutes without use, which each node counts for itself', () => {
+  it('expire after five idle minutes, on each node separately', () => {
     const users = people();
     let now = 1_000_000;
     const [one, other] = [
@@ -53,7 +53,7 @@ describe('the tokens of users', () => {
     expect(one.userOf(token)).to.equal(undefined);
   });
 
-  it('end with the password, the user, and with users being enabled', () => {
+  it('become invalid if the password changes, the user is deleted, or users are disabled', () => {
     const users = people();
     const tokens = new Tokens(() => users);
     const changed = tokens.issue('alice');
@@ -72,7 +72,7 @@ describe('the tokens of users', () => {
 });
 
 describe('passwords', () => {
-  it('are right for their hash, which has a salt, and for no other', async () => {
+  it('match their salted hash, and no other', async () => {
     const passwords = new Passwords();
     const [hash, again] = await Promise.all([passwords.hash('päss'), passwords.hash('päss')]);
     expect(hash).to.not.equal(again);
@@ -84,7 +84,7 @@ describe('passwords', () => {
     for (const password of ['', 'x']) expect(await passwords.isRight(password, '')).to.equal(false);
   });
 
-  it('wait for each other, and not for ever', async () => {
+  it('are hashed through a bounded queue', async () => {
     const passwords = new Passwords(1);
     const ends = await Promise.allSettled(Array.from({ length: 5 }, () => passwords.isRight('a', '')));
     expect(ends.map(({ status }) => status)).to.deep.equal([

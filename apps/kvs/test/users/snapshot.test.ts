@@ -10,7 +10,7 @@ import { put } from '../support/requests.js';
 import { stateBytes, stateOf, storeAfter, storedAs } from '../support/states.js';
 import { addRole, addUser, allow, ENABLE, grant, Log, PEOPLE } from './support.js';
 
-/** With keys beyond ASCII, a user without passwords, one whose password lets nobody in, and a role without permissions. */
+/** With non-ASCII keys, a user without a password, a user with an empty hash, and a role without permissions. */
 const CHANGES: readonly UserChange[] = [
   ...PEOPLE,
   { type: 'addUser', user: 'машина', password: null },
@@ -36,7 +36,7 @@ describe('users in the bytes of a state, version 4', () => {
     expect(digest(await stateOf(bytes))).to.equal(digest(store));
   });
 
-  it('are only there if somebody has used them: older builds read what else there is', () => {
+  it('are written only if they were ever used, so that older builds can read all other states', () => {
     expect(stateBytes(storeWithUsers([]))[0]).to.equal(1);
     expect(stateBytes(storeWithUsers([addUser('a')]))[0]).to.equal(4);
   });
@@ -54,7 +54,7 @@ describe('users in the bytes of a state, version 4', () => {
     }
   });
 
-  it('hold a large role whole', async () => {
+  it('hold a large role completely', async () => {
     const large = Array.from({ length: 15 }, (_, i) =>
       allow('some', 'read', String.fromCharCode(65 + i).repeat(60_000)),
     );
@@ -62,7 +62,7 @@ describe('users in the bytes of a state, version 4', () => {
     expect(digest(await stateOf(stateBytes(store)))).to.equal(digest(store));
   });
 
-  it('count on the node that has taken the snapshot', async () => {
+  it('are enforced on a node that has installed the snapshot', async () => {
     const app = new KvsApp();
     await app.install(storedAs(stateBytes(storeWithUsers())));
     const log = new Log(app);

@@ -53,12 +53,12 @@ export class Log {
     return this.app.apply([{ index: this.#index, term: 1, time: 0, payload }])[0] as Uint8Array;
   }
 
-  /** As somebody who comes by another API than etcd's. */
+  /** Applies a command without a user, as from the native API. */
   plain(command: Command): Response {
     return decodeResponse(this.apply(encodeCommand(command)));
   }
 
-  /** For a user that a node vouches for. */
+  /** Applies a command on behalf of a user. */
   as(user: string, command: Command): Response | UserRefusal {
     const voucher = voucherOf(this.app.store.users, user);
     return answerIn(this.apply(encodeEnvelope({ voucher }, encodeCommand(command))));
@@ -69,7 +69,7 @@ export class Log {
     return answerIn(this.app.query(encodeEnvelope({ voucher }, encodeQuery(query))));
   }
 
-  /** @param user Left out: nobody, as before users are enabled. */
+  /** @param user Default: no user, as before users are enabled. */
   change(change: UserChange, user?: string): UserRefusal | undefined {
     const voucher = user === undefined ? undefined : voucherOf(this.app.store.users, user);
     const envelope = voucher === undefined ? { change } : { voucher, change };

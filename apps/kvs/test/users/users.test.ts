@@ -19,7 +19,7 @@ function usersAfter(changes: readonly UserChange[]): Users {
 }
 
 describe("etcd's users and roles", () => {
-  it('are changed by the rules of etcd, and what is refused changes nothing', () => {
+  it('change by the rules of etcd, and a rejected change has no effect', () => {
     const users = usersAfter([...PEOPLE.slice(2), addUser('root')]);
     const { revision } = users;
     const refused = (...changes: readonly UserChange[]): unknown[] => changes.map((change) => users.change(change));
@@ -112,7 +112,7 @@ describe('the state machine, while users are enabled', () => {
     return log;
   };
 
-  it('does what a user may have done, and nothing else, in whatever part of a transaction', () => {
+  it('applies only permitted commands, and checks every part of a transaction', () => {
     const log = start();
     const allowed = [
       put('x', '1', true),
@@ -145,7 +145,7 @@ describe('the state machine, while users are enabled', () => {
     expect(log.as('root', del('q'))).to.have.nested.property('result.deleted', 1);
   });
 
-  it('answers what a user may read', () => {
+  it('serves only permitted reads', () => {
     const log = start();
     const found = log.ask('alice', range('a', 'f'));
     expect(typeof found === 'string' ? found : listing(found)).to.deep.equal(['b=readable@3']);
@@ -156,7 +156,7 @@ describe('the state machine, while users are enabled', () => {
     expect(log.ask('alice', { ...lease, limit: 1 })).to.equal('permissionDenied');
   });
 
-  it('does nothing for those who come by another API, but says how large the store is', () => {
+  it('rejects requests of other APIs, except for statistics', () => {
     const log = start();
     const { app } = log;
     const before = app.store.revision;
@@ -168,12 +168,12 @@ describe('the state machine, while users are enabled', () => {
     expect(() => app.query(encodeQuery(range('b')))).to.throw("etcd's users are enabled");
     expect(() => app.query(encodeQuery({ type: 'stats' }))).to.not.throw();
     expect(log.change({ type: 'disable' })).to.equal('userEmpty');
-    // What its leader writes by itself goes on.
+    // The leader's own commands are still applied.
     log.apply(app.ownCommand({ type: 'leaseExpire', term: 1, leases: [{ id: 5, epoch: 1 }] }));
     expect(app.store.leases.has(5)).to.equal(false);
   });
 
-  it('takes nobody’s word for who asks, and none that is older than the last change of rights', () => {
+  it('rejects a forged seal, and one from before the last change of rights', () => {
     const log = start();
     const { users } = log.app.store;
     const write = (voucher: { user: string; revision: number; seal: string }): string =>
@@ -189,7 +189,7 @@ describe('the state machine, while users are enabled', () => {
     expect(log.change(addUser('carl'), 'alice')).to.equal('permissionDenied');
   });
 
-  it('lets changes of users into the log only in the form that every member knows, and from administrators', () => {
+  it('accepts only well-formed changes of users, and only from administrators', () => {
     const app = new KvsApp();
     const payload = encodeEnvelope({ change: addUser('alice') });
     expect(() => app.validate(payload, { clusterVersion: 2 })).to.throw('needs cluster version 3');

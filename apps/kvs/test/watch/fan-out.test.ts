@@ -23,7 +23,7 @@ describe('watch fan-out', () => {
     ['many events', 5_000, 'v'],
     ['large events', 1, 'v'.repeat(1_000_000)],
   ] as const)
-    it(`brings ${what} to a few watches in each turn, and never reports progress behind them`, async () => {
+    it(`delivers ${what} to a few watches in each turn, and never reports progress behind them`, async () => {
       const store = Store.empty();
       const hub = new WatchHub(() => store);
       let served = 0;
@@ -68,7 +68,7 @@ describe('watch fan-out', () => {
     expect(encoded).to.equal(10_000);
   });
 
-  it('resumes the blocked watches of a stream in order, only while it has room', async () => {
+  it('resumes the blocked watches of a stream in order, only while it has capacity', async () => {
     let room = 0;
     const resumed: number[] = [];
     const blocked = new BlockedWatches(() => room > 0);

@@ -13,7 +13,7 @@ const names = (all: Iterable<Bounds>): string[] => Array.from(all, (one) => JSON
 describe('an index of ranges', function () {
   this.timeout(300_000);
 
-  it('finds those that have a key, and no others, whatever was added and removed', () => {
+  it('finds exactly the ranges that contain a key, after any additions and removals', () => {
     const step = fc.record({ isAdded: fc.boolean(), bounds });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), fc.array(key), (steps, keys) => {
@@ -40,12 +40,12 @@ describe('an index of ranges', function () {
     );
   });
 
-  it('looks at few of ten thousand ranges, also if they come in order', () => {
+  it('visits few of ten thousand ranges, also if they were added in order', () => {
     const index = new RangeIndex<string>();
     let compared = 0;
     const name = (i: number): string => String(i).padStart(6, '0');
     for (let i = 0; i < 10_000; i++) {
-      // What is compared with a key reads its range.
+      // Each comparison with a key reads the bounds of the range.
       const from = name(i);
       const range = {
         get from() {

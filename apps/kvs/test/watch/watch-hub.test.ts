@@ -20,11 +20,11 @@ import { stateBytes, stateOf } from '../support/states.js';
 const show = (value: { readonly value: Uint8Array; readonly modRevision: number } | undefined): string =>
   value === undefined ? '-' : `${text(value.value)}@${value.modRevision}`;
 
-/** As a line: revision, key, what it is, what it was. */
+/** A change as a line: revision, key, new value, previous value. */
 const lineOf = ({ revision, key, record, previous }: Change): string =>
   JSON.stringify([revision, key, show(record), show(previous)]);
 
-/** A reader that has room for so many changes, and is asked to take more only after `empty`. */
+/** A sink with capacity for so many changes. It takes more only after `empty`. */
 class Reader implements WatchSink {
   readonly lines: string[] = [];
   readonly terms: WatchTerms;
@@ -88,11 +88,11 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 describe('the watches of a store', function () {
   this.timeout(300_000);
 
-  it('tell each reader every change of its range once, in order, whatever room it has', async () => {
+  it('deliver every change of a range once and in order, under any backpressure', async () => {
     const seen = { compacted: 0, changes: 0, waited: 0, split: 0 };
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (steps) => {
-        // `ahead` is the leader's; this node has what it was last told, or the snapshot that it got.
+        // `ahead` is the leader's store. This node has the commands or the snapshot that it last received.
         let store = Store.empty();
         const hub = new WatchHub(() => store);
         const history: Change[] = [];
@@ -104,7 +104,7 @@ describe('the watches of a store', function () {
             const before = store.revision;
             if (one.command.type === 'compact' || one.command.type === 'setRetention') hub.compacting();
             execute(store, one.command);
-            // A transaction that compacts nothing: what is dropped at once is seen by nobody.
+            // A transaction that compacts nothing: no watch would see changes that are dropped at once.
             history.push(...store.history.since(before));
             if (store.compactRevision > before) return;
             hub.changed();
@@ -120,7 +120,7 @@ describe('the watches of a store', function () {
             hub.end(reader.watch);
             stopped.add(reader);
           } else if ('install' in one) {
-            // The same state, and none of the numbers and pages that the node had.
+            // The same state, but with new change numbers and pages.
             store = await stateOf(stateBytes(store));
             hub.changed();
           } else await turn();
@@ -147,7 +147,7 @@ describe('the watches of a store', function () {
           expect(reader.lines).to.deep.equal(isCut ? all.slice(0, reader.lines.length) : all);
           if (reader.oldest === undefined) continue;
           seen.compacted++;
-          // It was told the truth: something that it may have wanted was gone.
+          // The cancellation was justified: a change that the watch may have needed was compacted.
           const next =
             reader.lines.length === 0 ? reader.terms.from : (JSON.parse(reader.lines.at(-1)!) as [number])[0];
           expect(reader.oldest)
@@ -162,7 +162,7 @@ describe('the watches of a store', function () {
     expect(seen.changes, 'changes').to.be.above(500);
   });
 
-  it('bring a reader who was behind back to the others, without reading anything twice', async () => {
+  it('merge a lagging reader back into its cohort, without reading anything twice', async () => {
     const store = Store.empty();
     const hub = new WatchHub(() => store);
     const bounds = boundsOf({ key: bytes('a'), rangeEnd: bytes('b') });
@@ -185,7 +185,7 @@ describe('the watches of a store', function () {
     expect(slow.watch.interest).to.equal(fast.watch.interest).and.not.equal(undefined);
   });
 
-  it('go on for a while after a compaction, for readers who are behind it', async () => {
+  it('continue for a while after a compaction, for readers that are behind it', async () => {
     const store = Store.empty();
     const [patient, strict] = [new WatchHub(() => store, 300_000), new WatchHub(() => store, 0)];
     const bounds = boundsOf({ key: bytes('a'), rangeEnd: bytes('') });
@@ -270,11 +270,11 @@ describe('the watches of a store', function () {
     }
   });
 
-  it('say where one can begin if the past is gone, and tell those who want only what comes', async () => {
+  it('report the oldest revision if the history is compacted, and still serve future revisions', async () => {
     const store = Store.empty();
     const hub = new WatchHub(() => store);
     for (let i = 0; i < 20; i++) execute(store, put('a', String(i)));
-    // Somebody who was there before reads on for a while; that is not for those who come now.
+    // An existing watch can read compacted history for a while, but a new one cannot.
     const before = new Reader({ bounds: boundsOf({ key: bytes('a'), rangeEnd: bytes('') }), from: 2 }, 1);
     before.watch = hub.begin(before.terms, before);
     hub.compacting();
@@ -295,7 +295,7 @@ describe('the watches of a store', function () {
     expect(coming.lines).to.have.length(12);
   });
 
-  it('end where keys have gone to another shard, also if these are back by then, and tell no move as a change', async () => {
+  it('end at the revision at which keys moved out, even if they are back, and deliver no move as a change', async () => {
     const store = Store.empty();
     const hub = new WatchHub(() => store);
     const reader = new Reader({ bounds: { from: 'a', to: 'c' }, from: 1 }, 2);

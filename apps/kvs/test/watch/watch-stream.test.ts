@@ -25,7 +25,7 @@ function storeWith(changes: number, value: string): Store {
 describe('a stream of watches', function () {
   this.timeout(300_000);
 
-  it('brings a watch no more than it has credit for, and the one that overdraws it', async () => {
+  it('sends a watch events up to its credit, including the one that exceeds it', async () => {
     const store = storeWith(10, 'x');
     const hub = new WatchHub(() => store);
     let taken = 0;
@@ -38,7 +38,7 @@ describe('a stream of watches', function () {
       },
       { ...ALL, credit: 100 },
     );
-    // Each event takes 66.
+    // Each event takes 66 bytes of credit.
     for (let i = 0; i < 20; i++) await turn();
     expect([taken, watch.revision]).to.deep.equal([2, 3]);
     watch.grant(33);
@@ -74,7 +74,7 @@ describe('a stream of watches', function () {
     expect(log).to.deep.equal(['ready', 'begun']);
   });
 
-  it('keeps little for a reader who does not read, and has the rest when he does', async () => {
+  it('buffers little for a client that does not read, and sends the remainder when it does', async () => {
     const store = storeWith(1_000, 'x'.repeat(1_000));
     const hub = new WatchHub(() => store);
     const stream = new WatchStream({ hub: () => hub, reserve: () => undefined, onEnd: () => undefined });

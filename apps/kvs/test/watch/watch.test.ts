@@ -7,7 +7,7 @@ import { until } from '../process/support/processes.js';
 import { StoreCluster } from '../support/cluster.js';
 import { text } from '../support/requests.js';
 
-/** `revision key=value`, and what it was in parentheses. */
+/** `revision key=value`, with the previous value in parentheses. */
 function show(change: Change): string {
   const value = change.type === 'put' ? `=${text(change.value)}` : ' deleted';
   const before = change.prevKv === undefined ? '' : ` (${text(change.prevKv.value)})`;
@@ -33,7 +33,7 @@ async function failure(promise: Promise<unknown>): Promise<unknown> {
   throw new Error('it did not fail');
 }
 
-/** Reads on and on. */
+/** Reads a watch until it ends. */
 function collect(watch: Watch): { readonly revisions: number[]; readonly ended: Promise<unknown> } {
   const revisions: number[] = [];
   const read = async (): Promise<void> => {
@@ -69,7 +69,7 @@ describe('a watch', function () {
     expect(await ended).to.include({ code: 'IDENTITY_MISMATCH' });
   });
 
-  it('tells of a key, a prefix or a range, from now or from a revision, with what was before', async () => {
+  it('delivers the changes of a key, a prefix or a range, from now or from a revision, with previous values', async () => {
     await client.put('jobs/1', 'a');
     const now = client.watch({ prefix: 'jobs/' });
     expect(await now.started()).to.equal(2);
@@ -96,7 +96,7 @@ describe('a watch', function () {
     expect(await Promise.all(next)).to.deep.equal([['6 jobs/1=d'], ['8 jobs/1=f']]);
   });
 
-  it('tells the changes of a transaction together, and how far it is', async () => {
+  it('delivers the changes of a transaction together, and reports progress', async () => {
     const watch = client.watch({ prefix: 'a' });
     await watch.started();
     await client.txn([], [putKey('a1', '1'), putKey('b', '1'), putKey('a2', '1')]);
@@ -109,7 +109,7 @@ describe('a watch', function () {
     expect((await revisions.next()).value).to.deep.equal({ revision: 3, changes: [] });
   });
 
-  it('goes on from exactly where a list ends', async () => {
+  it('continues exactly after the revision of a list', async () => {
     for (let i = 0; i < 50; i++) await client.put(`k${i % 20}`, String(i));
     const { revision, kvs, changes } = await client.listAndWatch({ prefix: 'k' });
     const cache = new Map<string, string>();
@@ -145,10 +145,10 @@ describe('a watch', function () {
     expect(await failure(client.watch('all', { fromRevision: 2 }).next())).to.include({ code: 'CLOSED' });
   });
 
-  it('says where one can begin if the past is gone', async () => {
+  it('reports the oldest revision if the history is compacted', async () => {
     for (let i = 0; i < 10; i++) await client.put('a', String(i));
     await client.compact(6);
-    // A node that has not come so far still has them.
+    // A node that has not applied the compaction still has the changes.
     await until(() => cluster.nodes.every(({ app }) => app.store.compactRevision === 6), 'all have compacted');
     const error = await failure(client.watch('all', { fromRevision: 6 }).next());
     expect(error).to.be.instanceOf(CompactedError).and.include({ code: 'COMPACTED', oldestRevision: 7 });
@@ -157,7 +157,7 @@ describe('a watch', function () {
     expect(() => client.watch({ key: '' })).to.throw('the key is empty');
   });
 
-  it('reads on after a compaction if its reader is little behind, and else ends where the changes do', async () => {
+  it('continues after a compaction if its reader is slightly behind, and otherwise ends after the last retained change', async () => {
     await using strict = await StoreCluster.start({ ids: ['m1'], keep: 0 });
     const value = 'x'.repeat(20_000);
     for (const other of [client, strict.client()]) {
@@ -180,7 +180,7 @@ describe('a watch', function () {
     }
   });
 
-  it('has a slow reader beside it, and many others on the same stream, and none waits or misses anything', async () => {
+  it('shares a stream with a slow reader and many others, and none waits or misses a change', async () => {
     const value = 'x'.repeat(10_000);
     const slow = client.watch('all');
     await slow.started();
@@ -197,7 +197,7 @@ describe('a watch', function () {
     expect(rest.revisions).to.deep.equal(upTo(201, 3));
   });
 
-  it('brings values that are too large to come together, and transactions that are larger than any message', async () => {
+  it('delivers values that do not fit into one message together, and transactions larger than any message', async () => {
     const large = 'x'.repeat(1.5 * 2 ** 20);
     const keys = Array.from({ length: 40 }, (_, i) => `k${i}`);
     // One node is enough for that, and copies less.
@@ -216,8 +216,8 @@ describe('a watch', function () {
     expect(last?.changes[0]?.prevKv?.value.length).to.equal(large.length);
   });
 
-  it('goes on at another node when its own is closed, and knows it by then', async () => {
-    // A client that was told of one node only.
+  it('fails over to a discovered node when its own is closed', async () => {
+    // A client with only one endpoint.
     const [first] = cluster.nodes;
     const watcher = cluster.client(first!.id);
     const watch = watcher.watch('all');
@@ -236,7 +236,7 @@ describe('a watch', function () {
     const leader = await cluster.leader();
     for (const node of cluster.nodes) {
       if (node === leader) continue;
-      // All three watch; somebody is at this node.
+      // One watch starts at each of the three nodes, so this node has one.
       const watchers = cluster.nodes.map(({ id }) => cluster.client(id).watch('all'));
       const from = (await Promise.all(watchers.map((watch) => watch.started())))[0]!;
       const all = watchers.map(collect);
@@ -268,7 +268,7 @@ describe('a watch', function () {
       );
       for (let i = 0; i < count; i++) await client.put('a', String(i));
       const { lastIndex } = behind.host.group('main').status();
-      // One that has not applied much yet has to take another one.
+      // A node that had applied little has to take another snapshot.
       const isGone = async (): Promise<boolean> => {
         await Promise.all(others.map(({ host }) => host.group('main').takeSnapshot()));
         return others.every(({ host }) => host.group('main').status().firstIndex > lastIndex + 1);
@@ -292,7 +292,7 @@ describe('a watch', function () {
   });
 });
 
-describe('a watch of a cluster that knows none', function () {
+describe('a watch on a cluster without the watch service', function () {
   this.timeout(300_000);
 
   it('fails, and says why', async () => {
