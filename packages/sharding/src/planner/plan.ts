@@ -89,7 +89,7 @@ function carryOut(placement: Placement, replicas: number, maxForLoad = Infinity)
   return changes;
 }
 
-/** The hosts for a new group. @throws nothing: there may be fewer than the map asks for, or none. */
+/** The hosts for a new group. @throws nothing if hosts are lacking: it returns fewer, or none. */
 export function placeNew(map: ShardMap, weights: GroupWeights = new Map()): string[] {
   return placeNewWith(map, NOTHING_KNOWN, 0, weights);
 }

@@ -33,13 +33,13 @@ export interface GroupLoss {
 
 /** What is left of a service. */
 export interface Losses {
-  /** Those that respond, and were not removed from the service. */
+  /** The hosts that respond, and were not removed from the service. */
   readonly hosts: readonly HostState[];
   /** The hosts that are declared lost. One that has lost only its disk may respond. */
   readonly lost: readonly string[];
   /** The hosts that respond, but have missed an earlier recovery of the directory. */
   readonly excluded: readonly HostState[];
-  /** The newest that any host has of this service. It may be stale, or empty. */
+  /** The newest map of this service that any host has. It may be stale, or empty. */
   readonly map: ShardMap;
   readonly groups: readonly GroupLoss[];
 }

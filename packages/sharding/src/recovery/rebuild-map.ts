@@ -13,8 +13,8 @@ import {
 import type { GroupLoss, Losses } from './losses.js';
 
 /**
- * The newest map, with the hosts that were found, and with the members that the logs of the groups have.
- * @param isStale Whether the map's record of a group may be wrong. The reconciler sees to all others.
+ * The newest map, updated with the discovered hosts, and with the members in the groups' logs.
+ * @param isStale Whether the map's record of a group may be wrong. The reconciler corrects the other records.
  */
 export function withRealMembers(losses: Losses, isStale: (group: string) => boolean): ShardMap {
   const { map } = losses;

@@ -28,9 +28,9 @@ import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './
 import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecovery } from './recovered-groups.js';
 import { askHost, type HostState } from './recovery-service.js';
 
-/** A recovered directory skips so many epochs: clients and lost hosts may have seen later ones than any survivor. */
+/** A recovered directory skips this many epochs: clients and lost hosts may have seen later ones than any survivor. */
 export const EPOCH_GAP = 1_000_000;
-/** Times that the map or a log may change under a recovery. */
+/** A recovery starts over if the map or a log changes under it, up to this many attempts. */
 const MAX_ATTEMPTS = 20;
 const TIMEOUT = 60_000;
 /** Milliseconds between two inspections while a new group starts. */
@@ -39,16 +39,16 @@ const START_POLL = 100;
 export interface RecoveryOptions {
   /** The hosts whose data directories are lost for good. They may run again with empty ones. */
   readonly hosts: readonly string[];
-  /** Only this group. By default each one that has lost its majority. */
+  /** Recover only this group. Default: every group that has lost its majority. */
   readonly group?: string | undefined;
   /** Keys of which no replica has survived are served again, without their data. */
   readonly allowEmpty?: boolean | undefined;
-  /** Milliseconds for each step: 60,000. */
+  /** Timeout of each step, in milliseconds. Default: 60,000. */
   readonly timeout?: number | undefined;
 }
 
 export interface RecoveryResult {
-  /** With those of earlier runs, if these have not ended the recovery. */
+  /** Includes the groups that earlier, interrupted runs of this recovery have recovered. */
   readonly recovered: readonly RecoveredGroup[];
   /** Groups that still have no majority, and whether a replica of them has survived. */
   readonly unavailable: readonly { readonly group: string; readonly hasSurvivor: boolean }[];
@@ -99,13 +99,14 @@ interface Site {
 }
 
 /**
- * It keeps no state of its own, so it can be repeated after a crash at any step:
+ * One run of a recovery. It stores no state of its own, so it can be repeated after a crash at any step:
  *
- * 1. Groups in a move are halted, so that no source deletes what a recovered target lacks.
- * 2. Each lost shard goes on from its newest replica. The same write halts it: it keeps its keys, and serves none.
- * 3. Once no survivor is left without a majority, the map is made from the logs of the groups, and committed. A lost
- *    directory goes on with it, again by one write.
- * 4. Each halted group is told what it serves. Only this step deletes keys.
+ * 1. Groups in a move are halted, so that no source deletes keys that a recovered target lacks.
+ * 2. Each lost shard is forced to restart from its newest replica. The same write halts it: it keeps its keys, and
+ *    serves none.
+ * 3. Once every shard with a survivor has a majority, the map is rebuilt from the groups' logs, and committed. A lost
+ *    directory restarts with that map, again in one write.
+ * 4. Each halted group receives its ranges. Only this step deletes keys.
  */
 class Recovery {
   readonly #site: Site;
@@ -175,7 +176,7 @@ class Recovery {
     }
   }
 
-  /** A map that is good for finding the groups. */
+  /** A map that is only used to locate the groups. */
   #routes(losses: Losses): ShardMap {
     return withRealMembers(losses, () => true);
   }
@@ -227,14 +228,14 @@ class Recovery {
     );
   }
 
-  /** Of the shards with a majority, read from their leaders. */
+  /** The move status of each shard with a majority, read from its leader. */
   async #standings(losses: Losses): Promise<Map<string, Standing>> {
     const orders = new GroupOrders(this.#site.groups, this.#routes(losses));
     const ids = losses.groups.filter(({ id, hasMajority }) => hasMajority && id !== DIRECTORY).map(({ id }) => id);
     return new Map(await Promise.all(ids.map(async (id) => [id, await orders.standing(id)] as const)));
   }
 
-  /** Halts the groups that take part in a move, and updates `standings`. Not those whose partner stays lost. */
+  /** Halts the groups in a move, except those whose partner stays lost, and updates `standings`. */
   async #haltMoves(losses: Losses, standings: Map<string, Standing>, due: readonly GroupLoss[]): Promise<void> {
     const willRun = (id: string): boolean => standings.has(id) || due.some((loss) => loss.id === id);
     for (const [id, { leaving, coming, halted }] of standings) {

@@ -4,7 +4,7 @@ import type { RecoveryRecord, Standing } from '../group/orders.js';
 
 export interface RecoveredGroup {
   readonly group: string;
-  /** The host of the replica from which it went on. */
+  /** The host of the replica from which the group was recovered. */
   readonly host: string;
   /** The last entry that was kept. Later writes are lost. 0: no replica had survived. */
   readonly lastIndex: number;
@@ -17,7 +17,7 @@ export function unfinishedRecovery(standings: Standings): number | undefined {
   return [...standings.values()].find(({ halted }) => halted?.isForced === true)?.recovery?.id;
 }
 
-/** The groups that went on from one replica in this recovery, in any of its runs. */
+/** The groups that any run of this recovery has restarted from one replica. */
 export function recoveredGroups(id: number | undefined, standings: Standings, map: ShardMap): RecoveredGroup[] {
   return recordsOf(standings, map).flatMap(([group, { id: own, host, lastIndex }]) =>
     own === id ? [{ group, host, lastIndex }] : [],

@@ -25,18 +25,18 @@ import type { MapClaim } from './second-map.js';
 
 const SERVICE = 'lol.sharding.v1.Recovery';
 
-/** What a host has, read without any majority. */
+/** A host's local state. Reading it needs no majority. */
 export interface HostState {
   readonly id: string;
   readonly address: string;
   readonly store: string;
   readonly zone: string | undefined;
-  /** Of its note. */
+  /** The map id in the host's note. */
   readonly mapId: string | undefined;
   readonly knownHosts: HostNote['knownHosts'];
   readonly generations: HostGenerations;
   readonly addresses: readonly string[];
-  /** The one that it has seen last, and that of its replica of the directory. */
+  /** The last map that the host has seen, and the map in its replica of the directory. */
   readonly maps: readonly ShardMap[];
   /** The hosts that are connected to it. */
   readonly peers: readonly string[];
@@ -50,7 +50,7 @@ export interface ReplicaState {
   readonly id: NodeId;
   readonly term: number;
   readonly lastTerm: number;
-  /** 0 also if it has only the backup that it was to bootstrap from: that says nothing about the group as it is. */
+  /** Also 0 if the replica has only its bootstrap backup, which says nothing about the group's current state. */
   readonly lastIndex: number;
   readonly configuration: Configuration;
   /** The code of the error with which it has stopped. */
@@ -61,7 +61,7 @@ export interface ReplicaState {
 
 export interface ForceRequest {
   readonly group: string;
-  /** The end of the surviving log, or the least number of a new and empty replica. */
+  /** The end of the surviving log, or the minimum number of a new, empty replica. */
   readonly from: Pick<ReplicaState, 'lastTerm' | 'lastIndex'> | { readonly replica: number };
   readonly term: number;
   readonly removed: readonly NodeId[];
@@ -73,9 +73,9 @@ interface Methods {
   Inspect(request: null): HostState;
   Force(request: ForceRequest): null;
   EnterGeneration(generation: number): null;
-  /** Tells a host where the directory is now. */
+  /** Sends a host the current map, so that it finds the directory. */
   Learn(request: ShardMap): null;
-  /** Two hosts tell each other which map they follow. */
+  /** Two hosts exchange the identities of the maps that they follow. */
   CompareMaps(request: MapClaim): Pick<ShardMap, 'id' | 'epoch' | 'lostMembers' | 'generation'>;
   /** The app's `commandAfterRestore` in base64; empty if it has none. */
   RestoreCommand(group: string): string;
@@ -99,7 +99,7 @@ export interface RecoverySite {
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value ?? null));
 const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes));
 
-/** The part of a recovery that a host does. `recover` decides what that is. */
+/** The host side of a recovery, which `recover` drives. */
 export function recoveryService(site: RecoverySite): MountedService {
   const method = <T>(respond: (request: T) => unknown): UnaryMethod => ({
     ...{ kind: 'unary', role: 'admin' },
@@ -123,7 +123,7 @@ export function recoveryService(site: RecoverySite): MountedService {
         const { note, directory } = site.running();
         // A host that has restarted has only its note, until it reaches the directory.
         const { id = note.mapId, epoch, lostMembers } = directory.known;
-        // A later generation may have gone on from a member that an earlier one has declared lost.
+        // A later generation may have been recovered from a member that an earlier one declared lost.
         const isCurrent = !directory.isReplaced(directory.known);
         return { id, epoch, lostMembers: isCurrent ? lostMembers : undefined, generation: note.generation };
       }),

@@ -8,7 +8,7 @@ import { recover } from './recover.js';
 export interface SettleForkOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'groups'>;
   readonly directory: Pick<DirectoryClient, 'known'>;
-  /** Of the shards on this host. */
+  /** The move status of each shard on this host. */
   readonly standings: () => readonly Standing[];
   readonly caller: Omit<DirectoryClientOptions, 'endpoints'> & { readonly clock: Clock };
   /** Milliseconds between two attempts. */
@@ -18,9 +18,9 @@ export interface SettleForkOptions {
 }
 
 /**
- * Ends the recovery that `forkCommands` has begun: it decides from the logs of the groups which of them serves each
- * key. It serves no missing range and forces no group, because only an administrator gives data up. It does nothing
- * for any other map, or once a group of the host has another voter.
+ * Finishes the recovery that `forkCommands` began: it decides from the groups' logs which group serves each key. It
+ * serves no missing range and forces no group, because only an administrator may accept data loss. It does nothing for
+ * any other map, or once a group of the host has another voter.
  */
 export async function settleFork(options: SettleForkOptions): Promise<void> {
   const { host, directory, standings, caller, interval, signal, onTrouble } = options;

@@ -21,9 +21,9 @@ import { Slots } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '../directory/shard-map.js';
 import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE, type RelayedRequest } from './messages.js';
 
-/** Over all clients of a host. */
+/** The limit for all clients of a host together. */
 const MAX_CONNECTIONS = 1_024;
-/** Queries of one connection at a time. A small query can have a large response, which this host has to hold. */
+/** Concurrent queries per connection. A small query can have a large response, which this host must buffer. */
 const MAX_QUERIES = 16;
 const DUPLEX_METHODS: Record<AccessRole, string> = { read: 'DuplexRead', write: 'DuplexWrite', admin: 'DuplexAdmin' };
 const NO_DUPLEX = 'the transport of the relay has no calls that stream both ways';
@@ -104,7 +104,7 @@ async function* encodeItems(items: AsyncIterable<StreamItem>): AsyncGenerator<Ui
 class Relay {
   readonly #options: RelayOptions;
   readonly #upstreams = new Map<number, Upstream>();
-  /** With those that are being dialled. */
+  /** The number of connections, including those that are being dialled. */
   #count = 0;
   #lastId = 0;
 

@@ -113,7 +113,7 @@ export class RelayTransport implements ClientTransport {
   }
 }
 
-/** The same options, with a transport that relays. One that does so already stays: it knows which hosts it reaches. */
+/** The options with a relaying transport. An existing one is kept, since it knows which hosts are reachable. */
 export function withRelay<T extends RelayTransportOptions>(options: T): T {
   return options.transport instanceof RelayTransport ? options : { ...options, transport: new RelayTransport(options) };
 }

@@ -88,7 +88,7 @@ export class RelayedConnection implements ClientConnection {
     return { service: RELAY_SERVICE, method, payload: encodeRequest({ connection: this.#id, request, credential }) };
   }
 
-  /** A large response takes its time on a slow link. Undefined too if the transport does not know. */
+  /** Shows the progress of a large response on a slow link. Undefined if the transport does not count. */
   get received(): number {
     return this.#relay.received as number;
   }
