@@ -9,12 +9,12 @@ describe('a key of raftctl shards', () => {
   const kvs = { call: () => Promise.reject(new InvalidArgumentError('name a lease')) };
   const other = { call: () => Promise.reject(new MethodNotFoundError('service', 'method')) };
 
-  it('is UTF-8 for the key-value server if it stands for no bytes, and no shard begins there', async () => {
+  it('is encoded as UTF-8 for the key-value server if it has wide characters, and no shard begins there', async () => {
     const keys = await Promise.all(['日', 'é', '中'].map((key) => boundaryKey(key, admin, kvs)));
     expect(keys).to.deep.equal(['\xe6\x97\xa5', 'é', '中']);
   });
 
-  it('is a text for other services', async () => {
+  it('stays unchanged for other services', async () => {
     expect(await boundaryKey('日', admin, other)).to.equal('日');
   });
 });

@@ -8,8 +8,8 @@ import type { OnlineCall } from '../src/command.js';
 import { look } from '../src/online/nodes.js';
 import { TestCluster } from './support/cluster.js';
 
-describe('what raftctl says of a cluster', function () {
-  it('is a file for plan and apply, as a person edits it, and as JSON', async () => {
+describe('the output of raftctl about a cluster', function () {
+  it('is valid input for plan and apply, as an editable file and as JSON', async () => {
     await using cluster = await TestCluster.start(`raftctl ${Math.random()}`);
     const folder = await mkdtemp(path.join(tmpdir(), 'lol-members-'));
     try {
@@ -41,7 +41,7 @@ describe('what raftctl says of a cluster', function () {
     }
   });
 
-  it('is that a token is needed, where nothing else is wrong', async () => {
+  it('says that a token is needed, if nothing else is wrong', async () => {
     const status = (): Promise<never> => Promise.reject(new UnauthenticatedError('no token'));
     const call = { client: { status }, endpoints: ['ws://n1:1'] } as unknown as OnlineCall;
     const error = await look(call).catch((thrown: unknown) => thrown);

@@ -61,7 +61,7 @@ function declared({ voters, learners }: Configuration): DeclaredMember[] {
 }
 
 describe('a plan', () => {
-  it('leads from any membership to any other, by what the leader makes of it', () => {
+  it('leads from any membership to any other when the leader applies it', () => {
     fc.assert(
       fc.property(declaration, declaration, fc.boolean(), (from, to, stores) => {
         const current = configuration(from, stores);
@@ -77,7 +77,7 @@ describe('a plan', () => {
     );
   });
 
-  it('says no more than what differs', () => {
+  it('contains only the differences', () => {
     const before = configuration([
       { id: ids[0]!, address: 'a:1', role: 'voter', priority: 0 },
       { id: ids[1]!, address: 'a:2', role: 'learner', priority: 0 },
@@ -102,7 +102,7 @@ describe('the steps of a plan', () => {
   const three = configuration(ids.slice(0, 3).map((id) => ({ id, address: `a:${id}`, role: 'voter', priority: 0 })));
   const steps = (...texts: string[]): string[] => stepsOf(three, texts.map(parseChange));
 
-  it('let a newcomer learn before it votes, and decide jointly in between', () => {
+  it('let a new member catch up before it votes, and use joint consensus', () => {
     expect(steps('add n4 a:4')).to.deep.equal([
       'n4 joins as a learner, at a:4',
       'wait until n4 has caught up',
@@ -118,12 +118,12 @@ describe('the steps of a plan', () => {
     ]);
   });
 
-  it('are one where no majority changes', () => {
+  it('are a single step if no majority changes', () => {
     expect(steps('add n4 a:4 learner')).to.deep.equal(['n4 joins as a learner, at a:4']);
     expect(steps('move n1 b:1', 'prioritize n2 4')).to.deep.equal(['n1 is reached at b:1', 'n2 has priority 4']);
   });
 
-  it('take the seat of a member whose data directory is lost until it has learned again', () => {
+  it('make a member with a lost data directory a learner until it has caught up', () => {
     const bound: Configuration = {
       ...three,
       voters: three.voters.map((member) => ({ ...member, store: storeId('5a'.repeat(16)) })),
@@ -148,7 +148,7 @@ describe('the steps of a plan', () => {
     );
   });
 
-  it('say what a cluster may lose', () => {
+  it('report how many failures the cluster tolerates', () => {
     const sizes = [1, 2, 3, 4, 5].map((size) => ({
       ...three,
       voters: ids.slice(0, size).map((id) => ({ id, address: 'x' })),
@@ -157,7 +157,7 @@ describe('the steps of a plan', () => {
   });
 });
 
-describe('changes as they are written', () => {
+describe('the text form of changes', () => {
   const id = fc.constantFrom(...ids);
   const change: fc.Arbitrary<MemberChange> = fc.oneof(
     fc.record({
@@ -175,7 +175,7 @@ describe('changes as they are written', () => {
     fc.record({ type: fc.constant('prioritize' as const), id, priority }),
   );
 
-  it('are read as they were meant', () => {
+  it('is parsed correctly', () => {
     fc.assert(
       fc.property(change, (each) => {
         expect(parseChange(changeText(each))).to.deep.equal(each);
@@ -184,7 +184,7 @@ describe('changes as they are written', () => {
     expect(parseChange('  remove   n1 ')).to.deep.equal({ type: 'remove', id: 'n1' as NodeId });
   });
 
-  it('are refused where they are none, with the form that they ought to have', () => {
+  it('is rejected if malformed, with the expected syntax', () => {
     for (const [text, why] of [
       ['', /begins with one of add, remove/],
       ['toString n1', /begins with one of/],
@@ -220,7 +220,7 @@ describe('a declared membership', () => {
     expect(parse({ cluster: 'ab'.repeat(16), members: [member] }).cluster).to.equal('ab'.repeat(16));
   });
 
-  it('is refused with the place of what is wrong', () => {
+  it('is rejected with the location of the mistake', () => {
     expect(() => parseDeclared('members: []')).to.throw(InvalidArgumentError, /no JSON/);
     for (const [value, why] of [
       [[], /the file must be an object/],
@@ -259,7 +259,7 @@ describe('a declared membership from a template', () => {
 });
 
 describe('the example of a declared membership', () => {
-  it('in the README is one', () => {
+  it('in the README is valid', () => {
     const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
     const [, json = ''] = /^```json\n([\s\S]*?)^```$/m.exec(page) ?? [];
     expect(parseDeclared(json).members.map(({ id, role }) => `${id} ${role}`)).to.deep.equal([
@@ -269,7 +269,7 @@ describe('the example of a declared membership', () => {
     ]);
   });
 
-  it('says who is to take part, also as Windows saves it', () => {
+  it('is parsed, also as Windows saves it', () => {
     const bytes = readFileSync(new URL('../../../../docs/files/members.jsonc', import.meta.url));
     const { cluster, members } = parseDeclared(decodeText(bytes));
     expect(cluster).to.equal('0123456789abcdef'.repeat(2));

@@ -58,7 +58,7 @@ for (const storage of STORAGE_NAMES)
       await using client = cluster.client();
       return text((await client.read(bytes(''))).value);
     }
-    /** Also the end of a session: a client that goes does not wait until the others have it. */
+    /** Also waits for the end of a session: a closing client does not wait until the followers have it. */
     const everywhere = async (index: number): Promise<void> =>
       until('all have it', () =>
         [...cluster.nodes.values()].every((node) => node.group('main').status().appliedIndex >= index),
@@ -77,7 +77,7 @@ for (const storage of STORAGE_NAMES)
     }
 
     describe('log', () => {
-      it('dump: every entry, what it is and holds', async () => {
+      it('dump: shows every entry with its kind and contents', async () => {
         await write('one', 'two', 'three');
         await everywhere((await cluster.leader()).lastIndex);
         await stopAll();
@@ -100,7 +100,7 @@ for (const storage of STORAGE_NAMES)
         expect([none.code, none.err]).to.deep.equal([2, 'raftctl: there is no group other, only main']);
       });
 
-      it('verify: all is sound, with what a survivor is chosen by', async () => {
+      it('verify: passes an intact directory, and shows the figures for choosing a survivor', async () => {
         await write('one', 'two');
         await cluster.nodes.get('n1')?.group('main').takeSnapshot();
         await everywhere((await cluster.leader()).lastIndex);
@@ -126,14 +126,14 @@ for (const storage of STORAGE_NAMES)
         expect(out).to.include('the notes of the data directory are damaged');
       });
 
-      it('verify: what is wrong, all of it', async () => {
+      it('verify: reports all damage', async () => {
         await write('the first command of them all', 'the second command of them all');
         await cluster.nodes.get('n1')?.group('main').takeSnapshot();
         await write('the third command of them all', 'the fourth command of them all');
         await everywhere((await cluster.leader()).lastIndex);
         await stopAll();
         const directory = cluster.directory('n1');
-        // What RocksDB's write-ahead log holds is checked as a whole; so a first look brings it into a table.
+        // RocksDB checks its write-ahead log as a unit, so a first verify flushes it to a table.
         expect((await ctl('log', 'verify', directory)).code).to.equal(0);
         await damage.change(directory, ['the third', 'the fourth']);
         const snapshots = path.join(directory, 'snapshots');
@@ -148,7 +148,7 @@ for (const storage of STORAGE_NAMES)
         expect(dumped.filter(({ ok }) => !ok)).to.have.length(2);
       });
 
-      it('a directory of a running node, of none, and one that is none', async () => {
+      it('rejects the directory of a running node, and paths that are no data directory', async () => {
         const running = await ctl('log', 'verify', cluster.directory('n1'));
         expect(running.code).to.equal(1);
         expect(running.err).to.match(/in use/);
@@ -167,7 +167,7 @@ for (const storage of STORAGE_NAMES)
           () => expect.fail('it was applied'),
           (error: unknown) => expect(error).to.be.instanceOf(RaftError),
         );
-        // The last one has nobody left who would tell it that the command is committed.
+        // The last node has no peer left from which to learn that the command is committed.
         const failures = (): string[] =>
           [...cluster.nodes.values()].flatMap((node) => node.group('main').status().failure ?? []);
         await until('a majority has stopped at it', () => failures().length >= 2);
@@ -312,7 +312,7 @@ for (const storage of STORAGE_NAMES)
         for (const node of cluster.nodes.values()) expect(node.group('main').status().divergence).to.equal(undefined);
       });
 
-      it('skip: changes nothing where the backup cannot be written', async () => {
+      it('skip: changes nothing if the backup cannot be written', async () => {
         await write('one');
         await everywhere((await cluster.leader()).lastIndex);
         await stopAll();
@@ -335,7 +335,7 @@ for (const storage of STORAGE_NAMES)
       });
     });
 
-    it('convert: a node goes on from the directory under its old name, and back again', async () => {
+    it('convert: a node restarts from the converted directory with its identity, in both directions', async () => {
       await write('one', 'two');
       await cluster.nodes.get('n1')?.group('main').takeSnapshot();
       await write('three');
@@ -381,7 +381,7 @@ for (const storage of STORAGE_NAMES)
         }[];
       }
 
-      it('warns, and does nothing unless it is confirmed in so many words', async () => {
+      it('warns, and does nothing without the confirmation phrase', async () => {
         await write('one');
         await stopAll();
         const { code, err, out } = await ctl(...recoverArgs('n1'));
@@ -398,7 +398,7 @@ for (const storage of STORAGE_NAMES)
         expect((await cluster.ctl(recoverArgs('n1'), agreed)).code).to.equal(0);
       });
 
-      it('makes a new cluster of one that has everything, and that the old one cannot meet', async () => {
+      it('creates a single-node cluster with all data, which old members cannot join', async () => {
         await write('one', 'two', 'three');
         const { commitIndex, clusterId } = await cluster.leader();
         await everywhere(commitIndex);
@@ -424,7 +424,7 @@ for (const storage of STORAGE_NAMES)
         expect(await list()).to.equal('one two three');
         await write('four');
         expect(await list()).to.equal('one two three four');
-        // A lost member that comes back is of another cluster, and its id is one that is gone.
+        // A lost member that returns belongs to another cluster, and its id counts as removed.
         await cluster.resume('n1', clusterId);
         expect((await ctl('add', 'n1', 'mem:n1')).err).to.match(/n1 was removed, and ids are never reused/);
         expect(node.group('main').status().peers).to.deep.equal([]);
@@ -463,7 +463,7 @@ for (const storage of STORAGE_NAMES)
         const directory = path.join(folder, 'recovered');
         const sound = await ctl('log', 'verify', directory);
         expect(sound.code, sound.out).to.equal(0);
-        // Nothing of it is in the old place.
+        // The new cluster needs nothing from the old directory.
         await rm(cluster.directory('n3'), { recursive: true });
         await cluster.resume('n3', recovered.cluster, directory);
         await cluster.resume('n7', recovered.cluster);
@@ -479,7 +479,7 @@ for (const storage of STORAGE_NAMES)
         ]);
       });
 
-      it('commits what was not committed: the tail that only the survivor has', async () => {
+      it('commits the uncommitted tail that only the survivor has', async () => {
         await write('one');
         const { leader = '', clusterId } = await cluster.leader();
         for (const id of ['n1', 'n2', 'n3']) if (id !== leader) await cluster.stop(id);
@@ -520,7 +520,7 @@ for (const storage of STORAGE_NAMES)
         const node = await cluster.resume('n2', recovered.cluster, path.join(folder, 'recovered'));
         cluster.pointTo('n2');
         expect(await list()).to.equal('w1 w2 w3 w4 w5 last');
-        // The session goes on: a client that asks again is answered, and nothing is applied twice.
+        // The session survives: a retry gets its response, and nothing is applied twice.
         expect((await node.group('main').write(bytes('w5'), { session, sequence: 5 })).index).to.be.below(commitIndex);
         expect(await list()).to.equal('w1 w2 w3 w4 w5 last');
         expect(node.group('main').getConfig()).to.deep.include.members([
@@ -534,12 +534,12 @@ for (const storage of STORAGE_NAMES)
         ]);
       });
 
-      it('rule 16: takes a damaged directory only where it is told to, and names what is missing', async () => {
+      it('rule 16: accepts a damaged directory only with --damaged, and names the missing entries', async () => {
         await write('one', 'two');
         const { clusterId } = await cluster.leader();
         await everywhere((await cluster.leader()).lastIndex);
         await stopAll();
-        // Brings what there is by now into a table.
+        // Flushes the entries so far to a table.
         const before = (await verify('n1')).groups[0]?.lastIndex ?? 0;
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
         await write('three');
@@ -565,7 +565,7 @@ for (const storage of STORAGE_NAMES)
         expect(kept).to.be.within(before, last - 1);
         expect(recovered.missing).to.have.length(1);
         expect(recovered.missing[0]).to.include({ group: 'main', from: kept + 1 });
-        // Where nothing says which entry was the last, it is said that there may be more.
+        // If the last index is unknown, the report says that more entries may be missing.
         expect(recovered.missing[0]?.to).to.be.within(
           damage.knowsEnd ? last : kept + 1,
           damage.knowsEnd ? last : last + 1,
@@ -579,7 +579,7 @@ for (const storage of STORAGE_NAMES)
         expect(await list()).to.equal('one two');
       });
 
-      it('refuses what cannot be, and leaves nothing behind', async () => {
+      it('rejects invalid input, and leaves no files behind', async () => {
         await write('one');
         await everywhere((await cluster.leader()).lastIndex);
         await stopAll();

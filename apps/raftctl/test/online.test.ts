@@ -43,8 +43,8 @@ describe('commands against a cluster', function () {
     return out;
   }
 
-  describe('look', () => {
-    it('members: a row for each, with how far it has the log', async () => {
+  describe('inspect', () => {
+    it('members: shows a row for each member, with its replication progress', async () => {
       await until('all are met and have everything', async () =>
         (await members()).members.every(({ lag, connected, store }) => lag === 0 && connected && store !== undefined),
       );
@@ -64,7 +64,7 @@ describe('commands against a cluster', function () {
       }
     });
 
-    it('members: what a node knows, where nobody leads', async () => {
+    it("members: shows one node's view if there is no leader", async () => {
       const { leader } = await cluster.leader();
       const [left = ''] = [...cluster.nodes.keys()].filter((id) => id !== leader);
       for (const id of [...cluster.nodes.keys()].filter((each) => each !== left)) await cluster.stop(id);
@@ -75,7 +75,7 @@ describe('commands against a cluster', function () {
       expect(out.split('\n')).to.have.length(4);
     });
 
-    it('status: each node’s own account, and who does not answer', async () => {
+    it("status: shows each node's own status, and the nodes that do not respond", async () => {
       const before = await cluster.ctl(['status']);
       expect(before.code, before.out).to.equal(0);
       expect(before.out)
@@ -92,7 +92,7 @@ describe('commands against a cluster', function () {
       expect(nodes.find(({ error }) => error !== undefined)).to.deep.include({ id: gone });
     });
 
-    it('info: what holds for the whole cluster', async () => {
+    it('info: shows cluster-wide data', async () => {
       const { clusterId, leader } = await cluster.leader();
       const out = await succeeds('info');
       expect(out)
@@ -177,7 +177,7 @@ describe('commands against a cluster', function () {
         expect(more).to.deep.equal([]);
         expect((two ?? 0) - (one ?? 0)).to.be.at.least(99);
       }
-      // It stays with its node, and says that this went.
+      // The watch stays with its node, and reports when that node stops.
       const gone = await follower();
       const other = testTerminal();
       const left = cluster.ctl([...options, '--node', gone], other);
@@ -187,7 +187,7 @@ describe('commands against a cluster', function () {
       expect([said.code, said.err.split('\n').length]).to.deep.equal([1, 1]);
     });
 
-    it('where no node answers, that is said', async () => {
+    it('reports that no node responds', async () => {
       for (const id of [...cluster.nodes.keys()]) await cluster.stop(id);
       const { code, err } = await cluster.ctl(['info']);
       expect(code).to.equal(1);
@@ -198,7 +198,7 @@ describe('commands against a cluster', function () {
   });
 
   describe('change the membership', () => {
-    it('add a voter that catches up, and show how far it is', async () => {
+    it('add a voter that catches up, and show its progress', async () => {
       await using client = cluster.client();
       for (let i = 0; i < 20; i++) await client.write(bytes(`x${i}`));
       const terminal = testTerminal([]);
@@ -226,7 +226,7 @@ describe('commands against a cluster', function () {
       expect(err).to.match(/raftctl: n4 was removed, and ids are never reused/);
     });
 
-    it('ask whoever sits there before a member is given up, and no script', async () => {
+    it('prompt before an irreversible change on a terminal, but not in a script', async () => {
       await succeeds('add', 'n4', 'mem:n4', '--learner');
       const no = testTerminal(['']);
       const { code, err } = await cluster.ctl(['remove', 'n4'], no);
@@ -355,7 +355,7 @@ describe('commands against a cluster', function () {
         expect(await roles()).to.include({ [lost]: role });
       });
 
-    it('move and prioritize, several at once, and only if nobody else was faster', async () => {
+    it('move and prioritize, several at once, and only at the expected configuration', async () => {
       const one = await follower();
       const { index } = await members();
       await succeeds('change', `prioritize ${one} 5`, 'add n7 mem:n7 learner', '--expected', String(index));
@@ -370,12 +370,12 @@ describe('commands against a cluster', function () {
       expect((await members()).members.find(({ id }) => id === one)?.priority).to.equal(0);
     });
 
-    it('refuse what leaves too few voters that are reached, unless it is forced', async () => {
+    it('reject a change that leaves too few reachable voters, unless it is forced', async () => {
       const gone = await follower();
       await cluster.stop(gone);
       await until('the leader has noticed', async () =>
         (await cluster.leader()).peers.some(
-          // Who was silent for so long is not reached.
+          // A peer that is silent for this long counts as unreachable.
           ({ id, replication }) => id === gone && (replication?.lastContact ?? 0) > ELECTION_MS,
         ),
       );
@@ -391,7 +391,7 @@ describe('commands against a cluster', function () {
       expect(forced.err).to.match(/^raftctl: forced/);
     });
 
-    it('say who is missing where there is no majority', async () => {
+    it('name the missing members if there is no majority', async () => {
       const { leader } = await cluster.leader();
       const gone = [...cluster.nodes.keys()].filter((id) => id !== leader);
       await Promise.all(gone.map((id) => cluster.stop(id)));
@@ -439,7 +439,7 @@ describe('commands against a cluster', function () {
       }
     });
 
-    it('say what became of a change that nobody waited for', async () => {
+    it('report the outcome of a change whose caller stopped waiting', async () => {
       const { code, err } = await cluster.ctl(['add', 'n4', 'mem:n4', '--timeout', '500']);
       expect(code).to.equal(1);
       expect(err)
@@ -504,7 +504,7 @@ describe('commands against a cluster', function () {
       expect(await succeeds('apply', file, '--yes')).to.equal('the membership is as declared');
     });
 
-    it('is taken for no other cluster, and tells what is wrong with a file', async () => {
+    it('rejects a file for another cluster, and reports errors in a file', async () => {
       const other = await declare(['n1', 'n2', 'n3'], { cluster: 'ab'.repeat(16) });
       const { code, err } = await cluster.ctl(['plan', other]);
       expect(code).to.equal(2);
@@ -523,7 +523,7 @@ describe('commands against a cluster', function () {
     });
   });
 
-  it('transfer: to the one that is named, or to the fittest', async () => {
+  it('transfer: to the named voter, or to the best candidate', async () => {
     const target = await follower();
     expect(await succeeds('transfer', target)).to.match(new RegExp(`^${target} leads term \\d+$`));
     expect((await cluster.leader()).leader).to.equal(target);
@@ -627,7 +627,7 @@ describe('commands against a cluster', function () {
     );
   });
 
-  it('cluster-version raise: once every member supports it, and somebody says so', async () => {
+  it('cluster-version raise: needs the support of every member, and confirmation', async () => {
     await cluster[Symbol.asyncDispose]();
     cluster = await TestCluster.start('next', 3, undefined, { build: { min: 1, max: 2 } });
     await until('all are met', async () => (await members()).members.every(({ store }) => store !== undefined));
@@ -639,7 +639,7 @@ describe('commands against a cluster', function () {
     expect(raised.clusterVersion).to.equal(2);
     const { clusterVersion, membership } = await cluster.leader();
     expect([clusterVersion, membership.index]).to.deep.equal([2, raised.index]);
-    // One of the former build cannot join any more.
+    // A node with the old build can no longer join.
     cluster.build = FIRST_BUILD;
     await cluster.join('n4');
     const late = await cluster.ctl(['add', 'n4', 'mem:n4']);
@@ -661,7 +661,7 @@ describe('commands against a cluster', function () {
     }
   });
 
-  it('writes go on through all of it', async () => {
+  it('writes continue during all changes', async () => {
     await using client = cluster.client();
     await client.write(bytes('before'));
     await succeeds('transfer');

@@ -94,7 +94,7 @@ describe('the process raftctl', function () {
     await rm(file);
   });
 
-  it('ends with 1 where it fails, and 2 where it is used wrongly, with one line that says why', async () => {
+  it('exits with 1 on failure and 2 on wrong usage, with a one-line reason', async () => {
     const nobody = await raftctl({}, '--endpoints', 'ws://127.0.0.1:1', 'info');
     expect(nobody.code).to.equal(1);
     expect(nobody.err).to.match(/^raftctl: no node answers: [^\n]*\n$/);
@@ -111,7 +111,7 @@ describe('the process raftctl', function () {
       expect(help.out).to.contain(`  ${command} `);
   });
 
-  it('asks nobody where there is no terminal', async () => {
+  it('does not prompt without a terminal', async () => {
     const { code, err } = await raftctl({}, 'recover', directory, '--into', path.join(folder, 'new'));
     expect(code).to.equal(2);
     expect(err).to.match(/this has to be confirmed: on a terminal, or by --yes-i-know\n$/);
@@ -125,7 +125,7 @@ describe('the process raftctl', function () {
     await node.close();
     const stopped = await raftctl({}, 'log', 'verify', directory);
     expect([stopped.code, stopped.err]).to.deep.equal([0, '']);
-    // Whoever reads it may leave early.
+    // The reader of the output may close it early.
     const dumped = await raftctl({}, 'log', 'dump', directory);
     expect(dumped.out.split('\n').length).to.be.greaterThan(3);
   });

@@ -87,7 +87,7 @@ describe('raftctl shards', function () {
     expect(err).to.include('run "kvs snapshot save"');
   });
 
-  it('lets everything leave a host', async () => {
+  it('drains a host', async () => {
     const { out } = await shards(['drain', 'n3']);
     expect(out).to.include('a replica of main goes from n3 to n4 (host leaves)').and.include('of directory');
     const applied = await shards(['apply'], () => 'y');
@@ -103,7 +103,7 @@ describe('raftctl shards', function () {
 describe('raftctl shards, while others change the service', function () {
   this.timeout(120_000);
 
-  it('plans anew if the plan is outdated by the time that it is agreed to', async () => {
+  it('plans again if the plan is stale by the time it is confirmed', async () => {
     await using service = await new ShardService().start();
     await service.until(/n4 .*mem:n4/);
     await using other = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });
@@ -125,7 +125,7 @@ describe('raftctl shards, while others change the service', function () {
       .and.match(/n2 +0 /);
   });
 
-  it('hands over all leaders that can be handed over, and says which are left', async () => {
+  it('makes all possible leadership transfers, and reports the others', async () => {
     await using service = await new ShardService().start();
     await service.until(/n4 .*mem:n4/);
     await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:n1'] });

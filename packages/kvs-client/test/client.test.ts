@@ -97,7 +97,7 @@ describe('the key-value client', () => {
     ]);
   });
 
-  it('pages through a range at the revision of the first page, each page from behind the last key', async () => {
+  it('pages through a range at the revision of the first page, each page starting after the last key', async () => {
     const pages = [['a', 'b'], ['b\0', 'c'], ['d']];
     store.answer = () => {
       const page = pages.shift() ?? [];
@@ -117,7 +117,7 @@ describe('the key-value client', () => {
     ]);
   });
 
-  it('stops asking when the limit is reached, or the reader leaves', async () => {
+  it('stops requesting pages when the limit is reached, or the reader stops', async () => {
     store.answer = () => ({ result: { type: 'range', kvs: [kv('a'), kv('b')], more: true, count: 9 } });
     const keys = [];
     for await (const { key } of client.range('all', { limit: 2 })) keys.push(key);
@@ -129,7 +129,7 @@ describe('the key-value client', () => {
     expect(store.asked).to.have.lengthOf(2);
   });
 
-  it('reads further pages locally only where as much is applied as at the first', async () => {
+  it("reads later pages locally only from nodes that have applied the first page's index", async () => {
     store.answer = () => ({
       index: 70 + store.asked.length,
       result: { type: 'range', kvs: [kv('a')], more: store.asked.length < 3, count: 9 },
@@ -142,7 +142,7 @@ describe('the key-value client', () => {
     ]);
   });
 
-  it('swaps what looks as expected', async () => {
+  it('compares and swaps', async () => {
     store.answer = ({ request }) => {
       const target = request.type === 'txn' ? request.compare[0]?.target : undefined;
       const results = target?.field === 'version' ? [{ type: 'put' as const, prevKv: undefined }] : [found];
@@ -190,7 +190,7 @@ describe('the key-value client', () => {
     ]);
   });
 
-  it('counts, compacts, sets the retention and tells statistics', async () => {
+  it('counts, compacts, sets the retention and reports statistics', async () => {
     store.answer = ({ request }) => {
       if (request.type === 'range') return { result: { type: 'range', kvs: [], more: false, count: 3 } };
       if (request.type === 'compact' || request.type === 'setRetention') return { result: { type: request.type } };
@@ -221,7 +221,7 @@ describe('the key-value client', () => {
     });
   });
 
-  it('guards changes, and names both tokens where one is stale', async () => {
+  it('guards changes, and names both tokens if one is stale', async () => {
     const guard = { name: 'lock', token: 6 };
     const tokens = { token: 6, newest: 7 };
     store.answer = () => ({ result: { type: 'failure', code: 'STALE_TOKEN', message: 'token 6 is stale', tokens } });
@@ -245,18 +245,18 @@ describe('the key-value client', () => {
     ]);
   });
 
-  it('does not take the answer to one question for that to another', async () => {
+  it('rejects a response of the wrong type', async () => {
     store.answer = () => ({ result: { type: 'compact' } });
     expect(await failure(client.get('a'))).to.be.instanceOf(ProtocolError);
   });
 
-  it('refuses numbers that are none before it asks', async () => {
+  it('rejects invalid numbers before sending', async () => {
     expect(await failure(client.get('a', { revision: -1 }))).to.be.instanceOf(InvalidArgumentError);
     expect(await failure(client.compact(1.5))).to.be.instanceOf(InvalidArgumentError);
     expect(store.asked).to.deep.equal([]);
   });
 
-  it('passes timeouts on, and closes at the end of a block', async () => {
+  it('forwards timeouts, and closes at the end of a block', async () => {
     store.answer = () => ({ result: { type: 'put', prevKv: undefined } });
     {
       await using inner = client;
@@ -311,10 +311,10 @@ describe('ranges', () => {
   });
 });
 
-describe('what the client knows to be wrong', () => {
+describe('a request that exceeds a limit', () => {
   const get = getKey('a');
 
-  it('is said with the bound that was broken, before anything is sent', async () => {
+  it('is rejected with that limit, before anything is sent', async () => {
     const nested = (depth: number): TxnRequest => ({
       type: 'txn',
       compare: [],
@@ -340,7 +340,7 @@ describe('what the client knows to be wrong', () => {
     expect(store.asked).to.deep.equal([]);
   });
 
-  it('a server says as well, to clients that do not know it', () => {
+  it('is also rejected by a server, for clients that do not check', () => {
     const txn = { type: 'txn', compare: [], success: Array<typeof get>(100_000).fill(get), failure: [] } as const;
     expect(() => decodeQuery(encodeQuery(txn))).to.throw(ProtocolError, 'at most 128');
     expect(() => decodeCommand(encodeCommand(txn))).to.throw(ProtocolError, 'at most 128');
@@ -353,7 +353,7 @@ describe('pages of the longest keys', () => {
     result: { type: 'range', kvs: [{ ...kv(''), key }], more, count: 2 } as const,
   });
 
-  it('go on behind them: no key begins with one of them', async () => {
+  it("continue after such a key, which is no other key's prefix", async () => {
     store.answer = () => page(longest(98), store.asked.length === 1);
     const keys = [];
     for await (const { key } of client.range('all')) keys.push(key);
@@ -362,7 +362,7 @@ describe('pages of the longest keys', () => {
     expect(Buffer.from(second!).equals(longest(99))).to.equal(true);
   });
 
-  it('end with the last key that there can be', async () => {
+  it('end with the largest possible key', async () => {
     store.answer = () => page(new Uint8Array(MAX_KEY_BYTES).fill(255), true);
     let keys = 0;
     for await (const _ of client.range('all')) keys++;
@@ -388,13 +388,13 @@ describe('a store over its quota', () => {
 });
 
 describe('a watch from now on', () => {
-  it('begins once the cluster answers, however long that takes', async () => {
+  it('starts once the cluster responds, however long that takes', async () => {
     await using hasty = new KvsClient({ transport: store, endpoints: ['a'], timeout: 30 });
     store.answer = () => {
       throw new UnavailableError('no majority', 'not_applied');
     };
     const started = hasty.watch({ key: 'a' }).started();
-    // It began after the watch did, so that one has run out of time as well.
+    // This call began after the watch, so the watch's request has timed out too.
     expect(await failure(hasty.stats())).to.be.instanceOf(DeadlineExceededError);
     const retention = { revisions: 1, bytes: 1 };
     store.answer = () => ({

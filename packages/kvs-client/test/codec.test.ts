@@ -50,7 +50,7 @@ describe('the codec', () => {
     );
   });
 
-  it('answers whatever bytes with a value or with an error of its own', () => {
+  it('returns a value or throws a typed error for any bytes', () => {
     const check = (decode: (bytes: Uint8Array) => unknown) => (bytes: Uint8Array) => {
       const error = refusal(() => decode(bytes));
       if (error !== undefined)
@@ -62,7 +62,7 @@ describe('the codec', () => {
     fc.assert(fc.property(fc.oneof(anything, damaged(arbitrary.response.map(encodeResponse))), check(decodeResponse)));
   });
 
-  it('reads a put by hand as the generated code does', () => {
+  it('decodes a put on the fast path as the generated code does', () => {
     const generated = (bytes: Uint8Array) => {
       const reader = new WireReader(bytes, { maxFields: 100, strict: true });
       const { put } = proto.Command.decode(reader as never);
@@ -84,7 +84,7 @@ describe('the codec', () => {
     expect(read).to.be.above(100);
   });
 
-  it('reads a put by hand where it can, also of megabytes and from a Buffer', () => {
+  it('uses the fast path for a put if possible, also for megabytes and from a Buffer', () => {
     const value = new Uint8Array(3 * 1024 * 1024).fill(7);
     const bytes = encodeCommand({ type: 'put', key: utf8('k'), value, prevKv: true });
     const put = decodePut(Buffer.from(bytes));
@@ -94,7 +94,7 @@ describe('the codec', () => {
     expect(decodePut(encodeCommand({ type: 'compact', revision: 3 }))).to.equal(undefined);
   });
 
-  it('writes and reads the answer to a put by hand as the generated code does', () => {
+  it('encodes and decodes a put response on the fast path as the generated code does', () => {
     const generated = (revision: number) =>
       encodeWith((writer) => proto.Response.encode({ revision, put: {} }, writer));
     const revisions = fc.oneof(
@@ -137,7 +137,7 @@ describe('the codec', () => {
     expect(decodeResponse(unknown(encodeResponse(response)))).to.deep.equal(response);
   });
 
-  it('refuses what is empty', () => {
+  it('rejects empty messages', () => {
     for (const decode of [decodeCommand, decodeQuery, decodeResponse])
       expect(() => decode(NONE)).to.throw(ProtocolError);
     const emptyOperation = Uint8Array.of(0x1a, 0x02, 0x12, 0x00);
@@ -156,7 +156,7 @@ describe('the codec', () => {
     expect(() => decodeCommand(above)).to.throw(ProtocolError, '2^53');
   });
 
-  it('goes on encoding after a refusal', () => {
+  it('still encodes after an error', () => {
     expect(() => encodeCommand({ type: 'setRetention', revisions: 5, bytes: -1 })).to.throw(InvalidArgumentError);
     expect(hex(encodeCommand({ type: 'compact', revision: 5 }))).to.equal('22020805');
   });
@@ -240,7 +240,7 @@ describe('the format', () => {
     ],
   ];
 
-  it('of commands is as it was', () => {
+  it('of commands is unchanged', () => {
     expect(commands.map(([command]) => hex(encodeCommand(command)))).to.deep.equal(
       commands.map(([, golden]) => golden),
     );
@@ -249,7 +249,7 @@ describe('the format', () => {
     }
   });
 
-  it('of queries is as it was', () => {
+  it('of queries is unchanged', () => {
     expect(queries.map(([query]) => hex(encodeQuery(query)))).to.deep.equal(queries.map(([, golden]) => golden));
   });
 });

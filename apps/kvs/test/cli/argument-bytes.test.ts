@@ -7,11 +7,11 @@ import { describe, it } from 'mocha';
 import { argumentBytes } from '../../src/cli/argument-bytes.js';
 
 describe('an argument of the command line', () => {
-  it('is its UTF-8', () => {
+  it('is encoded as UTF-8', () => {
     expect(argumentBytes('ключ', 'the key').toString()).to.equal('ключ');
   });
 
-  it('that is none has the bytes that were given', function () {
+  it('keeps its original bytes if it is not valid UTF-8', function () {
     if (process.platform !== 'linux') this.skip();
     const module = pathToFileURL(path.join(import.meta.dirname, '../../src/cli/argument-bytes.js')).href;
     const program = `const { argumentBytes } = await import('${module}');
@@ -21,7 +21,7 @@ describe('an argument of the command line', () => {
     expect(stdout).to.equal('636166e9\n');
   });
 
-  it('whose bytes nobody knows any more is refused', () => {
+  it('is rejected if its original bytes cannot be recovered', () => {
     expect(() => argumentBytes('caf\ufffd', 'the value')).to.throw(InvalidArgumentError, 'the value is no UTF-8');
   });
 });

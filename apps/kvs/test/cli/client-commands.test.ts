@@ -29,7 +29,7 @@ describe('the client commands', function () {
     return out.toString();
   }
 
-  it('put, get, and say where there is nothing', async () => {
+  it('put, get, and report a missing key', async () => {
     expect(await says(['put', 'greeting', 'hello wörld'])).to.match(/^revision \d+\n$/);
     expect(await says(['get', 'greeting'])).to.equal('hello wörld\n');
     const json = JSON.parse(await says(['get', 'greeting', '--json'])) as object;
@@ -39,7 +39,7 @@ describe('the client commands', function () {
     expect(await kvs(['get', 'nothing', '--json'])).to.deep.include({ code: 3, out: Buffer.from('null\n') });
   });
 
-  it('guard a change by a token, and say where it is stale', async () => {
+  it('guard a change with a token, and report a stale one', async () => {
     const guarded = (token: string) => ['--guard', 'lock', '--guard-token', token];
     expect(await says(['put', 'fenced', 'new', ...guarded('7')])).to.match(/^revision \d+\n$/);
     const late = await kvs(['put', 'fenced', 'late', ...guarded('6')]);
@@ -51,7 +51,7 @@ describe('the client commands', function () {
     expect(await says(['del', 'fenced', ...guarded('8')])).to.equal('deleted 1\n');
   });
 
-  it('take bytes, as hexadecimal digits, base64 and from standard input, and give them back', async () => {
+  it('round-trip bytes as hex, as base64 and from standard input', async () => {
     const bytes = Buffer.from([0, 255, 10, 128, 13]);
     await says(['put', 'binary', '-'], bytes);
     expect((await kvs(['get', 'binary'])).out).to.deep.equal(bytes);
@@ -68,7 +68,7 @@ describe('the client commands', function () {
     expect([wrong.code, wrong.err]).to.deep.equal([2, 'kvs: the key is not valid hex\n']);
   });
 
-  it('take a value from standard input or a file, and give it back without a byte more', async () => {
+  it('read a value from standard input or a file, and print it without extra bytes', async () => {
     const bytes = Buffer.from([255, 0, 10, 10]);
     const folder = await mkdtemp(path.join(tmpdir(), 'lol-kvs-'));
     try {
@@ -97,7 +97,7 @@ describe('the client commands', function () {
     }
   });
 
-  it('store what a shell passes on as it is, also where it is no UTF-8', async function () {
+  it('store a shell argument unchanged, even if it is not UTF-8', async function () {
     if (process.platform !== 'linux') this.skip();
     const type = async (value: string): Promise<void> => {
       const line = `exec "$0" "$1" put typed "$(printf '${value}')"`;
@@ -138,7 +138,7 @@ describe('the client commands', function () {
     expect((await kvs(['range', '--to', 'x'])).code).to.equal(2);
   });
 
-  it('delete every key only where that is said', async () => {
+  it('delete all keys only with --all', async () => {
     await client.put('kept', 'v');
     for (const args of [
       ['--prefix', ''],
@@ -157,7 +157,7 @@ describe('the client commands', function () {
     expect(await client.count('all')).to.equal(0);
   });
 
-  it('swap what looks as expected', async () => {
+  it('compare and swap', async () => {
     expect(await says(['cas', 'c', '1', '--expect-absent'])).to.match(/^revision \d+\n$/);
     expect(await says(['cas', 'c', '2', '--expect', '1'])).to.match(/^revision/);
     const miss = await kvs(['cas', 'c', '3', '--expect', '1']);
@@ -219,7 +219,7 @@ describe('the client commands', function () {
     }
   });
 
-  it('snapshots: say why there is none, whether they wait or not, and whose fault a file is', async () => {
+  it('snapshots: report why there is none, with and without waiting, and the cause of a file error', async () => {
     for (const args of [['now'], ['now', '--wait'], ['save', '/does/not/matter']]) {
       const { code, out, err } = await kvs(['snapshot', ...args, '--json']);
       const wanted = args[0] === 'save' ? 'LOCAL_FILE' : 'INVALID_ARGUMENT';
@@ -230,7 +230,7 @@ describe('the client commands', function () {
     expect(local.err).to.match(/^kvs: \/does\/not\/matter cannot be written: ENOENT.*\n$/);
   });
 
-  it('end quietly when whoever reads them has left', async () => {
+  it('exit quietly when their output pipe closes', async () => {
     for (let i = 0; i < 10; i++) await client.put(`filler${i}`, new Uint8Array(100_000).fill(97));
     const child = served.spawn(['range']);
     let err = '';
@@ -241,7 +241,7 @@ describe('the client commands', function () {
     expect([code, err]).to.deep.equal([0, '']);
   });
 
-  it('say the same, and end with the same code, as processes', async () => {
+  it('have the same output and exit code when run as processes', async () => {
     const bytes = Uint8Array.of(0, 255, 10);
     for (const [args, code, input] of [
       [['put', 'piped', '-'], 0, bytes],
@@ -265,7 +265,7 @@ describe('the client commands', function () {
     expect((await client.get('piped'))?.value).to.deep.equal(bytes);
   });
 
-  it('explain themselves', async () => {
+  it('print help', async () => {
     const help = await says(['--help']);
     for (const word of ['serve', 'put', 'get', 'del', 'range', 'cas', 'status', 'Exit codes', 'KVS_ENDPOINTS']) {
       expect(help).to.include(word);

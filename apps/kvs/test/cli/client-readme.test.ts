@@ -28,7 +28,7 @@ describe('connect of kvs-client', function () {
     );
   });
 
-  it('refuses what can never work', () => {
+  it('rejects invalid arguments', () => {
     for (const addresses of ['localhost:7001', [], undefined, 7001])
       expect(() => connect(addresses as string), String(addresses)).to.throw(InvalidArgumentError);
   });

@@ -78,7 +78,7 @@ describe('kvs lease and kvs history', function () {
     await until(async () => (await kvs('lease', 'ttl', lease))[0] === 3, 'nobody renews it any more');
   });
 
-  it('shows how much of the past is kept, and sets it', async () => {
+  it('shows and sets the history retention', async () => {
     const [, text] = await kvs('history', '--json');
     expect(JSON.parse(text).retention.revisions, 'of a new store').to.equal(1_000_000);
     const [code, out] = await kvs('history', '--revisions', 'all', '--bytes', '1000000');
@@ -86,7 +86,7 @@ describe('kvs lease and kvs history', function () {
     expect(out).to.match(/^revisions +\d+ to \d+ +at most all\nbytes +\d+ +at most 1000000$/);
   });
 
-  it('refuses what makes no sense', async () => {
+  it('rejects invalid arguments', async () => {
     for (const args of [
       ['lease', 'grant', 'soon'],
       ['lease', 'revoke', '0'],

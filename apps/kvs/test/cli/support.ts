@@ -10,7 +10,7 @@ import { withEnvironment } from '../process/support/resources.js';
 import { type Ended, withoutWaits } from '../support/call.js';
 import { PROGRAM } from '../support/program.js';
 
-/** A node in this process, and command lines that ask it. */
+/** An in-process node, and a way to run command lines against it. */
 export class ServedCommands implements AsyncDisposable {
   readonly address: string;
   readonly client: KvsClient;
@@ -31,7 +31,7 @@ export class ServedCommands implements AsyncDisposable {
     return new ServedCommands(address, server);
   }
 
-  /** Starts a process for a command line: for what only one shows, such as signals, pipes and what its child writes. */
+  /** Spawns a command line, for tests that need a real process: signals, pipes and the output of its children. */
   spawn(args: readonly string[]): ChildProcessWithoutNullStreams {
     return spawn(process.execPath, [PROGRAM, ...args]);
   }

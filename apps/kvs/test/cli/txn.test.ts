@@ -26,7 +26,7 @@ describe('kvs txn', function () {
     return [code, out.toString(), err];
   }
 
-  it('does the transaction of its own help, from a file and from standard input, and exits with how the comparisons came out', async () => {
+  it("runs the example in its help, from a file and from standard input, and exits with the comparisons' result", async () => {
     const [, help] = await kvs(['txn', '--help']);
     const [, example = ''] = /<<'END'\n([^]*?)\n +END\n/.exec(help) ?? [];
     const file = path.join(folder, 'order.json');

@@ -35,7 +35,7 @@ describe('kvs watch, of a store with shards', function () {
     const closed = once(child, 'close');
     let out = '';
     child.stdout.on('data', (chunk: Buffer) => (out += chunk.toString()));
-    // Until it has begun.
+    // Wait until the watch has started.
     await until(async () => {
       await client.put('first', 'x');
       return out !== '';
@@ -74,7 +74,7 @@ describe('kvs watch, of a store with shards', function () {
     }
   });
 
-  it('watches no keys at all, and ends when it is told', async () => {
+  it('watches an empty range, and ends on request', async () => {
     const watch = client.watch({ from: 'b', to: 'b' });
     await watch.started();
     const next = watch.next();

@@ -22,7 +22,7 @@ describe('kvs watch', function () {
   });
   after(() => served[Symbol.asyncDispose]());
 
-  /** What it prints, in as many bytes as are expected; then it is ended, unless it has ended by itself. */
+  /** Collects `length` bytes of the watch's output, then stops it unless it has exited. */
   async function watch(args: readonly string[], length: number): Promise<{ out: string; err: string; code: unknown }> {
     const child = served.spawn(['watch', ...args]);
     const exited = once(child, 'exit');
@@ -41,7 +41,7 @@ describe('kvs watch', function () {
     return { out: out.toString('latin1'), err, code };
   }
 
-  it('prints changes of keys as bytes, as JSON, and with what was before', async () => {
+  it('prints changes as bytes, as JSON, and with previous values', async () => {
     const lines = ['put\tjobs/1\tgrÃ¼Ã\x9fe\n', 'put\tjobs/1\ttwo\n', 'put\tjobs/2\t\0\xff\n', 'delete\tjobs/1\n'];
     const all = lines.join('');
     expect((await watch(['--prefix', 'jobs/', '--from-revision', '2'], all.length)).out).to.equal(all);
@@ -76,13 +76,13 @@ describe('kvs watch', function () {
     expect(JSON.parse(json.out)).to.include({ type: 'put', key: 'other', value: 'x' });
   });
 
-  it('ends if the command fails, and says how to go on', async () => {
+  it('exits if the command fails, and says how to resume', async () => {
     const { out, err, code } = await watch(['--from-revision', '3', '--exec', 'echo it; exit 7'], Infinity);
     expect([out, code]).to.deep.equal(['it\n', 1]);
     expect(err).to.include('ended with exit code 7').and.include('--from-revision 3');
   });
 
-  it('refuses keys that make no sense, and a revision that is gone', async () => {
+  it('rejects invalid keys and a compacted revision', async () => {
     expect((await kvs(['watch', 'k', '--prefix', 'j'])).code).to.equal(2);
     expect((await kvs(['watch', '--to', 'j'])).code).to.equal(2);
     await client.compact(4);

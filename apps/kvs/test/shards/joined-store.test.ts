@@ -33,8 +33,8 @@ function usedMemory(): number {
   return heapUsed + arrayBuffers;
 }
 
-describe('the store that is put together of shards', () => {
-  it('has of each shard the keys that it served, with their revisions, and goes on behind the newest one', async () => {
+describe('a store merged from shards', () => {
+  it('has the keys that each shard served, with their revisions, and continues after the newest revision', async () => {
     const first = storeAfter([put('a', '1'), put('a', '2'), put('x', 'not swept yet')]);
     const second = storeAfter([put('b'), put('m'), put('m'), put('m'), put('z')]);
     using joined = new JoinedStore(tmpdir());
@@ -81,7 +81,7 @@ describe('the store that is put together of shards', () => {
     expect(growth).to.be.below((shards * keys * valueBytes) / 4);
   });
 
-  it('asks for leases that were granted late, and leaves out the keys of those that have ended', async () => {
+  it('looks up leases that were granted late, and drops the keys of ended leases', async () => {
     const shard = Store.empty();
     shard.divideLeases((id) => id === 1);
     const attached = [1, 2, 3, 4].map((lease) => ({ ...put(`of ${lease}`), lease }));
@@ -113,7 +113,7 @@ describe('the store that is put together of shards', () => {
     expect([...store.users.users.entries()]).to.deep.equal([...shard.users.users.entries()]).and.to.not.be.empty;
   });
 
-  it('has the newest token of each guard, also if there are more than a store lets in', async () => {
+  it('has the newest token of each guard, even beyond the guard limit', async () => {
     const shards = [0, 1].map((shard) => {
       const store = Store.empty();
       for (let i = 0; i < MAX_GUARDS; i++) store.setNewestToken(`guard ${i + shard}`, shard + 1);

@@ -10,8 +10,8 @@ const NONE = new Uint8Array(0);
 const TO_THE_END = Uint8Array.of(0);
 const ALL = { type: 'leases', after: 0, limit: 0 } as const;
 
-describe('what a store says of leases for a part of its keys', () => {
-  it('is all that it says if the parts are taken together', () => {
+describe('lease queries for a part of the keys', () => {
+  it('add up to the result for all keys', () => {
     const commands = fc.array(arbitrary.command, { maxLength: 40, size: 'max' });
     fc.assert(
       fc.property(commands, fc.constantFrom('a', 'ab', 'b', '\0\0\0\0\0\0\0\x02'), (all, cut) => {

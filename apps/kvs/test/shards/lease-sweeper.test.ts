@@ -69,7 +69,7 @@ class Shard {
 }
 
 describe('the sweeper of a shard', () => {
-  it('asks once about a lease, and again only after its end', async () => {
+  it('checks a lease once, and again only after its end', async () => {
     const shard = new Shard(300);
     await shard.looks(5);
     shard.put('other', 0);
@@ -88,7 +88,7 @@ describe('the sweeper of a shard', () => {
     expect([shard.store.size, shard.listener]).to.deep.equal([0, undefined]);
   });
 
-  it('misses no end that comes while it asks, and leaves a key that has changed', async () => {
+  it('misses no lease end during a request, and keeps a key that has changed', async () => {
     const shard = new Shard(3);
     shard.end(2, 3);
     shard.meanwhile = () => {
@@ -108,7 +108,7 @@ describe('the sweeper of a shard', () => {
     expect(shard.store.size).to.equal(1);
   });
 
-  it('asks about all leases while the feed is not complete', async () => {
+  it('checks all leases while the feed is incomplete', async () => {
     const shard = new Shard(2);
     await shard.looks(1);
     shard.feed.isComplete = false;

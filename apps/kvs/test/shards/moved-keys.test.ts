@@ -36,7 +36,7 @@ function move(from: Store, to: Store, bounds: Bounds, maxBytes: number): number 
   return pieces;
 }
 
-/** What a watch of all keys is told, from all that is kept. */
+/** The events that a watch of all keys would get from the retained history. */
 function told({ history }: Store): unknown[] {
   return Array.from(changesOf(history), (change) =>
     change.isMove
@@ -51,7 +51,7 @@ const guarded = (name: string, token: number): Command => ({
   change: put('a', 'v'),
 });
 
-describe('guards that go along with keys', () => {
+describe('guards that move with keys', () => {
   it('keep the newest token of either shard, in pieces of any size, however often they come', () => {
     const guards = fc.uniqueArray(
       fc.record({ name: fc.string({ minLength: 1, maxLength: 5 }), token: fc.integer({ min: 1 }) }),
@@ -79,7 +79,7 @@ describe('guards that go along with keys', () => {
     );
   });
 
-  it('may be more than a store lets in, of which a state has a version of its own', async () => {
+  it('may exceed the guard limit, which needs its own state version', async () => {
     const all = (prefix: string): Store => {
       const store = storeAfter([put('a', 'v')]);
       for (let i = 0; i < MAX_GUARDS; i++) store.setNewestToken(`${prefix}${i}`, i + 1);
@@ -108,10 +108,10 @@ describe('guards that go along with keys', () => {
   });
 });
 
-describe('keys that go to another shard', function () {
+describe('keys that move to another shard', function () {
   this.timeout(120_000);
 
-  it('leave the changes behind that were made here, and none is added, however often they come and go', async () => {
+  it('leave their history at the source, and add no changes, however often they move', async () => {
     const rounds = fc.array(fc.tuple(commands, commands, cuts), { minLength: 1, maxLength: 5 });
     await fc.assert(
       fc.asyncProperty(rounds, fc.nat(60), async (all, size) => {
@@ -134,7 +134,7 @@ describe('keys that go to another shard', function () {
     );
   });
 
-  it('keep their values, revisions and versions, and both states are ones that a snapshot can have', async () => {
+  it('keep their values, revisions and versions, and leave both stores valid for a snapshot', async () => {
     await fc.assert(
       fc.asyncProperty(commands, commands, commands, cuts, fc.nat(60), async (before, there, after, cut, size) => {
         const source = storeAfter(before);
@@ -158,7 +158,7 @@ describe('keys that go to another shard', function () {
     );
   });
 
-  it('go in pieces of the size that is asked for, with one key at least', () => {
+  it('move in pieces of the requested size, with at least one key', () => {
     const store = storeAfter([txn([], [put('a', 'x'.repeat(100)), put('b', 'y'), put('c', 'z')])]);
     const target = storeAfter([]);
     expect(move(store, target, ALL, 1)).to.equal(3);
@@ -166,7 +166,7 @@ describe('keys that go to another shard', function () {
     expect(move(store, storeAfter([]), ALL, 1_000)).to.equal(1);
   });
 
-  it('go with the leases that have their places among them, and stay attached to whatever lease they have', async () => {
+  it('move with the leases whose routing keys are in their range, and stay attached to their own leases', async () => {
     const leased = (key: string, lease: number): Command => ({ ...put(key, 'v'), lease });
     const source = storeAfter([
       { type: 'leaseGrant', id: 7, ttl: 1_000 },
@@ -183,14 +183,14 @@ describe('keys that go to another shard', function () {
     expect([terms(first), terms(second)]).to.deep.equal([[[9, 2_000]], [[7, 1_000]]]);
     expect([...first.leases.used()]).to.deep.equal([7]);
     expect(terms(await stateOf(stateBytes(first)))).to.deep.equal([[9, 2_000]]);
-    // The lease ends where it is, and the key is for others to delete.
+    // The lease ends at its owner, and the key's shard has to delete the key.
     expect(execute(second, { type: 'leaseRevoke', id: 7 }).result).to.include({ type: 'leaseRevoke', deleted: 0 });
     expect(execute(first, leased('b', 7)).result).to.include({ type: 'put' });
     expect(execute(first, leased('b', 10)).result).to.include({ type: 'failure', code: 'LEASE_NOT_FOUND' });
     expect([...(await stateOf(stateBytes(first))).leases.keysOf(7)]).to.have.length(2);
   });
 
-  it('say how much past is kept if their shard was told, and else are as earlier builds read them', () => {
+  it('carry an explicit history limit, and otherwise use the format of earlier builds', () => {
     const store = storeAfter([{ type: 'leaseGrant', id: 7, ttl: 1_000 }, put('a', 'v')]);
     const encoded = (from: string): Uint8Array => encodeKeys(store, { from, to: undefined }, 1_000).bytes;
     expect([encoded('')[0], encoded('a')[0]]).to.deep.equal([2, 1]);
@@ -204,7 +204,7 @@ describe('keys that go to another shard', function () {
     expect(retentionAfter(storeAfter([]), part.pastBytes)).to.deep.equal(toldRetention(300));
   });
 
-  it('do not go where those users are not who alone may have them', () => {
+  it('do not move while etcd auth is enabled', () => {
     const store = storeAfter([put('a', 'v')]);
     for (const change of PEOPLE) expect(store.changeUsers(change)).to.equal(undefined);
     encodeKeys(store, ALL, 1_000);

@@ -46,7 +46,7 @@ class Leader {
     await this.#apply(encodeOrder(order, bytes));
   }
 
-  /** Applies what was held back, and all that the leader writes in so many milliseconds. */
+  /** Applies the held-back entries, and all that the leader writes within `time` milliseconds. */
   async run(time: number): Promise<void> {
     for (let left = time; left > 0; left -= 50) {
       for (const apply of this.held.splice(0)) await apply();
@@ -70,7 +70,7 @@ async function withLeases(...ids: number[]): Promise<Leader> {
 }
 
 describe('a lease that moves to another shard', () => {
-  it('has its full time there, however long the copy has waited under a new leader', async () => {
+  it('gets its full TTL there, however long the copy has waited under a new leader', async () => {
     const range = { from: '', to: 'm' };
     const { bytes } = (await withLeases(1)).app.exportKeys(range, 1_000);
     const target = new Leader('with nothing');
@@ -87,7 +87,7 @@ describe('a lease that moves to another shard', () => {
     expect(target.app.store.leases.has(1)).to.equal(false);
   });
 
-  it('does not keep a lease that stays, and was to expire with it', async () => {
+  it('does not prevent the expiry of a lease that stays and was due with it', async () => {
     const source = await withLeases(1, 2);
     source.leases.stateChanged();
     await source.wait(2 * TTL);

@@ -10,22 +10,22 @@ import { storeAfter } from '../support/states.js';
 const given = { id: 'n1', members: 'n1=ws://127.0.0.1:7001', shards: '4' };
 
 describe('the settings of a node with shards', () => {
-  it('can be given again as they are shown', () => {
+  it('round-trip through their printed form', () => {
     const settings = checkSettings(KVS, given);
     expect(settings).to.deep.include({ shards: 4, groups: ['directory'] });
     const { shards, groups, members } = settings;
     expect(checkSettings(KVS, { id: 'n1', members, shards, groups })).to.deep.equal(settings);
   });
 
-  it('are refused with what no shard can do', () => {
+  it('are rejected with features that shards do not support', () => {
     const others = { etcdListen: '2379', groups: 'a,b', shards: '0' };
     for (const [key, value] of Object.entries(others))
       expect(() => checkSettings(KVS, { ...given, [key]: value }), key).to.throw(key);
   });
 });
 
-describe('the first shards', () => {
-  it('divide texts evenly if there are few keys, and otherwise the keys that there are', () => {
+describe('the initial split keys', () => {
+  it('divide the key space evenly if there are few keys, and otherwise the existing keys', () => {
     const few = storeAfter([put('user/1')]);
     expect(firstCuts(few, 4)).to.deep.equal(['9', 'i', 'r']);
     expect(firstCuts(few, 1)).to.deep.equal([]);
@@ -37,8 +37,8 @@ describe('the first shards', () => {
   });
 });
 
-describe('troubles', () => {
-  it('are told if they last, and not all the time', () => {
+describe('background failures', () => {
+  it('are reported if they persist, at a limited rate', () => {
     const told: string[] = [];
     let now = 0;
     const troubles = new Troubles(

@@ -8,7 +8,7 @@ import { put, range } from '../support/requests.js';
 import { ENABLE, PEOPLE } from '../users/support.js';
 
 describe('the app of a shard', () => {
-  it('goes on with the log of a store that has users, and keeps that closed', async () => {
+  it('replays the log of a store with users, and keeps enforcing auth', async () => {
     const store = new ShardedKvsApp({ onServing: () => undefined });
     const app = new ShardApp(store, { begins: 'with everything' });
     const changes = [...PEOPLE, ENABLE].map((change) => encodeEnvelope({ change }));
@@ -20,15 +20,15 @@ describe('the app of a shard', () => {
     );
     expect(store.store.users.areEnabled).to.equal(true);
     expect(() => app.query(encodeQuery(range('a')))).to.throw("etcd's users are enabled");
-    // What the leader itself has to say, such as that a lease is over.
+    // The leader's own commands, such as a lease expiry.
     const own = store.ownCommand({ type: 'leaseExpire', term: 1, leases: [] });
     app.validate(own, { clusterVersion: 3 });
     expect(await app.apply([{ index: 100, term: 1, time: 0, payload: own }])).to.have.length(1);
-    // Keys cannot go until somebody has disabled the users.
+    // Keys cannot move until auth is disabled.
     expect(() => store.exportKeys({ from: 'b' }, 1_000)).to.throw('stays whole');
   });
 
-  it('takes from its leader what it refuses to callers, who mean the whole store', () => {
+  it('accepts store-wide commands from its leader, but not from clients', () => {
     const app = new ShardedKvsApp({ onServing: () => undefined });
     for (const command of [
       { type: 'compact', revision: 1 },

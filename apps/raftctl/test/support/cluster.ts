@@ -18,10 +18,10 @@ import { MemoryStorage } from '@lolraft/storage-memory';
 import { run } from '../../src/index.js';
 import { listApp } from './list-app.js';
 
-/** What a build knows that has no cluster version but the first. */
+/** The versions of a build that supports only cluster version 1. */
 export const FIRST_BUILD: VersionRange = { min: 1, max: 1 };
 
-/** What a command line said, and how it ended. */
+/** The output and exit code of a command line. */
 export interface Said {
   readonly code: number;
   readonly out: string;
@@ -35,7 +35,7 @@ export interface TestTerminal extends Terminal {
   readonly asked: string[];
 }
 
-/** @param answers Of somebody who sits there; undefined where nobody does. */
+/** @param answers The user's replies to prompts. Undefined for a non-interactive terminal. */
 export function testTerminal(answers?: readonly string[]): TestTerminal {
   const left = [...(answers ?? [])];
   const terminal = { out: [] as string[], err: [] as string[], progressed: [] as string[], asked: [] as string[] };
@@ -68,9 +68,9 @@ export class TestCluster implements AsyncDisposable {
   readonly nodes = new Map<string, RaftHost>();
   readonly #name: string;
   readonly #folder: string | undefined;
-  /** What the builds of nodes know that are started from now on. */
+  /** The cluster versions of nodes that are started from now on. */
   build: VersionRange = FIRST_BUILD;
-  /** What keeps the directories that are made from now on. */
+  /** The storage of directories that are created from now on. */
   storage: StorageName | undefined;
   #endpoints: string[] = [];
 
@@ -149,12 +149,12 @@ export class TestCluster implements AsyncDisposable {
     return await client.status();
   }
 
-  /** From here on the cluster is asked here only. */
+  /** Uses only these nodes as endpoints from now on. */
   pointTo(...ids: string[]): void {
     this.#endpoints = ids.map((id) => `mem:${id}`);
   }
 
-  /** Stops a node without telling anybody. */
+  /** Stops a node without notifying its peers. */
   async stop(id: string): Promise<void> {
     const node = this.nodes.get(id);
     this.nodes.delete(id);
@@ -188,7 +188,7 @@ export class TestCluster implements AsyncDisposable {
   }
 }
 
-/** Whether a node knows the data directory of each member, and that this is committed: until then the membership changes by itself. */
+/** Whether the store ids of all members are committed. Until then the membership changes by itself. */
 function isSettled(node: RaftHost): boolean {
   const { leader, membership } = node.group('main').status();
   const { members, committed, joint } = membership;

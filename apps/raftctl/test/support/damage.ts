@@ -2,17 +2,17 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { StorageName } from '@lolraft/data-directory';
 
-/** Damage to a data directory, which each storage keeps in files of its own. */
+/** Ways to damage the files of one storage. */
 interface Damage {
-  /** Changes the first byte of these words wherever entries hold them, and mends nothing: as a disk does. */
+  /** Corrupts the first byte of these words in every entry, without fixing checksums, as a bad disk would. */
   change(directory: string, words: readonly string[]): Promise<void>;
   /** What `log verify` says of that, beside the entries. */
   readonly changed: RegExp;
-  /** Takes away the end of the log, from a place on that is not behind this word. */
+  /** Truncates the log at or before this word. */
   cutEnd(directory: string, word: string): Promise<void>;
   /** What `recover` says of that. */
   readonly refused: RegExp;
-  /** Whether anything still says which entry was the last. */
+  /** Whether the last index is still known after the truncation. */
   readonly knowsEnd: boolean;
 }
 

@@ -17,7 +17,7 @@ export const stock: KeyedApp<Add, number, number> = {
   apply: (value = 0, { add }) => ({ value: value + add, answer: value + add }),
 };
 
-/** Four hosts of a sharded service, of which three found it, and a raftctl that reaches them. */
+/** Four hosts of a sharded service, three of them initial members, and a raftctl that reaches them. */
 export class ShardService implements AsyncDisposable {
   readonly network = new MemoryNetwork();
   readonly hosts = new Map<string, ShardHost>();
@@ -64,7 +64,7 @@ export class ShardService implements AsyncDisposable {
     return this.raftctl(['shards', ...args], answer, timeout);
   }
 
-  /** @param answer of somebody who sits there, and may do something before. */
+  /** @param answer Gives the user's reply to a prompt, and may act first. */
   async raftctl(args: readonly string[], answer?: () => string | Promise<string>, timeout = 10_000) {
     const terminal = testTerminal(answer && []);
     const { asked } = terminal;

@@ -20,7 +20,7 @@ interface Attached {
   readonly lease: number;
 }
 
-/** Leases and keys as one shard would tell them, or a store without any. */
+/** Leases and keys as one shard, or an unsharded store, would report them. */
 class Model {
   readonly #leases: readonly number[];
   readonly #keys: readonly Attached[];
@@ -58,8 +58,8 @@ class Model {
   }
 }
 
-describe('what is about the leases of all shards', () => {
-  it('is answered as by a store without shards, wherever these begin', async () => {
+describe('a lease query over all shards', () => {
+  it('gives the result of an unsharded store, for any shard boundaries', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), minLength: 1, maxLength: 2 });
     const id = fc.integer({ min: 1, max: 9 });
     const boundary = fc.oneof(key, id.map(placeOfLease), fc.constantFrom('a\u0100', '\uffff'));

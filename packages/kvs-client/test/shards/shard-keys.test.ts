@@ -4,8 +4,8 @@ import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { compareKey, deleteKeys, firstKeyFrom, getRange, keysOf, putKey, rangeOf } from '../../src/index.js';
 
-describe('the keys of requests, as shards know them', () => {
-  it('are those that the request is about, and none if it is about the store', () => {
+describe('the routing keys of a request', () => {
+  it('are the keys that it touches, and none for a store-wide request', () => {
     const put = putKey('b', 'v');
     expect(keysOf(put)).to.deep.equal([{ from: 'b', to: 'b\0' }]);
     expect(keysOf(getRange({ prefix: 'a/' }))).to.deep.equal([{ from: 'a/', to: 'a0' }]);
@@ -21,7 +21,7 @@ describe('the keys of requests, as shards know them', () => {
     expect(keysOf({ ...leases, part: rangeOf({ prefix: 'a/' }) })).to.deep.equal([{ from: 'a/', to: 'a0' }]);
   });
 
-  it('are divided by a boundary of any text as by the first key behind it', () => {
+  it('are divided by any boundary string as by the next byte key', () => {
     const letters = fc.constantFrom('\0', 'a', 'b', '\xfe', '\xff');
     const key = fc.array(letters, { maxLength: 4 }).map((all) => all.join(''));
     const boundary = fc.array(fc.oneof(letters, fc.constantFrom('\u0100', '\uffff')), { maxLength: 4 });

@@ -17,7 +17,7 @@ describe('a watch whose keys have moved', () => {
     ]);
   };
 
-  it('goes on in both groups: behind the move, and behind the revision', () => {
+  it('continues after the move in the target, and after the revision in the source', () => {
     expect(after('b', 'x', { from: 'm', to: 'p' })).to.deep.equal([
       ['m', 'p', 'shard-7', 7],
       ['b', 'm', 'main', 10],
@@ -30,12 +30,12 @@ describe('a watch whose keys have moved', () => {
     ]);
   });
 
-  it('stays where it is if none of them is among them', () => {
+  it('stays in its group if none of its keys have moved', () => {
     expect(after('b', 'c', { from: 'd' })).to.deep.equal([['b', 'c', 'main', 10]]);
   });
 });
 
-describe('the places of leases among the keys', () => {
+describe('the routing keys of leases', () => {
   it('are in the order of their ids, and divided by any key as the ids are', () => {
     const id = fc.oneof(fc.integer({ min: 1, max: 300 }), fc.maxSafeNat());
     const key = fc.oneof(

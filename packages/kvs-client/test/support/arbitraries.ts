@@ -29,7 +29,7 @@ const ofPlainPut = {
   value: bytes(300),
   prevKv: fc.boolean(),
 };
-/** Without anything that a put may leave out. */
+/** A put without optional fields. */
 export const plainPut = fc.record(ofPlainPut);
 const put = fc.record(
   {

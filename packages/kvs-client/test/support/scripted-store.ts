@@ -25,7 +25,7 @@ export interface Asked {
 
 type Answer = { readonly revision?: number; readonly index?: number; readonly result: Result | Failure };
 
-/** A leader that answers every request as it is told, and remembers what it was asked. */
+/** A fake leader that returns scripted responses, and records the requests. */
 export class ScriptedStore implements ClientTransport {
   readonly asked: Asked[] = [];
   answer: (asked: Asked) => Answer = () => {

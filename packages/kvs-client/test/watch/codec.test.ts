@@ -17,7 +17,7 @@ const event = fc.record({
 });
 
 describe('messages of watches', () => {
-  it('are read as they were written', () => {
+  it('round-trip', () => {
     const moved = fc.record({
       ...{ range: fc.record({ key: bytes(1), rangeEnd: bytes(0) }), revision: number, move: number },
       group: fc.string(),
@@ -78,7 +78,7 @@ describe('messages of watches', () => {
     ]);
   });
 
-  it('ask for all that one turn wants in one message, and for what has ended not at all', async () => {
+  it('batch the requests of one tick, and omit watches that have ended', async () => {
     const requests = new WatchRequests('other');
     const range = { key: Uint8Array.of(1), rangeEnd: new Uint8Array(0) };
     for (const id of [1, 2, 3]) requests.begin(id, { range, previous: id === 1, only: 'puts' }, id, 100);
@@ -103,7 +103,7 @@ describe('messages of watches', () => {
     expect(await last).to.equal(undefined);
   });
 
-  it('refuse what makes no sense', () => {
+  it('are rejected if invalid', () => {
     for (const [message, why] of [
       [[0x1a, 0x02, 0x12, 0x00], 'the id'],
       [[0x1a, 0x02, 0x08, 0x01], 'the key is empty'],

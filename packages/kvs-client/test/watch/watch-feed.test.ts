@@ -18,7 +18,7 @@ function change(revision: number, i: number, bytes: number): Change {
   return { type: 'put', revision, ...kv, prevKv: undefined };
 }
 
-/** A node that tells as a stream does: as long as there is credit, in parts of any size, and how far it is now and then. */
+/** A fake node that sends events while it has credit, in parts of any size, with occasional progress notifications. */
 class Teller {
   readonly #truth: readonly RevisionChanges[];
   readonly #feed: WatchFeed;
@@ -57,7 +57,7 @@ class Teller {
     this.#feed.receive({ ids: [1], revision: next.revision, changes, more, end: undefined });
   }
 
-  /** All before the next revision has been told. */
+  /** Sends a progress notification. */
   notice(): void {
     this.#feed.receive({ ids: [1], revision: this.#revision - 1, changes: [], more: false, end: undefined });
   }
@@ -65,10 +65,10 @@ class Teller {
 
 type Step = { readonly tell: number } | { readonly does: 'notice' | 'break' | 'read' };
 
-describe('what has come of a watch', function () {
+describe('the feed of a watch', function () {
   this.timeout(300_000);
 
-  it('is complete and in order, wherever nodes break off, and no more than a window waits for its reader', async () => {
+  it('is complete and in order wherever streams break, and buffers at most one window', async () => {
     const revisions = fc.array(fc.array(fc.constantFrom(10, 1_000, 100_000), { minLength: 1, maxLength: 5 }), {
       maxLength: 30,
       size: 'max',
@@ -134,7 +134,7 @@ describe('what has come of a watch', function () {
     expect(waited).to.be.above(50);
   });
 
-  it('refuses what a node tells twice, or breaks off', () => {
+  it('rejects a repeated or incomplete revision', () => {
     const feed = new WatchFeed(TERMS, 5, () => undefined);
     feed.begin();
     const tell =
@@ -150,7 +150,7 @@ describe('what has come of a watch', function () {
     expect(tell(6)).to.throw('revision 6');
   });
 
-  it('says how far it is, to those who want to know', async () => {
+  it('reports progress if the reader wants it', async () => {
     const feed = new WatchFeed(TERMS, 5, () => undefined);
     feed.wantsProgress = true;
     feed.begin();

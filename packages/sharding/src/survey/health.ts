@@ -7,7 +7,7 @@ import type { ServiceView } from './service-view.js';
 
 export interface HostHealth {
   readonly id: string;
-  /** Why it is down, for people. Undefined if it is up. */
+  /** A readable reason why the host is down. Undefined if it is up. */
   readonly problem?: string | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
@@ -30,7 +30,7 @@ export interface GroupHealth {
   readonly leader?: string | undefined;
   /** Hosts with a working voter. */
   readonly live: readonly string[];
-  /** Its other hosts, each with the reason for people. */
+  /** The group's other hosts, each with a readable reason. */
   readonly missing: readonly { readonly host: string; readonly problem: string }[];
   /** How many working voters it should have. */
   readonly wanted: number;
@@ -40,10 +40,10 @@ export interface GroupHealth {
 }
 
 export interface MoveProgress extends Move {
-  /** The round of copying, from 0, and the key at which it goes on. Undefined if the target copies nothing. */
+  /** The copy round, from 0, and the next key to copy. Undefined if the target is not copying. */
   readonly round?: number | undefined;
   readonly next?: Key | undefined;
-  /** What the target has, with its other keys. */
+  /** The target's total size, including its other keys. */
   readonly targetBytes: number;
 }
 

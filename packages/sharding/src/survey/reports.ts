@@ -4,18 +4,18 @@ import type { Standing } from '../group/orders.js';
 /** The memory that the shards of a host may take together, in bytes. */
 export interface HostQuota {
   readonly limit: number;
-  /** What only deletes can free. */
+  /** The bytes that only deleting keys can free. */
   readonly used: number;
 }
 
-/** What a host really has. */
+/** A host's report of its actual state. */
 export interface HostReport {
   readonly id: string;
   /** The id of its data directory. Undefined if the host has an older build, and no replica. */
   readonly store: string | undefined;
   /** The address that the process states as its own. Absent if the host has an older build. */
   readonly address?: string | undefined;
-  /** Why it does not follow the map, for people. */
+  /** A readable reason why the host does not follow the map. */
   readonly problem?: string | undefined;
   /** The id of the map that it follows. */
   readonly mapId?: string | undefined;
@@ -28,11 +28,11 @@ export interface HostReport {
 
 export interface ReplicaReport {
   readonly group: string;
-  /** In the configuration of its group. */
+  /** The replica's member id in its group. */
   readonly id: string;
-  /** Why it has stopped, for people. */
+  /** A readable reason why the replica has stopped. */
   readonly failure?: string | undefined;
-  /** Why it applies nothing until it gets the snapshot of another replica, for people. It still votes. */
+  /** Why the replica applies nothing until it gets another replica's snapshot. It still votes. */
   readonly stateProblem?: string | undefined;
   /** Whether it is fetching or installing a snapshot. */
   readonly isLoading?: boolean | undefined;
@@ -56,7 +56,7 @@ export interface GroupState {
   readonly clusterVersion: number;
 }
 
-/** By the id of the host. A host that does not respond has the reason, for people. */
+/** The reports by host id. A host that does not respond has a readable reason instead. */
 export type Reports = Readonly<Record<string, HostReport | { readonly failure: string }>>;
 
 /** The part of a report that every build can give. */

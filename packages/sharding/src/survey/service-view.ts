@@ -3,7 +3,7 @@ import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 import type { HostReport, ReplicaReport, Reports } from './reports.js';
 
-/** The map beside the reports of the hosts: what should be, and what is. */
+/** Combines the desired state (the map) with the observed state (the hosts' reports). */
 export class ServiceView {
   readonly map: ShardMap;
   readonly reports: Reports;
@@ -48,13 +48,13 @@ export class ServiceView {
     return replicas.filter(({ leadership }) => leadership !== undefined).sort((a, b) => b.term - a.term)[0];
   }
 
-  /** By its leader, or else by its largest replica. */
+  /** The group's size at its leader, or else at its largest replica. */
   bytes(group: string): number {
     const replicas = [...(this.#replicas.get(group)?.values() ?? [])];
     return this.leader(group)?.bytes ?? Math.max(0, ...replicas.map(({ bytes = 0 }) => bytes));
   }
 
-  /** The hosts of its voters, by its leader. Without a leader, those of the map. */
+  /** The hosts of the group's voters, according to its leader, or else to the map. */
   voters(group: string): string[] {
     const members = this.leader(group)?.leadership?.membership.members;
     if (members === undefined) return [...(groupOf(this.map, group)?.hosts ?? [])];

@@ -4,7 +4,7 @@ import type { Key } from '../keys/key-range.js';
 
 /** Bytes that are read in one turn of the event loop, at most. */
 export const MAX_PIECE = 256 * 1024;
-/** After each piece, a host pauses so many times as long as the piece took. So measuring takes 2% of its time. */
+/** After each piece, a host pauses for this multiple of the time it took. So measuring takes 2% of its time. */
 const PAUSE_FACTOR = 50;
 
 /** The pieces of all keys that a group serves, in order. It ends early if keys move away meanwhile. */
@@ -20,18 +20,18 @@ export function* piecesOf(app: ShardApp, size: number): Generator<{ readonly key
 
 interface Measurement {
   readonly bytes: number;
-  /** The applied index and the ranges of the group when it began. */
+  /** The group's applied index and ranges when the measurement began. */
   readonly index: number;
   readonly held: string;
 }
 
-/** The sizes of the shards of a host. For an app without `sizeInBytes`, it reads the keys through in the background. */
+/** The sizes of a host's shards. For an app without `sizeInBytes`, it scans the keys in the background. */
 export class ShardSizes {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
   readonly #onFailure: (error: unknown) => void;
   readonly #measured = new WeakMap<ShardApp, Measurement>();
-  /** Each with its applied index. */
+  /** The shards to measure, each with its applied index. */
   readonly #due = new Map<ShardApp, number>();
   #isMeasuring = false;
 

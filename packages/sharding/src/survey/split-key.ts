@@ -4,10 +4,10 @@ import type { ShardApp } from '../group/shard-app.js';
 import { holdsKey, type Key } from '../keys/key-range.js';
 import { MAX_PIECE, piecesOf } from './shard-sizes.js';
 
-/** A shard is read in at least so many pieces, so that one of them begins near its middle. */
+/** A shard is read in at least this many pieces, so that one of them begins near its middle. */
 const PIECES = 64;
 
-/** What the two parts of a split are to have alike. */
+/** The measure that a split divides evenly. */
 export type SplitBy = 'size' | 'calls';
 
 /**
@@ -23,7 +23,7 @@ export async function splitKey(
   const found = by === 'calls' ? middleOfCalls(app) : await middleOfBytes(app, bytes, clock, signal);
   const key = found?.slice(0, MAX_BOUNDARY);
   const { held } = app.holdings.standing();
-  // U+FFFF begins what belongs to no key: see `Parts.exportCommon`.
+  // U+FFFF is reserved for state that belongs to no key: see `Parts.exportCommon`.
   if (key === undefined || key === held[0]?.from || key.startsWith('\uffff')) return undefined;
   return held.some((range) => holdsKey(range, key)) ? key : undefined;
 }

@@ -9,13 +9,13 @@ import { type HostReport, replicaReport, type Reports } from './reports.js';
 /** Milliseconds in which a host must respond. */
 const TIMEOUT = 3_000;
 
-/** Asks all hosts of the map at once. @throws {RaftError} only if the caller is closed, or has no right to ask. */
+/** Fetches the reports of all hosts in parallel. @throws {RaftError} only if the caller is not authorized. */
 export async function survey(map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<Reports> {
   const ask = async (id: string): Promise<[string, Reports[string]]> => [id, await surveyHost(id, map, groups)];
   return Object.fromEntries(await Promise.all(Object.keys(map.hosts).map(ask)));
 }
 
-/** Asks one host, at its address in the map. @throws as `survey` */
+/** Fetches one host's report, from its address in the map. @throws as `survey` */
 export async function surveyHost(
   id: string,
   map: ShardMap,
@@ -40,7 +40,7 @@ async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'c
   } catch (error) {
     if (!(error instanceof MethodNotFoundError)) throw error;
   }
-  // The host has an older build, which tells of one group at a time.
+  // The host has an older build, which reports on one group at a time.
   const placed = Object.entries(map.groups).filter(([, group]) => hostsOf(group).includes(id));
   const found = await Promise.all(
     placed.map(async ([group]) => {

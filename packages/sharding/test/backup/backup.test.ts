@@ -102,7 +102,7 @@ describe('the backup of a sharded service', function () {
     expect(await restored(file)).to.deep.equal(values);
   });
 
-  it('begins a service on three hosts, which start again with and without it', async () => {
+  it('bootstraps a service on three hosts, which restart with and without it', async () => {
     const lines: string[] = [];
     const options = { restore: sourceOf(file), cuts: () => ['g'], log: (line: string) => lines.push(line) };
     await using service = await new MapService().start(HOSTS, options);
@@ -256,7 +256,7 @@ describe('the backup of a sharded service', function () {
         expect((await failureOf(restored(await fileOf(first, ...others)))).code).to.equal('CORRUPTION');
     });
 
-    it('gives the app the log time of each shard, and all pieces of what belongs to no key', async () => {
+    it('gives the app the log time of each shard, and all pieces of the common state', async () => {
       const calls: unknown[] = [];
       const app = (): PartedApp => ({
         ...mapApp(),

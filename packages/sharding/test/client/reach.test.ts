@@ -22,7 +22,7 @@ async function knows(hosts: Hosts, id: string, { epoch }: ShardMap): Promise<voi
   });
 }
 
-describe('the way of a client to the shards', function () {
+describe('the route of a client to the shards', function () {
   this.timeout(60_000);
 
   it('leads through any host while the directory has no majority', async () => {

@@ -17,7 +17,7 @@ import { until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { MapService } from '../support/service.js';
 
-/** Counts connections, and may lose the answers of writes. */
+/** Counts connections, and may drop the responses to writes. */
 class Tap implements ClientTransport {
   dials = 0;
   closed = 0;
@@ -101,7 +101,7 @@ describe('a client of shards', function () {
     await connection.close();
   });
 
-  it('gives up when the time of the caller is over, and says that nothing was done', async () => {
+  it("fails at the caller's deadline, and reports that nothing was applied", async () => {
     await using service = new MapService(['h1']);
     const error = await service.client.write('a', append, { timeout: 50 }).catch((thrown: unknown) => thrown);
     expect(error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
@@ -110,7 +110,7 @@ describe('a client of shards', function () {
     expect(aborted).to.include({ code: 'ABORTED', outcome: 'not_applied' });
   });
 
-  it('shares connections among clients, and none that one of them has left', async () => {
+  it('shares connections among clients, except one that a client has released', async () => {
     await using service = await new MapService(['h1']).start();
     const tap = new Tap(service.network.client());
     const shared = new SharedConnections(tap);

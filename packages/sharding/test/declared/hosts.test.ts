@@ -207,7 +207,7 @@ describe('a declared app on shards', function () {
     expect(runs.length).to.be.at.most(seconds.length + 1);
   });
 
-  it('takes a deploy host by host under load, with a split and a step back in the middle', async () => {
+  it('survives a rolling deploy under load, with a split and a rollback in the middle', async () => {
     await using cluster = await new DeclaredService().deploy(sharded1);
     const sharded2 = version2();
     const client = cluster.connect(sharded2);

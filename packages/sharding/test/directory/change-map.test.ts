@@ -64,7 +64,7 @@ describe('the map of shards', () => {
     expect(made(split, step(id, 'switch'), step(id, 'clean'), step(id, 'done')).moves).to.deep.equal([]);
   });
 
-  it('either switches a move or gives it up, whoever comes second', () => {
+  it('either switches or cancels a move, and ignores the second request', () => {
     expect(made(split, step(2, 'switch'), step(2, 'cancel')).moves[0]!.phase).to.equal('switch');
     expect(made(split, step(2, 'cancel'), step(2, 'switch')).moves[0]!.phase).to.equal('cancel');
     expect(made(split, step(2, 'done')).moves, 'not before its end').to.have.length(1);
@@ -109,7 +109,7 @@ describe('the map of shards', () => {
     expect(Object.keys(changeMap(map, { type: 'forget', id: 'h3' }).map.hosts)).to.not.include('h3');
   });
 
-  it('refuses what makes no sense, and what expects another epoch', () => {
+  it('rejects invalid changes, and changes that expect another epoch', () => {
     const map = made();
     const refused: MapChange[] = [
       { type: 'move', range: { from: 'b', to: 'a' }, to: ['h1'] },
@@ -130,7 +130,7 @@ describe('the map of shards', () => {
     expect(codeOf(map, { ...split, expected: 1 })).to.equal('none');
   });
 
-  it('does not change where a wish is fulfilled', () => {
+  it('stays the same if a change is already in effect', () => {
     const map = made();
     const wishes: MapChange[] = [
       { type: 'found', group: 'other', hosts: places, replicas: 1 },
