@@ -8,7 +8,7 @@ import { describe, it } from 'mocha';
 import { directoryCodec, encodeOrder, ShardAdmin, ShardClient, ShardHost } from '../src/index.js';
 import { mapApp, mapCodec } from './support/map-app.js';
 
-describe('who may write to a sharded service', function () {
+describe('a client with write access to a sharded service', function () {
   this.timeout(60_000);
 
   it('may not move its keys, nor change the map of shards; hosts and administrators may', async () => {

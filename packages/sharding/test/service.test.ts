@@ -16,7 +16,10 @@ import { MapService } from './support/service.js';
 
 const KEYS = ['apple', 'fig', 'kiwi', 'melon', 'pear', 'quince'];
 
-/** Clients that append to their keys until they are told to stop; then each key has to have everything once, in order. */
+/**
+ * Starts clients that append to their keys. The result stops them, and checks that each key has every append once, in
+ * order.
+ */
 function appending(service: MapService): () => Promise<void> {
   let isOver = false;
   const writers = KEYS.map(async (key) => {
@@ -45,7 +48,7 @@ describe('a sharded service', function () {
     return host!.directory.change(wish);
   }
 
-  it('splits its keys over groups while clients write, and brings them together again', async () => {
+  it('splits its keys over groups while clients write, and merges them again', async () => {
     await using service = await new MapService().start();
     const check = appending(service);
     await service.until('it is founded', settled);
@@ -74,10 +77,10 @@ describe('a sharded service', function () {
     await check();
   });
 
-  it('is split and merged by several administrators at once, each as the map is by then', async () => {
+  it('is split and merged by several administrators at once, each against the current map', async () => {
     await using service = await new MapService().start();
     await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:h1'] });
-    // All of them look before the first one has begun, and the group that has all keys does one thing at a time.
+    // All read the map before the first split begins, and the source group makes one move at a time.
     const keys = ['p', 'b', 'k', 'f'];
     await Promise.all(keys.map((at) => admin.split(at)));
     const froms = ({ shards }: ShardMap): string[] => shards.map(({ from }) => from);
@@ -112,7 +115,7 @@ describe('a sharded service', function () {
     expect(await leaderOf()).to.equal(third);
   });
 
-  it('hands over what leaders it can, also if one of them has nobody to hand over to', async () => {
+  it('makes the possible leadership transfers, even if one has no available target', async () => {
     await using service = await new MapService().start();
     await using admin = new ShardAdmin({
       transport: service.network.client(),
@@ -147,7 +150,7 @@ describe('a sharded service', function () {
     expect(await leaders()).to.deep.equal([first, free]);
   });
 
-  it('begins with many shards, and is known to clients by any of its hosts', async () => {
+  it('starts with many shards, and is reachable through any of its hosts', async () => {
     const cuts = ['b', 'f', 'k', 'l', 'p', 'q'];
     await using service = await new MapService().start(['h1', 'h2', 'h3'], { cuts: () => cuts });
     const check = appending(service);
@@ -192,7 +195,7 @@ describe('a sharded service', function () {
     expect((await service.until('it is split', settled)).shards).to.have.length(2);
   });
 
-  it('goes on with a move whose conductor is gone', async () => {
+  it('continues a move whose coordinator is gone', async () => {
     await using service = await new MapService().start();
     const check = appending(service);
     await service.until('it is founded', settled);

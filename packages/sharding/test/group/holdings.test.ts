@@ -26,7 +26,7 @@ class Group {
     return this.holdings.standing();
   }
 
-  /** Goes on from its state as it is stored. */
+  /** Restarts from the stored state. */
   restart(): void {
     this.holdings = new Holdings(JSON.parse(JSON.stringify(this.holdings.freeze())));
   }
@@ -35,7 +35,7 @@ class Group {
 const move = 7;
 const range = { from: 'm' };
 
-/** Copies a piece of a round. @returns what gives it to the target again. */
+/** Copies a piece of a round. @returns a function that sends it to the target again. */
 function copy(from: Group, to: Group, round: number, first = range.from, maxBytes = 1_000) {
   const copied = from.holdings.copy({ move, round, from: first, maxBytes }, from.app, 0)!;
   const again = (): void => {
@@ -53,8 +53,8 @@ function begin(): [Group, Group] {
   return [source, target];
 }
 
-describe('what a group serves', () => {
-  it('goes to another group with all that was written, and never to both', () => {
+describe('a range that a group serves', () => {
+  it('moves to another group with all its writes, and is never served by both', () => {
     const [source, target] = begin();
     const { next } = copy(source, target, 0, 'm', 1);
     expect(next).to.equal('n');
@@ -81,7 +81,7 @@ describe('what a group serves', () => {
     expect([...source.app.state.keys()]).to.deep.equal(['a']);
   });
 
-  it('takes along what belongs to no key, once nothing is added for its keys any more', () => {
+  it('takes the common state along, after the last write to its keys', () => {
     const [source, target] = begin();
     const common = ['one', 'two', 'three'];
     const got: string[] = [];
@@ -106,7 +106,7 @@ describe('what a group serves', () => {
     expect([...target.app.state.keys()]).to.have.members(['m', 'n', 'z']);
   });
 
-  it('may have any keys, if the app has nothing that belongs to none', () => {
+  it('may have any keys, if the app has no common state', () => {
     const [source, target] = [new Group(true), new Group(false)];
     const last = { from: '\uffff' };
     for (const key of ['\uffff', '\uffff\uffff']) source.put(key, 'v');
@@ -120,7 +120,7 @@ describe('what a group serves', () => {
     expect([...target.app.state.keys()]).to.have.members([...source.app.state.keys()]);
   });
 
-  it('is not served before the last round is there', () => {
+  it('is not served by the target before the last round is complete', () => {
     const [source, target] = begin();
     target.give({ type: 'take', move, round: 0 });
     expect(target.holdings.serves('z')).to.equal(false);
@@ -134,7 +134,7 @@ describe('what a group serves', () => {
     const [source] = begin();
     source.put('n', 'new n');
     source.give({ type: 'round', move, round: 1, isLast: false });
-    // Of somebody who has seen that the target has all of round 0, a while ago.
+    // A delayed order from a coordinator that saw the target complete round 0.
     source.give({ type: 'round', move, round: 1, isLast: true });
     expect(source.holdings.standing().leaving).to.deep.equal({ round: 1, isReleased: false, touched: 0 });
     expect(
@@ -142,7 +142,7 @@ describe('what a group serves', () => {
     ).to.equal('n');
   });
 
-  it('takes each piece once: one that comes late does not bring back what was', () => {
+  it('applies each piece once, so that a late one does not restore old data', () => {
     const [source, target] = begin();
     const late = copy(source, target, 0);
     source.put('n', 'new n');
@@ -156,7 +156,7 @@ describe('what a group serves', () => {
     expect(target.app.state.get('z')).to.equal('newer');
   });
 
-  it('stays where a move is given up, whatever orders still come', () => {
+  it('stays at the source if the move is cancelled, despite late orders', () => {
     const [source, target] = begin();
     copy(source, target, 0);
     source.give({ type: 'keep', move });
@@ -176,7 +176,7 @@ describe('what a group serves', () => {
     expect(target.holdings.standing()).to.deep.include({ coming: undefined, held: [], last: move });
   });
 
-  it('is not touched by orders of a move that a group has never heard of, once that is over', () => {
+  it('ignores orders of an ended move that the group never began', () => {
     const group = new Group(true);
     group.give({ type: 'keep', move });
     group.give({ type: 'leave', move, range });
@@ -188,7 +188,7 @@ describe('what a group serves', () => {
     expect(group.holdings.standing().last, 'one move at a time').to.equal(move + 1);
   });
 
-  it('asks the app once more after the last command, also where nothing was written', () => {
+  it('is exported once more after the last command, even if nothing was written', () => {
     const [source, target] = begin();
     copy(source, target, 0);
     source.give({ type: 'round', move, round: 1, isLast: true });
@@ -201,7 +201,7 @@ describe('what a group serves', () => {
     expect(group.give({ type: 'leave', move, range }).last).to.equal(0);
   });
 
-  it('goes whole, also where a range is written', () => {
+  it('moves completely, also with range writes', () => {
     const [source, target] = begin();
     copy(source, target, 0);
     source.holdings.touch({ from: 'a', to: 'n' });

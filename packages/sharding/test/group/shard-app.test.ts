@@ -40,7 +40,7 @@ async function stored(source: SnapshotSource, pieceBytes = 7): Promise<StoredSna
   const bytes = Buffer.concat(pieces);
   return {
     ...{ index: 9, term: 1, time: 5 },
-    // As small as nobody gives them: cut anywhere.
+    // Unrealistically small pieces, so that they split anywhere.
     read: async function* () {
       for (let at = 0; at < bytes.length; at += pieceBytes) yield bytes.subarray(at, at + pieceBytes);
     },
@@ -56,7 +56,7 @@ describe('the app of a shard', () => {
     expect(decodeAnswer<Standing>(answers[3]!).value.leaving).to.deep.equal({ round: 1, isReleased: true, touched: 0 });
   });
 
-  it('gives the same answers where the app takes its time, or goes in steps', async () => {
+  it('gives the same responses if the app is asynchronous or works in steps', async () => {
     const log = (): AppliedCommand[] => entries(put('z'), LEAVE, put('z', 'new'), LAST_ROUND, put('z'), put('a'));
     const plain = new ShardApp(mapApp(), { begins: 'with everything' }).apply(log());
     const inner = mapApp();
@@ -89,7 +89,7 @@ describe('the app of a shard', () => {
       .with.property('appCode', NOT_HERE);
   });
 
-  it('goes on from its snapshot, in whatever pieces it comes', async () => {
+  it('restores its snapshot from pieces of any size', async () => {
     const app = new ShardApp(mapApp(), { begins: 'with everything' });
     void app.apply(entries(put('a'), LEAVE, put('z'), LAST_ROUND));
     for (const pieceBytes of [1, 7, 1_000]) {
@@ -113,7 +113,7 @@ describe('the app of a shard', () => {
     expect(told).to.deep.equal([[], held]);
   });
 
-  it('goes on from the state of an app that was not sharded', async () => {
+  it('restores the state of an app that was not sharded', async () => {
     const former = mapApp();
     void former.apply(entries(put('a')));
     const inner = mapApp();

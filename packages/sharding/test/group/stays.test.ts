@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { ALL_KEYS, Holdings, type KeyRange, type Order, type Position, sightOf } from '../../src/index.js';
 
-/** A group whose app only counts its changes, and what it has told of them. */
+/** A group whose app only counts and records its changes. */
 class Group {
   holdings: Holdings;
   now = 0;
@@ -49,7 +49,7 @@ function move(id: number, range: KeyRange, groups: ReadonlyMap<string, Group>, f
   source.give({ type: 'sweep', move: id });
 }
 
-/** All changes that somebody is told who follows the keys from a position on, to the end. */
+/** All changes that a watcher receives if it follows the keys from a position. */
 function follow(groups: ReadonlyMap<string, Group>, keys: KeyRange, at: string, position: Position): string[] {
   const group = groups.get(at)!;
   const sight = group.sight(keys, position);
@@ -82,8 +82,8 @@ const step = fc.oneof(
   fc.record({ range, to: fc.constantFrom('one', 'two', 'three') }),
 );
 
-describe('who follows keys from group to group', () => {
-  it('is told each change once and in the order of its key, from wherever he begins', () => {
+describe('a watcher that follows keys from group to group', () => {
+  it('receives each change once and in order per key, from any start position', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40, size: 'max' }), fc.nat(40), range, (steps, begin, keys) => {
         const groups = new Map(['one', 'two', 'three'].map((id) => [id, new Group(id === 'one')] as const));
@@ -119,7 +119,7 @@ describe('who follows keys from group to group', () => {
     );
   });
 
-  it('waits for a replica that has not come so far, and hears if something is forgotten', () => {
+  it('waits for a lagging replica, and learns if history is lost', () => {
     const groups = new Map([
       ['one', new Group(true)],
       ['two', new Group(false)],

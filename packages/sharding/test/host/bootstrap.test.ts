@@ -17,7 +17,7 @@ const leaderOf = (hosts: Hosts, group: string): Promise<RaftGroup> =>
 describe('the bootstrap of a shard', function () {
   this.timeout(120_000);
 
-  it('has a record from the first cut of a new service on', async () => {
+  it('has a record from the first split of a new service on', async () => {
     await using hosts = new Hosts(THREE, { cuts: () => ['m'] });
     await hosts.start(THREE);
     const { groups, shards } = await hosts.untilMap('is cut', (map) => map.shards.length === 2);
@@ -72,7 +72,7 @@ describe('the bootstrap of a shard', function () {
     expect(groups[newer]?.founders.filter(({ initialStore }) => initialStore !== undefined)).to.have.length(3);
   });
 
-  it('leaves an upgraded service its way back, and has records once the version is raised', async () => {
+  it('lets an upgraded service downgrade, and has records once the version is raised', async () => {
     await using hosts = new Hosts(THREE);
     await hosts.start(THREE, { build: RELEASED });
     await hosts.admin.founded();

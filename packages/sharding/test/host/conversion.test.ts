@@ -54,7 +54,7 @@ describe('the conversion of a service without shards', function () {
     expect(Object.values(groups).map((group) => group.hosts)).to.deep.equal([THREE, THREE, THREE]);
   });
 
-  it('needs no initial member, and makes no cut while a learner runs without shards', async () => {
+  it('needs no initial member, and does not split while a learner runs without shards', async () => {
     const { onTrouble, has } = troubles();
     await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble, endpoints: ['mem:h1'] });
     const removal = { type: 'remove', id: nodeId('h1') } as const;

@@ -27,7 +27,7 @@ interface Leaders {
   readonly members?: readonly { readonly id: string; readonly store?: string }[];
 }
 
-/** What host h1 does, which has these replicas, if the leaders of all groups respond like this. */
+/** The actions of host h1 with these replicas, if the leaders of all groups respond like this. */
 async function done(map: ShardMap, present: Record<string, Replica>, leaders: Leaders = {}): Promise<string[]> {
   const { last = 0, held = [], members = [] } = leaders;
   const told: string[] = [];

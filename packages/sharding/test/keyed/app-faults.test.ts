@@ -91,7 +91,7 @@ describe('a throw in apply of a sharded app', () => {
     expect(read()).to.deep.equal(initial());
   });
 
-  it("keeps the engine's words out of the response, and does not flood the log", () => {
+  it("keeps the engine's error message out of the response, and does not flood the log", () => {
     const { lines, write } = replica();
     for (let i = 0; i < 20; i++)
       expect(() => write((value) => value['missing'])).to.throw(AppError, /^TypeError in apply: see/);
@@ -104,7 +104,7 @@ describe('a throw in apply of a sharded app', () => {
     expect(() => replica().write(endless)).to.throw(AppFailedError);
   });
 
-  it('says of a parted app that its changes stay', () => {
+  it('warns that the changes of a partedApp stay', () => {
     const lines: string[] = [];
     const comparison = { format: 'own' };
     const app = partedApp(
@@ -127,7 +127,7 @@ describe('a throw in apply of a sharded app', () => {
   });
 });
 
-describe('a value that JSON does not bring back', () => {
+describe('a value that does not survive a JSON round trip', () => {
   const cycle: Value = {};
   cycle['self'] = cycle;
   const values: Readonly<Record<string, unknown>> = {
@@ -223,7 +223,7 @@ describe('a host without a snapshot store', () => {
     expect(lines.join()).to.include('h1 has no snapshot store');
   });
 
-  it('warns if it is built on ShardDuties alone', async () => {
+  it('warns if it is built on ShardRuntime alone', async () => {
     const network = new MemoryNetwork();
     const lines: string[] = [];
     const first = { initial: 'new', members: [{ id: 'h1', address: 'mem:h1' }] } as const;

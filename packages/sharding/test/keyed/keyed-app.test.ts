@@ -36,8 +36,8 @@ function filled(items: readonly string[]) {
 
 const items = fc.array(fc.string({ unit: character, maxLength: 4 }), { maxLength: 30 });
 
-describe('an app of values with keys', () => {
-  it('has its snapshot in any pieces, without what came later', async () => {
+describe('a keyed app', () => {
+  it('restores a snapshot from pieces of any size, without later writes', async () => {
     await fc.assert(
       fc.asyncProperty(items, fc.integer({ min: 1, max: 50 }), async (given, size) => {
         const app = filled(given);
@@ -55,7 +55,7 @@ describe('an app of values with keys', () => {
     );
   });
 
-  it('hands over every range, in pieces of any size', () => {
+  it('exports and imports any range, in pieces of any size', () => {
     fc.assert(
       fc.property(
         items,
@@ -78,7 +78,7 @@ describe('an app of values with keys', () => {
     );
   });
 
-  it('is used as one, on however many shards it is', async function () {
+  it('behaves as one app on any number of shards', async function () {
     this.timeout(60_000);
     await using service = new MapService(['h1']);
     await service.start(['h1'], { app: () => keyedApp(stock) });

@@ -10,7 +10,7 @@ const range = fc
   .map(([from, to]): KeyRange => ({ from, to }));
 const change = fc.record({ isAdded: fc.boolean(), range });
 
-/** What a set is, key by key. */
+/** The reference model: a set of single keys. */
 function model(changes: readonly { isAdded: boolean; range: KeyRange }[]): Set<string> {
   const held = new Set<string>();
   for (const { isAdded, range: each } of changes)
@@ -50,7 +50,7 @@ describe('a set of keys', () => {
     expect(set.covers({ from: 'b' })).to.equal(false);
   });
 
-  it('keeps within its limits by having more keys, never less', () => {
+  it('stays within its limits by becoming a superset', () => {
     const keys = fc.array(fc.string({ minLength: 1, maxLength: 5 }), { maxLength: 60 });
     fc.assert(
       fc.property(keys, (added) => {

@@ -37,7 +37,7 @@ describe('the next step of a move', () => {
   it('is to release only what is copied, and to take only what is released', () => {
     const open = { round: 3, isReleased: false, touched: 1 };
     const released = { round: 4, isReleased: true, touched: 0 };
-    // Somebody else has begun a round just before the switch.
+    // Another coordinator has begun a round just before the switch.
     expect(step('switch', { leaving: open }, { coming: { round: 2 } })).to.deep.equal({
       type: 'copy',
       round: 3,
@@ -53,7 +53,7 @@ describe('the next step of a move', () => {
     expect(step('switch', { leaving: released }, {})).to.deep.equal({ type: 'phase', phase: 'clean' });
   });
 
-  it('is to look again where what was seen is older than the phase, or younger than the move', () => {
+  it('is to read again if a status is older than the phase, or of a later move', () => {
     expect(step('switch', { last: 0 }, { last: 0 })).to.deep.equal({ type: 'look' });
     expect(step('clean', { last: 0 }, {})).to.deep.equal({ type: 'look' });
     for (const phase of ['copy', 'switch', 'clean', 'cancel'] as const)
@@ -67,7 +67,7 @@ describe('the next step of a move', () => {
     expect(step('clean', {}, {})).to.deep.equal({ type: 'phase', phase: 'done' });
   });
 
-  it('is to tell both groups that the move is given up, also if they have not heard of it', () => {
+  it('is to cancel at both groups, even if they have not seen the move', () => {
     expect(step('cancel', { last: 0 }, { last: 0 })).to.include({ to: 'source', order: 'keep' });
     expect(step('cancel', {}, { last: 0 })).to.include({ to: 'target', order: 'sweep' });
     expect(step('cancel', {}, { coming: { round: 0 } })).to.include({ to: 'target', order: 'sweep' });

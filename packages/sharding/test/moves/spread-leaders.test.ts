@@ -34,7 +34,7 @@ describe('the leaders of groups', () => {
     });
     await client.changeMembership([{ type: 'prioritize', id: nodeId('h1'), priority: 1 }]);
     await service.until('the chosen host leads it', () => leadersOn(service, 'h1').includes(chosen));
-    // All others too: nobody but the spreading takes them away again.
+    // All other groups too: only leader balancing moves them away again.
     for (const { host } of service.hosts.values())
       for (const each of host.groups.values())
         if (each.consensusState.role === 'leader') await each.transferLeadership(nodeId('h1')).catch(() => undefined);

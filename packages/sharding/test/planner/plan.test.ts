@@ -54,7 +54,7 @@ function applied(map: ShardMap, changes: ReturnType<typeof plan>): ShardMap {
 }
 
 describe('a plan of replicas', () => {
-  it('has one replica of a group on a host, none where it never may come, and never fewer than there were', () => {
+  it('has at most one replica of a group per host, none on a forbidden host, and never fewer than before', () => {
     fc.assert(
       fc.property(wish, (given) => {
         const map = mapOf(given);
@@ -78,7 +78,7 @@ describe('a plan of replicas', () => {
     );
   });
 
-  it('is complete: where it was carried out, nothing is left to do', () => {
+  it('is complete: after it is applied, the next plan is empty', () => {
     fc.assert(
       fc.property(wish, (given) => {
         const map = mapOf(given);
@@ -87,7 +87,7 @@ describe('a plan of replicas', () => {
     );
   });
 
-  it('evens out what hosts carry with as few moves as can be', () => {
+  it("balances the hosts' load with the fewest moves", () => {
     const even = fc.record({
       hosts: fc.array(fc.constant({ zone: undefined, isLeaving: false }), { minLength: 3, maxLength: 7 }),
       groups: fc.array(
@@ -137,7 +137,7 @@ describe('a plan of replicas', () => {
 });
 
 describe('a plan of leaders', () => {
-  it('gives hosts as many as each other, if the groups allow it, and moves no more than it has to', () => {
+  it('balances leaders as far as the groups allow, without needless transfers', () => {
     const hosts = Array.from({ length: 3 }, () => ({ zone: undefined, isLeaving: false }));
     const map = mapOf({
       hosts,

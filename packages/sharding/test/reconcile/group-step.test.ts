@@ -50,7 +50,7 @@ describe('the next step for a group', () => {
     expect(step(back, members, {}, 1)).to.equal(undefined);
   });
 
-  it('gives a new id to a wanted host whose replica was removed by somebody else', () => {
+  it('gives a new id to a wanted host whose replica was removed externally', () => {
     const record = {
       hosts: ['h1'],
       left: ['h3'],

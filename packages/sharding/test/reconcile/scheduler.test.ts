@@ -10,7 +10,7 @@ import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports
 const { replaceAfter, balanceAfter, mergeAfter, splitBytes } = DEFAULT_POLICY;
 const CUTS = 'b c d e f g h i j'.split(' ');
 
-/** What is scheduled after the service has been like this for so many milliseconds. */
+/** The schedule after the service has been in this state for `time` milliseconds. */
 function after(time: number, map: ShardMap, facts: Facts = {}) {
   const scheduler = new Scheduler();
   scheduler.schedule(viewOf(map, facts), 0);
@@ -132,7 +132,7 @@ describe('the scheduler', () => {
     ]);
   });
 
-  it('comes to rest, within its rate limit, and places nothing on a dead or full host', () => {
+  it('converges within its rate limit, and places nothing on a dead or full host', () => {
     const service = fc.record({
       hosts: fc.integer({ min: 3, max: 7 }),
       sizes: fc.array(fc.nat({ max: 30 }), { minLength: 1, maxLength: 10 }),
@@ -163,7 +163,7 @@ describe('the scheduler', () => {
 });
 
 describe('a plan that knows the hosts', () => {
-  it('leaves a replica on a drained host if no other has room, and says so', () => {
+  it('leaves a replica on a drained host if no other has capacity, and says so', () => {
     const map = changed(mapOf(4), { type: 'drain', id: 'h1', isLeaving: true });
     const conditions = conditionsOf(viewOf(map, { quota: 100, bytes: { main: 91 } }));
     expect(planWith(map, conditions).map(({ group }) => group)).to.deep.equal(['directory']);
@@ -180,7 +180,7 @@ describe('a plan that knows the hosts', () => {
     ]);
   });
 
-  it('gives a new group hosts that are up, and one that is down only for a minority of its places', () => {
+  it('places a new group on hosts that are up, with at most a minority on hosts that are down', () => {
     const hostsFor = (hosts: number, down: readonly string[]): string[] =>
       placeNewWith(mapOf(hosts), conditionsOf(viewOf(mapOf(hosts), { down })), 0);
     expect(hostsFor(5, ['h4', 'h5'])).to.deep.equal(['h1', 'h2', 'h3']);

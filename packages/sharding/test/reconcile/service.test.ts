@@ -199,7 +199,7 @@ describe('a host', function () {
     expect((await admin.map()).hosts).not.to.have.property('h4');
   });
 
-  it('finds its service by what it has stored, if the hosts that it was told of are gone', async () => {
+  it('finds its service through stored addresses, if its configured hosts are gone', async () => {
     await using hosts = await started(MANUAL.policy, ['h4']);
     await hosts.stop('h4');
     await hosts.start(['h4'], { endpoints: ['mem:gone'], zone: 'moved' });

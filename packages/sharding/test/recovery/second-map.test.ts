@@ -74,7 +74,7 @@ describe('initial members that lose their disks together', function () {
   });
 });
 
-describe('a host that is told of a map', function () {
+describe('a host that receives a map claim', function () {
   this.timeout(120_000);
 
   it('goes on if the map is its own, or has no id, or if the sender is of another cluster or of its map', async () => {

@@ -16,7 +16,7 @@ function untilReplicated(hosts: Hosts, group: string, on: readonly string[]): Pr
   );
 }
 
-/** The group on h1 has missed that it gave the keys from "x" on to a new group, whose replica on h4 has a later write. */
+/** The replica on h1 has missed a split at "x". The new group's replica on h4 has a later write. */
 async function withMissedSplit(): Promise<{ hosts: Hosts; source: string; target: string }> {
   const [hosts, source] = await started(THREE, ['h4']);
   await hosts.stop('h1');

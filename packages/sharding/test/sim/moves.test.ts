@@ -23,7 +23,7 @@ describe('moves of ranges in the simulator', function () {
         all[what] = (all[what] ?? 0) + count;
     if (SEEDS > 12) console.log(`    ${SEEDS} seeds: ${JSON.stringify(all)}`);
     if (SEEDS < 12) return;
-    // There was something to see.
+    // Check that the runs exercised moves.
     expect(all['changes'], JSON.stringify(all)).to.be.above(5 * SEEDS);
     for (const what of ['moves', 'cancelled', 'crashes']) expect(all[what], what).to.be.above(0);
   });

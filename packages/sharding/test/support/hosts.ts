@@ -39,7 +39,7 @@ export interface StartOptions extends Partial<ShardDutyOptions> {
   readonly maxEntryBytes?: number;
   /** The id that the host runs with, if that is not the name of its address and its directory. */
   readonly id?: string;
-  /** Called before the duties begin. */
+  /** Called before the shard runtime starts. */
   readonly prepare?: (host: RaftHost) => void;
 }
 

@@ -4,7 +4,7 @@ import { holdsKey, type KeyRange, partedApp, type PartedApp } from '../../src/in
 export type MapCommand =
   | { readonly op: 'put'; readonly key: string; readonly value: string | null }
   | { readonly op: 'cas'; readonly key: string; readonly expected: string | null; readonly value: string }
-  /** Adds to the value: applied twice, it shows. */
+  /** Appends to the value, so that a duplicate is visible. */
   | { readonly op: 'append'; readonly key: string; readonly value: string }
   | { readonly op: 'clear'; readonly range: KeyRange };
 export type MapQuery = { readonly key: string } | { readonly range: KeyRange };

@@ -7,7 +7,7 @@ import { type MapAnswer, mapApp, mapCodec, type MapCommand } from './map-app.js'
 /** Can be used again after its host has closed it. */
 class KeptStorage extends MemoryStorage {
   override async close(): Promise<void> {
-    // It is the next life's.
+    // The next start of the host uses it.
   }
 }
 
@@ -30,7 +30,7 @@ export class MapService implements AsyncDisposable {
     });
   }
 
-  /** @param ids by default all founders. */
+  /** @param ids Default: all initial members. */
   async start(ids: readonly string[] = this.#founders, change: Partial<ShardHostOptions> = {}): Promise<this> {
     await Promise.all(ids.map((id) => this.#start(id, change)));
     return this;
@@ -54,7 +54,7 @@ export class MapService implements AsyncDisposable {
     this.hosts.set(id, host);
   }
 
-  /** A host that starts again finds what it had. */
+  /** A restarted host gets its previous storage. */
   #storageOf(id: string): MemoryStorage {
     const storage = this.#storages.get(id) ?? new KeptStorage();
     this.#storages.set(id, storage);
@@ -76,7 +76,7 @@ export class MapService implements AsyncDisposable {
     return mapCodec.answer.decode(answer.value);
   }
 
-  /** Waits until the map of shards is as it is to be. */
+  /** Waits until the shard map satisfies `holds`. */
   async until(what: string, holds: (map: ShardMap) => boolean): Promise<ShardMap> {
     const deadline = performance.now() + 60_000;
     for (;;) {

@@ -8,8 +8,8 @@ interface Seen {
 }
 
 /**
- * Watches that no key is served by two groups. Of each group, the replica counts that has applied most: what it has applied is committed, so a
- * leader that serves less has not noticed yet, and must not answer.
+ * Checks that no key is served by two groups. For each group it uses the replica with the highest applied index. That
+ * state is committed, so a leader that differs from it is stale, and must not respond.
  */
 export class Owners {
   readonly #kernel: Kernel;

@@ -59,7 +59,7 @@ function drawScenario(random: SimRandom): Scenario {
   };
 }
 
-/** What a run has seen, so that a test can tell whether there was something to see. */
+/** Counters of a run, so that a test can check its coverage. */
 export interface Seen {
   operations: number;
   unknown: number;
@@ -84,13 +84,16 @@ function partOf(shards: ShardMap['shards'], random: SimRandom): KeyRange {
   return random.chance(0.5) ? { from: shard.from, to: cut } : { from: cut, to: shard.to };
 }
 
-/** A process that the world may kill, and start another in its place. */
+/** A process that the simulation may kill and replace. */
 interface Process {
   readonly sim: SimClient;
   readonly end: () => void;
 }
 
-/** A sharded map on simulated nodes: clients, conductors and an administrator on processes of their own, and harm, all decided by a seed. */
+/**
+ * A sharded map on simulated nodes. Clients, coordinators and an administrator have their own processes. A seed
+ * decides everything, including the faults.
+ */
 export class ShardWorld {
   readonly cluster: SimCluster;
   readonly scenario: Scenario;
@@ -189,7 +192,7 @@ export class ShardWorld {
     });
   }
 
-  // ---- who takes part ----
+  // ---- participants ----
 
   #startConductor(place: number): void {
     const sim = this.#client();
@@ -259,7 +262,7 @@ export class ShardWorld {
       this.#history.push({ process, input, output, called, returned: kernel.now });
       this.#seen.longest = Math.max(this.#seen.longest, kernel.now - called);
     } catch (error) {
-      // Only time may run out: whatever else happens, the client goes on by itself.
+      // Only timeouts and expired sessions may surface. The client retries everything else.
       if (!(error instanceof RaftError) || !['DEADLINE_EXCEEDED', 'SESSION_EXPIRED'].includes(error.code))
         kernel.violate('no error', `${process} is told: ${String(error)}`);
       else if (error.outcome === 'unknown') {
@@ -296,7 +299,7 @@ export class ShardWorld {
             if (change.type === 'step') this.#seen.cancelled++;
             else if (move !== undefined) this.#seen.moves++;
           },
-          // Many of them make no sense, or come while a group is busy.
+          // Many of these changes are invalid, or come while a group is busy.
           () => undefined,
         );
         client.read().catch(() => undefined);
@@ -304,7 +307,7 @@ export class ShardWorld {
     });
   }
 
-  // ---- harm ----
+  // ---- faults ----
 
   #harm(): void {
     const random = this.#random;
@@ -338,7 +341,7 @@ export class ShardWorld {
 
   // ---- running ----
 
-  /** Load and harm; then all must be well again, and everybody served. @throws where a rule was broken. */
+  /** Runs load and faults, then checks that the service recovers and serves all clients. @throws on a violation. */
   async run(): Promise<Seen> {
     const { cluster, scenario } = this;
     const { kernel } = cluster;
