@@ -7,8 +7,8 @@ import { copyPublished, find } from './copies.mjs';
 import { buildPackages, publishedPackages } from './packages.mjs';
 
 /**
- * Dependencies that come inside the package that imports them, each without a folder that nothing loads. The browser
- * builds of protobufjs alone would be a third of an installed `lolraft`.
+ * Bundled dependencies, each with an unused folder to omit. The browser builds of protobufjs alone would be a third of
+ * an installed `lolraft`.
  */
 const BUNDLED = { protobufjs: 'dist' };
 

@@ -24,7 +24,7 @@ describe('a converted directory', () => {
   });
   afterEach(() => removeFolder(folder));
 
-  /** A directory with everything in it that a node puts there; returns what the store holds. */
+  /** Creates a directory with everything that a node stores. Returns a dump of the store. */
   async function make(storage: StorageName): Promise<string> {
     const opened = await openStorage(directory, { ...OPTIONS, storage });
     await fill(opened);
@@ -61,7 +61,7 @@ describe('a converted directory', () => {
       expect(await read(directory)).to.equal(before);
     });
 
-    it(`from ${from} to ${to}: has all that it had, under the same name, and nothing of the old store`, async () => {
+    it(`from ${from} to ${to}: keeps its data and store id, and no file of the old store`, async () => {
       const before = await make(from);
       const opened = await openings();
       const { groups, ...converted } = await convertDirectory(directory, to);
@@ -83,7 +83,7 @@ describe('a converted directory', () => {
       expect(await read(directory)).to.equal(before);
     });
 
-    it(`from ${from} to ${to}: is whole again, whenever the process was ended`, async function () {
+    it(`from ${from} to ${to}: recovers from a crash at any step`, async function () {
       this.timeout(300_000);
       const before = await make(from);
       const program = await quickProgram(new URL('children/convert.js', import.meta.url));
@@ -113,7 +113,7 @@ describe('a converted directory', () => {
     });
   }
 
-  it('is left alone where it is kept so already', async () => {
+  it('is unchanged if it already uses the target storage', async () => {
     const before = await make('wal');
     expect(await convertDirectory(directory, 'wal')).to.deep.equal({
       ...{ directory, from: 'wal', to: 'wal', groups: undefined },
@@ -121,7 +121,7 @@ describe('a converted directory', () => {
     expect(await read(directory)).to.equal(before);
   });
 
-  it('is refused while a node runs on it, and where there is no store', async () => {
+  it('is refused while a node runs on it, or if it has no store', async () => {
     await make('rocksdb');
     const storage = await openStorage(directory, OPTIONS);
     const refusal = await convertDirectory(directory, 'wal').catch((error: unknown) => error);

@@ -23,14 +23,14 @@ describe('opening a data directory', () => {
     return (await existingFormat(directory)).name;
   }
 
-  it('makes a new one by the storage of choice, or the usual one', async () => {
+  it('creates a new one with the chosen or the default storage', async () => {
     expect(await open('a')).to.equal(DEFAULT_STORAGE);
     for (const storage of STORAGE_NAMES) expect(await open(storage, storage)).to.equal(storage);
     await mkdir(path.join(folder, 'empty'));
     expect(await open('empty', 'rocksdb')).to.equal('rocksdb');
   });
 
-  it('opens an existing one as what it is, and refuses another storage', async () => {
+  it('detects the storage of an existing one, and refuses another storage', async () => {
     for (const [storage, other] of [STORAGE_NAMES, STORAGE_NAMES.toReversed()] as [StorageName, StorageName][]) {
       await open(storage, storage);
       expect(await open(storage)).to.equal(storage);
@@ -51,7 +51,7 @@ describe('opening a data directory', () => {
     expect(JSON.parse(stdout)).to.deep.equal([]);
   });
 
-  it('has RocksDB keep a new one where sockets cannot lock it, unless wal was asked for', async () => {
+  it('falls back to RocksDB without socket support, unless wal was requested', async () => {
     const child = fileURLToPath(new URL('children/no-sockets.js', import.meta.url));
     const make = async (name: string, storage: StorageName | '', code: string): Promise<string> => {
       const args = [child, path.join(folder, name), storage, code];
@@ -62,7 +62,7 @@ describe('opening a data directory', () => {
     expect(await make('c', '', 'EMFILE'), 'any other trouble is none of the file system').to.match(/EPERM: operation/);
   });
 
-  it('makes none where other things are, or where it may not', async () => {
+  it('creates no store among unrelated files, or if creation is not allowed', async () => {
     await writeFile(path.join(folder, 'notes.txt'), 'x');
     expect(await open('.').catch((error: unknown) => error)).to.be.instanceOf(StorageFormatError);
     const none = await openStorage(path.join(folder, 'none'), { create: false }).catch((error: unknown) => error);
@@ -70,7 +70,7 @@ describe('opening a data directory', () => {
     expect(await readdir(folder)).to.deep.equal(['notes.txt']);
   });
 
-  it('refuses one that has the stores of both', async () => {
+  it('refuses one that has the files of both storages', async () => {
     await open('both', 'wal');
     await writeFile(path.join(folder, 'both', 'STORE'), 'x');
     const refusal = await open('both').catch((error: unknown) => error);

@@ -4,7 +4,7 @@ import { BLOCK_BYTES } from '../src/file-bytes.js';
 import { fsPlace } from './support/place.js';
 
 const all = (): boolean => true;
-/** Only who adopts a snapshot asks for the realm, and for links. */
+/** Only adoption uses the realm and hard links. */
 const adoption = (title: string): boolean => title === 'adoption';
 const PLACES = [
   { where: 'a folder of its own', options: {}, concerns: all },

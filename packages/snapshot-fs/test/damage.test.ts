@@ -25,7 +25,7 @@ describe('the header of a snapshot file', () => {
     );
   });
 
-  it('says what it was made from, and any flipped bit is found', () => {
+  it('round-trips, and detects any flipped bit', () => {
     for (const whole of [true, false]) {
       const header = { whole, size: Number.MAX_SAFE_INTEGER, checksum: 0xffff_ffff };
       const bytes = encodeHeader(header);
@@ -69,16 +69,16 @@ describe('a snapshot file that is damaged', () => {
     await writeFile(file, content);
   }
 
-  it('a flipped bit of the content is found by whoever reads all of it, before the end', async () => {
+  it('a full read detects a flipped bit before the stream ends', async () => {
     const { tag } = await putSnapshot(store, bytes, snapshotName(1));
     await flip(await fileOf(), HEADER_BYTES + 70_000);
     const { message } = await refusal(getSnapshot(store, tag), 'CORRUPTION');
     expect(message).to.include(await fileOf());
-    // A range is the caller's to verify.
+    // The caller must verify a partial range.
     expect((await getSnapshot(store, tag, { from: 70_000, length: 1 }))[0]).to.equal((bytes[70_000] ?? 0) ^ 0x10);
   });
 
-  it('a header that is damaged, a file that is cut, emptied or longer is refused for every range', async () => {
+  it('a damaged header, or a truncated, empty or extended file, fails a read of any range', async () => {
     const damages: readonly ((file: string) => Promise<void>)[] = [
       (file) => flip(file, 17),
       (file) => flip(file, 0),
@@ -102,7 +102,7 @@ describe('a snapshot file that is damaged', () => {
     }
   });
 
-  it('a partial file that is not what its checkpoint says is begun anew', async () => {
+  it('a partial file that does not match its checkpoint is restarted', async () => {
     const damages: readonly ((file: string) => Promise<void>)[] = [
       (file) => flip(file, HEADER_BYTES + 300_000),
       (file) => flip(file, 20),
@@ -124,7 +124,7 @@ describe('a snapshot file that is damaged', () => {
     }
   });
 
-  it('a partial file that is longer than its checkpoint is cut back to it', async () => {
+  it('a partial file that is longer than its checkpoint is truncated to it', async () => {
     const writer = await store.create(SNAPSHOT_OWNER, snapshotName(1));
     await writer.write(bytes.subarray(0, 600_000));
     await writer.suspend();

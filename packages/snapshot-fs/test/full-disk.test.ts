@@ -26,7 +26,7 @@ describe('a disk that fills up', function () {
   });
   afterEach(() => folder.remove());
 
-  it('a disk that is really full: refused, and good again once there is room', async function () {
+  it('writes fail on a full disk, and succeed once there is space', async function () {
     const at = path.join(folder.path, 'disk');
     mkdirSync(at);
     if (spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=12m', 'lol-test', at]).status !== 0) {
@@ -46,7 +46,7 @@ describe('a disk that fills up', function () {
         expect(await listSnapshots(store), `after ${end}`).to.have.length(1);
         expect((await getSnapshot(store, tag)).equals(kept)).to.equal(true);
       }
-      // The room of what was given up is there again.
+      // The space of the aborted snapshot is free again.
       await putSnapshot(store, pattern(5 * MIB), snapshotName(3));
       await store.delete(SNAPSHOT_OWNER, tag);
       await putSnapshot(store, pattern(5 * MIB), snapshotName(4));
@@ -65,7 +65,7 @@ describe('a disk that fills up', function () {
     await store.close();
   });
 
-  it('a reserve is left: at the beginning, and as it goes on', async () => {
+  it('the reserve is checked at the start and while writing', async () => {
     let free = 100 * MIB;
     const fs = { ...nodeFileSystem, freeBytes: async () => free };
     const store = new FsSnapshots(folder.path, { reserveBytes: 50 * MIB }, fs);
@@ -78,7 +78,7 @@ describe('a disk that fills up', function () {
     free = 49 * MIB;
     await refusal(store.create(SNAPSHOT_OWNER, snapshotName(1)), 'STORAGE_FULL');
     await refusal(store.create(SNAPSHOT_OWNER, snapshotName(2)), 'STORAGE_FULL');
-    // What was written is not lost: nothing of it failed.
+    // No write failed, so the written bytes are kept.
     free = 100 * MIB;
     const again = await store.create(SNAPSHOT_OWNER, snapshotName(1));
     expect(again.offset).to.be.greaterThan(8 * MIB - 1);

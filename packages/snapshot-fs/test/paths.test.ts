@@ -42,7 +42,7 @@ describe('paths', () => {
     await writer.abort();
   });
 
-  it('nothing is made before it is needed, and a folder is made with all that it lies in', async () => {
+  it('the folder and its parents are created on first use', async () => {
     const deep = path.join(folder.path, 'a', 'b', 'c');
     const other = new FsSnapshots(deep, { reserveBytes: 0 });
     expect(await listSnapshots(other)).to.deep.equal([]);
@@ -51,14 +51,14 @@ describe('paths', () => {
     expect(await readdir(folder.path)).not.to.include('a');
     await putSnapshot(other, pattern(10), snapshotName(1));
     expect(await listSnapshots(other)).to.have.length(1);
-    // Somebody removes it all: it is made again.
+    // A removed folder is created again.
     await rm(deep, { recursive: true });
     await putSnapshot(other, pattern(10), snapshotName(2));
     expect(await listSnapshots(other)).to.have.length(1);
     await other.close();
   });
 
-  it('names that differ in the case of letters do not meet, whatever the file system', async () => {
+  it('ids that differ only in case do not collide on any file system', async () => {
     const owners = ['a', 'A', 'aA', 'Aa', 'con', 'CON', 'Con', 'nul', 'com1', 'a_', 'a-'].map((id) => ({
       ...SNAPSHOT_OWNER,
       node: nodeId(id),
@@ -73,7 +73,7 @@ describe('paths', () => {
     }
   });
 
-  it('what others have put into the folder is neither listed nor harmed', async () => {
+  it('unrelated files in the folder are neither listed nor changed', async () => {
     const { tag } = await putSnapshot(store, pattern(10), snapshotName(1));
     const foreign = ['lost+found', '.nfs0001', 'notes.txt', '7-2-short', `7-2-${'0'.repeat(32)}.bak`];
     for (const name of foreign) await writeFile(path.join(home(SNAPSHOT_OWNER), name), 'x');
@@ -91,7 +91,7 @@ describe('paths', () => {
     expect(await readdir(outside())).to.deep.equal([SNAPSHOT_OWNER.cluster]);
   });
 
-  it('a link on the way is never followed', async () => {
+  it('a symbolic link in the path is never followed', async () => {
     const { tag } = await putSnapshot(store, pattern(10), snapshotName(1));
     const at = [
       inside(SNAPSHOT_OWNER.cluster),
@@ -114,7 +114,7 @@ describe('paths', () => {
         expect(message).to.match(/symbolic link/);
         expect(retryable).to.equal(false);
       }
-      // A store that has not been there before neither.
+      // A fresh store does not follow it either.
       const fresh = new FsSnapshots(inside(), { reserveBytes: 0 });
       await refusal(fresh.create(SNAPSHOT_OWNER, snapshotName(2)), 'SNAPSHOT_STORE');
       await fresh.close();
@@ -124,7 +124,7 @@ describe('paths', () => {
     expect((await getSnapshot(store, tag)).length).to.equal(10);
   });
 
-  it('a link in the place of a file is not followed', async () => {
+  it('a symbolic link instead of a file is not followed', async () => {
     const secret = path.join(outside(), 'secret');
     await writeFile(secret, 'secret');
     await putSnapshot(store, pattern(10), snapshotName(9));
@@ -142,7 +142,7 @@ describe('paths', () => {
     expect(await readdir(home(SNAPSHOT_OWNER))).to.have.length(1);
   });
 
-  it('a file in the way of a directory, and the reverse, are named', async () => {
+  it('a file instead of a directory, or the reverse, is reported', async () => {
     await mkdir(path.dirname(home(SNAPSHOT_OWNER)), { recursive: true });
     await writeFile(home(SNAPSHOT_OWNER), 'in the way');
     const { message } = await refusal(store.create(SNAPSHOT_OWNER, snapshotName(1)), 'SNAPSHOT_STORE');
@@ -154,7 +154,7 @@ describe('paths', () => {
     );
   });
 
-  it('adoption makes a second name for the same bytes', async () => {
+  it('adoption creates a hard link', async () => {
     const { tag } = await putSnapshot(store, pattern(100), snapshotName(1));
     await store.adopt(SNAPSHOT_PEER, snapshotName(2), tag);
     const [from, to] = [
@@ -165,7 +165,7 @@ describe('paths', () => {
     expect((await lstat(to)).isFile()).to.equal(true);
   });
 
-  it('options that are none are refused', () => {
+  it('invalid options are refused', () => {
     expect(() => new FsSnapshots('')).to.throw(InvalidArgumentError);
     expect(() => new FsSnapshots('x', { shared: '' })).to.throw(InvalidArgumentError);
     for (const reserveBytes of [-1, 0.5, Number.NaN]) {

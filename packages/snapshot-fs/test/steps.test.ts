@@ -23,7 +23,7 @@ import { expectSound, storeOf, story, type Said } from './support/story.js';
 
 const CHANGES = ['mkdir', 'open', 'write', 'truncate', 'datasync', 'sync', 'syncDirectory', 'rename', 'link', 'unlink'];
 
-describe('every step', function () {
+describe('faults at every system call', function () {
   this.timeout(300_000);
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let round = 0;
@@ -33,7 +33,7 @@ describe('every step', function () {
   });
   afterEach(() => folder.remove());
 
-  /** The calls to the system that the story makes, in order. */
+  /** The scenario's system calls, in order. */
   async function record(): Promise<SystemCall[]> {
     const calls: SystemCall[] = [];
     const store = storeOf(
@@ -45,14 +45,14 @@ describe('every step', function () {
     return calls;
   }
 
-  /** The numbers of all calls, but for those between others of their kind on one file. */
+  /** The numbers of all calls, except those in the middle of a run of one kind on one file. */
   async function steps(): Promise<number[]> {
     const calls = await record();
     const same = (i: number, j: number) => calls[i]?.name === calls[j]?.name && calls[i]?.file === calls[j]?.file;
     return calls.flatMap((_, i) => (same(i, i - 1) && same(i, i + 1) && same(i, i + 2) ? [] : [i + 1]));
   }
 
-  it('the process ends before it', async () => {
+  it('the store recovers from a crash before any call', async () => {
     const numbers = await steps();
     expect(numbers).to.have.length.greaterThan(50);
     for (const step of numbers) {
@@ -93,7 +93,7 @@ describe('every step', function () {
     }
   });
 
-  it('it fails: the caller is told, and nothing half is whole', async () => {
+  it('a failed call is reported, and no incomplete snapshot appears as committed', async () => {
     const numbers = await steps();
     for (const code of ['EIO', 'ENOSPC']) {
       for (const step of numbers) {
@@ -119,7 +119,7 @@ describe('every step', function () {
     }
   });
 
-  it('a commit is confirmed after the file, its name, and every directory on the way are synced', async () => {
+  it('a commit resolves after the file, its name and every parent directory are synced', async () => {
     const at = path.join(place(), 'new', 'folder');
     const calls: string[] = [];
     const relative = (file: string) => path.relative(folder.path, file);
@@ -143,7 +143,7 @@ describe('every step', function () {
     }
     expect(calls.at(-1)).to.equal(`syncDirectory ${home}`);
 
-    // Directories that another process has made are synced too: it may have ended before it could.
+    // Directories that another process created are synced too, because it may have crashed first.
     calls.length = 0;
     const next = storeOf(
       at,
@@ -162,7 +162,7 @@ describe('every step', function () {
     await next.close();
   });
 
-  it('nobody goes on with what failed to sync, for the system may have given it up', async () => {
+  it('a file whose sync failed is not resumed, because the kernel may have dropped its data', async () => {
     let isBroken = true;
     const fs = watched(nodeFileSystem, ({ name }) => {
       if (isBroken && (name === 'datasync' || name === 'sync')) throw Object.assign(new Error('EIO'), { code: 'EIO' });
@@ -185,7 +185,7 @@ describe('every step', function () {
     await store.close();
   });
 
-  it('a commit that is cut by its signal before the name is given can be gone on with', async () => {
+  it('a commit that is aborted before the rename can be resumed', async () => {
     const controller = new AbortController();
     const fs = watched(nodeFileSystem, ({ name }) => {
       if (name === 'sync') controller.abort();
@@ -203,7 +203,7 @@ describe('every step', function () {
     await store.close();
   });
 
-  it('without links, a copy that is damaged on the way is refused and leaves nothing', async () => {
+  it('without hard links, a damaged copy is refused and leaves no file', async () => {
     const at = place();
     const fs: FileSystem = {
       ...nodeFileSystem,

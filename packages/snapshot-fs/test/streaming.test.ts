@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { temporaryFolder } from './support/folder.js';
 import type { Gauged } from '@lolraft/raft-testkit';
 
-/** Of what the process may need, a store that kept it all would need more. For a soak: `LOL_SNAPSHOT_MIB=2048`. */
+/** Large enough that buffering it all would exceed the memory limit. For a soak: `LOL_SNAPSHOT_MIB=2048`. */
 const MEBIBYTES = Number(process.env['LOL_SNAPSHOT_MIB'] ?? 192);
 const child = fileURLToPath(new URL('./children/stream.js', import.meta.url));
 

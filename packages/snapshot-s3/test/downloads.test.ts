@@ -23,7 +23,7 @@ for (const server of servers()) {
     const nextName = () => snapshotName(++names);
     const bytes = pattern(3 * MIB, 5);
 
-    it('a body that is cut goes on where it was cut, with the same object', async () => {
+    it('an interrupted download resumes at the same offset of the same object', async () => {
       const { proxy, store } = world();
       const s3 = store();
       const { tag } = await putSnapshot(s3, bytes, nextName());
@@ -47,7 +47,7 @@ for (const server of servers()) {
       }
     });
 
-    it('one that is cut over and over without a byte is given up', async () => {
+    it('a download fails after repeated interruptions without progress', async () => {
       const { proxy, store } = world();
       const s3 = store({ maxResumes: 2 });
       const { tag } = await putSnapshot(s3, bytes, nextName());
@@ -57,11 +57,11 @@ for (const server of servers()) {
       const { message, retryable } = await refusal(getSnapshot(s3, tag), 'SNAPSHOT_STORE');
       expect(retryable).to.equal(true);
       expect(message).to.include(world().bucket);
-      // The first, and after it three without a byte.
+      // The first request, then three without progress.
       expect(proxy.count('GetObject')).to.be.within(3, 4);
     });
 
-    it('errors before the first byte: tried again, then told', async () => {
+    it('errors before the first byte are retried, then reported', async () => {
       const { proxy, store } = world();
       const s3 = store({ maxResumes: 1 });
       const { tag } = await putSnapshot(s3, bytes, nextName());
@@ -77,7 +77,7 @@ for (const server of servers()) {
       expect(proxy.count('GetObject')).to.equal(1);
     });
 
-    it('an object that is gone, or has become another, in the middle', async () => {
+    it('a download fails if the object is deleted or replaced meanwhile', async () => {
       const { proxy, store, direct, bucket } = world();
       const s3 = store();
       for (const change of ['delete', 'replace'] as const) {
@@ -103,7 +103,7 @@ for (const server of servers()) {
       }
     });
 
-    // The signature covers the headers: only a server that does not verify it lets the proxy take them away.
+    // The signature covers the headers, so the proxy can remove them only if the server does not verify it.
     itWhere(
       !server.isReal,
       'a server that does not heed If-Match gives no other object’s bytes, and no early end',
@@ -143,7 +143,7 @@ for (const server of servers()) {
       }
     });
 
-    it('a server that never answers: the time limit, the signal and close end every call', async () => {
+    it('if the server never responds, the timeout, the signal and close end every call', async () => {
       const { proxy, store } = world();
       const { tag } = await putSnapshot(store(), bytes, nextName());
       proxy.fault = () => ({ kind: 'hang' });
@@ -188,7 +188,7 @@ for (const server of servers()) {
           })(),
           end,
         );
-        // Everything has come that will: the next step hangs.
+        // Wait for all bytes before the stall, so that the next read hangs.
         while (read < 100_000) await new Promise((resolve) => setTimeout(resolve, 5));
         if (end === 'ABORTED') controller.abort();
         else await s3.close();
@@ -196,11 +196,11 @@ for (const server of servers()) {
       }
     });
 
-    it('a reader that leaves ends its connection', async () => {
+    it('a reader that stops early releases its connection', async () => {
       const { store } = world();
       const s3 = store();
       const { tag } = await putSnapshot(s3, bytes, nextName());
-      // More than a client has sockets, so that one that stays open would be missed.
+      // More reads than the client has sockets, so that a leak would exhaust them.
       for (let i = 0; i < 60; i++) for await (const _ of s3.open(tag)) break;
       expect((await getSnapshot(s3, tag)).equals(bytes)).to.equal(true);
       await refusal(getSnapshot(s3, snapshotTag(SNAPSHOT_OWNER, nextName())), 'SNAPSHOT_NOT_FOUND');

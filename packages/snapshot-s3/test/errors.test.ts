@@ -22,7 +22,7 @@ describe('errors of S3', function () {
   this.timeout(300_000);
   const world = proxied(fauxqs());
 
-  it('each kind is what it is, and says whether a retry may help', async () => {
+  it('each kind is classified, and says whether a retry may help', async () => {
     const { proxy, store } = world();
     const s3 = store({ maxResumes: 0, client: { ...clientConfig(proxy.endpoint), maxAttempts: 1 } });
     const cases: readonly (readonly [number, string, ErrorCode, boolean])[] = [
@@ -54,7 +54,7 @@ describe('errors of S3', function () {
     }
   });
 
-  it('what is wrong is told also where the first answer may not say it, since it is one to HEAD', async () => {
+  it('the cause is reported even if a HEAD response omits it', async () => {
     const { proxy, store } = world();
     const s3 = store({ client: { ...clientConfig(proxy.endpoint), maxAttempts: 1 } });
     for (const [status, code, isRetryable] of [
@@ -90,7 +90,7 @@ describe('errors of S3', function () {
     }
   });
 
-  it('nobody there, and no bucket', async () => {
+  it('an unreachable server and a missing bucket are reported', async () => {
     const { store } = world();
     const free = createServer();
     await new Promise<void>((resolve) => free.listen(0, '127.0.0.1', resolve));
@@ -108,7 +108,7 @@ describe('errors of S3', function () {
     }
   });
 
-  it('options that are none are refused', () => {
+  it('invalid options are refused', () => {
     const good: S3SnapshotsOptions = { bucket: 'b', client: clientConfig('http://127.0.0.1:1') };
     const bad: readonly Partial<S3SnapshotsOptions>[] = [
       { bucket: '' },
@@ -131,7 +131,7 @@ describe('errors of S3', function () {
     }
   });
 
-  it('a realm is the server, bucket and prefix, or what it is said to be', () => {
+  it('the realm defaults to the server, bucket and prefix, and can be overridden', () => {
     const client = clientConfig('https://s3.example.org/');
     const realm = (options: Partial<S3SnapshotsOptions>) => new S3Snapshots({ bucket: 'b', client, ...options }).realm;
     expect(realm({})).to.equal('s3:s3.example.org/b/');
@@ -144,7 +144,7 @@ describe('errors of S3', function () {
     ready.destroy();
   });
 
-  it('a client that is handed over stays its owner’s', async () => {
+  it('a client that the caller passed in is not destroyed', async () => {
     const { proxy, bucket } = world();
     const client = new S3Client(clientConfig(proxy.endpoint));
     const first = new S3Snapshots({ bucket, prefix: 'p', client });

@@ -28,7 +28,7 @@ describe(`one bucket of two clusters of three nodes, on ${server.name}`, functio
     })),
   );
 
-  it('each sees, adopts and deletes what is its own, and nobody else’s', async () => {
+  it('each node lists, adopts and deletes only its own snapshots', async () => {
     const { store } = world();
     const stores = members.map(() => store());
     const saved: SavedSnapshot[] = [];
@@ -37,7 +37,7 @@ describe(`one bucket of two clusters of three nodes, on ${server.name}`, functio
       if (s3 !== undefined) saved.push(await putSnapshot(s3, bytes, snapshotName(1), owner));
     }
     expect(new Set(stores.map(({ realm }) => realm)).size, 'realms').to.equal(1);
-    // A follower of each cluster takes over what its leader has, and collects what it does not need any more.
+    // A follower of each cluster adopts its leader's snapshot, and deletes its obsolete ones.
     for (const offset of [0, 3]) {
       const [leader, follower] = [offset, offset + 1];
       const [source, own] = [saved[leader], saved[follower]];
@@ -59,7 +59,7 @@ describe(`one bucket of two clusters of three nodes, on ${server.name}`, functio
       expect(listed.map((each) => [Buffer.from(each.tag).toString(), each.size, each.partial])).to.deep.equal([
         [Buffer.from(tag).toString(), size, false],
       ]);
-      // By another node's store too.
+      // Another node's store can read it too.
       expect((await getSnapshot(stores[(i + 1) % stores.length] ?? s3, tag)).length).to.equal(size);
     }
   });

@@ -8,7 +8,7 @@ import type { Gauged } from '@lolraft/raft-testkit';
 import { removeBucket } from './support/place.js';
 import { newBucket, strictest } from './support/servers.js';
 
-/** Of what the process may need, a store that kept it all would need more. For a soak: `LOL_SNAPSHOT_MIB=2048`. */
+/** Large enough that buffering it all would exceed the memory limit. For a soak: `LOL_SNAPSHOT_MIB=2048`. */
 const MEBIBYTES = Number(process.env['LOL_SNAPSHOT_MIB'] ?? 192);
 const child = fileURLToPath(new URL('./children/stream.js', import.meta.url));
 
@@ -27,7 +27,7 @@ describe(`a large resource, on ${server.name}`, function () {
     place = await newBucket(server);
   });
 
-  it('goes up and comes down in little memory, without a stall', async () => {
+  it('is uploaded and downloaded in little memory, without a stall', async () => {
     const args = [child, server.endpoint(), place?.bucket ?? '', String(MEBIBYTES)];
     const { stdout } = await promisify(execFile)(process.execPath, args);
     const { grownBytes, stallMs } = JSON.parse(stdout) as Gauged;

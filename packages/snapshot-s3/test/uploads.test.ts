@@ -40,7 +40,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     return (seen: Seen) => seen.action === action && left-- > 0;
   };
 
-  it('are begun for the checksums that the client adds, where it does', async () => {
+  it('declare the checksum algorithm if the client adds checksums', async () => {
     const { proxy, store } = world();
     const client = { ...clientConfig(proxy.endpoint), requestChecksumCalculation: 'WHEN_SUPPORTED' as const };
     await putSnapshot(store({ client }), large, nextName());
@@ -51,7 +51,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(had('UploadPart', 'x-amz-checksum-crc32')).to.deep.equal([true, true, true, false, false, false]);
   });
 
-  it('are not announced: many servers and proxies never say that the body may come', async () => {
+  it('send no Expect header, because many servers and proxies never send 100 Continue', async () => {
     const { proxy, store } = world();
     const s3 = store();
     await putSnapshot(s3, large, nextName());
@@ -60,7 +60,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     for (const { action, headers } of proxy.seen) expect(headers.expect, action).to.equal(undefined);
   });
 
-  it('are there where the server was slower to put them together than anybody waited', async () => {
+  it('succeed if the server completes them after the client has timed out', async () => {
     const { proxy, store } = world();
     proxy.fault = (seen) => (seen.action === 'CompleteMultipartUpload' ? { kind: 'stall', afterBytes: 0 } : undefined);
     const s3 = store({ finishTimeoutMs: 2_000 });
@@ -68,7 +68,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(await getSnapshot(s3, tag)).to.deep.equal(large);
   });
 
-  it('a small one is one request, a large one its parts', async () => {
+  it('a small snapshot takes one request, and a large one is sent in parts', async () => {
     const { proxy, store } = world();
     const s3 = store();
     await putSnapshot(s3, small, nextName());
@@ -83,7 +83,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     }
   });
 
-  it('what fails for a while is tried again: 500, SlowDown, cut connections', async () => {
+  it('transient failures are retried: 500, SlowDown, connection resets', async () => {
     const { proxy, store } = world();
     const s3 = store();
     for (const [action, bytes] of [
@@ -107,7 +107,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(await leaked()).to.equal(0);
   });
 
-  it('what fails for good is told, with the bucket, the key and the request id, and leaves no parts', async () => {
+  it('a permanent failure is reported with the bucket, key and request id, and leaves no parts', async () => {
     const { proxy, store, bucket } = world();
     const s3 = store({ client: { ...clientConfig(proxy.endpoint), maxAttempts: 1 } });
     for (const action of ['PutObject', 'CreateMultipartUpload', 'UploadPart', 'CompleteMultipartUpload']) {
@@ -130,7 +130,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     }
   });
 
-  it('a part in the middle that fails ends the writing, not the process', async () => {
+  it('a failed part fails the writer without crashing the process', async () => {
     const { proxy, store } = world();
     const s3 = store();
     proxy.fault = ({ action, query }) =>
@@ -148,7 +148,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(await leaked()).to.equal(0);
   });
 
-  it('an answer that is lost: what was done is done, and known', async () => {
+  it('a commit succeeds even if its response is lost', async () => {
     const { proxy, store } = world();
     const s3 = store();
     for (const action of ['PutObject', 'UploadPart', 'CompleteMultipartUpload']) {
@@ -164,7 +164,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(await leaked()).to.equal(0);
   });
 
-  it('a server that does not list or know uploads that were not finished is no hindrance', async () => {
+  it('a server need not list or know unfinished uploads', async () => {
     const { proxy, store } = world();
     proxy.fault = ({ action }) =>
       action === 'ListMultipartUploads' ? { kind: 'answer', status: 501, code: 'NotImplemented' } : undefined;
@@ -179,7 +179,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     { kind: 'answer', status: 400, code: 'InvalidArgument' },
   ] as const;
 
-  it('a server that refuses conditions is asked for none any more', async () => {
+  it('conditional headers are dropped once the server rejects them', async () => {
     const { proxy, store } = world();
     for (const refused of REFUSALS) {
       proxy.reset();
@@ -193,7 +193,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     }
   });
 
-  it('a server that takes no condition for copies copies without one', async () => {
+  it('a copy is unconditional if the server rejects the condition', async () => {
     const { proxy, store } = world();
     const conditional = (): number =>
       proxy.seen.filter(({ headers }) => headers['x-amz-copy-source-if-match'] !== undefined).length;
@@ -214,7 +214,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
       }
   });
 
-  it('a server that copies no parts copies the whole; one that copies nothing says so for good', async () => {
+  it('a copy falls back to one request, and fails permanently if the server cannot copy', async () => {
     const { proxy, store } = world();
     const s3 = store({ copyPartBytes: PART_BYTES });
     const { tag } = await putSnapshot(s3, large, nextName());
@@ -250,7 +250,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
 
   itWhere(server.isReal, 'bytes that change on the way are refused by the server', async () => {
     const { proxy, store } = world();
-    // The signature covers the body over plain HTTP: what is to be seen here is that nothing wrong is kept.
+    // Over plain HTTP the signature covers the body. This checks only that no corrupt data is stored.
     const s3 = store();
     for (const action of ['PutObject', 'UploadPart']) {
       const hit = first(action);
@@ -289,10 +289,10 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     },
   );
 
-  it('storage class and encryption are asked for on every way that makes an object', async () => {
+  it('every request that creates an object sets the storage class and encryption', async () => {
     const { proxy, store } = world();
     const s3 = store({ storageClass: 'STANDARD', encryption: { type: 'AES256' } });
-    // Ceph wants a key management service for it: only the requests matter.
+    // Ceph needs a key management service for encryption, so check only the requests.
     proxy.fault = ({ headers }) =>
       headers['x-amz-server-side-encryption'] === undefined
         ? undefined

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { MemoryGroup } from '../src/memory-group.js';
 
 describe('a group in memory', () => {
-  it('rule 16: an entry that has changed in memory is found out when it is read', () => {
+  it('rule 16: a read detects an entry that was corrupted in memory', () => {
     const id = groupId('g');
     const group = new MemoryGroup(id);
     const configuration = {
@@ -22,7 +22,7 @@ describe('a group in memory', () => {
       entries: [EntryBatch.pack(1, 1, 0, [{ kind: EntryKind.Command, session: 0, sequence: 0, payload }])],
     };
     group.apply(write, group.plan(write));
-    // Within the store these are its own bytes: so a stray write could reach them.
+    // This is a view of the store's own bytes, so a stray write can corrupt them.
     const [own] = group.read(1, 1, 1000);
     own?.payload(1).set([9]);
     expect(() => group.read(1, 1, 1000))

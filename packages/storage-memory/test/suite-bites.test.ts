@@ -11,7 +11,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { MemoryStorage } from '../src/index.js';
 
-/** A sound storage, for one fault each to be put into. */
+/** A correct storage, into which each test injects one fault. */
 class Wrapped implements RaftStorage {
   readonly inner = new MemoryStorage();
   readonly capabilities = { durable: false };
@@ -35,7 +35,7 @@ class Wrapped implements RaftStorage {
   }
 }
 
-/** Changes what `load` says of each group. */
+/** Changes each group that `load` returns. */
 function loading(change: (group: StoredState['groups'][number]) => object): () => RaftStorage {
   return () =>
     new (class extends Wrapped {
@@ -46,7 +46,7 @@ function loading(change: (group: StoredState['groups'][number]) => object): () =
     })();
 }
 
-/** Passes on a changed write. */
+/** Changes each write before forwarding it. */
 function writing(change: (write: GroupWrite) => GroupWrite): () => RaftStorage {
   return () =>
     new (class extends Wrapped {

@@ -6,9 +6,9 @@ import { type Opened, DamagedStore, openAndDump, spread } from './support/damage
 
 const PAGE = 4096;
 
-/** Mocha's default would be short for hundreds of openings on a busy machine. */
+/** Opening hundreds of stores on a busy machine can exceed mocha's default timeout. */
 
-describe('a damaged directory opens whole, or not at all', function () {
+describe('a damaged directory opens with all its data or not at all', function () {
   let store: DamagedStore;
   before(async () => {
     store = await DamagedStore.make();
@@ -34,7 +34,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     expectRefusal(await store.openWith('STORE', () => undefined), 'missing');
   });
 
-  it('the hard state file: one copy of anything, and nothing is lost', async () => {
+  it('the hard state file: damage to one copy loses nothing', async () => {
     for (let page = 0; page < 6; page++) {
       for (const offset of [0, 4, 5, 9, 15, 20, 31, 60, 100, 255]) {
         const opened = await store.flip('hardstate', page * PAGE + offset);
@@ -45,7 +45,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     }
   });
 
-  it('the hard state file: what was damaged is whole again after the next start', async () => {
+  it('the hard state file: the next start repairs a damaged copy', async () => {
     const copy = await store.copy();
     const file = path.join(copy, 'hardstate');
     // The first start raises bounds, and so writes every slot; the others write nothing unless they repair.
@@ -57,7 +57,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     }
   });
 
-  it('the hard state file: both copies of anything, and it is refused', async () => {
+  it('the hard state file: damage to both copies is refused', async () => {
     for (const pair of [0, 1, 2]) {
       const both = (damage: (page: Buffer) => void) =>
         store.openWith('hardstate', (bytes) => {
@@ -74,7 +74,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     expectRefusal(await store.openWith('hardstate', () => undefined), 'missing');
   });
 
-  it('the write-ahead log: a flipped byte before its last record is found out', async () => {
+  it('the write-ahead log: a flipped byte before its last record is detected', async () => {
     const [file = ''] = await store.files(/\d\.log$/);
     const { last, length } = await lastRecord(file);
     for (const offset of spread(100, last))
@@ -83,7 +83,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     expectRefusal(zeroed, 'a page of zeros');
   });
 
-  it('the write-ahead log: a loss of power may have torn its last record, and only it is cut', async () => {
+  it('the write-ahead log: after a power loss, only a torn last record is discarded', async () => {
     const [file = ''] = await store.files(/\d\.log$/);
     const { last, length } = await lastRecord(file);
     const before = withHardStateOf(store.states.at(-2) ?? '', store.last);
@@ -95,7 +95,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     }
   });
 
-  it('the write-ahead log: the end of a process tears no record, so one that is damaged was acknowledged', async function () {
+  it('the write-ahead log: without a reboot, a damaged last record counts as acknowledged', async function () {
     if (process.platform !== 'linux') this.skip();
     const [file = ''] = await store.files(/\d\.log$/);
     const { last, length } = await lastRecord(file);
@@ -106,7 +106,7 @@ describe('a damaged directory opens whole, or not at all', function () {
       if (offset % PAGE !== 0 && offset !== last + 7) expectRefusal(torn, `cut at ${offset}`);
     }
     expectRefusal(await store.openWith(file, (bytes) => bytes.fill(0, last)), 'zeros');
-    // What the end of a process does leave: a record of which whole pages were written, or the header alone.
+    // A killed process can leave a record that ends at a page boundary, or only its header.
     const before = withHardStateOf(store.states.at(-2) ?? '', store.last);
     // The first fragment of a record that does not fit into its block fills it.
     const long = Buffer.alloc(32_768 - (length % 32_768), 2);
@@ -134,7 +134,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     }
   });
 
-  it('RocksDB’s own records of its files', async () => {
+  it('RocksDB’s metadata files', async () => {
     const files = await store.files(/CURRENT|MANIFEST/);
     expect(files).to.have.length(2);
     for (const file of files) {
@@ -173,7 +173,7 @@ function roundUp(length: number): number {
   return Math.ceil(length / PAGE) * PAGE;
 }
 
-/** A state with the hard states of a later one: those are written ahead. */
+/** A state with the hard states of a later one, which are written first. */
 function withHardStateOf(state: string, later: string): string {
   const parts = JSON.parse(state) as { hardState?: unknown }[];
   const ahead = JSON.parse(later) as { hardState?: unknown }[];

@@ -5,8 +5,8 @@ import { ALL_KEYS } from '../src/log/keys.js';
 import { Database } from '../src/native/database.js';
 import { temporaryFolder } from './support/folder.js';
 
-/** Each of these would end the process, or corrupt it, without the counting. */
-describe('the door to RocksDB', () => {
+/** Without the count of pending calls, each of these would crash or corrupt the process. */
+describe('the RocksDB wrapper', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   beforeEach(async () => {
     folder = await temporaryFolder();
@@ -20,7 +20,7 @@ describe('the door to RocksDB', () => {
       Array.from({ length: count }, (_, i) => ({ type: 'put', key: key(i), value: Buffer.alloc(bytes, i) })),
     );
 
-  it('close waits for everything that is under way, and nothing follows it', async () => {
+  it('close waits for pending calls, and rejects later ones', async () => {
     const database = await open();
     await fill(database, 500);
     const gets = Array.from({ length: 50 }, (_, i) => database.get(key(i)));
@@ -41,7 +41,7 @@ describe('the door to RocksDB', () => {
     await again.close();
   });
 
-  it('a walk that is left early holds nothing up', async () => {
+  it('a scan that stops early does not block close', async () => {
     const database = await open();
     await fill(database, 3000, 1000);
     for await (const page of database.scan(ALL_KEYS.gte, ALL_KEYS.lt)) {
@@ -51,7 +51,7 @@ describe('the door to RocksDB', () => {
     await database.close();
   });
 
-  it('a walk goes in pages, in order, within its range', async () => {
+  it('a scan returns its range in order, in pages', async () => {
     const database = await open();
     await fill(database, 2500);
     const found: string[] = [];
@@ -61,7 +61,7 @@ describe('the door to RocksDB', () => {
     await database.close();
   });
 
-  it('a second opening is refused, harms the first one in nothing, and is not used', async () => {
+  it('a second open is refused, and does not affect the first', async () => {
     const database = await open();
     for (let i = 0; i < 5; i++) await refusal(open(), 'STORAGE_LOCKED');
     await fill(database, 10);

@@ -27,7 +27,7 @@ describe('a sync that fails in the background', () => {
     await folder.remove();
   });
 
-  /** A store whose bounds are being raised, by a sync that is held; `fail` ends it with an error. */
+  /** A store whose sync of raised bounds is blocked. `fail` makes that sync fail. */
   async function failing(): Promise<{ storage: RocksStorage; fail: () => void }> {
     const storage = await RocksStorage.open(path.join(folder.path, 'data'), { boundIntervalMs: 1, reserveBytes: 0 });
     await storage.write([founding(A)]);
@@ -56,7 +56,7 @@ describe('a sync that fails in the background', () => {
       (error: unknown) => error,
     );
 
-  it('is not followed by a vote that counts, though the next sync succeeds', async () => {
+  it('fails later votes, even if the next sync succeeds', async () => {
     const { storage, fail } = await failing();
     const vote = endOf(storage.write([{ group: A, hardState: { term: 9, votedFor: N2 } }]));
     fail();

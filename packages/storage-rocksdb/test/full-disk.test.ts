@@ -43,7 +43,7 @@ describe('a disk that fills up', function () {
     }
   }
 
-  it('below the reserve, entries are refused and everything else goes on', async () => {
+  it('below the reserve, entries are refused and other writes continue', async () => {
     let storage = await open();
     await storage.write([founding(A), founding(AB)]);
     await storage.write([{ group: A, entries: [entries(1, 30)] }]);
@@ -78,7 +78,7 @@ describe('a disk that fills up', function () {
     await storage.close();
   });
 
-  it('space that compaction gave back is used again', async function () {
+  it('space freed by compaction is reused', async function () {
     disk = mountSmallDisk(path.dirname(directory), 64);
     if (disk === undefined) {
       console.log('      skipped: this process may not mount a file system');
@@ -91,7 +91,7 @@ describe('a disk that fills up', function () {
     const filled = last;
     let compacted = last;
     await storage.write([snapshotAt(A, last, 1, last)]);
-    // More than the disk has held so far. The space comes back in the background: a caller that is refused tries again.
+    // Write more than the disk holds. Space is reclaimed in the background, so a refused write is retried.
     while (last < 2.5 * filled) {
       try {
         await storage.write([{ group: A, entries: [entries(last + 1, 10, 1, 10_000)] }]);
@@ -105,7 +105,7 @@ describe('a disk that fills up', function () {
     await storage.close();
   });
 
-  it('where the disk is really full the store stops, and starts again with all that it acknowledged', async function () {
+  it('if the disk is completely full, the store stops, and restarts with all acknowledged writes', async function () {
     disk = mountSmallDisk(path.dirname(directory), 24);
     if (disk === undefined) {
       console.log('      skipped: this process may not mount a file system');
@@ -114,7 +114,7 @@ describe('a disk that fills up', function () {
     const storage = await open({ writeBufferBytes: 64 * MIB });
     await storage.write([founding(A)]);
     await storage.write([{ group: A, entries: [entries(1, 10, 1, 10_000)] }]);
-    // Behind the back of the store, which asks for the free space about once a second.
+    // Fill the disk unnoticed: the store checks the free space only about once a second.
     const filler = path.join(path.dirname(directory), 'filler');
     await writeFile(filler, Buffer.alloc(24 * MIB)).catch(() => undefined);
     const last = 10;
@@ -136,7 +136,7 @@ describe('a disk that fills up', function () {
     await again.close();
   });
 
-  it('a write that fails poisons the store, and costs nothing that was acknowledged', async function () {
+  it('a failed write poisons the store, and loses no acknowledged write', async function () {
     if (process.platform === 'win32') this.skip();
     // No file may grow beyond 4 MiB; the signal that would end the process is ignored.
     const script = `trap '' XFSZ; ulimit -f 8192; exec "$0" "$@"`;
@@ -184,7 +184,7 @@ describe('a disk that fills up', function () {
 async function sizeOf(folder: string): Promise<number> {
   let sum = 0;
   for (const name of await readdir(folder)) {
-    // A file may go while this looks.
+    // A file may be deleted meanwhile.
     sum += await stat(path.join(folder, name)).then(
       ({ size }) => size,
       () => 0,

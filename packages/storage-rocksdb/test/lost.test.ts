@@ -14,7 +14,7 @@ import { QUIET } from './support/damaged-store.js';
 import { copyFolder, temporaryFolder } from './support/folder.js';
 import { A, AB, entries, founding, N1, snapshotAt } from './support/sample.js';
 
-/** Everything that can be missing although every byte that is there is sound. */
+/** Cases in which data is missing although every remaining byte is valid. */
 describe('a store that has lost what it acknowledged', function () {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory: string;
@@ -26,7 +26,7 @@ describe('a store that has lost what it acknowledged', function () {
   });
   afterEach(() => folder.remove());
 
-  /** Runs a store, and leaves what a crash at the end leaves. */
+  /** Runs `body` on a store, and keeps the files as a crash would leave them. */
   async function run(body: (storage: RocksStorage) => Promise<void>): Promise<void> {
     const storage = await RocksStorage.open(directory, QUIET);
     await body(storage);
@@ -41,14 +41,14 @@ describe('a store that has lost what it acknowledged', function () {
 
   const reopenCrashed = () => RocksStorage.open(crashed, QUIET);
 
-  it('refuses where the write-ahead log of a new store is gone', async () => {
+  it('refuses to open if the write-ahead log of a new store is missing', async () => {
     await run(async () => undefined);
     await removeLogs();
     const { message } = await refusal(reopenCrashed(), 'CORRUPTION');
     expect(message).to.match(/lost everything/);
   });
 
-  it('refuses where a group is gone that was founded a moment ago', async () => {
+  it('refuses to open if a newly created group is missing', async () => {
     await run(async (storage) => storage.close());
     await rm(crashed, { recursive: true });
     await run((storage) => storage.write([founding(A)]));
@@ -63,7 +63,7 @@ describe('a store that has lost what it acknowledged', function () {
       await storage.write([{ group: A, entries: [entries(1, 10)] }]);
       await storage.close();
     });
-    // The database before the last entries, beside hard states that know of them.
+    // Combine a database without the last entries with a hard state file whose bound covers them.
     await rm(path.join(crashed, 'hardstate'));
     const older = crashed;
     crashed = path.join(folder.path, 'later');
@@ -88,7 +88,7 @@ describe('a store that has lost what it acknowledged', function () {
       await storage.close();
     });
 
-    /** What a crash now, and the loss of the write-ahead log, would lead to. */
+    /** The result of opening after a crash now that also loses the write-ahead log. */
     async function lossNow(): Promise<string> {
       await rm(crashed, { recursive: true, force: true });
       await copyFolder(directory, crashed);
@@ -99,7 +99,7 @@ describe('a store that has lost what it acknowledged', function () {
       return 'opened';
     }
 
-    it('beside a hard state', async () => {
+    it('together with a hard state', async () => {
       const storage = await RocksStorage.open(directory, QUIET);
       await storage.write([{ group: A, entries: [entries(11, 5)] }]);
       expect(await lossNow()).to.equal('opened');
@@ -141,7 +141,7 @@ describe('a store that has lost what it acknowledged', function () {
     });
   });
 
-  it('a truncation lowers the bound first: a crash at any point of it opens', async () => {
+  it('a truncation lowers the bound first, so the store opens after a crash at any point', async () => {
     await run(async (storage) => {
       await storage.write([founding(A)]);
       await storage.write([{ group: A, entries: [entries(1, 20)] }]);
@@ -158,7 +158,7 @@ describe('a store that has lost what it acknowledged', function () {
     await storage.close();
   });
 
-  it('refuses a vote file that is older than the log', async () => {
+  it('refuses a hard state file that is older than the log', async () => {
     await run(async (storage) => {
       await storage.write([founding(A)]);
       await storage.close();
@@ -278,7 +278,7 @@ describe('a store that has lost what it acknowledged', function () {
       });
     }
 
-    it('opens where nothing was changed', async () => {
+    it('opens if nothing was changed', async () => {
       await tamper(async (database) => [
         { type: 'put', key: key(30, 0), value: (await database.get(key(30, 0))) ?? Buffer.alloc(0) },
       ]);
@@ -317,7 +317,7 @@ describe('a store that has lost what it acknowledged', function () {
       await storage.write([founding(A)]);
       await storage.write([{ group: A, entries: [entries(1, 10)] }]);
       await storage.write([{ group: A, entries: [entries(11, 10)] }]);
-      // What RocksDB has in memory cannot be reached; a wrong checksum can be given to it.
+      // RocksDB's memory cannot be corrupted from here, so write an entry with a wrong checksum.
       const bad = Buffer.from(entries(21, 2).bytes);
       const batch = EntryBatch.decode(21, bad);
       bad[60] = (bad[60] ?? 0) ^ 1;
@@ -327,7 +327,7 @@ describe('a store that has lost what it acknowledged', function () {
     });
   });
 
-  it('a directory with a stranger in the place of the database', async () => {
+  it('refuses a directory whose database was replaced by something else', async () => {
     await run(async (storage) => storage.close());
     await rm(path.join(crashed, 'db'), { recursive: true });
     await mkdir(path.join(crashed, 'db'));

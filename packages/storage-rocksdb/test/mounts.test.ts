@@ -12,7 +12,7 @@ import { A, entries, founding } from './support/sample.js';
 
 const FUSE = 0x65735546;
 
-describe('a directory among mounts, links and limits', () => {
+describe('a directory with mounts, symbolic links and descriptor limits', () => {
   const { statfs } = fs;
   const [get, scan] = [Reflect.get(Database.prototype, 'get'), Reflect.get(Database.prototype, 'scan')];
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;

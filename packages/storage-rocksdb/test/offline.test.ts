@@ -26,11 +26,11 @@ describe('a walk along a stored log', () => {
     return found.filter(({ problem }) => problem !== undefined).map(({ index, problem }) => [index, problem]);
   }
 
-  it('finds nothing wrong with a sound one, whose truncations lie behind it', () => {
+  it('reports no problem in a valid log with earlier truncations', () => {
     expect(problems([block(entries(1, 4), 0), block(entries(5, 6), 1), block(entries(11, 2, 3), 1)])).to.deep.equal([]);
   });
 
-  it('names what is missing: in front, between, and at the end', () => {
+  it('reports missing entries at the start, in the middle and at the end', () => {
     expect(problems([block(entries(3, 1)), block(entries(6, 2)), block(entries(9, 1))])).to.deep.equal([
       [1, 'entries 1 to 2 are missing'],
       [4, 'entries 4 to 5 are missing'],
@@ -40,13 +40,13 @@ describe('a walk along a stored log', () => {
     expect(problems([])).to.deep.equal([[1, 'entries 1 to 10 are missing']]);
   });
 
-  it('names terms that fall, within a block and between two', () => {
+  it('reports decreasing terms, within a block and between blocks', () => {
     const found = problems([block(entries(1, 4, 3)), block(entries(5, 6, 2))], 10);
     expect(found.map((each) => (each as unknown[])[0])).to.deep.equal([5, 6, 7, 8, 9, 10]);
     expect(found[0]).to.deep.equal([5, 'it has term 2 after term 3']);
   });
 
-  it('names blocks that a truncation had deleted', () => {
+  it('reports blocks that a truncation had deleted', () => {
     const back = 'it was deleted, and is there again';
     expect(problems([block(entries(1, 10)), block(entries(11, 1), 0)])).to.deep.equal([[11, back]]);
     expect(problems([block(entries(1, 10)), block(entries(10, 2), 1)])).to.deep.equal([
@@ -55,7 +55,7 @@ describe('a walk along a stored log', () => {
     ]);
   });
 
-  it('goes on behind a block that cannot be cut into entries', () => {
+  it('continues after a block that cannot be split into entries', () => {
     const bytes = block(entries(1, 4));
     bytes.value.writeUInt32LE(0xffff, 0);
     const found = problems([bytes, block(entries(5, 6))]);
@@ -66,7 +66,7 @@ describe('a walk along a stored log', () => {
   });
 });
 
-describe('the data directory of a node that does not run', () => {
+describe('the data directory of a stopped node', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory = '';
   beforeEach(async () => {
@@ -75,7 +75,7 @@ describe('the data directory of a node that does not run', () => {
   });
   afterEach(() => folder.remove());
 
-  /** Group `a` with entries 1 to 30, of which a snapshot covers 10 and 5 are compacted, in blocks of 10; `ab` is empty. */
+  /** Group `a` has entries 1 to 30 in blocks of 10, a snapshot at 10, and 5 compacted entries. `ab` is empty. */
   async function sample(): Promise<void> {
     await using storage = disposable(await RocksStorage.open(directory, QUIET));
     await storage.bind({ cluster: 'ab'.repeat(16) as never, node: N1 });
@@ -103,7 +103,7 @@ describe('the data directory of a node that does not run', () => {
     throw new Error('it did not fail');
   }
 
-  /** Changes bytes of table files where they are `find`, and mends nothing: as a disk does. */
+  /** Replaces `find` in the table files without fixing checksums, as a faulty disk would. */
   async function damage(find: Buffer, put: Buffer): Promise<void> {
     const database = path.join(directory, 'db');
     let found = 0;
@@ -118,7 +118,7 @@ describe('the data directory of a node that does not run', () => {
     expect(found).to.be.greaterThan(0);
   }
 
-  it('tells what is in it', async () => {
+  it('reports its contents', async () => {
     await sample();
     await using inspector = await StoreInspector.open(directory);
     expect(inspector.problems).to.deep.equal([]);
@@ -155,12 +155,12 @@ describe('the data directory of a node that does not run', () => {
     await storage.close();
   });
 
-  it('names the entries that are damaged, and those behind them', async () => {
+  it('reports damaged entries, and those after them', async () => {
     await sample();
     const storage = await RocksStorage.open(directory, QUIET);
     const block = await storage.read(A, 11, 20, 1 << 20);
     await storage.close();
-    // In the middle of the payload of entry 15, as nothing but the entry's own checksum could notice in a copy of the tables.
+    // Damage the middle of entry 15's payload. In a copy of the tables, only the entry's own checksum can detect that.
     const bytes = Buffer.from(block.slice(15, 15).bytes);
     const wrong = Buffer.from(bytes);
     wrong[wrong.length - 1] = (wrong.at(-1) ?? 0) ^ 1;
@@ -171,7 +171,7 @@ describe('the data directory of a node that does not run', () => {
     expect(damaged.map(({ index, problem }) => [index, problem])).to.deep.equal([[15, 'entry 15 fails its checksum']]);
   });
 
-  it('is not made where it is missing, and other things are left alone', async () => {
+  it('is not created if it is missing, and unrelated files are left alone', async () => {
     expect(await failure(StoreInspector.open(directory))).to.include({ code: 'STORAGE_FORMAT' });
     expect(await failure(RocksStorage.open(directory, { create: false }))).to.include({ code: 'STORAGE_FORMAT' });
     expect(await failure(replaceEntry(directory, A, 1, () => NOOP))).to.include({ code: 'STORAGE_FORMAT' });
@@ -181,7 +181,7 @@ describe('the data directory of a node that does not run', () => {
     expect(await readdir(folder.path)).to.deep.equal(['notes.txt']);
   });
 
-  it('takes another entry in the place of one, of the same index and term', async () => {
+  it('replaces an entry, keeping its index and term', async () => {
     await sample();
     const seen: Entry[] = [];
     await replaceEntry(directory, A, 15, async (entry) => {
@@ -196,12 +196,12 @@ describe('the data directory of a node that does not run', () => {
     expect(batch.entry(15)).to.deep.include({ ...NOOP, term: 1, time: 0, payload: new Uint8Array(0) });
     expect(batch.slice(6, 14).bytes).to.deep.equal(entries(6, 9).bytes);
     expect(batch.slice(16, 20).bytes).to.deep.equal(entries(16, 5).bytes);
-    // And the log goes on: it is cut where the entry was replaced, and appended to.
+    // The log still works: truncate it at the replaced entry, and append.
     await storage.write([{ group: A, truncateFrom: 16, entries: [entries(16, 2, 2)] }]);
     expect((await storage.read(A, 15, 17, 1 << 20)).count).to.equal(3);
   });
 
-  it('refuses to replace what is not there, or what a snapshot covers, and leaves all as it was', async () => {
+  it('refuses to replace an entry that is missing or covered by a snapshot, and changes nothing', async () => {
     await sample();
     let storage = await RocksStorage.open(directory, QUIET);
     const before = await dump(storage);

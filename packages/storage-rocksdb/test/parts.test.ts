@@ -37,7 +37,7 @@ describe('keys', () => {
     expect([...keys].sort((a, b) => a.compare(b))).to.deep.equal(keys);
   });
 
-  it('that nobody wrote are none', () => {
+  it('are rejected if malformed', () => {
     const sound = blockKey(groupPrefix(A), 7, 0);
     for (const key of [
       Buffer.from([1]),
@@ -54,7 +54,7 @@ describe('keys', () => {
 });
 
 describe('bytes', () => {
-  it('are read back, and nothing beyond them', () => {
+  it('round-trip, and cannot be read past their end', () => {
     const written = new ByteWriter()
       .u8(255)
       .u32(2 ** 32 - 1)
@@ -78,7 +78,7 @@ describe('bytes', () => {
 });
 
 describe('the index of blocks', () => {
-  it('behaves as a list, however it grows, is cut and is compacted', () => {
+  it('behaves as a list under appends, truncations and compactions', () => {
     let state = 7;
     const random = (below: number): number => {
       state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
@@ -184,7 +184,7 @@ describe('files', function () {
 
   const STORE = '0123456789abcdef'.repeat(2) as never;
 
-  it('the hard state file grows, uses places again, and keeps everything', async () => {
+  it('the hard state file grows, reuses slots, and keeps everything', async () => {
     const file = path.join(folder.path, 'hardstate');
     await HardStateFile.create(file, STORE);
     let states = await HardStateFile.open(file, STORE);
@@ -202,7 +202,7 @@ describe('files', function () {
     expect(large).to.be.above(small);
     await states.commit(Array.from({ length: 50 }, (_, i) => ({ group: name(i), state: 'free' as const })));
     await states.commit(Array.from({ length: 50 }, (_, i) => slot(i + 200)));
-    // A hard state needs no space: neither more bytes, nor blocks that were holes.
+    // Writing a hard state needs no space: the file does not grow, and has no holes to fill.
     expect((await readFile(file)).length).to.equal(large);
     await Promise.all([50, 51, 52].map((i) => states.commit([{ group: name(i), bound: { index: 999, term: 9 } }])));
     await states.close();
@@ -216,7 +216,7 @@ describe('files', function () {
     await states.close();
   });
 
-  it('the space guard asks again before it refuses, and counts what was written meanwhile', async () => {
+  it('the space guard refreshes before it refuses, and counts the bytes written meanwhile', async () => {
     const roomy = new SpaceGuard(folder.path, 0);
     await roomy.admit(1000);
     expect(roomy.admit(1000), 'known to have room').to.equal(undefined);
@@ -253,7 +253,7 @@ describe('files', function () {
     expect(await isSound(whole)).to.equal(true);
     expect(await checkWriteAheadLogs(database, false), 'nothing is torn').to.equal(undefined);
     const lastStart = whole.length - 100_400;
-    // Lost pages in the middle of the last record: the rest of it is there, and it is no record of its own.
+    // Pages are lost within the last record. Its later fragments exist, but do not count as a new record.
     expect(await isSound(changed((bytes) => bytes.fill(0, lastStart + 8192, lastStart + 12_288)))).to.equal(true);
     expect(await isSound(whole.subarray(0, whole.length - 50_000))).to.equal(true);
     const torn = await checkWriteAheadLogs(database, false);

@@ -13,8 +13,8 @@ import { A, dump, entries, founding } from './support/sample.js';
 
 const STORE = '0123456789abcdef'.repeat(2) as never;
 
-/** Orders of events that chance would bring about too rarely. */
-describe('what meets in the middle of a write', () => {
+/** Interleavings that are too rare to occur by chance. */
+describe('races with a write', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   const getAsIs = Reflect.get(Database.prototype, 'get');
   beforeEach(async () => {
@@ -25,7 +25,7 @@ describe('what meets in the middle of a write', () => {
     await folder.remove();
   });
 
-  it('a read whose block is cut in two before it is fetched finds its entries where they are now', async () => {
+  it('a read finds its entries if their block is split before it is fetched', async () => {
     const storage = await RocksStorage.open(folder.path, QUIET);
     await storage.write([founding(A)]);
     await storage.write([{ group: A, entries: [entries(1, 10)] }]);
@@ -46,7 +46,7 @@ describe('what meets in the middle of a write', () => {
     await storage.close();
   });
 
-  it('a bound is not raised over a truncation that is under way', async () => {
+  it('a bound is not raised past a truncation in progress', async () => {
     const file = path.join(folder.path, 'hardstate');
     await HardStateFile.create(file, STORE);
     const hardStates = await HardStateFile.open(file, STORE);
@@ -69,7 +69,7 @@ describe('what meets in the middle of a write', () => {
     await hardStates.close();
   });
 
-  it('a bound that waits for its turn does not speak of entries that are gone by then', async () => {
+  it('a queued bound does not cover entries that were truncated meanwhile', async () => {
     const file = path.join(folder.path, 'hardstate');
     await HardStateFile.create(file, STORE);
     const hardStates = await HardStateFile.open(file, STORE);
@@ -92,7 +92,7 @@ describe('what meets in the middle of a write', () => {
     await hardStates.close();
   });
 
-  it('a second write at a time is refused, and harms the first in nothing', async () => {
+  it('a concurrent write is refused, and does not affect the first', async () => {
     const storage = await RocksStorage.open(folder.path, QUIET);
     await storage.write([founding(A)]);
     const first = storage.write([{ group: A, entries: [entries(1, 10)] }]);
@@ -104,7 +104,7 @@ describe('what meets in the middle of a write', () => {
     await storage.close();
   });
 
-  it('a compaction of more blocks than one write deletes is whole at once, and after a crash', async () => {
+  it('a compaction of more blocks than one write deletes takes full effect at once, and survives a crash', async () => {
     const live = path.join(folder.path, 'live');
     const storage = await RocksStorage.open(live, QUIET);
     await storage.write([founding(A)]);
@@ -127,7 +127,7 @@ describe('what meets in the middle of a write', () => {
     expect(await dump(after)).to.equal(state);
     await after.close();
     expect(await blocks(copy)).to.be.above(1000);
-    // Two further writes take the rest along.
+    // Two more writes delete the remaining blocks.
     const again = await RocksStorage.open(copy, QUIET);
     for (const index of [2501, 2502]) await again.write([{ group: A, entries: [entries(index, 1, 1, 0)] }]);
     await again.close();

@@ -11,7 +11,7 @@ import { A, AB, entries, founding, N2 } from './support/sample.js';
 import { canTrace, syncedDuring, trace } from './support/trace.js';
 import type { Callback, Handle, Operation } from '../src/native/binding.js';
 
-/** A kill shows nothing of this: what a process wrote outlives it without any sync. The system calls do. */
+/** A kill cannot test syncs, because unsynced writes survive it. So these tests trace system calls. */
 describe('what is synced before a call is acknowledged', function () {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   beforeEach(async () => {
@@ -45,7 +45,7 @@ describe('what is synced before a call is acknowledged', function () {
     const formatting = during('open')[0] ?? [];
     expect(formatting.at(formatting.lastIndexOf('STORE.new') + 1), 'the name of the store file').to.equal('data');
 
-    // What a start reads may have been written and not synced by a process that is gone: it is made durable before use.
+    // A start may read data that the previous process never synced, so it syncs before using it.
     const again = syncedDuring(run(), 'open')[0]?.map(kind) ?? [];
     expect(again, 'the log, as a table').to.include('sst');
     expect(again, 'the name of the store file').to.include('data');
@@ -57,8 +57,8 @@ function hardStateTwice(): string[] {
   return ['hardstate', 'hardstate'];
 }
 
-/** The same where nothing can trace: what this process asks of the file system and of RocksDB, in order. */
-describe('what is asked of the disk before a call is acknowledged', () => {
+/** The same without strace: records this process's calls to the file system and RocksDB, in order. */
+describe('the disk requests before a call is acknowledged', () => {
   const asked: string[] = [];
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let restore: () => void;
@@ -121,7 +121,7 @@ describe('what is asked of the disk before a call is acknowledged', () => {
     // The file, and then its name; Windows has no sync of the latter.
     const syncs = process.platform === 'win32' ? 1 : 2;
     expect(await asks(storage.bind(owner))).to.deep.equal(Array.from({ length: syncs }, () => 'file or folder'));
-    // The intent, and the deed: a crash between them ends in removal.
+    // The intent is recorded before the deletion, so a crash between them still ends in removal.
     expect(await asks(storage.removeGroup(AB))).to.deep.equal(['hard state', 'hard state', 'log']);
     await storage.close();
   });

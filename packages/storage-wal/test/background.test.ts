@@ -18,7 +18,7 @@ const FULL = { reserveBytes: Number.MAX_SAFE_INTEGER };
 
 const systemError = (code: string): Error => Object.assign(new Error(`${code}: by the test`), { code });
 
-describe('the work that a store does by itself', () => {
+describe('the background work of a store', () => {
   const write = Reflect.get(SyncedFile.prototype, 'write');
   const remove = Reflect.get(SegmentFolder.prototype, 'remove');
   const { open: openFile, statfs } = fs;
@@ -79,7 +79,7 @@ describe('the work that a store does by itself', () => {
       await again.close();
     });
 
-    it('a write that waits for the zeros ahead of the log is not carried out', async () => {
+    it('a write that waits for preallocation is not carried out', async () => {
       const storage = await open();
       const held = holdWrite((bytes) => bytes.equals(Buffer.alloc(MIB)));
       await storage.write([{ ...founding(A), entries: [entries(1, 6, 1, 100 * KIB)] }]);
@@ -92,7 +92,7 @@ describe('the work that a store does by itself', () => {
       expect(writes.count).to.equal(0);
     });
 
-    it('no segment is deleted behind one that could not be deleted', async () => {
+    it('no segment is deleted after one that could not be deleted', async () => {
       const storage = await open({ segmentBytes: 64 * KIB });
       await storage.write([founding(A)]);
       for (let i = 1; i <= 4; i++) await storage.write([{ group: A, entries: [entries(i, 1, 1, 70 * KIB)] }]);
@@ -121,7 +121,7 @@ describe('the work that a store does by itself', () => {
       await storage.close();
     }
 
-    it('the state of many groups is not taken for dead bytes, also after a restart', async () => {
+    it('the state of many groups does not count as dead bytes, even after a restart', async () => {
       const segmentBytes = 64 * KIB;
       const groups = Array.from({ length: 1500 }, (_, i): GroupWrite => founding(groupId(`group-${i}`)));
       let storage = await open({ segmentBytes });
@@ -135,7 +135,7 @@ describe('the work that a store does by itself', () => {
       await storage.close();
     });
 
-    it('no segment is begun if none can be deleted for it', async () => {
+    it('no segment is started if that would free none', async () => {
       await prepare(3, 2);
       const storage = await open(FULL);
       await refuse(storage);
@@ -157,7 +157,7 @@ describe('the work that a store does by itself', () => {
       await storage.close();
     });
 
-    it('nothing is moved if the disk has no room for it', async () => {
+    it('nothing is moved if the disk has no space for it', async () => {
       await prepare(2, 4);
       const storage = await open(FULL);
       Object.assign(fs, { statfs: () => Promise.resolve({ bavail: 2, frsize: MIB, bsize: 256 * MIB }) });
@@ -188,7 +188,7 @@ describe('the work that a store does by itself', () => {
       await storage.close();
     });
 
-    it('a read that waits in vain fails alone, and names the limit', async () => {
+    it('a read that times out names the limit, and does not fail the store', async () => {
       const storage = await open();
       await storage.write([{ ...founding(A), entries: [entries(1, 1)] }]);
       failOpens(Infinity);

@@ -7,7 +7,6 @@ import { DamagedStore, endOfLog, type Opened, QUIET, spread } from './support/da
 import { copyStore } from './support/folder.js';
 import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './support/sample.js';
 
-/** Mocha's default would be short for hundreds of openings on a busy machine. */
 const SECTOR = 512;
 
 const refusedForDamage = (opened: Opened): boolean => 'error' in opened && opened.error.code === 'CORRUPTION';
@@ -33,7 +32,7 @@ const WRITES: Parameters<typeof DamagedStore.make>[0] = [
   [{ group: A, entries: [entries(23, 30, 1, 100)] }],
 ];
 
-describe('a damaged directory opens whole, or not at all', function () {
+describe('a damaged directory opens with all its data or not at all', function () {
   let store: DamagedStore;
   before(async () => {
     store = await DamagedStore.make(WRITES, 4);
@@ -50,7 +49,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     expectRefusal(await store.openWith('identity', () => undefined), 'missing');
   });
 
-  it('the mark: one copy, and nothing is lost; both, and it is refused', async () => {
+  it('the mark: damage to one copy loses nothing, and damage to both is refused', async () => {
     for (const copy of [0, 4096]) {
       for (let at = 0; at < 24; at++)
         expect(isWhole(await store.flip('mark', copy + at)), `byte ${copy + at}`).to.equal(true);
@@ -63,7 +62,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     expectRefusal(await store.openWith('mark', () => undefined), 'missing');
   });
 
-  it('the log: a flipped byte anywhere, also in the very last write, which no mark speaks of', async () => {
+  it('the log: a flipped byte anywhere, even in the last write, which no mark covers', async () => {
     const { file, to } = store.last;
     for (const write of store.writes)
       for (const offset of spread(40, write.from, write.to))
@@ -71,7 +70,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     for (let offset = 0; offset < 64; offset += 7) expectRefusal(await store.flip(file, offset), `preamble, ${offset}`);
   });
 
-  it('the log: a stretch of zeros in a write that others follow, and in one that the mark speaks of', async () => {
+  it('the log: a range of zeros in a write that others follow, and in one that the mark covers', async () => {
     for (const write of store.writes.slice(0, -1)) {
       const zeroed = await store.openWith(write.file, (bytes) => bytes.fill(0, write.from, write.to));
       expectRefusal(zeroed, `bytes ${write.from} to ${write.to}`);
@@ -85,7 +84,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     await marked.remove();
   });
 
-  it('the log: its last write may be torn, and only it is cut', async () => {
+  it('the log: only a torn last write is discarded', async () => {
     const { file, from, to, before } = store.last;
     for (const offset of [...spread(60, from, to), to - 1]) {
       const torn = await store.openWith(file, (bytes) => bytes.subarray(0, offset));
@@ -102,7 +101,7 @@ describe('a damaged directory opens whole, or not at all', function () {
     }
   });
 
-  it('a torn write is gone for good: what is written in its place is found at the next start, and the one after', async () => {
+  it('a write that replaces a torn write survives the next two restarts', async () => {
     const { file, from, to } = store.last;
     const copy = await store.copy();
     const other = path.join(copy, '..', 'torn');
@@ -126,7 +125,7 @@ describe('a damaged directory opens whole, or not at all', function () {
   });
 });
 
-describe('a torn write that is longer than the room ahead of the log', () => {
+describe('a torn write that is longer than the preallocated space', () => {
   it('leaves nothing behind', async () => {
     const options = { ...QUIET, segmentBytes: 64 * 1024 };
     const long = await DamagedStore.make(
@@ -149,7 +148,7 @@ describe('the mark of a log', () => {
   let store: DamagedStore;
   afterEach(() => store.remove());
 
-  /** Opens a copy whose last write never was. */
+  /** Opens a copy without its last write. */
   async function withoutLastWrite(directory: string, from: number): Promise<Opened> {
     const copy = `${directory}-copy`;
     await copyStore(directory, copy);
@@ -160,7 +159,7 @@ describe('the mark of a log', () => {
     return opened;
   }
 
-  it('follows each write in a while, and at the end: then a log that has lost it is refused', async () => {
+  it('covers each write after a delay and on close, so a log that lost the write is refused', async () => {
     store = await DamagedStore.make([[founding(A)]], 1);
     const directory = await store.copy();
     for (const markIntervalMs of [1, 3_600_000]) {
@@ -196,11 +195,11 @@ describe('a log of several segments', function () {
   });
   after(() => store.remove());
 
-  it('opens whole where nothing is wrong', async () => {
+  it('opens with all its data if it is undamaged', async () => {
     expect(await store.open(await store.copy())).to.deep.equal({ state: store.last.after });
   });
 
-  it('refuses where one is missing, emptied, or cut', async () => {
+  it('is refused if a segment is missing, empty or truncated', async () => {
     for (const [i, file] of files.entries()) {
       const isLast = i === files.length - 1;
       const length = (await store.bytesOf(file)).findLastIndex((byte) => byte !== 0);
@@ -212,12 +211,12 @@ describe('a log of several segments', function () {
     }
   });
 
-  it('refuses where a vote is missing that was the last one in a file', async () => {
+  it('is refused if a vote at the end of a segment is missing', async () => {
     const notes = new Uint8Array(3000).fill(7);
     const votes: Parameters<typeof DamagedStore.make>[0] = Array.from({ length: 30 }, (_, i) => [
       { group: A, hardState: { term: i + 2, votedFor: N1 }, notes },
     ]);
-    // The entry keeps the file.
+    // The entry prevents the segment's deletion.
     const voted = await DamagedStore.make(
       [[founding(A)], [{ group: A, entries: [entries(1, 1)] }], ...votes],
       1,
@@ -229,7 +228,7 @@ describe('a log of several segments', function () {
     await voted.remove();
   });
 
-  it('refuses where two were exchanged, or one is a copy of another', async () => {
+  it('is refused if two segments were swapped, or one is a copy of another', async () => {
     const [first = '', second = '', third = ''] = files;
     const copy = await store.copy();
     await copyFile(path.join(copy, second), path.join(copy, third));
@@ -238,7 +237,7 @@ describe('a log of several segments', function () {
     expectRefusal(await store.open(copy), 'another copy');
   });
 
-  it('refuses a segment of another store, also in the last place', async () => {
+  it('refuses a segment of another store, even as the last one', async () => {
     const other = await DamagedStore.make(
       [[founding(A), founding(AB)], [{ group: A, entries: [entries(1, 3)], hardState: { term: 2, votedFor: N1 } }]],
       1,
@@ -257,7 +256,7 @@ describe('a log of several segments', function () {
     }
   });
 
-  it('the making of a segment that a crash has interrupted is made up for, wherever that was', async () => {
+  it('recovers from a crash at any point while creating a segment', async () => {
     const beginning = store.writes.findLastIndex(({ from }) => from === 0);
     const cut = await DamagedStore.make(appends.slice(0, beginning + 1), 2, SHORT);
     const { file, to, before } = cut.last;

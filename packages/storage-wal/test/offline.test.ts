@@ -14,7 +14,7 @@ function damageHeaderBefore(log: Buffer, at: number): void {
   log.writeUInt8(log.readUInt8(checksum) ^ 0xff, checksum);
 }
 
-describe('a damaged directory of a node that does not run', () => {
+describe('a damaged directory of a stopped node', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory = '';
   beforeEach(async () => {
@@ -23,7 +23,7 @@ describe('a damaged directory of a node that does not run', () => {
   });
   afterEach(() => folder.remove());
 
-  /** Entries 1 to 60 of group `a`, one write for each ten, and as many of `ab` between them; in segments of 64 KiB. */
+  /** Writes entries 1 to 60 of groups `a` and `ab`, interleaved, ten per write, in segments of 64 KiB. */
   async function sample(bytes = 30): Promise<void> {
     const storage = await WalStorage.open(directory, { ...QUIET, segmentBytes: 64 * 1024 });
     await storage.bind({ cluster: 'ab'.repeat(16) as never, node: N1 });
@@ -74,7 +74,7 @@ describe('a damaged directory of a node that does not run', () => {
       (error: unknown) => error,
     );
 
-  it('has only the damaged entry wrong, where the damage lies in one', async () => {
+  it('reports only the damaged entry if the damage is within one', async () => {
     await sample();
     const bytes = entries(15, 1).bytes;
     await damage(bytes, (log, at) => {
@@ -90,7 +90,7 @@ describe('a damaged directory of a node that does not run', () => {
     expect((await look(AB)).sound).to.deep.equal(upTo(1, 60));
   });
 
-  it('lacks what a record held whose head is damaged, and no more', async () => {
+  it('loses only the contents of a record whose header is damaged', async () => {
     await sample();
     const run = entries(21, 10).bytes;
     await damage(run, (log, at) => {
@@ -104,7 +104,7 @@ describe('a damaged directory of a node that does not run', () => {
     expect((await look(AB)).sound).to.deep.equal(upTo(1, 60));
   });
 
-  it('is known up to where its end was cut off, and that something is missing there', async () => {
+  it('is readable up to a truncated end, and reports the loss', async () => {
     await sample();
     await damage(entries(41, 1).bytes, (log, at) => Buffer.from(log.subarray(0, at)));
     const seen = await look();
@@ -116,7 +116,7 @@ describe('a damaged directory of a node that does not run', () => {
     );
   });
 
-  it('goes on behind a segment that is missing', async () => {
+  it('is readable after a missing segment', async () => {
     await sample(3000);
     const files = await segments();
     expect(files.length).to.be.greaterThan(3);
@@ -133,7 +133,7 @@ describe('a damaged directory of a node that does not run', () => {
     );
   });
 
-  it('does not take entries for sound that a lost truncation had removed', async () => {
+  it('reports entries that a lost truncation had removed', async () => {
     const options = { ...QUIET, segmentBytes: 64 * 1024 };
     const storage = await WalStorage.open(directory, options);
     await storage.write([founding(A, 2)]);
@@ -161,10 +161,10 @@ describe('a damaged directory of a node that does not run', () => {
     expect(seen.sound).to.deep.equal(upTo(1, 60));
   });
 
-  it('has nothing wrong where a crash has torn the last write', async () => {
+  it('reports no problem if a crash tore the last write', async () => {
     await sample();
     const storage = await WalStorage.open(directory, QUIET);
-    // Two records, of which the first one is whole.
+    // Two records, of which the first is complete.
     const torn = entries(61, 40, 1, 3001);
     await storage.write([
       { group: A, entries: [entries(61, 40, 1, 3000)] },
@@ -184,7 +184,7 @@ describe('a damaged directory of a node that does not run', () => {
     expect(await opened()).to.equal(undefined);
   });
 
-  it('is not changed by looking', async () => {
+  it('is not changed by inspection', async () => {
     await sample();
     const files = [...(await segments()), path.join(directory, 'mark'), path.join(directory, 'identity')];
     const before = await Promise.all(files.map((file) => readFile(file)));
@@ -192,7 +192,7 @@ describe('a damaged directory of a node that does not run', () => {
     expect(await Promise.all(files.map((file) => readFile(file)))).to.deep.equal(before);
   });
 
-  it('keeps a replaced entry in its place, also once its segment is emptied', async () => {
+  it('keeps a replaced entry, even after its segment is emptied', async () => {
     const options = { ...QUIET, segmentBytes: 64 * 1024 };
     await sample();
     await walFormat.replaceEntry(directory, A, 15, ({ kind }) => ({

@@ -34,7 +34,7 @@ describe('opening a directory', function () {
   const open = (at = directory) => WalStorage.open(at, QUIET);
   const openAndClose = async (at = directory) => (await open(at)).close();
 
-  it('closes it to everybody but its owner, also where it was there before', async function () {
+  it('restricts it to its owner, even if it already existed', async function () {
     if (process.platform === 'win32') this.skip();
     await mkdir(directory, { mode: 0o755 });
     for (let time = 0; time < 2; time++) {
@@ -44,12 +44,12 @@ describe('opening a directory', function () {
     }
   });
 
-  it('makes it, and its parents', async () => {
+  it('creates it and its parents', async () => {
     await openAndClose(path.join(directory, 'deep', 'down'));
     expect(await readdir(path.join(directory, 'deep', 'down'))).to.have.members(['identity', 'lock', 'log', 'mark']);
   });
 
-  it('takes an empty one, the root of a file system, and one with a node’s snapshots', async () => {
+  it('accepts an empty one, the root of a file system, and one with a node’s snapshots', async () => {
     await mkdir(path.join(directory, 'lost+found'), { recursive: true });
     await mkdir(path.join(directory, 'snapshots'));
     await openAndClose();
@@ -62,7 +62,7 @@ describe('opening a directory', function () {
     await refusal(open(path.join(directory, 'below')), 'STORAGE_FORMAT');
   });
 
-  it('refuses a directory that is somebody else’s, and leaves it as it was', async () => {
+  it('refuses a directory with unrelated files, and leaves it unchanged', async () => {
     await mkdir(directory);
     await writeFile(path.join(directory, 'thesis.txt'), 'chapter 1');
     const { message } = await refusal(open(), 'STORAGE_FORMAT');
@@ -98,7 +98,7 @@ describe('opening a directory', function () {
     }
   });
 
-  it('refuses what this process has open already, by whatever name', async () => {
+  it('refuses a directory that this process has open, under any path', async () => {
     const storage = await open();
     await symlink(directory, path.join(folder.path, 'link'));
     for (const at of [directory, path.join(folder.path, 'link'), path.join(directory, '..', 'data')]) {
@@ -109,7 +109,7 @@ describe('opening a directory', function () {
     await openAndClose();
   });
 
-  it('refuses what another process has open', async () => {
+  it('refuses a directory that another process has open', async () => {
     await openAndClose();
     const child = startChild(childFile('hold'), [directory]);
     expect(await nextMessage(child)).to.equal('open');
@@ -127,7 +127,7 @@ describe('opening a directory', function () {
     await storage.close();
   });
 
-  it('two processes that format one directory at once: one has it', async () => {
+  it('lets exactly one of two processes format a directory', async () => {
     const children = [startChild(childFile('hold'), [directory]), startChild(childFile('hold'), [directory])];
     const answers = await Promise.all(children.map((child) => nextMessage<string>(child)));
     expect(answers.filter((answer) => answer === 'open')).to.have.length(1);
@@ -137,7 +137,7 @@ describe('opening a directory', function () {
     await openAndClose();
   });
 
-  it('of many that want one directory at once, one has it', async () => {
+  it('grants the lock to exactly one of many contenders', async () => {
     for (let round = 0; round < 10; round++) {
       const all = await Promise.allSettled(Array.from({ length: 6 }, () => open()));
       const opened = all.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
@@ -147,7 +147,7 @@ describe('opening a directory', function () {
     }
   });
 
-  it('takes a directory whose other candidate hangs up while it is asked', async () => {
+  it('acquires the lock if another contender disconnects while it is probed', async () => {
     await mkdir(path.join(directory, 'lock'), { recursive: true });
     const asked: Promise<unknown>[] = [];
     for (const name of ['0'.repeat(16), 'f'.repeat(16)]) {
@@ -192,10 +192,10 @@ describe('opening a directory', function () {
     await openAndClose(deep);
   });
 
-  it('refuses what it may not write, and says what to do', async function () {
+  it('refuses a directory without write permission, and says what to do', async function () {
     await openAndClose();
     if (process.getuid?.() === 0) {
-      // Root may do everything: another user tries.
+      // Root bypasses permissions, so run as another user.
       await chmod(folder.path, 0o755);
       const child = startChild(childFile('hold'), [directory, String(NOBODY)]);
       expect(await nextMessage(child)).to.match(/^STORAGE_FAILED: .* read and write permission/);
@@ -209,9 +209,9 @@ describe('opening a directory', function () {
     }
   });
 
-  it('goes on with a formatting that a crash interrupted, wherever that was', async () => {
+  it('resumes formatting after a crash at any step', async () => {
     await openAndClose();
-    // What is there at each step, in the order of the steps; the last one says that it is done.
+    // The files that exist after each step, in order. The last step marks the format as complete.
     const steps = [['identity.new'], ['identity'], ['identity', 'log'], ['identity', 'log', 'mark']];
     for (const [i, has] of steps.entries()) {
       const at = path.join(folder.path, `step-${i}`);
@@ -235,7 +235,7 @@ describe('opening a directory', function () {
     expect((await again.load()).identity).to.deep.equal({ cluster, node: N1 });
     const { message } = await refusal(again.bind({ cluster, node: N2 }), 'IDENTITY_MISMATCH');
     expect(message).to.match(/belongs to node n1/);
-    // The refusal is none of a write's failures.
+    // The refusal does not poison the store.
     await again.write([founding(A)]);
     await again.close();
     expect(await readFile(path.join(directory, 'identity'), 'utf8')).to.match(

@@ -17,7 +17,7 @@ import { temporaryFolder } from './support/folder.js';
 import { A, AB, entries, founding } from './support/sample.js';
 
 describe('the index of a log', () => {
-  it('finds each entry where it was put last, and knows how much of each segment is live', () => {
+  it('finds the latest location of each entry, and tracks the live bytes of each segment', () => {
     const step = fc.record({ kind: fc.nat(9), size: fc.integer({ min: 1, max: 30 }), at: fc.nat(1000) });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
@@ -151,7 +151,7 @@ describe('the end of a log', () => {
   const judge = (bytes: Buffer, start: number, write: number, marked = 0, stop = start) =>
     judgeTail({ bytes, seed: SEED, start, stop, write }, marked);
 
-  it('is told from a torn write and from damage', () => {
+  it('is distinguished from a torn write and from damage', () => {
     const { bytes, ends } = log();
     const [, , third = 0, end = 0] = ends;
     expect(judge(bytes, end, 4)).to.equal('clean');
@@ -167,7 +167,7 @@ describe('the end of a log', () => {
     expect(judge(bytes.subarray(0, (ends[1] ?? 0) - 1), START, 1), 'the file ends early').to.equal('torn');
   });
 
-  it('is torn wherever a write ends early, to the byte', () => {
+  it('counts as torn if a write ends early at any byte', () => {
     const { bytes, ends } = log();
     const [start = 0, end = 0] = ends;
     for (let at = start + 1; at < end; at += at < start + 100 || at > end - 600 ? 1 : 97)
@@ -176,7 +176,7 @@ describe('the end of a log', () => {
 });
 
 describe('a write of very many pieces', () => {
-  it('is one write, however many the system takes at once', async () => {
+  it('is one write, however many buffers a system call accepts', async () => {
     const folder = await temporaryFolder();
     const storage = await WalStorage.open(path.join(folder.path, 'data'), QUIET);
     const groups = Array.from({ length: 1200 }, (_, i) => groupId(`g${i}`));

@@ -13,8 +13,8 @@ const WRITES = 12;
 const OPTIONS: WalStorageOptions = { reserveBytes: 0, segmentBytes: 64 * 1024, markIntervalMs: 1 };
 
 /**
- * A loss of power leaves, of what was being written, any of the sectors, and everything that was written before. A killed process
- * cannot show that: so each call that writes is stopped here at times, and the disk is made to look as it would then.
+ * A power loss keeps all earlier writes and any subset of the current write's sectors. Killing a process cannot
+ * produce that, so this test intercepts some writes and builds such a disk state.
  */
 describe('a loss of power at any moment', function () {
   const openAsIs = Reflect.get(SyncedFile, 'open');
@@ -64,13 +64,13 @@ describe('a loss of power at any moment', function () {
     for (let at = 0; at < after.length; at += SECTOR) {
       if (Math.random() >= share) old.copy(after, at, at, at + SECTOR);
     }
-    // What a file grows by is there only as far as its length was written.
+    // Appended bytes survive only up to the file length that reached the disk.
     const length = before.length + Math.floor(Math.random() * (after.length - before.length + 1));
     await writeFile(damaged, after.subarray(0, length));
     left.push(copy);
   }
 
-  it('leaves each write whole or not at all, and all that were acknowledged', async () => {
+  it('keeps each write atomic, and loses no acknowledged write', async () => {
     let opened = 0;
     for (let life = 0; life < LIVES; life++) {
       directory = path.join(folder.path, `life-${life}`);

@@ -2,8 +2,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Recent } from '../src/log/recent.js';
 
-describe('bytes that many groups have alike', () => {
-  it('are kept and read once, and share no memory with what was given', () => {
+describe('interned bytes', () => {
+  it('are stored and decoded once, and share no memory with the input', () => {
     let reads = 0;
     const recent = new Recent((bytes) => {
       reads++;
@@ -18,7 +18,7 @@ describe('bytes that many groups have alike', () => {
     expect(reads).to.equal(2);
   });
 
-  it('are forgotten when others have come, so that memory has a limit', () => {
+  it('are evicted by newer ones, so that memory is bounded', () => {
     const recent = new Recent((bytes) => bytes[0]);
     const first = recent.of(Uint8Array.of(0));
     for (let other = 1; other <= 8; other++) recent.of(Uint8Array.of(other));

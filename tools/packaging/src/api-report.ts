@@ -8,7 +8,7 @@ import {
 } from '@microsoft/api-extractor';
 import { type Package, root } from './workspace.js';
 
-/** That it has changed is what `isFresh` says. */
+/** Messages about a changed report. `isFresh` reports that instead. */
 const ABOUT_REPORT: ReadonlySet<string> = new Set([
   ConsoleMessageId.ApiReportNotCopied,
   ConsoleMessageId.ApiReportCopied,
@@ -18,7 +18,7 @@ export const REPORTS = path.join(root, 'docs/api');
 const SILENT = { default: { logLevel: ExtractorLogLevel.None } };
 
 export interface ApiReport {
-  /** Whether the committed report says what the types say. */
+  /** Whether the committed report matches the current types. */
   readonly isFresh: boolean;
   /** The committed report. */
   readonly file: string;

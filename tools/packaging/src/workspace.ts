@@ -11,7 +11,7 @@ export interface Package {
   readonly dependencies: readonly string[];
   /** The subpaths of its `exports` that have types, such as `.` and `./client`. */
   readonly entries: readonly string[];
-  /** Its main module has types for users; undefined where it has none. */
+  /** Path of the main entry's type declarations, if it has any. */
   readonly types: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-// npm run api: writes down the public API of each package, as it is.
+// npm run api: updates the public API report of each package.
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { apiReports, REPORTS } from './api-report.js';

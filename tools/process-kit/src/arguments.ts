@@ -1,12 +1,12 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
-/** What was asked for on the command line cannot be; the message says why. */
+/** Invalid command-line arguments. */
 export class UsageError extends Error {}
 
 type Options = NonNullable<ParseArgsConfig['options']>;
 type Values<T extends Options> = ReturnType<typeof parseArgs<{ args: string[]; strict: true; options: T }>>['values'];
 
-/** Options alone, and no other than these. @throws {UsageError} */
+/** Parses options, and rejects unknown options and positional arguments. @throws {UsageError} */
 export function parseOptionsOnly<const T extends Options>(args: readonly string[], options: T): Values<T> {
   try {
     return parseArgs({ args: [...args], strict: true, options }).values;
@@ -21,7 +21,7 @@ export interface Range {
   readonly whole?: boolean;
 }
 
-/** @throws {UsageError} that names what must be in which range. */
+/** @throws {UsageError} that names the option and its valid range. */
 export function numberIn(name: string, text: string, { min, max, whole = false }: Range): number {
   const value = text.trim() === '' ? NaN : Number(text);
   if (!(value >= min && value <= max) || (whole && !Number.isSafeInteger(value))) {

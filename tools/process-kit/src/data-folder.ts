@@ -5,7 +5,7 @@ import path from 'node:path';
 const TMPFS = 0x0102_1994;
 const RAMFS = 0x8584_58f6;
 
-/** A new folder for one cluster's data, below `parent` or where temporary files go. */
+/** Creates a folder for one cluster's data, in `parent` or the temporary directory. */
 export function makeDataFolder(parent: string | undefined, name: string): { path: string; remove: () => void } {
   const base = parent ?? tmpdir();
   mkdirSync(base, { recursive: true });
@@ -14,12 +14,12 @@ export function makeDataFolder(parent: string | undefined, name: string): { path
     process.removeListener('exit', remove);
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
-  // Also where the benchmark is interrupted.
+  // Clean up even if the run is interrupted.
   process.once('exit', remove);
   return { path: folder, remove };
 }
 
-/** A warning where the data would lie in memory, so that a sync costs nothing. */
+/** Returns a warning if the folder is on an in-memory file system, on which syncs cost nothing. */
 export function diskWarning(parent: string | undefined): string | undefined {
   const base = parent ?? tmpdir();
   mkdirSync(base, { recursive: true });

@@ -1,12 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 
-/** Where Debian's packages for Go are; that of etcd's client is golang-etcd-server-dev. */
+/** The location of Debian's Go packages. etcd's client is in golang-etcd-server-dev. */
 const DEBIAN_GO = '/usr/share/gocode';
 
 /**
  * Compiles a program that uses Debian's packages for Go, which can take minutes.
- * @param folder gets the program, and what the compiler keeps.
+ * @param folder receives the program and the build cache.
  * @returns the path of the program.
  * @throws if there is no compiler, or it fails.
  */

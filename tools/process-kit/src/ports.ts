@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
-// Below the range from which systems choose the ports of outgoing connections: while a node is down, no dialer may get
-// its port, least of all the peer that dials it.
+// Below the ephemeral port range, so that no outgoing connection takes the port of a stopped node. A peer that dials
+// the node could otherwise connect to itself.
 const LOWEST = 15_000;
 const HIGHEST = 32_000;
 
@@ -18,7 +18,7 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-/** A loopback port on which nobody listens, another one each time. */
+/** A free loopback port. Never returns the same port twice. */
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = LOWEST + Math.floor(Math.random() * (HIGHEST - LOWEST));
@@ -28,7 +28,7 @@ export async function freePort(): Promise<number> {
   }
 }
 
-/** The first of `count` loopback ports in a row on which nobody listens. */
+/** The first of `count` consecutive free loopback ports. */
 export async function freePortRange(count: number): Promise<number> {
   for (;;) {
     const first = await freePort();
@@ -40,7 +40,7 @@ export async function freePortRange(count: number): Promise<number> {
   }
 }
 
-/** Different loopback ports on which nobody listens. */
+/** Distinct free loopback ports. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   while (ports.length < count) ports.push(await freePort());

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Plugin } from 'esbuild';
 
-/** Native code, what looks for files of its own, and what most processes never load. */
+/** Not bundled: native code, packages that load their own files, and rarely used ones. */
 const AS_THEY_ARE = [
   'rocksdb',
   'bufferutil',
@@ -17,10 +17,10 @@ const AS_THEY_ARE = [
 ];
 /** For CommonJS in an ES module. */
 const REQUIRE = "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
-/** From here Node finds the packages that are left as they are. */
+/** Inside node_modules, so that Node can resolve the external packages. */
 const CACHE = fileURLToPath(new URL('../../../../node_modules/.cache/lol/', import.meta.url));
 
-/** Gives another text for a module of this project, by its address, or the same. */
+/** Transforms the source of one of this repository's modules, identified by its URL. */
 export type Change = (address: string, text: string) => string;
 
 const modules = (change: Change): Plugin => ({
@@ -29,7 +29,7 @@ const modules = (change: Change): Plugin => ({
     bundler.onLoad({ filter: /[\\/](packages|apps)[\\/].*\.m?js$/ }, async ({ path: file }) => {
       const { href } = pathToFileURL(file);
       const text = change(href, await readFile(file, 'utf8'));
-      // It goes on to find its files where it was.
+      // Keep the module's original URL, so that it still finds its files.
       return { contents: text.replaceAll('import.meta.url', JSON.stringify(href)) };
     });
   },
@@ -46,7 +46,7 @@ async function inFewFiles(program: string, change: Change): Promise<string> {
     outdir: folder,
     outExtension: { '.js': '.mjs' },
     bundle: true,
-    // What is imported on demand stays so.
+    // Keep dynamic imports lazy.
     splitting: true,
     platform: 'node',
     format: 'esm',
@@ -62,8 +62,8 @@ async function inFewFiles(program: string, change: Change): Promise<string> {
 const made = new Map<string, Promise<string>>();
 
 /**
- * A file that runs the same program, for tests that start it again and again: its modules, as they are compiled now, in few files,
- * which Node loads in less than half of the processor time. It is there until this process ends.
+ * Bundles a compiled program for tests that start it many times. Node loads the bundle in less than half the CPU time.
+ * The returned file exists until this process exits.
  */
 export function quickProgram(program: URL): Promise<string> {
   const file = fileURLToPath(program);
@@ -74,7 +74,7 @@ export function quickProgram(program: URL): Promise<string> {
   return quick;
 }
 
-/** Like `quickProgram`, of modules that are changed before: another build of the program. */
+/** Like `quickProgram`, but transforms the modules first, to simulate a different build. */
 export function changedProgram(program: URL, change: Change): Promise<string> {
   return inFewFiles(fileURLToPath(program), change);
 }

@@ -1,4 +1,4 @@
-/** A sequence that a seed decides (Park and Miller, 1988): what is done is the same again, though not when. */
+/** A seeded generator (Park and Miller, 1988). A seed reproduces a run's choices, though not their timing. */
 export class Random {
   #state: number;
 
@@ -7,7 +7,7 @@ export class Random {
     for (let i = 0; i < 4; i++) this.below(2);
   }
 
-  /** A whole number from 0 to `n - 1`. */
+  /** An integer from 0 to `n - 1`. */
   below(n: number): number {
     this.#state = (this.#state * 48_271) % 2_147_483_647;
     return this.#state % n;

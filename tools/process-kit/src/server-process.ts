@@ -4,7 +4,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 const KILL_AFTER_MS = 10_000;
 const TAIL_LINES = 15;
 
-/** One server. What it prints goes to a file, whose end is shown when it fails. */
+/** A server process. Its output goes to a file, whose tail is shown if it fails. */
 export class ServerProcess {
   readonly pid: number;
   readonly #name: string;
@@ -19,7 +19,7 @@ export class ServerProcess {
     this.#log = log;
     this.#child = child;
     this.pid = pid;
-    // Also where the benchmark is interrupted.
+    // Kill the server even if the run is interrupted.
     const kill = (): boolean => child.kill('SIGKILL');
     process.prependOnceListener('exit', kill);
     this.#exited = new Promise((resolve) => {
@@ -46,7 +46,7 @@ export class ServerProcess {
     }
   }
 
-  /** @throws where the server has ended though nobody asked it to. */
+  /** @throws if the server has exited unexpectedly. */
   check(): void {
     if (this.#ended === undefined || this.#stopping) return;
     const tail = readFileSync(this.#log, 'utf8').trimEnd().split('\n').slice(-TAIL_LINES).join('\n');
@@ -58,7 +58,7 @@ export class ServerProcess {
     return this.#ended === undefined;
   }
 
-  /** The process stands still, as on a machine that hangs, until `resume`. */
+  /** Suspends the process until `resume`, to simulate a hung machine. */
   pause(): void {
     if (this.#ended === undefined) this.#child.kill('SIGSTOP');
   }
@@ -67,12 +67,12 @@ export class ServerProcess {
     if (this.#ended === undefined) this.#child.kill('SIGCONT');
   }
 
-  /** Asks it to end, by `signal`, and waits; one that does not is killed. */
+  /** Sends `signal` and waits for the exit. Kills the process after `KILL_AFTER_MS`. */
   async stop(signal: 'SIGTERM' | 'SIGKILL' = 'SIGTERM'): Promise<void> {
     this.#stopping = true;
     if (this.#ended !== undefined) return;
     this.#child.kill(signal);
-    // One that is paused can hear only once it goes on.
+    // A paused process handles the signal only once it resumes.
     this.#child.kill('SIGCONT');
     const timer = setTimeout(() => this.#child.kill('SIGKILL'), KILL_AFTER_MS);
     await this.#exited;

@@ -1,7 +1,7 @@
-/** Milliseconds between two looks: at first, and at most. */
+/** Initial and maximum poll interval, in milliseconds. */
 const PAUSE = { first: 4, last: 40 };
 
-/** Resolves once `condition` holds; looks the less often, the longer it takes. @throws after `bound` milliseconds. */
+/** Polls with a growing interval until `condition` holds. @throws after `bound` milliseconds. */
 export async function until(condition: () => boolean | Promise<boolean>, what: string, bound = 120_000): Promise<void> {
   const end = performance.now() + bound;
   let pause = PAUSE.first;
@@ -12,7 +12,7 @@ export async function until(condition: () => boolean | Promise<boolean>, what: s
   }
 }
 
-/** The promise's own end, or a failure that says what never ended. */
+/** Awaits the promise, or rejects after `bound` milliseconds with an error that names `what`. */
 export async function ends<T>(promise: Promise<T>, what: string, bound = 120_000): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {

@@ -1,4 +1,4 @@
-// Converts a directory, and ends as a crash would before one of its changes to names, those within the new store left out.
+// Converts a directory, and crashes before a chosen change of a directory entry outside the new store.
 import promises from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import type { StorageName } from '../../src/index.js';
@@ -16,6 +16,6 @@ for (const name of ['rename', 'rm', 'mkdir', 'unlink'] as const) {
   });
 }
 syncBuiltinESMExports();
-// Imported behind the change.
+// Imported after the patch.
 const { convertDirectory } = await import('../../src/index.js');
 await convertDirectory(directory, to as StorageName);

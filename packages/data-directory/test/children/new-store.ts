@@ -1,4 +1,4 @@
-// Makes a data directory by the storage of choice, and says which native modules the process has loaded.
+// Creates a data directory with the chosen storage, and prints the loaded native modules.
 import { openStorage } from '../../src/index.js';
 
 const storage = await openStorage(process.argv[2] ?? '', { storage: 'wal', reserveBytes: 0 });

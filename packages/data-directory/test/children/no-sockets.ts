@@ -1,4 +1,4 @@
-// Makes a data directory while no folder takes a socket, as on some network disks, and says which storage keeps it.
+// Creates a data directory without socket support, as on some network disks, and prints its storage.
 import { Server } from 'node:net';
 import { existingFormat, openStorage, type StorageName } from '../../src/index.js';
 

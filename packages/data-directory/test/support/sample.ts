@@ -17,7 +17,7 @@ export const MAIN = groupId('main');
 export const IDENTITY = { cluster: clusterId('ab'.repeat(16)), node: nodeId('n1') };
 const N2 = nodeId('n2');
 
-/** In memory where that is: hundreds of stores are opened and synced here. */
+/** In memory if possible, because these tests open and sync hundreds of stores. */
 export async function temporaryFolder(): Promise<string> {
   const parent = await access('/dev/shm').then(
     () => '/dev/shm',
@@ -51,8 +51,8 @@ function snapshotAt(index: number, term: number): SnapshotRecord {
 }
 
 /**
- * Groups in every state that there is: a log that reaches below its snapshot, one that is longer than a page, an empty one behind a
- * snapshot, one that was founded only, one that has never had anything, and the name of one that was removed.
+ * Writes groups in every state: a log that starts before its snapshot, one longer than a page, an empty one after a
+ * snapshot, a freshly bootstrapped group, a blank group, and a removed group.
  */
 export async function fill(storage: RaftStorage): Promise<void> {
   await storage.bind(IDENTITY);
@@ -82,7 +82,7 @@ export async function fill(storage: RaftStorage): Promise<void> {
   await storage.removeGroup(found('gone'));
 }
 
-/** Everything that a store says and holds, but how often it was opened, as text that can be compared. */
+/** A store's contents, except for its open count, as comparable text. */
 export async function dump(storage: RaftStorage): Promise<string> {
   const { store, identity, groups, removed } = await storage.load();
   const parts: unknown[] = [store, identity?.cluster, identity?.node, removed];

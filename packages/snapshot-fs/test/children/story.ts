@@ -1,4 +1,4 @@
-// Plays the story, says on standard output, synchronously, what was confirmed, and is killed before the call of a number.
+// Runs the scenario, prints each acknowledgement synchronously, and is killed before the nth system call.
 import { writeSync } from 'node:fs';
 import { nodeFileSystem } from '../../src/file-system.js';
 import { watched } from '../support/faults.js';

@@ -1,4 +1,4 @@
-// Streams a large resource down and up again, and says what that cost.
+// Writes a large resource, reads it back, and prints the cost.
 import { gauge, snapshotName, streamSnapshot } from '@lolraft/raft-testkit';
 import { FsSnapshots } from '../../src/index.js';
 

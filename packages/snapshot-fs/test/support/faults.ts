@@ -1,12 +1,12 @@
 import type { File, FileSystem } from '../../src/file-system.js';
 
-/** One call to the system: what, and on which file. */
+/** A system call and its file. */
 export interface SystemCall {
   readonly name: string;
   readonly file: string;
 }
 
-/** A file system that asks `before` ahead of each call; what that throws is the call's failure. */
+/** A file system that calls `before` ahead of each call. If that throws, the call fails. */
 export function watched(base: FileSystem, before: (call: SystemCall) => void | Promise<void>): FileSystem {
   const wrap =
     <A extends readonly unknown[], R>(name: string, file: string | undefined, call: (...args: A) => Promise<R>) =>
@@ -21,7 +21,7 @@ export function watched(base: FileSystem, before: (call: SystemCall) => void | P
         (file[name] as (...args: unknown[]) => Promise<unknown>).apply(file, args);
       handle[name] = wrap(name, path, call);
     }
-    // One that fails has closed the file all the same.
+    // A failed close still closes the file.
     handle['close'] = async (): Promise<void> => {
       try {
         await before({ name: 'close', file: path });
@@ -45,7 +45,7 @@ export function watched(base: FileSystem, before: (call: SystemCall) => void | P
   };
 }
 
-/** A file system for a process that can die: `die` lets the call that is under way end, and no other begin. */
+/** A file system that simulates a crash: `die` lets the current call finish, and blocks all later ones. */
 export function ghostable(base: FileSystem): { readonly fs: FileSystem; readonly die: () => Promise<void> } {
   let isDead = false;
   const open = new Set<File>();

@@ -11,7 +11,7 @@ interface PlaceOptions {
   readonly links?: boolean;
 }
 
-/** A folder, and stores on it. A crashed one reaches the disk no more, from the middle of whatever it was doing. */
+/** A folder with stores on it. A crashed store loses disk access at once, even within an operation. */
 export async function fsPlace({ shared, links = true }: PlaceOptions = {}): Promise<SnapshotPlace> {
   const folder = await temporaryFolder();
   const base: FileSystem = links

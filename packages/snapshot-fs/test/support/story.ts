@@ -14,20 +14,23 @@ import type { FileSystem } from '../../src/file-system.js';
 import { FsSnapshots } from '../../src/index.js';
 
 const SMALL = pattern(300_000, 3);
-/** Smaller than usual, because the story is told hundreds of times. */
+/** Smaller than the default, because the scenario runs hundreds of times. */
 const CHECKPOINT_BYTES = MIB;
-/** Over a checkpoint. */
+/** Larger than a checkpoint interval. */
 const LARGE = pattern(2 * MIB, 4);
 
-/** The stores that the story is told to. */
+/** A store for the scenario. */
 export function storeOf(folder: string, fs: FileSystem): FsSnapshots {
   return new FsSnapshots(folder, { reserveBytes: 0 }, fs, CHECKPOINT_BYTES);
 }
 
-/** What has been confirmed to the caller: names of whole snapshots of SNAPSHOT_OWNER (`a`, `b`) and SNAPSHOT_PEER (`c`), and of those that may be gone. */
+/**
+ * Progress reported to the caller: a committed snapshot of SNAPSHOT_OWNER (`a`, `b`) or SNAPSHOT_PEER (`c`), or the
+ * start of a deletion.
+ */
 export type Said = 'a' | 'b' | 'c' | 'deleting a';
 
-/** Every kind of call, in an order that leaves nothing out. */
+/** Makes every kind of call on a store. */
 export async function story(store: SnapshotStore, say: (said: Said) => void): Promise<void> {
   const { tag } = await putSnapshot(store, SMALL, snapshotName(1));
   say('a');
@@ -45,7 +48,10 @@ export async function story(store: SnapshotStore, say: (said: Said) => void): Pr
   await aborted.abort();
 }
 
-/** A folder after a story that ended anywhere: what was confirmed is there, nothing half is whole, everything can be gone on with. */
+/**
+ * Checks a folder after an interrupted scenario: acknowledged snapshots exist, no incomplete one appears as committed,
+ * and all work can resume.
+ */
 export async function expectSound(folder: string, said: ReadonlySet<Said>): Promise<void> {
   const store = new FsSnapshots(folder, { reserveBytes: 0 });
   const resources = [

@@ -1,4 +1,4 @@
-// Streams a large resource up and down again, and says what that cost.
+// Uploads a large resource, downloads it, and prints the cost.
 import { gauge, snapshotName, streamSnapshot } from '@lolraft/raft-testkit';
 import { S3Snapshots } from '../../src/index.js';
 import { clientConfig } from '../support/servers.js';

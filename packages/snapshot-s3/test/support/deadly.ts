@@ -1,6 +1,6 @@
 import { NodeHttpHandler } from '@smithy/node-http-handler';
 
-/** A request handler that can die: what it has sent is on its way, and nothing more is sent or heard. */
+/** A request handler that simulates a crash. Sent requests still arrive, but nothing more is sent or received. */
 export function deadly(): { readonly handler: NodeHttpHandler; readonly die: () => void } {
   let isDead = false;
   const check = (): void => {

@@ -11,31 +11,31 @@ export interface Seen {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** What happens to a request, or to its answer. */
+/** A fault to inject into a request or its response. */
 export type Fault =
-  /** Answered without asking the server. */
+  /** The proxy responds without forwarding the request. */
   | { readonly kind: 'answer'; readonly status: number; readonly code: string }
-  /** Answered with 200 and nothing else. */
+  /** The proxy responds with an empty 200. */
   | { readonly kind: 'nothing' }
-  /** The connection is closed before the server has heard of it. */
+  /** The connection closes before the server receives the request. */
   | { readonly kind: 'reset' }
-  /** The server does what it is asked, and the answer gets lost. */
+  /** The server executes the request, but the response is lost. */
   | { readonly kind: 'loseAnswer' }
-  /** Nothing ever comes. */
+  /** No response ever arrives. */
   | { readonly kind: 'hang' }
-  /** The body of the answer ends, or nothing more comes, after so many bytes. */
+  /** The response body is cut off, or stalls, after `afterBytes`. */
   | { readonly kind: 'cut' | 'stall'; readonly afterBytes: number }
-  /** One byte of the body that is sent to the server is another. */
+  /** One byte of the request body is corrupted. */
   | { readonly kind: 'corruptRequest' }
-  /** A header that the server does not get, as if it did not know it. */
+  /** A header is removed, as if the server did not support it. */
   | { readonly kind: 'without'; readonly header: 'range' | 'if-match' }
-  /** A list comes in pages of so many, where servers otherwise have a thousand in one. */
+  /** Lists come in pages of this size instead of a thousand. */
   | { readonly kind: 'pages'; readonly of: number };
 
-/** Stands before an S3 server, and makes of its connections what real networks do. */
+/** A proxy in front of an S3 server that injects network faults. */
 export class FaultProxy {
   readonly seen: Seen[] = [];
-  /** Asked for each request. */
+  /** Called for each request. */
   fault: (seen: Seen) => Fault | undefined = () => undefined;
   readonly #target: URL;
   readonly #server = createServer((incoming, outgoing) => {
@@ -62,7 +62,7 @@ export class FaultProxy {
     return this.seen.filter((each) => each.action === action).length;
   }
 
-  /** Forgets what was, and lets everything pass. */
+  /** Clears the recorded requests and the fault. */
   reset(): void {
     this.fault = () => undefined;
     this.seen.length = 0;
@@ -136,7 +136,7 @@ export class FaultProxy {
         });
       }
       if (left > 0) continue;
-      // What was written must have been sent before the connection goes.
+      // Let the written bytes flush before closing the connection.
       if (fault?.kind === 'cut') setTimeout(() => outgoing.destroy(), 5);
       return;
     }

@@ -15,7 +15,7 @@ import { clientConfig, newBucket, type TestServer } from './servers.js';
 const MIB = 1024 * 1024;
 export const PART_BYTES = 5 * MIB;
 
-/** A bucket, and stores on it. A crashed one sends no more requests, from the middle of whatever it was doing. */
+/** A bucket with stores on it. A crashed store stops sending requests at once, even within an operation. */
 export async function s3Place(server: TestServer): Promise<SnapshotPlace> {
   const { bucket, client } = await newBucket(server);
   const ends = new Map<SnapshotStore, () => void>();

@@ -5,7 +5,7 @@ import { FaultProxy } from './fault-proxy.js';
 import { PART_BYTES, removeBucket } from './place.js';
 import { clientConfig, newBucket, type TestServer } from './servers.js';
 
-/** A bucket of a server, a proxy before it, and stores that reach it through the proxy. */
+/** A bucket, a proxy in front of it, and stores that use the proxy. */
 export interface Proxied {
   readonly bucket: string;
   /** Reaches the bucket without the proxy. */
@@ -14,7 +14,7 @@ export interface Proxied {
   readonly store: (options?: Partial<S3SnapshotsOptions>) => S3Snapshots;
 }
 
-/** Begun and ended around the tests of the current block. */
+/** Registers setup and teardown hooks in the current `describe` block. */
 export function proxied(server: TestServer): () => Proxied {
   let world: Proxied | undefined;
   const stores: S3Snapshots[] = [];
@@ -22,7 +22,7 @@ export function proxied(server: TestServer): () => Proxied {
     if (world === undefined) throw new Error('only within tests');
     return world;
   };
-  // In this order, since hooks run in the order of their registration, and the server goes last.
+  // Hooks run in registration order, and the server must stop last.
   after(async () => {
     if (world === undefined) return;
     await world.proxy.stop();

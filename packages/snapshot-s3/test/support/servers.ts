@@ -10,7 +10,7 @@ const CREDENTIALS = {
 /** An S3 server, which `hooks` starts and ends around the tests of the current block. */
 export interface TestServer {
   readonly name: string;
-  /** A real one: it lists unfinished uploads, copies parts, verifies MD5 and signatures, and heeds conditions. */
+  /** A real server lists unfinished uploads, copies parts, verifies MD5 and signatures, and honours conditions. */
   readonly isReal: boolean;
   readonly endpoint: () => string;
   readonly hooks: () => void;
@@ -20,15 +20,12 @@ const REAL = process.env['LOL_S3_ENDPOINT'] ?? '';
 
 export const hasRealServer = REAL !== '';
 
-/**
- * One in this process that knows the calls, and the real one where `LOL_S3_ENDPOINT` says that there is one. Only for tests of which
- * some need the one and some the other.
- */
+/** The in-process fake, and the real server if `LOL_S3_ENDPOINT` is set. Only for suites with tests that need each. */
 export function servers(): readonly TestServer[] {
   return hasRealServer ? [fauxqs(), real()] : [fauxqs()];
 }
 
-/** The real one where there is one: it holds a store to all that the other does, and to more. */
+/** The real server if there is one, because it checks everything that the fake does and more. */
 export function strictest(): TestServer {
   return hasRealServer ? real() : fauxqs();
 }
@@ -78,7 +75,7 @@ export async function newBucket(server: TestServer): Promise<{ readonly bucket: 
   return { bucket, client };
 }
 
-/** A test of servers that have something, and of no others. */
+/** Defines a test only for servers that meet a condition. */
 export function itWhere(isSo: boolean, title: string, body: () => Promise<void>): void {
   if (isSo) it(title, body);
 }

@@ -1,9 +1,9 @@
-// Opens a store, says how that went, and holds it until it is told to let go.
+// Opens a store, prints the result, and keeps the store open until the parent releases it.
 import { RocksStorage } from '../../src/index.js';
 
 const [directory = '', uid] = process.argv.slice(2);
 if (uid !== undefined) {
-  // While it still may be read.
+  // Load it while this process still has permission to read it.
   await import('rocksdb');
   process.setgid?.(Number(uid));
   process.setuid?.(Number(uid));

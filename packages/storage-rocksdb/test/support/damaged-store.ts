@@ -5,17 +5,17 @@ import { RocksStorage, type RocksStorageOptions } from '../../src/index.js';
 import { copyFolder, temporaryFolder } from './folder.js';
 import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './sample.js';
 
-/** Bounds are raised at open and at close only, so that a test says when. */
+/** Bounds are raised only on open and close, so that tests control the timing. */
 export const QUIET: RocksStorageOptions = {
   reserveBytes: 0,
   writeBufferBytes: 1024 * 1024,
   boundIntervalMs: 3_600_000,
 };
 
-/** What opening a damaged copy led to. */
+/** The result of opening a damaged copy. */
 export type Opened = { readonly state: string } | { readonly error: RaftError };
 
-/** A store that a crash has left: tables, a write-ahead log with several writes, two groups; to be copied and damaged. */
+/** A crashed store to copy and damage. It has tables, a write-ahead log with several writes, and two groups. */
 export class DamagedStore {
   readonly #folder: Awaited<ReturnType<typeof temporaryFolder>>;
   /** What the store held after each of the writes that are in the write-ahead log only. */
@@ -59,7 +59,7 @@ export class DamagedStore {
     return this.states.at(-1) ?? '';
   }
 
-  /** Files by their path in the data directory, such as match. */
+  /** The matching files, by their path in the data directory. */
   async files(pattern: RegExp): Promise<string[]> {
     const names = await readdir(path.join(this.#folder.path, 'base'), { recursive: true });
     return names.filter((name) => pattern.test(name));
@@ -76,7 +76,7 @@ export class DamagedStore {
     return copy;
   }
 
-  /** The same damage, in a system that was started anew since. */
+  /** The same store, as after a reboot. */
   afterPowerLoss(): DamagedStore {
     const store = new DamagedStore(this.#folder, this.states);
     store.#hasLostPower = true;
@@ -108,7 +108,7 @@ export class DamagedStore {
   }
 }
 
-/** Makes a directory look as if the system had been started anew since. */
+/** Makes a directory look as if the system had rebooted. */
 export async function forgetBoot(directory: string): Promise<void> {
   const file = path.join(directory, 'hardstate');
   const bytes = await readFile(file);
@@ -121,7 +121,7 @@ export async function openAndDump(directory: string): Promise<Opened> {
   try {
     storage = await RocksStorage.open(directory, QUIET);
   } catch (error) {
-    // Anything but an error of ours is a failure of the test.
+    // Any error other than a `RaftError` fails the test.
     if (error instanceof RaftError) return { error };
     throw error;
   }

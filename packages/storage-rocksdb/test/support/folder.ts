@@ -6,8 +6,8 @@ const IN_MEMORY = '/dev/shm';
 const ENOUGH = 1024 * 1024 * 1024;
 
 /**
- * A new folder; `remove` it at the end. In memory where there is room, for hundreds of stores are opened and synced here and
- * only the tests of syncing itself, which say `onDisk`, care where.
+ * Creates a folder, which the caller must `remove`. It is in memory if there is space, because the tests open and sync
+ * hundreds of stores. Tests of syncing pass `onDisk`.
  */
 export async function temporaryFolder(where?: 'onDisk'): Promise<{ path: string; remove(): Promise<void> }> {
   const parent = where !== 'onDisk' && (await hasRoomInMemory()) ? IN_MEMORY : tmpdir();
@@ -25,8 +25,8 @@ async function hasRoomInMemory(): Promise<boolean> {
 }
 
 /**
- * The files as they are now: what a process that is killed at this moment leaves behind. Copied again where RocksDB made or
- * deleted a file meanwhile, for then the copy is of no one moment.
+ * Copies the files as a kill at this moment would leave them. Retries if RocksDB created or deleted a file meanwhile,
+ * because the copy would be inconsistent.
  */
 export async function copyFolder(from: string, to: string): Promise<void> {
   for (;;) {

@@ -3,7 +3,7 @@ import type { StoragePlace } from '@lolraft/raft-testkit';
 import { RocksStorage, type RocksStorageOptions } from '../../src/index.js';
 import { copyFolder, temporaryFolder } from './folder.js';
 
-/** Bounds are raised all the time, so that they meet every kind of write. */
+/** Bounds are raised constantly, so that they race with every kind of write. */
 const OPTIONS: RocksStorageOptions = { reserveBytes: 0, writeBufferBytes: 1024 * 1024, boundIntervalMs: 1 };
 
 export async function rocksPlace(options: RocksStorageOptions = OPTIONS): Promise<StoragePlace> {

@@ -9,7 +9,7 @@ export function canTrace(): boolean {
   return spawnSync('strace', ['-f', '-o', '/dev/null', 'true']).status === 0;
 }
 
-/** Runs a program under strace; its syncs, renames and marks, in the order in which they ended. */
+/** Runs a program under strace. Returns its syncs, renames and marks, in order of completion. */
 export function trace(output: string, program: readonly string[]): TraceEvent[] {
   const calls = 'trace=fdatasync,fsync,sync_file_range,write,rename';
   spawnSync('strace', ['-f', '-y', '-s', '64', '-e', calls, '-o', output, process.execPath, ...program], {
@@ -32,7 +32,7 @@ export function trace(output: string, program: readonly string[]): TraceEvent[] 
   return events;
 }
 
-/** The files that were synced between the two marks of each step of a name, in order. */
+/** For each step with this name, the files synced between its two marks, in order. */
 export function syncedDuring(events: readonly TraceEvent[], step: string): string[][] {
   const all: string[][] = [];
   let current: string[] | undefined;
