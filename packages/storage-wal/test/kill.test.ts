@@ -32,7 +32,7 @@ describe('a process that is killed at any moment', function () {
     await folder.remove();
   });
 
-  /** Runs a writer until it has acknowledged some writes, kills it in whatever it does next; what it said. */
+  /** Runs a writer until it has acknowledged some writes, then kills it. Returns its output. */
   async function live(directory: string, acknowledgements: number): Promise<Line[]> {
     const child = startChild(writer, [directory], { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
     const { stdout } = child;
@@ -47,11 +47,11 @@ describe('a process that is killed at any moment', function () {
     expect(signal).to.equal('SIGKILL');
     await closed;
     const lines = text.split('\n');
-    // The kill may have cut the last line, but never one that was said before a write or after it.
+    // The kill may have truncated the last line, but no earlier one.
     return lines.slice(0, -1).map((line) => JSON.parse(line) as Line);
   }
 
-  it('loses nothing that was acknowledged, and keeps the write under way whole or not at all', async () => {
+  it('loses no acknowledged write, and keeps the write in progress atomic', async () => {
     const directory = path.join(folder.path, 'data');
     let acknowledged = '';
     for (let i = 0; i < LIVES; i++) {

@@ -35,7 +35,7 @@ describe('the files of the log', function () {
     return last;
   }
 
-  it('go as the log is compacted', async () => {
+  it('are deleted as the log is compacted', async () => {
     const storage = await open(256 * KIB);
     await storage.write([founding(A)]);
     let largest = 0;
@@ -53,7 +53,7 @@ describe('the files of the log', function () {
     await again.close();
   });
 
-  it('take no name of a removed group with them', async () => {
+  it('can be deleted without forgetting removed groups', async () => {
     const storage = await open(256 * KIB);
     await storage.write([founding(A), founding(AB)]);
     await storage.removeGroup(AB);
@@ -66,7 +66,7 @@ describe('the files of the log', function () {
     await again.close();
   });
 
-  it('are not kept by groups that are quiet: what is live is written once more', async () => {
+  it('are not pinned by quiet groups, whose live entries are rewritten', async () => {
     let storage = await open(256 * KIB);
     const quiet = Array.from({ length: 40 }, (_, i) => groupId(`quiet-${i}`));
     await storage.write([founding(A), ...quiet.map((group, i) => ({ ...founding(group), notes: Uint8Array.of(i) }))]);
@@ -83,7 +83,7 @@ describe('the files of the log', function () {
     for (let i = 0; i < 12; i++) {
       last = await churn(storage, A, last, 30);
       largest = Math.max(largest, await sizeOf(log));
-      // A crash at any time finds all of it, wherever it is by now.
+      // All entries survive a crash at any time, wherever they have moved.
       const copy = path.join(folder.path, `copy-${i}`);
       await copyStore(directory, copy);
       const state = await dump(storage);
@@ -120,7 +120,7 @@ describe('the files of the log', function () {
     await storage.close();
   });
 
-  it('hold the right entries where a write moves some and cuts them off', async () => {
+  it('hold the right entries if one write moves and truncates them', async () => {
     const storage = await open(64 * KIB);
     await storage.write([founding(A), founding(AB)]);
     await storage.write([{ group: AB, entries: [entries(1, 60, 1, 100)] }]);
@@ -146,7 +146,7 @@ describe('the files of the log', function () {
     await again.close();
   });
 
-  it('ten thousand groups hold up nobody for long where a file begins with all of them', async () => {
+  it('a segment head with ten thousand groups does not block the event loop for long', async () => {
     let storage = await open(64 * KIB);
     const groups = Array.from({ length: 10_000 }, (_, i) => groupId(`g${i}`));
     const founded = [A, ...groups].map((group) => founding(group));
@@ -167,7 +167,7 @@ describe('the files of the log', function () {
     await storage.close();
   });
 
-  it('an entry that is damaged is nothing to its neighbours, until its file has to be emptied: then the store stops', async () => {
+  it('a damaged entry affects no others until its segment must be emptied, which stops the store', async () => {
     const storage = await open(64 * KIB);
     await storage.write([founding(A), founding(AB)]);
     await storage.write([{ group: AB, entries: [entries(1, 5, 1, 100)] }]);

@@ -12,7 +12,7 @@ import { copyStore, temporaryFolder } from './support/folder.js';
 import { A, AB, entries, founding, N2 } from './support/sample.js';
 import { canTrace, syncedDuring, trace } from './support/trace.js';
 
-/** A kill shows nothing of this: what a process wrote outlives it without any sync. The system calls do. */
+/** A kill cannot test syncs, because unsynced writes survive it. So these tests trace system calls. */
 describe('what is synced before a call is acknowledged', function () {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   beforeEach(async () => {
@@ -37,7 +37,7 @@ describe('what is synced before a call is acknowledged', function () {
     // The file, and then its name in the directory.
     expect(during('bind')).to.deep.equal([['identity.new', 'data']]);
     const formatting = during('open')[0] ?? [];
-    // Behind the name of the directory itself.
+    // Skip the sync of the directory's own name.
     expect(formatting.slice(1, 7), 'the segment and its name, and what says that there is one').to.deep.equal([
       'identity.new',
       'data',
@@ -46,7 +46,7 @@ describe('what is synced before a call is acknowledged', function () {
       'mark',
       'mark',
     ]);
-    // What a start reads may have been written and not synced by a process that is gone: it is made durable before use.
+    // A start may read data that the previous process never synced, so it syncs before using it.
     const again = syncedDuring(run(), 'open')[0] ?? [];
     expect(again, 'the names of the segments').to.include(path.join(directory, 'log'));
     expect(again.map(kind)).to.deep.equal(['data', 'log', 'log', 'log', 'mark', 'mark']);
@@ -66,10 +66,10 @@ describe('a write or a sync that fails', () => {
     await folder.remove();
   });
 
-  /** The next write fails, or the next one of the mark. */
+  /** Makes the next write fail, or the next write of the mark. */
   const failOnce = (which: 'any' | 'mark'): void => {
     SyncedFile.prototype.write = async function (buffers, position) {
-      // The bytes may be there, or seem to be.
+      // The bytes of a failed write may still be readable.
       await write.call(this, buffers, position);
       const bytes = buffers.reduce((sum, { length }) => sum + length, 0);
       if (which === 'mark' && bytes !== MARK_BYTES) return;
@@ -78,7 +78,7 @@ describe('a write or a sync that fails', () => {
     };
   };
 
-  it('is the last one: nothing is acknowledged any more, though the next would succeed', async () => {
+  it('stops all acknowledgements, even if the next write would succeed', async () => {
     const storage = await WalStorage.open(directory, QUIET);
     await storage.write([founding(A)]);
     failOnce('any');
@@ -94,7 +94,7 @@ describe('a write or a sync that fails', () => {
     await again.close();
   });
 
-  it('in the background, too', async () => {
+  it('stops the store even if it ran in the background', async () => {
     const storage = await WalStorage.open(directory, { ...QUIET, markIntervalMs: 1 });
     await storage.write([founding(A)]);
     failOnce('mark');
@@ -110,7 +110,7 @@ describe('a write or a sync that fails', () => {
     await storage.close();
   });
 
-  it('may have left the last write in memory alone: a start writes it again before it counts', async () => {
+  it('may leave the last write only in the page cache, so a start rewrites it', async () => {
     const storage = await WalStorage.open(directory, QUIET);
     await storage.write([founding(A)]);
     await storage.write([{ group: A, entries: [entries(1, 5)] }]);

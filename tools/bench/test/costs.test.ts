@@ -12,7 +12,7 @@ import { after, before, describe, it } from 'mocha';
 
 const IO = '/proc/self/io';
 const VALUE = new Uint8Array(256).fill(1);
-/** Larger arrays have memory of their own. */
+/** Larger typed arrays get a separate backing store. */
 const INLINE_BYTES = 64;
 
 /** For one call, in three nodes and their client together. */
@@ -21,15 +21,15 @@ interface Costs {
   writes: number;
   syncs: number;
   promises: number;
-  /** New arrays of bytes with memory of their own. */
+  /** New byte arrays with a separate backing store. */
   arrays: number;
-  /** Bytes that went into a new array or through `set`, in sizes of the value. */
+  /** Bytes copied into a new array or by `set`, in multiples of the value size. */
   copies: number;
 }
 
 const writeCalls = (): number => Number(/^syscw: (\d+)/m.exec(readFileSync(IO, 'utf8'))?.[1]);
 
-/** Counts until the function is called that it returns. */
+/** Counts until the returned function is called. */
 function countMemory(costs: Costs): () => void {
   const Plain = Uint8Array;
   const set = Reflect.get(Plain.prototype, 'set');
@@ -52,8 +52,8 @@ function countMemory(costs: Costs): () => void {
 }
 
 /**
- * Suspends the checks of the directory locks until the function is called that it returns. They go by the clock, so on a
- * slow disk each call would pay for one.
+ * Suspends the directory lock checks until the returned function is called. They are time-based, so on a slow disk
+ * each call would pay for one.
  */
 async function suspendLockChecks(): Promise<() => void> {
   const file = new URL('files/directory-lock.js', import.meta.resolve('@lolraft/storage-wal'));
@@ -65,7 +65,7 @@ async function suspendLockChecks(): Promise<() => void> {
   };
 }
 
-/** Counts, not times. A slow machine cuts a turn into more parts, and the bounds leave room for that. */
+/** Checks counts, not times. A slow machine splits work into more batches, and the bounds allow for that. */
 describe('what a call of kvs costs, over sockets and on a disk', function () {
   this.timeout(120_000);
   let folder: ReturnType<typeof makeDataFolder> | undefined;
@@ -84,7 +84,7 @@ describe('what a call of kvs costs, over sockets and on a disk', function () {
         await RaftHost.start({
           ...{ id, members, cluster: { name: 'costs', token: 'costs' }, initial: 'new' },
           groups: { [DEFAULT_GROUP]: { app: new KvsApp() } },
-          // What happens by the clock is to count for little.
+          // Keep timer-driven work negligible.
           consensus: {
             heartbeatInterval: 1_000,
             electionTimeoutMin: 10_000,

@@ -25,37 +25,37 @@ describe('options', () => {
     for (const text of ['(both)', '(1,16,64,256)', '(256)', '(10)', '(2)', '(10000)']) expect(USAGE).to.include(text);
   });
 
-  it('put a declared app in the place of kvs', () => {
+  it('select a declared app instead of kvs', () => {
     expect(parse('--app')).to.deep.include({ targets: ['app', 'etcd'], concurrency: [64, 256] });
     expect(parse('--app-rows', '5000').appRows).to.equal(5_000);
   });
 
-  it('say how often leadership is handed over', () => {
+  it('set the number of leadership transfers', () => {
     expect(parse().handover).to.equal(undefined);
     expect(parse('--handover', '20').handover).to.equal(20);
   });
 
-  it('say how often a busy leader fails, and how long turns are', () => {
+  it('set the number of failovers and the length of event loop stalls', () => {
     expect(parse()).to.include({ failover: undefined, longTurns: undefined });
     expect(parse('--failover', '20', '--long-turns', '100')).to.include({ failover: 20, longTurns: 100 });
   });
 
-  it('say how many shards are repaired, and how much is split', () => {
+  it('set the shard count for a repair and the size of a split', () => {
     expect(parse()).to.include({ repair: undefined, split: undefined });
     expect(parse('--repair', '64', '--split', '200')).to.include({ repair: 64, split: 200 });
   });
 
-  it('say how often commands are started', () => {
+  it('set the number of command runs', () => {
     expect(parse().start).to.equal(undefined);
     expect(parse('--start', '20').start).to.equal(20);
   });
 
-  it('say how many watch', () => {
+  it('set the number of watchers', () => {
     expect(parse().watchers).to.equal(undefined);
     expect(parse('--watchers', '10000').watchers).to.equal(10_000);
   });
 
-  it('say whether one table shows everything', () => {
+  it('select the overview', () => {
     expect(parse().overview).to.equal(false);
     expect(parse('--overview').overview).to.equal(true);
   });
@@ -67,7 +67,7 @@ describe('options', () => {
     expect(parse('--profile=x').profile).to.equal('x');
   });
 
-  it('say which one is wrong', () => {
+  it('are named in the error if invalid', () => {
     for (const [args, message] of [
       [['--target', 'redis'], /--target/],
       [['--concurrency', '1,,2'], /--concurrency/],

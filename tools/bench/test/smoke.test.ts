@@ -28,7 +28,7 @@ async function withCluster(start: Promise<Cluster>, use: (cluster: Cluster) => P
   }
 }
 
-/** A process that has ended may still be there to be waited for, but has no memory. */
+/** An exited process may remain as a zombie, but has no memory. */
 function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
@@ -79,7 +79,7 @@ describe('a short run', function () {
     }
   });
 
-  it('measures etcd, where it is installed', async function () {
+  it('measures etcd, if it is installed', async function () {
     if (etcdVersion() === undefined) this.skip();
     await withCluster(startEtcd(undefined), smoke);
   });

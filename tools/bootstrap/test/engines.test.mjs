@@ -7,7 +7,7 @@ import { root } from '../projects.mjs';
 const read = (name) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
 
 describe('dependencies', () => {
-  it('run on the oldest Node that is supported, so that an installation says nothing of engines', () => {
+  it('support the oldest supported Node, so that an install gives no engine warning', () => {
     const oldest = semver.minVersion(read('package.json').engines.node);
     const tooNew = Object.entries(read('package-lock.json').packages)
       .filter(([, { engines }]) => engines?.node !== undefined && !semver.satisfies(oldest, engines.node))

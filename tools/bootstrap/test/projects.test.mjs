@@ -17,7 +17,7 @@ describe('projects', () => {
     expect(compiledTest('test/b.test.mjs')).to.equal('test/b.test.mjs');
   });
 
-  it('takes first the tests that package.json names, leaves none out, and refuses a name that is none', () => {
+  it('runs the tests in tests.first first, omits none, and refuses an unknown name', () => {
     for (const project of projectFolders())
       expect(orderedTests(project), project).to.have.members(testSources(project));
     const testkit = path.join(root, 'packages/raft-testkit');
@@ -25,7 +25,7 @@ describe('projects', () => {
     expect(() => orderedTests(testkit, ['test/other.test.ts'])).to.throw(/seeds/);
   });
 
-  it('has every project that compiles in the references of the root, so that the build makes it', () => {
+  it('lists every compiled project in the root references, so that the build includes it', () => {
     const { references } = JSON.parse(readFileSync(path.join(root, 'tsconfig.json'), 'utf8'));
     const compiled = projectFolders().filter((folder) => existsSync(path.join(folder, 'tsconfig.json')));
     expect(references.map((each) => path.join(root, each.path))).to.have.members(compiled);

@@ -1,4 +1,4 @@
-// What pages and comments refer to is there: links, headings, files and rules.
+// Checks that the links, headings, files and rules that pages and comments refer to exist.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -15,10 +15,10 @@ const sources = files.filter(
   (file) => /\.(ts|mjs|cjs|js|py|proto|sh|ya?ml)$/.test(file) && !/\/generated\//.test(file),
 );
 
-/** Without code blocks, which keep their lines. */
+/** Blanks out code blocks, preserving line numbers. */
 const proseOf = (text) => text.replaceAll(/^```[\s\S]*?^```/gm, (block) => block.replaceAll(/[^\n]/g, ''));
 
-/** As GitHub makes them. */
+/** The heading anchors, as GitHub generates them. */
 function anchorsOf(text) {
   const anchors = new Set();
   for (const [, heading] of proseOf(text).matchAll(/^#+ (.*)$/gm)) {
@@ -31,7 +31,7 @@ function anchorsOf(text) {
   return anchors;
 }
 
-/** Why a reference from `from` leads nowhere, if it does. */
+/** Why a reference in `from` is broken, if it is. */
 function fault(from, target) {
   const [file, anchor] = target.split('#');
   const to = file === '' ? from : path.posix.join(path.posix.dirname(from), decodeURI(file));
@@ -45,7 +45,7 @@ function rulesIn(text) {
   return [...text.matchAll(/\brules? (\d+(?:(?:, | and | to )\d+)*)/g)].flatMap(([, list]) => list.match(/\d+/g));
 }
 
-/** The comments of a source, as far as lines show them. */
+/** The comments of a source file, detected line by line. */
 function commentsOf(text) {
   return text.split('\n').flatMap((line) => /(?:^|\s)(?:\/\/|\/\*|\*|#)\s.*$/.exec(line)?.[0] ?? []);
 }
@@ -53,7 +53,7 @@ function commentsOf(text) {
 describe('references', function () {
   this.timeout(300_000);
 
-  it('of pages lead to files and headings that are there', () => {
+  it('in pages lead to existing files and headings', () => {
     const faults = [];
     for (const page of pages)
       for (const [, target] of proseOf(read(page)).matchAll(/\]\(([^)\s]+)\)/g))
@@ -61,10 +61,10 @@ describe('references', function () {
     expect(faults.filter((each) => each !== undefined)).to.deep.equal([]);
   });
 
-  it('of pages and comments to paths of the repository lead to something', () => {
+  it('in pages and comments name existing repository paths', () => {
     const known = new Set(files);
     for (const file of files) for (let at = file; at !== '.'; ) known.add((at = path.posix.dirname(at)));
-    // A test may be named without its ending.
+    // A test may be named without its suffix.
     const isThere = (name) => known.has(name) || known.has(`${name}.test.ts`);
     const faults = [];
     for (const page of pages)
@@ -77,7 +77,7 @@ describe('references', function () {
     expect(faults).to.deep.equal([]);
   });
 
-  it('of pages stand in lines that fit on a screen', () => {
+  it('in pages are on lines of at most 120 characters', () => {
     const long = pages.flatMap((page) =>
       proseOf(read(page))
         .split('\n')
@@ -96,7 +96,7 @@ describe('references', function () {
     expect(faults).to.deep.equal([]);
   });
 
-  it('of comments are none to marks and texts that readers do not have', () => {
+  it('in comments cite nothing that readers lack', () => {
     const faults = [];
     for (const source of sources)
       for (const comment of commentsOf(read(source)))

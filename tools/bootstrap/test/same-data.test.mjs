@@ -5,7 +5,7 @@ import { isSameData } from '../same-data.cjs';
 const anything = fc.anything({ withBigInt: true, withDate: true, withMap: true, withSet: true, withTypedArray: true });
 
 describe('the comparison of plain data', () => {
-  it('takes for the same only what chai does', () => {
+  it('reports equality only if chai does', () => {
     const check = (a, b) => {
       if (isSameData(a, b)) expect(util.eql(a, b)).to.equal(true);
     };
@@ -36,7 +36,7 @@ describe('the comparison of plain data', () => {
     expect(isSameData(data(), data())).to.equal(true);
   });
 
-  it('leaves to chai what it does not know, and what has no end', () => {
+  it('leaves unknown types and cyclic values to chai', () => {
     expect(isSameData(new Date(1), new Date(1))).to.equal(false);
     expect(isSameData({ [Symbol.iterator]: 1 }, { [Symbol.iterator]: 1 })).to.equal(false);
     const endless = () => {

@@ -27,7 +27,7 @@ describe('the report of a soak', () => {
     expect(section.replaceAll('\n', ' ')).to.include(`This step runs ${what}.`);
   });
 
-  it('forgets steps that are no more', () => {
+  it('drops steps that no longer exist', () => {
     const before = report(
       names,
       names.map((name) => result(name)),
@@ -38,7 +38,7 @@ describe('the report of a soak', () => {
     expect([...sectionsOf(report(['third'], [], 1, 'Tuesday', before)).keys()]).to.deep.equal(['third']);
   });
 
-  it('is read and written again as docs/soak.md has it', () => {
+  it('round-trips docs/soak.md', () => {
     const page = readFileSync(new URL('../../../docs/soak.md', import.meta.url), 'utf8');
     const sections = sectionsOf(page);
     expect([...sections.keys()]).to.include('simulator');

@@ -40,7 +40,7 @@ const message = messages(2);
 /** @param {protobuf.Writer} writer */
 const hex = (writer) => Buffer.from(writer.finish()).toString('hex');
 
-/** What a decoder makes of some bytes. @param {protobuf.Type} type @param {Uint8Array} bytes */
+/** The result of decoding some bytes. @param {protobuf.Type} type @param {Uint8Array} bytes */
 function verdict(type, bytes) {
   let decoded;
   try {
@@ -63,7 +63,7 @@ describe('generated code', () => {
     fc.assert(fc.property(message, (one) => void expect(hex(All.encode(one))).to.equal(hex(Library.encode(one)))));
   });
 
-  it('reads and refuses what protobufjs does: whole messages, several in a row, and damaged ones', () => {
+  it('accepts and rejects the same input as protobufjs: complete, concatenated and damaged messages', () => {
     const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 2 });
     fc.assert(
       fc.property(fc.array(message, { maxLength: 2 }), damage, (row, changes) => {
@@ -79,7 +79,7 @@ describe('generated code', () => {
     expect(All.decode(Uint8Array.of(72, 1, 74, 1, 2, 72, 3))).to.deep.include({ numbers: [1, 2, 3] });
   });
 
-  it('refuses messages that lie too deep within each other', () => {
+  it('refuses messages that are nested too deeply', () => {
     let [deep, bytes] = [{}, /** @type {Uint8Array} */ (new Uint8Array(0))];
     for (let i = 0; i <= protobuf.Reader.recursionLimit; i++)
       [deep, bytes] = [{ inner: deep }, protobuf.Writer.create().uint32(98).bytes(bytes).finish()];
@@ -92,7 +92,7 @@ describe('generated code', () => {
     expect([{ ...All.Kind }, All.Kind[1]]).to.deep.equal([{ NONE: 0, SOME: 1 }, 'SOME']);
   });
 
-  it('is not made for a map', () => {
+  it('is not generated for a map', () => {
     const json = protobuf.parse('syntax = "proto3"; message M { map<string, bool> m = 1; }').root.toJSON();
     expect(() => codecModule(json, '')).to.throw('.M.m is a map');
   });

@@ -45,8 +45,8 @@ describe('codegen', function () {
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('makes what is committed; refuses stale, missing and foreign files with --check, and writes nothing', () => {
-    // Generating takes seconds: all packages once, to be compared with what is committed, and the one that is damaged again.
+  it('reproduces the committed files; --check reports stale, missing and extra files, and writes nothing', () => {
+    // Generating takes seconds, so generate all packages once, and then only the damaged one again.
     const out = path.join(folder, 'generated');
     for (const name of Object.keys(PROJECTS)) cpSync(generated(name), path.join(out, name), { recursive: true });
     const kvs = path.join(out, 'kvs-client');
@@ -83,7 +83,7 @@ describe('codegen', function () {
     expect(codegen('--only', 'raft-wired').stderr).to.match(/names none of raft-wire, kvs-client/);
   });
 
-  it('gives the same text for the same files, wherever they lie', () => {
+  it('generates the same text for the same files in any folder', () => {
     const proto = 'syntax = "proto3";\npackage lol.v1;\nmessage Thing { uint64 number = 1; }\n';
     const texts = ['a', 'b/c'].map((name) => {
       const protos = path.join(folder, name);

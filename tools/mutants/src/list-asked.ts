@@ -5,7 +5,7 @@ const client = mutantsOf('packages/raft-client/src');
 const kit = mutantsOf('packages/transport-kit/src');
 const raftctl = mutantsOf('apps/raftctl/src/offline');
 
-/** Faults by which something else is committed than what was asked for, or nothing any more. */
+/** Faults that commit something other than the request, or stop all commits. */
 export const ASKED: readonly Mutant[] = [
   node('a-waiting-read-is-the-memory-of-its-caller', 'J1', 'group-reads', 'payload: copyBytes(payload),', 'payload,'),
   node(

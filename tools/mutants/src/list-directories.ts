@@ -4,7 +4,7 @@ const directory = mutantsOf('packages/data-directory/src');
 const wal = mutantsOf('packages/storage-wal/src/offline');
 const rocksdb = mutantsOf('packages/storage-rocksdb/src');
 
-/** Faults of what opens, converts and inspects data directories of either storage. */
+/** Faults in opening, converting and inspecting data directories of either storage. */
 export const DIRECTORIES: readonly Mutant[] = [
   directory(
     'a-converted-store-forgets-its-openings',

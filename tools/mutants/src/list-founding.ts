@@ -6,7 +6,7 @@ const driver = mutantsOf('packages/raft-core/src/node');
 const rocks = mutantsOf('packages/storage-rocksdb/src');
 const transport = mutantsOf('packages/transport-kit/src');
 
-/** Faults by which directories that are lost, old or of another cluster do harm. */
+/** Faults in the handling of data directories that are lost, stale or from another cluster. */
 export const FOUNDING: readonly Mutant[] = [
   core(
     'a-node-without-a-record-campaigns',

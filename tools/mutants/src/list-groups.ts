@@ -4,7 +4,7 @@ const core = mutantsOf('packages/raft-core/src/node');
 const wal = mutantsOf('packages/storage-wal/src');
 const rocks = mutantsOf('packages/storage-rocksdb/src');
 
-/** Faults of groups that come and go, and of those that share a host. */
+/** Faults in adding and removing groups, and in sharing a host between groups. */
 export const GROUPS: readonly Mutant[] = [
   core(
     'the-name-of-a-removed-group-is-used-again',

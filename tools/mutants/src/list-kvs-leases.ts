@@ -8,7 +8,7 @@ const WAY_BACK = 'kvs: an upgraded store can go back until it uses a new feature
 const ALIASES = 'kvs: a 64-bit lease id is shown as it was given, and names no other lease';
 const OLD_BUILDS = 'rule 20: nothing is written that a member cannot read';
 
-/** Faults of the leases of the key-value server; those of who keeps them are in `list-lease-keeping`. */
+/** Faults of the key-value server's leases. Faults in tracking their expiry are in `list-lease-keeping`. */
 export const KVS_LEASES: readonly Mutant[] = [
   kvs('an-expiry-of-another-leadership-ends-a-lease', EARLY, 'state/machine', 'if (term !== place.term) return 0;', ''),
   kvs(

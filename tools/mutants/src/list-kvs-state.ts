@@ -5,7 +5,7 @@ const VIEW = 'port: a view stays as it is';
 const KEYS = 'kvs: a key is found where it was put';
 const PAST = 'kvs: the past is read as it was';
 
-/** Faults of the pages in which the key-value server keeps its keys, and of their past. */
+/** Faults of the pages in which the key-value server keeps its keys, and of key history. */
 export const KVS_STATE: readonly Mutant[] = [
   state(
     'the-past-sums-up-what-may-be-taken-back',

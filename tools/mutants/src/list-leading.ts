@@ -3,7 +3,9 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const core = mutantsOf('packages/raft-core/src/consensus');
 const driver = mutantsOf('packages/raft-core/src/node');
 
-/** Faults of who may lead, of what a leader takes for known about the others, and of how long callers wait for it. */
+/**
+ * Faults in leader eligibility, in a leader's assumptions about its peers, and in how long callers wait for a leader.
+ */
 export const LEADING: readonly Mutant[] = [
   core(
     'who-was-heard-once-answers-the-roll-call',

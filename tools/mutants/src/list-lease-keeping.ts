@@ -6,7 +6,7 @@ const EARLY = 'lock: no session ends before the time that its client was told';
 const KVS_EARLY = 'kvs: no key of a lease goes before the time that its owner was told';
 const ENDS = 'kvs: an idle lease gets one grace period, however often the leader changes';
 
-/** Faults of what a leader keeps in its memory: which leases still live. */
+/** Faults in the leader's in-memory tracking of live leases. */
 export const LEASE_KEEPING: readonly Mutant[] = [
   keeping(
     'a-sign-of-life-is-answered-by-who-may-be-deposed',
@@ -178,7 +178,7 @@ export const LEASE_KEEPING: readonly Mutant[] = [
   ),
 ];
 
-/** Faults of what a client takes for granted because of its leases. */
+/** Faults in a client's assumptions about its leases. */
 export const LEASE_CLIENT: readonly Mutant[] = [
   client(
     'a-lease-uses-all-of-its-time-to-live',

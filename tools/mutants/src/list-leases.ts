@@ -2,7 +2,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 
 const one = mutantsOf('packages/raft-core/src/consensus');
 
-/** Faults of leases and of the promises that they rest on. */
+/** Faults of leader leases and of the promises that they depend on. */
 export const LEASES: readonly Mutant[] = [
   one('a-lease-runs-from-the-answer', 'rule 13, R5', 'replication', 'l.roundTimes.of(m.round)', 's.now'),
   one(
@@ -108,7 +108,7 @@ export const LEASES: readonly Mutant[] = [
 
 const node = mutantsOf('packages/raft-core/src/node');
 
-/** Faults of what is passed on to the leader, and of writes that are answered on commit. */
+/** Faults in forwarding to the leader, and in writes that are acknowledged on commit. */
 export const FORWARDING: readonly Mutant[] = [
   node('calls-go-round-in-circles', 'one hop', 'forwarder', ' || origin?.forwarded === true', ''),
   node('a-passed-call-looks-like-a-client-s', 'one hop', 'forwarder', '              forwarded: true,\n', ''),

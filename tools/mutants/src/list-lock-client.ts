@@ -2,7 +2,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 
 const client = mutantsOf('packages/lock-client/src/client');
 
-/** Faults of the client of the lock service: what it takes for held that may not be, and what it leaves behind. */
+/** Faults of the lock client: wrongly assuming that a lock is held, or failing to clean up. */
 export const LOCK_CLIENT: readonly Mutant[] = [
   client(
     'a-first-lease-counts-from-the-answer',

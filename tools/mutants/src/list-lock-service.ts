@@ -3,7 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const service = mutantsOf('apps/lock/src/service');
 const WAITS = 'lock: whoever waits is told';
 
-/** Faults of the lock service on its nodes: of what a leader keeps in its memory, and of those who wait and watch. */
+/** Faults of the lock service's nodes: the leader's in-memory state, waiters and watchers. */
 export const LOCK_SERVICE: readonly Mutant[] = [
   service(
     'who-waits-misses-a-grant-in-the-same-batch',

@@ -10,7 +10,7 @@ const PROTECTED = 'kvs: a protected store stays protected over an import';
 const LEFTOVER = 'rule 19: a restore never ends with the data of an earlier attempt';
 const TOKENS = 'lock: tokens grow, also over a restore';
 
-/** Faults of clusters that are founded from a backup, and of commands that a cluster is too old for. */
+/** Faults in bootstrapping a cluster from a backup, and in commands that need a newer cluster version. */
 export const RESTORE: readonly Mutant[] = [
   kit(
     'a-restored-cluster-gives-indexes-of-the-old-one-again',

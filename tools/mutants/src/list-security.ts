@@ -3,7 +3,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 const kit = mutantsOf('packages/transport-kit/src');
 const BREAKS = 'docs/security.md';
 
-/** Faults of who gets in, and what they may do. */
+/** Faults of authentication and authorization. */
 export const SECURITY: readonly Mutant[] = [
   kit(
     'any-trusted-certificate-speaks-as-any-node',

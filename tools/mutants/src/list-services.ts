@@ -4,7 +4,7 @@ const core = mutantsOf('packages/raft-core/src');
 const wire = mutantsOf('packages/raft-wire/src');
 const client = mutantsOf('packages/raft-client/src');
 
-/** Faults of services that an app mounts beside ours. */
+/** Faults of services that an app mounts next to the built-in ones. */
 export const SERVICES: readonly Mutant[] = [
   core(
     'calls-of-services-are-not-bounded',

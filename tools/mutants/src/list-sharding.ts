@@ -4,7 +4,7 @@ const sharding = mutantsOf('packages/sharding/src');
 const kvs = mutantsOf('apps/kvs/src');
 const client = mutantsOf('packages/raft-client/src');
 
-/** Faults of services that are split over groups: of the fences that keep each key in one place, and of who follows the keys. */
+/** Faults of sharded services: in the fences that give each key one owner, and in routing to moved keys. */
 export const SHARDING: readonly Mutant[] = [
   sharding(
     'a-shard-is-bootstrapped-after-its-move',

@@ -6,7 +6,7 @@ const IN_TIME = 'one call never stops a node';
 const PAST = 'kvs: a read of the past sees what was there';
 const QUOTA = 'kvs: a full state takes deletes, and no node dies of it';
 
-/** Faults by which a legal call holds up a node, or a large state ends it. */
+/** Faults by which a valid call stalls a node, or a large state crashes it. */
 export const SIZE: readonly Mutant[] = [
   core(
     'what-no-message-can-bring-is-sent-for-ever',

@@ -4,7 +4,7 @@ const core = mutantsOf('packages/raft-core/src');
 const rocks = mutantsOf('packages/storage-rocksdb/src');
 const memory = mutantsOf('packages/storage-memory/src');
 
-/** Faults of what every storage shares: what it refuses, so that a fault above it cannot become one on the disk. */
+/** Faults in the write validation that all storages share, which keeps a caller's bug from reaching the disk. */
 export const STORAGE_PORT: readonly Mutant[] = [
   core(
     'a-storage-takes-a-second-vote',
@@ -81,7 +81,7 @@ export const ROCKSDB: readonly Mutant[] = [
     'for (const copy of [0, 1]) {',
     'for (const copy of [0]) {',
   ),
-  // That the older of two sound copies counts would be no fault: nobody was told of the newer one yet.
+  // Choosing the older of two valid copies would not be a fault: the newer one was not acknowledged yet.
   rocks(
     'a-torn-first-copy-is-a-lost-vote',
     'rule 16: damage to one copy loses nothing',
@@ -96,8 +96,8 @@ export const ROCKSDB: readonly Mutant[] = [
     'if (!first.equals(second)) unequal.push(place);',
     'if (!first.equals(second) && place < 0) unequal.push(place);',
   ),
-  // That two damaged copies are a blank slot would be found out too: the database then holds a group without a slot, see
-  // a-group-without-a-hard-state-is-passed-over.
+  // Treating two damaged copies as a blank slot would be detected too, because the database then has a group without a
+  // slot. See a-group-without-a-hard-state-is-passed-over.
   rocks(
     'the-checksum-of-a-hard-state-is-not-verified',
     'rule 16, D3',
@@ -308,7 +308,7 @@ export const ROCKSDB: readonly Mutant[] = [
     'if (found === store) return;',
     'if (found !== undefined) return;',
   ),
-  // Without our own list of what is open, the lock of RocksDB still refuses: what is left to get wrong is to say so.
+  // Without the set of open directories, RocksDB's lock still refuses. Only the reported error can then be wrong.
   rocks(
     'a-store-in-use-is-called-broken',
     'port: a store that is in use is told apart from one that fails',

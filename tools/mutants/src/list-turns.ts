@@ -4,7 +4,7 @@ const core = mutantsOf('packages/raft-core/src');
 const kit = mutantsOf('packages/transport-kit/src');
 const proto = mutantsOf('packages/proto-kit/src');
 
-/** Faults in how the commands of one turn travel together. */
+/** Faults in batching the commands of one event loop iteration. */
 export const TURNS: readonly Mutant[] = [
   {
     name: 'what-was-meant-for-one-connection-takes-the-next',

@@ -31,7 +31,7 @@ function names(...files: string[]): string[] {
   return concerned(MUTANTS, new Set(files), record()).map(({ name }) => name);
 }
 
-describe('the mutants that a change concerns', () => {
+describe('the mutants that a change affects', () => {
   it('are those of a changed file, then the others of its project, the fastest first', () => {
     expect(names('packages/a/src/x.ts')).to.deep.equal(['fast', 'slow', 'elsewhere']);
     expect(names('packages/a/src/new.ts')).to.deep.equal(['elsewhere', 'fast', 'slow']);
@@ -42,15 +42,15 @@ describe('the mutants that a change concerns', () => {
     expect(names('packages/a/test/test-of-slow/story.txt')).to.deep.equal(['slow', 'elsewhere', 'fast']);
   });
 
-  it('are those that nothing is known to kill, where the list has changed', () => {
+  it('are those without a known kill, if the list has changed', () => {
     expect(names('tools/mutants/src/list-core.ts')).to.deep.equal(['unknown']);
   });
 
-  it('are none where only words have changed', () => {
+  it('are none if only documentation has changed', () => {
     expect(names('README.md', 'packages/a/README.md', 'docs/limits.md')).to.deep.equal([]);
   });
 
-  it('are a few of each project where the history does not say', () => {
+  it('are a sample of each project if the changes are unknown', () => {
     const chosen = sample(MUTANTS, record());
     expect(new Set(chosen.map(projectOf))).to.deep.equal(new Set(['packages/a', 'packages/b']));
     expect(chosen[0]?.name).to.equal('elsewhere');

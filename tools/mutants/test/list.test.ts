@@ -17,7 +17,7 @@ describe('the list of mutants', () => {
   });
 
   const rules = Array.from({ length: 20 }, (_, i) => i + 1);
-  /** Entries of the catalogue that cost data, as far as what is built can meet them. */
+  /** The catalogued bugs that lose data and apply to this implementation. */
   const bugs = 'E1 E2 E3 E4 L1 L2 L3 L4 L5 M1 M2 M5 M8 M9 R1 R2 R3 D1 D2 D3 D4 F1 C1 C3 J1'.split(' ');
   for (const what of [...rules.map((rule) => `rule ${String(rule)}`), ...bugs]) {
     it(`has one that breaks ${what}`, () => {
@@ -25,7 +25,7 @@ describe('the list of mutants', () => {
     });
   }
 
-  /** Made after each other, so that no two stand for the same fault. */
+  /** The mutations so far, to detect duplicates. */
   const seen = new Set<string>();
 
   /** The texts of the files that a mutant changes, by absolute path. */
@@ -41,12 +41,12 @@ describe('the list of mutants', () => {
 
   const projects = [...new Set(MUTANTS.map(projectOf))];
   let compiler: Compiler | undefined;
-  /** Of those that change one file: what does not compile in it. */
+  /** The compile error, if any, of each single-file mutant. */
   const problems = new Map<Mutant, string | undefined>();
 
   before(function () {
     this.timeout(600_000);
-    // One for all, which works out once what they share.
+    // One compiler for all projects, so that shared types are computed once.
     compiler = new Compiler(...projects.map((project) => path.join(REPO, project)));
     const inOneFile = new Map<string, Mutant[]>();
     const alone: { readonly mutant: Mutant; readonly file: string; readonly text: string }[] = [];
@@ -57,7 +57,7 @@ describe('the list of mutants', () => {
         if (mutant.edits.length === 1) inOneFile.set(file, [...(inOneFile.get(file) ?? []), mutant]);
         else alone.push({ mutant, file, text });
       } catch {
-        // Its own test says why.
+        // The mutant's own test reports the error.
       }
     }
     const rounds = [...inOneFile].flatMap(([file, mutants]) =>

@@ -19,7 +19,7 @@ export class Three {
 const edit = (find: string, replace: string): Edit => ({ file: 'numbers.ts', find, replace });
 
 describe('edits of one file', () => {
-  it('are in one text as far as they are in different functions', () => {
+  it('are combined if they are in different functions', () => {
     const edits = [
       edit('= 1', '= 10'),
       edit('return 2', 'return 20'),

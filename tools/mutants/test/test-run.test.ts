@@ -13,7 +13,7 @@ const run = async (...names: string[]) =>
   runTests(
     FOLDER,
     names.map((name) => `${FOLDER}${name}.js`),
-    // Only what hangs ever waits so long.
+    // Only a hanging test reaches this timeout.
     10_000,
   );
 
@@ -31,7 +31,7 @@ function isAlive(pid: number): boolean {
 }
 
 describe('a run of tests', () => {
-  it('is without a failure where all pass', async () => {
+  it('reports no failure if all tests pass', async () => {
     expect(await run('passes')).to.equal(undefined);
   });
 
@@ -44,11 +44,11 @@ describe('a run of tests', () => {
     });
   });
 
-  it('a rejection that nobody handles fails the test that runs', async () => {
+  it('an unhandled rejection fails the current test', async () => {
     expect(await run('throws')).to.include({ title: 'a file throws', how: 'fails' });
   });
 
-  it('a process that leaves in the middle has crashed, even with success', async () => {
+  it('an early exit counts as a crash, even with status 0', async () => {
     expect(await run('passes', 'exits')).to.include({ title: 'a file exits', how: 'crashes' });
   });
 
@@ -56,7 +56,7 @@ describe('a run of tests', () => {
     expect(await run('passes', 'blocks')).to.include({ title: 'a file blocks', how: 'hangs' });
   });
 
-  it('a test that blocks the loop ends also when whoever ran it has been killed', async () => {
+  it('a test that blocks the loop ends even if its parent process was killed', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-mutants-test-'));
     const file = path.join(folder, 'pid');
     const code = `import { runTests } from ${JSON.stringify(new URL('../src/test-run.js', import.meta.url))};

@@ -4,7 +4,7 @@ import { apiReports } from '../src/api-report.js';
 import { publishedPackages } from '../src/workspace.js';
 
 describe('the public API', () => {
-  it('is what the committed reports say: where a change is meant, npm run api writes them anew', () => {
+  it('matches the committed reports (after an intended change, run npm run api)', () => {
     const stale: string[] = [];
     for (const [{ name }, { isFresh, problems }] of apiReports(publishedPackages(), false)) {
       expect(problems, name).to.deep.equal([]);

@@ -22,7 +22,7 @@ import { compileIn } from './support/types.js';
 const run = promisify(execFile);
 const COMMANDS = ['kvs', 'lock', 'raftctl'];
 
-describe('the front door', function () {
+describe('a first install', function () {
   // npm installs and compiles a whole clone: a minute on quiet cores.
   this.timeout(1_800_000);
   let folder = '';
@@ -52,7 +52,7 @@ describe('the front door', function () {
     await counters.say('the counter is 2\n', AbortSignal.timeout(120_000));
     const { stdout } = await run(process.execPath, ['client.mjs'], { cwd: where, env, timeout: 60_000 });
     const [written = 0, read = 0] = stdout.split(' ').map(Number);
-    // Three nodes count on meanwhile.
+    // The three nodes keep counting meanwhile.
     expect(written, stdout).to.be.above(100);
     expect(read, stdout).to.be.at.least(written);
   }
@@ -87,7 +87,7 @@ describe('the front door', function () {
     }
   }
 
-  it('opens by the URL of a clone: npm builds what it installs', async () => {
+  it('works from a git URL, with npm building the packages', async () => {
     using project = new Project();
     const where = project.folder;
     await project.sh(withGitUrl(shellBlocks('lol', 'README.md')[0], clone));
@@ -111,7 +111,7 @@ describe('the front door', function () {
     await hasCommands(where);
   });
 
-  it('opens by the tarballs that npm run pack makes, with the command that it prints', async () => {
+  it('works from the tarballs of npm run pack, with the command that it prints', async () => {
     using project = new Project();
     const where = project.folder;
     await project.sh(/^ {2}(npm install .+)$/m.exec((await tarballs()).said)?.[1] ?? 'false');
@@ -129,7 +129,7 @@ describe('the front door', function () {
     expect(readdirSync(project.folder)).to.deep.equal(['package.json']);
   });
 
-  it('says in a line what is missing where nothing is built, and packs nothing', () => {
+  it('explains in one line what is missing if nothing is built, and packs nothing', () => {
     const inClone = (file: string, ...args: readonly string[]) => {
       const { status, stderr } = spawnSync(file, args, { cwd: clone, env, encoding: 'utf8' });
       return { status, said: stderr.split('\n').filter((line) => line !== '' && !line.startsWith('npm ')) };
@@ -150,7 +150,7 @@ describe('the front door', function () {
     expect(readdirSync(clone).filter((name) => name.endsWith('.tgz'))).to.deep.equal([]);
   });
 
-  it('builds nothing unasked at the first npx kvs in a clone', () => {
+  it('builds nothing at the first npx kvs in a clone', () => {
     const fresh = { ...env, npm_config_cache: path.join(folder, 'npx') };
     const { stderr } = spawnSync('npx', ['--yes', 'kvs', '--version'], { cwd: clone, env: fresh, encoding: 'utf8' });
     expect(stderr).to.match(/^kvs is not built.*: run "npm run build".*\n$/);
@@ -166,7 +166,7 @@ describe('the front door', function () {
     expect(readdirSync(path.join(clone, 'apps/kvs/dist'))).to.have.members(['src', 'program']);
   });
 
-  it('has in its package.json what its packages need from elsewhere: npm reads it before there are packages', () => {
+  it('finds all external dependencies in the root package.json, which npm reads before the build', () => {
     const manifest: unknown = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
     expect(manifest, 'run node tools/packaging/root-manifest.mjs').to.deep.include(derivedFields());
   });

@@ -1,4 +1,4 @@
-// Opens a store, writes, and leaves it open: nothing of it may keep the process alive.
+// Opens a store, writes, and leaves it open. The store must not keep the process alive.
 import { RocksStorage } from '../../src/index.js';
 import { A, entries, founding } from '../support/sample.js';
 

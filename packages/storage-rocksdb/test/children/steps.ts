@@ -29,5 +29,5 @@ if (process.argv[3] === 'write') {
   await step('compact', () => storage.write([snapshotAt(A, 10, 1, 8)]));
   await step('remove', () => storage.removeGroup(AB));
 }
-// As a crash would end it: nothing is closed.
+// Crash without closing anything.
 process.kill(process.pid, 'SIGKILL');

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 
-/** A file system of its own, in memory; undefined where this process may not mount one. */
+/** Mounts a small in-memory file system. Undefined if this process may not mount one. */
 export function mountSmallDisk(at: string, mebibytes: number): { unmount(): void } | undefined {
   mkdirSync(at, { recursive: true });
   const { status } = spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${mebibytes}m`, 'lol-test', at]);

@@ -13,7 +13,7 @@ interface GroupState {
 /** One call of a storage. */
 export interface Step {
   readonly writes: GroupWrite[];
-  /** In place of the writes. */
+  /** A group to remove instead of writing. */
   readonly remove?: GroupId;
 }
 
@@ -48,7 +48,7 @@ export class Workload {
     return workload;
   }
 
-  /** Chooses the next write, and takes it for done. */
+  /** Chooses the next write, and applies it to the model. */
   next(): GroupWrite[] {
     if (this.#groups.size === 0) {
       for (const group of [A, AB]) {
@@ -59,7 +59,7 @@ export class Workload {
     return [...this.#groups].filter(() => this.#between(0, 3) > 0).map(([group, state]) => this.#change(group, state));
   }
 
-  /** As `next`; now and then a group is removed, and another one takes its place. */
+  /** Like `next`, but sometimes removes a group and replaces it with another. */
   step(): Step {
     const last = [...this.#groups.keys()].sort().at(-1);
     if (this.#groups.size === 1) {

@@ -1,4 +1,4 @@
-// Opens a store, says how that went, and holds it until it is told to let go.
+// Opens a store, prints the result, and keeps the store open until the parent releases it.
 import { WalStorage } from '../../src/index.js';
 
 const [directory = '', uid] = process.argv.slice(2);

@@ -1,4 +1,4 @@
-// Writes without end, and says on standard output, synchronously, what it is about to write and what was acknowledged.
+// Writes forever, and synchronously prints each write before it starts and after it is acknowledged.
 import { writeSync } from 'node:fs';
 import { WalStorage } from '../../src/index.js';
 import { Workload } from '../support/workload.js';

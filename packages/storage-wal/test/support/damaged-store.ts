@@ -5,10 +5,10 @@ import { WalStorage, type WalStorageOptions } from '../../src/index.js';
 import { copyStore, temporaryFolder } from './folder.js';
 import { dump } from './sample.js';
 
-/** Marks are written at open and at close only, so that a test says when. */
+/** Marks are written only on open and close, so that tests control the timing. */
 export const QUIET: WalStorageOptions = { reserveBytes: 0, markIntervalMs: 3_600_000 };
 
-/** What opening a damaged copy led to. */
+/** The result of opening a damaged copy. */
 export type Opened = { readonly state: string } | { readonly error: RaftError };
 
 /** A write to the log: where its bytes are, and what the store held before it and after it. */
@@ -44,7 +44,7 @@ export class DamagedStore {
     options: WalStorageOptions = {},
   ): Promise<DamagedStore> {
     const folder = await temporaryFolder();
-    // Each copy is written and read as a whole, with the room for what comes.
+    // Small segments, because each copy is written and read in full, including its preallocated space.
     const all = { ...QUIET, segmentBytes: 64 * 1024, ...options };
     const live = path.join(folder.path, 'live');
     let storage = await WalStorage.open(live, all);
@@ -113,7 +113,7 @@ export class DamagedStore {
     try {
       storage = await WalStorage.open(directory, this.#options);
     } catch (error) {
-      // Anything but an error of ours is a failure of the test.
+      // Any error other than a `RaftError` fails the test.
       if (error instanceof RaftError) return { error };
       throw error;
     }
@@ -133,7 +133,7 @@ export class DamagedStore {
   }
 }
 
-/** Where the last record ends: no record ends with a zero, and there is nothing but zeros behind it. */
+/** The end of the last record. No record ends with a zero, and only zeros follow the last one. */
 export async function endOfLog(directory: string): Promise<{ file: string; offset: number }> {
   const name = (await readdir(path.join(directory, 'log'))).sort().at(-1) ?? '';
   const file = path.join('log', name);
@@ -146,7 +146,7 @@ export async function endOfLog(directory: string): Promise<{ file: string; offse
 export async function sizeOf(folder: string): Promise<number> {
   let sum = 0;
   for (const name of await readdir(folder)) {
-    // A file may go while this looks.
+    // A file may be deleted meanwhile.
     sum += await stat(path.join(folder, name)).then(
       ({ size }) => size,
       () => 0,
@@ -155,7 +155,7 @@ export async function sizeOf(folder: string): Promise<number> {
   return sum;
 }
 
-/** `count` offsets, spread over a stretch of a file. */
+/** `count` offsets, spread over a range of a file. */
 export function spread(count: number, from: number, to: number): number[] {
   const step = Math.max(1, (to - from) / count);
   const offsets: number[] = [];

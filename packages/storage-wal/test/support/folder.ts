@@ -6,8 +6,8 @@ const IN_MEMORY = '/dev/shm';
 const ENOUGH = 1024 * 1024 * 1024;
 
 /**
- * A new folder; `remove` it at the end. In memory where there is room, for hundreds of stores are opened and synced here and
- * only the tests of syncing itself, which say `onDisk`, care where.
+ * Creates a folder, which the caller must `remove`. It is in memory if there is space, because the tests open and sync
+ * hundreds of stores. Tests of syncing pass `onDisk`.
  */
 export async function temporaryFolder(where?: 'onDisk'): Promise<{ path: string; remove(): Promise<void> }> {
   const parent = where !== 'onDisk' && (await hasRoomInMemory()) ? IN_MEMORY : tmpdir();
@@ -25,8 +25,8 @@ async function hasRoomInMemory(): Promise<boolean> {
 }
 
 /**
- * The files as they are now, without the socket of the lock: what a process that is killed at this moment leaves behind. An open store
- * deletes old segments in the background. If one goes meanwhile, the copy may have a gap that no crash leaves, and is made again.
+ * Copies the files, except the lock socket, as a kill at this moment would leave them. Retries if the store deleted a
+ * segment meanwhile, because the copy could have a gap that no crash leaves.
  */
 export async function copyStore(from: string, to: string): Promise<void> {
   for (;;) {

@@ -3,7 +3,7 @@ import type { StoragePlace } from '@lolraft/raft-testkit';
 import { WalStorage, type WalStorageOptions } from '../../src/index.js';
 import { copyStore, temporaryFolder } from './folder.js';
 
-/** Segments so short, and marks so frequent, that they meet every kind of write. */
+/** Short segments and frequent marks, so that both coincide with every kind of write. */
 const OPTIONS: WalStorageOptions = { reserveBytes: 0, segmentBytes: 64 * 1024, markIntervalMs: 1 };
 
 export async function walPlace(options: WalStorageOptions = OPTIONS): Promise<StoragePlace> {

@@ -13,7 +13,7 @@ export const AB: GroupId = groupId('ab');
 export const N1 = nodeId('n1');
 export const N2 = nodeId('n2');
 
-/** `count` commands from index `first` on; the payload of each follows from its index, its term and `bytes`. */
+/** `count` commands starting at index `first`. Each payload is derived from its index, its term and `bytes`. */
 export function entries(first: number, count: number, term = 1, bytes = 30): EntryBatch {
   const proposals = Array.from({ length: count }, (_, i) => ({
     kind: EntryKind.Command,
@@ -53,7 +53,7 @@ export function snapshotAt(group: GroupId, index: number, term: number, compactT
   return { group, compactTo, snapshot: { ...snapshot, index, term, tag: new Uint8Array([1, 2, 3]) } };
 }
 
-/** Everything that a store says and holds, as text that can be compared. */
+/** A store's contents as comparable text. */
 export async function dump(storage: RaftStorage): Promise<string> {
   const { groups, store, identity } = await storage.load();
   const parts: unknown[] = [{ store, identity }];
@@ -66,7 +66,7 @@ export async function dump(storage: RaftStorage): Promise<string> {
     }
     parts.push(group, packed);
   }
-  // With the fields of every object in one order.
+  // Sort the fields of every object.
   return JSON.stringify(parts, (_key, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))

@@ -9,10 +9,7 @@ export function canTrace(): boolean {
   return spawnSync('strace', ['-f', '-o', '/dev/null', 'true']).status === 0;
 }
 
-/**
- * Runs a program under strace; in the order in which they ended, its syncs, its writes to files that were opened so that a write is
- * durable when it returns, and its marks.
- */
+/** Runs a program under strace. Returns its syncs, `O_DSYNC` writes and marks, in order of completion. */
 export function trace(output: string, program: readonly string[]): TraceEvent[] {
   const calls = 'trace=openat,fdatasync,fsync,write,pwrite64,pwritev,pwritev2';
   spawnSync('strace', ['-f', '-y', '-s', '64', '-e', calls, '-o', output, process.execPath, ...program], {
@@ -39,7 +36,7 @@ export function trace(output: string, program: readonly string[]): TraceEvent[] 
   return events;
 }
 
-/** The files that were made durable between the two marks of each step of a name, in order. */
+/** For each step with this name, the files made durable between its two marks, in order. */
 export function syncedDuring(events: readonly TraceEvent[], step: string): string[][] {
   const all: string[][] = [];
   let current: string[] | undefined;

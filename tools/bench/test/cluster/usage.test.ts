@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { parseBusy, parseRss, parseStat, processUsage } from '../../src/cluster/usage.js';
 
 describe('usage of processes', () => {
-  it('reads the times behind a name that looks like fields', () => {
+  it('parses the times after a process name that looks like fields', () => {
     const stat =
       '12 (a) b (c) S 1 12 12 0 -1 4194304 100 0 0 0 250 50 0 0 20 0 11 0 5000 1000000 300 18446744073709551615';
     expect(parseStat(stat)).to.equal(300);
@@ -17,11 +17,11 @@ describe('usage of processes', () => {
     expect(parseBusy('cpu  100 20 30 9999 888 4 5 6 0 0\ncpu0 1 1 1 1\n')).to.equal(165);
   });
 
-  it('tells nothing of a process that is not there', () => {
+  it('returns undefined for a missing process', () => {
     expect(processUsage(2 ** 22 + 1)).to.equal(undefined);
   });
 
-  it('sees that this process works', function () {
+  it('reports the usage of this process', function () {
     if (process.platform !== 'linux') this.skip();
     const before = processUsage(process.pid)!;
     const end = process.cpuUsage().user + 60_000;

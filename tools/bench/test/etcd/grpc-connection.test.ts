@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { GrpcConnection } from '../../src/etcd/grpc-connection.js';
 import { MessageWriter } from '../../src/etcd/protobuf.js';
 
-/** A gRPC server on Node's own HTTP/2: it knows the protocol better than we do. */
+/** A gRPC server on node:http2, as the reference for the protocol. */
 class EchoServer {
   readonly requests: Record<string, unknown>[] = [];
   readonly #server: Http2Server = createServer({ settings: { initialWindowSize: 1000 } });
@@ -14,7 +14,7 @@ class EchoServer {
     this.#server.on('session', (session) => this.#sessions.add(session));
     this.#server.on('stream', (stream, headers) => {
       this.requests.push(headers);
-      // Of streams that this server itself resets; what matters is what the client makes of them.
+      // Ignore errors of streams that this server resets. Only the client's reaction matters.
       stream.on('error', () => undefined);
       this.#answer(stream, headers[':path'] ?? '');
     });
@@ -108,7 +108,7 @@ describe('GrpcConnection', () => {
     expect(await connection.unary('/echo', message(new Uint8Array(1)))).to.have.length(3);
   });
 
-  it('fails what is open when the connection closes, and every later call', async () => {
+  it('fails pending and later calls when the connection closes', async () => {
     const open = failure(connection.unary('/hang', message(new Uint8Array(1))));
     await connection.unary('/echo', message(new Uint8Array(1)));
     await server.stop();

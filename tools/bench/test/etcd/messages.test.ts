@@ -21,7 +21,7 @@ describe('messages of etcd', () => {
     expect(bytes).to.have.length(3 + 3 + 300);
   });
 
-  it('asks for a linearizable read unless told otherwise', () => {
+  it('requests a linearizable read by default', () => {
     expect(bytesOf(rangeRequest(Buffer.from('k'), false))).to.deep.equal(hex('0a016b'));
     expect(bytesOf(rangeRequest(Buffer.from('k'), true))).to.deep.equal(hex('0a016b 3801'));
   });
@@ -32,7 +32,7 @@ describe('messages of etcd', () => {
     expect(Buffer.from(firstValue(response)!).toString()).to.equal('xyz');
   });
 
-  it('tells an absent key from an empty value', () => {
+  it('distinguishes an absent key from an empty value', () => {
     expect(firstValue(hex('0a02 1807'))).to.equal(undefined);
     expect(firstValue(hex('1203 0a016b'))).to.deep.equal(new Uint8Array(0));
   });
@@ -43,7 +43,7 @@ describe('messages of etcd', () => {
     expect(status).to.deep.equal({ member: 2n ** 64n - 1n, leader: 2n ** 63n, term: 3 });
   });
 
-  it('refuses what is cut off', () => {
+  it('refuses a truncated message', () => {
     for (const text of ['0a', '0a05 6b', '08', '08ff', '0affffffffffff']) {
       expect(() => {
         const reader = new MessageReader(hex(text));

@@ -13,7 +13,7 @@ const WORKLOAD: Workload = {
   duration: 100,
 };
 
-/** Answers in the next turn, counts, and fails when told to. */
+/** Responds in the next event loop iteration, counts calls, and fails on demand. */
 class FakeClient implements BenchClient {
   readonly written = new Map<string, number>();
   puts = 0;
@@ -51,7 +51,7 @@ class FakeClient implements BenchClient {
 const ignore = { onBegin: () => undefined, onEnd: () => undefined };
 
 describe('closedLoop', () => {
-  it('keeps exactly so many calls outstanding within the window, and ends with none', async () => {
+  it('keeps exactly the requested number of calls outstanding in the window, and ends with none', async () => {
     const client = new FakeClient();
     let most = 0;
     const result = await closedLoop(client, WORKLOAD, {
@@ -67,7 +67,7 @@ describe('closedLoop', () => {
     for (const key of client.written.keys()) expect(Number(key.slice('bench/'.length))).to.be.below(50);
   });
 
-  it('warms up with more calls than one, so that the servers are at their speed', async () => {
+  it('warms up at a higher concurrency', async () => {
     const client = new FakeClient();
     let before = 0;
     await closedLoop(client, { ...WORKLOAD, concurrency: 1 }, { ...ignore, onBegin: () => (before = client.most) });
@@ -98,7 +98,7 @@ describe('closedLoop', () => {
     expect(client.gets / (client.gets + client.puts - 50)).to.be.within(0.35, 0.65);
   });
 
-  it('counts failures apart, without a busy loop', async () => {
+  it('counts failures separately, without a busy loop', async () => {
     const client = new FakeClient();
     client.fail = true;
     const { operations, errors } = await closedLoop(client, WORKLOAD, ignore);

@@ -23,7 +23,7 @@ describe('Latencies', () => {
     expect(latencies.summary().max).to.be.closeTo(600_000, 600);
   });
 
-  it('is all zeros where nothing was recorded', () => {
+  it('is all zeros if nothing was recorded', () => {
     expect(new Latencies().summary()).to.deep.equal({ mean: 0, p50: 0, p99: 0, p999: 0, max: 0 });
   });
 });

@@ -38,14 +38,14 @@ describe('CPU profiles', () => {
     ]);
   });
 
-  it('names files from their package on', () => {
+  it('shortens paths to start with the package', () => {
     expect(shortUrl('file:///a/node_modules/ws/lib/sender.js')).to.equal('ws/lib/sender.js');
     expect(shortUrl('file:///a/node_modules/@x/y/index.js')).to.equal('@x/y/index.js');
     expect(shortUrl('file:///a/apps/kvs/dist/src/main.js')).to.equal('kvs/main.js');
     expect(shortUrl('node:fs')).to.equal('node:fs');
   });
 
-  it('refuses what is no profile', () => {
+  it('refuses input that is not a profile', () => {
     expect(() => parseProfile('{"nodes": []}')).to.throw('no CPU profile');
   });
 });

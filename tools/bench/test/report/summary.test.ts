@@ -42,7 +42,7 @@ describe('summaries', () => {
     expect(etcd).to.deep.include({ target: 'etcd', rounds: 1, throughput: 50 });
   });
 
-  it('does not invent CPU that nobody told', () => {
+  it('reports no CPU time if none was measured', () => {
     const m = { ...measurement('kvs', 1, 100, 2), leader: { cpu: undefined, rss: undefined } };
     const [summary] = summarize([m]);
     expect(summary!.leader).to.deep.equal({ cpu: undefined, rss: undefined });
@@ -60,7 +60,7 @@ describe('summaries', () => {
     expect(ratios(all)).to.deep.equal([{ target: 'kvs', concurrency: 16, throughput: 2, p50: 0.5, p99: 0.5 }]);
   });
 
-  it('has no ratio where one target is missing', () => {
+  it('has no ratio if one target is missing', () => {
     expect(ratios([measurement('kvs', 1, 100, 2)])).to.deep.equal([]);
   });
 });

@@ -8,7 +8,7 @@ describe('tables', () => {
     );
   });
 
-  it('shows no more digits than mean something', () => {
+  it('shows only significant digits', () => {
     expect([0, 0.01234, 1, 12.345, 99.99, 100.4, 12345.6, NaN, Infinity].map(significant)).to.deep.equal([
       '0.00',
       '0.0123',

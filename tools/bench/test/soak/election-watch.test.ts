@@ -11,7 +11,7 @@ describe('ElectionCounter', () => {
     expect(counter.count).to.deep.equal({ terms: 0, leaderChanges: 0, silent: 0, looks: 5 });
   });
 
-  it('counts new terms, and a change of leader once, however late a node hears of it', () => {
+  it('counts new terms, and counts a leader change once, however late a node learns of it', () => {
     const counter = new ElectionCounter('n1', 3);
     counter.look([view('n1', 3), view('n2', 5), view('n1', 3)]);
     counter.look([view('n1', 3), view('n2', 5), view('n2', 5)]);

@@ -7,7 +7,7 @@ export interface Round<T> {
   readonly members: readonly T[];
 }
 
-/** Where each part of a source file ends: its statements, and of a class the members. */
+/** The end offsets of a source file's statements and class members. */
 function endsOfParts(text: string): number[] {
   const { statements } = ts.createSourceFile('module.ts', text, ts.ScriptTarget.ESNext);
   return statements.flatMap((statement) => [
@@ -17,9 +17,9 @@ function endsOfParts(text: string): number[] {
 }
 
 /**
- * Makes as few files as it can that have each edit once, no two of them in the same function. To check the types of these takes
- * a fraction of the time that a file for each edit would, and shows the same: functions only know each other's types.
- * @param editOf the edit of a member; its text stands in the file exactly once.
+ * Combines the edits into as few files as possible, with at most one edit per function. Type-checking these is much
+ * faster than a file per edit, and equivalent, because functions see only each other's signatures.
+ * @param editOf The edit of a member. Its text must occur exactly once in the file.
  */
 export function inRounds<T>(text: string, members: readonly T[], editOf: (member: T) => Edit): Round<T>[] {
   const ends = endsOfParts(text);
@@ -35,7 +35,7 @@ export function inRounds<T>(text: string, members: readonly T[], editOf: (member
     for (const part of parts) round.taken.add(part);
   }
   return rounds.map((round) => {
-    // From the end, so that the places of the others stay.
+    // Apply from the end, so that the other offsets stay valid.
     const backwards = round.members.toSorted((a, b) => placeOf(b) - placeOf(a));
     const changed = backwards.reduce((before, member) => {
       const at = placeOf(member);

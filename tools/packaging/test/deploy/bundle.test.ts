@@ -9,7 +9,7 @@ import { root } from '../../src/workspace.js';
 import { isReady } from '../support/ready.js';
 import { APPS } from './support/apps.js';
 
-describe('what goes into an image, and to a machine', function () {
+describe('the deployment bundle', function () {
   this.timeout(300_000);
   const folder = mkdtempSync(path.join(tmpdir(), 'lol-bundle-'));
   const into = path.join(folder, 'app');
@@ -22,12 +22,12 @@ describe('what goes into an image, and to a machine', function () {
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('is of apps that there are', () => {
+  it('accepts only existing apps', () => {
     for (const args of [[], [path.join(folder, 'none')], [path.join(folder, 'none'), 'nothing']])
       expect(bundle(...args).status).to.equal(2);
   });
 
-  it('has programs that are ASCII: Node takes longer over all of a file that is not', () => {
+  it('has ASCII-only programs, which Node loads faster', () => {
     for (const { name } of APPS)
       for (const file of ['client', 'whole']) {
         const bytes = readFileSync(path.join(root, 'apps', name, 'dist/program', `${file}.cjs`));

@@ -9,7 +9,7 @@ import { APPS } from './support/apps.js';
 
 const KNOWN = new Set<string>(Object.values(Keyword));
 
-/** Instructions of no name that Docker knows, and sources of COPY that are not in the repository. */
+/** Finds unknown instructions, and COPY sources that are not in the repository. */
 function problemsOf(text: string): string[] {
   const problems: string[] = [];
   const stages = new Set<string>();
@@ -36,7 +36,7 @@ for (const app of APPS)
     const instructions = DockerfileParser.parse(text).getInstructions();
     const all = (keyword: string): Instruction[] => instructions.filter((each) => each.getKeyword() === keyword);
 
-    it('has instructions that there are, and copies what there is', () => {
+    it('uses only valid instructions, and copies only existing files', () => {
       expect(problemsOf(text)).to.deep.equal([]);
       expect(problemsOf('FROM node AS build\nCOPPY . .\nCOPY nothing .\nCOPY --from=other /a /b\n')).to.deep.equal([
         'COPPY is no instruction',
@@ -51,7 +51,7 @@ for (const app of APPS)
       expect(text).to.contain(`ln -s /app/node_modules/.bin/${name} /app/node_modules/.bin/raftctl /usr/local/bin/ `);
     });
 
-    it('makes an image of two stages that runs as no root, and says whether it is healthy', () => {
+    it('builds a two-stage image with a non-root user and a health check', () => {
       expect(all('FROM')).to.have.length(2);
       for (const from of instructions.filter((each) => each instanceof From)) {
         expect(from.getArgumentsContent()).to.match(/^node:\d+-\w+-slim\b/);
@@ -66,7 +66,7 @@ for (const app of APPS)
       expect(all('ENTRYPOINT')[0]?.getArgumentsContent()).to.equal(`["${name}"]`);
     });
 
-    it('is built by docker, where that is', function () {
+    it('builds with docker, if that is installed', function () {
       this.timeout(600_000);
       const { status } = spawnSync('docker', ['info'], { stdio: 'ignore', timeout: 10_000 });
       if (status !== 0) {

@@ -49,7 +49,7 @@ for (const app of APPS)
     const spec = find('StatefulSet', ours)['spec'] as StatefulSpec;
     const [container] = spec.template.spec.containers;
 
-    it('are all in the kustomization, which kubectl, where it is, makes one of', function () {
+    it('are all in the kustomization, which builds with kubectl if that is installed', function () {
       const files = readdirSync(`${app.folder}kubernetes`).filter((name) => name !== 'kustomization.yaml');
       expect(kustomization.resources).to.have.members(files);
       const built = spawnSync('kubectl', ['kustomize', `${app.folder}kubernetes`], { encoding: 'utf8' });
@@ -76,7 +76,7 @@ for (const app of APPS)
       expect(() => parseStrictly('a: 1\na: 2\n')).to.throw(/unique/);
     });
 
-    it('give each pod settings that serve takes, and the members that there are', () => {
+    it('give each pod valid serve settings and the right members', () => {
       const { data } = find('ConfigMap', ours) as unknown as { readonly data: Readonly<Record<string, string>> };
       expect(container.env.map(({ name }) => name)).to.deep.equal([
         'NAMESPACE',
@@ -85,7 +85,7 @@ for (const app of APPS)
         ...(ours === 'lock' ? [app.variable('HTTP_MEMBERS'), 'NODE_OPTIONS'] : []),
         app.variable('ID'),
       ]);
-      // As Kubernetes does with what stands before it in the list.
+      // Expand references to earlier variables, as Kubernetes does.
       const own = container.env.flatMap(({ name, value }) =>
         value === undefined ? [] : [[name, value.replaceAll('$(NAMESPACE)', 'prod')]],
       );
@@ -103,7 +103,7 @@ for (const app of APPS)
           pods.map((id) => `ws://${id}.${spec.serviceName}.prod.svc:7001`),
         );
         expect(advertise).to.equal(`ws://${pod}.${spec.serviceName}.prod.svc:7001`);
-        // Of the lock service: where a node sends those who ask it over HTTP.
+        // Lock service only: the URLs to which a node redirects HTTP clients.
         for (const [id, url] of httpMembers ?? [])
           expect(url).to.equal(`http://${id}.${spec.serviceName}.prod.svc:9464`);
         if (ours === 'lock') expect(httpMembers).to.have.all.keys(...pods);
@@ -118,11 +118,11 @@ for (const app of APPS)
         expect(container.resources.requests.memory).to.equal(container.resources.limits.memory);
       });
     else
-      it('give Node most of the memory of the container, and leave room for what lies outside of its heap', () => {
+      it('give the heap most of the container’s memory, and leave some for off-heap use', () => {
         const options = container.env.find(({ name }) => name === 'NODE_OPTIONS')?.value ?? '';
         const [, gibibytes] = /^(\d+)Gi$/.exec(container.resources.limits.memory) ?? [];
         const limit = Number(gibibytes) * 1024 ** 3;
-        // As Node itself understands it.
+        // Let Node report the resulting limit.
         const script = 'process.stdout.write(String(v8.getHeapStatistics().heap_size_limit))';
         const { stdout } = spawnSync(process.execPath, ['-e', script], {
           encoding: 'utf8',
@@ -135,7 +135,7 @@ for (const app of APPS)
       expect(spec.template.spec.nodeSelector).to.equal(undefined);
     });
 
-    it('let the nodes meet before any is ready, and lose one at a time', () => {
+    it('let the nodes connect before any is ready, and allow one disruption at a time', () => {
       expect(spec.podManagementPolicy).to.equal('Parallel');
       const { clusterIP, publishNotReadyAddresses } = find('Service', spec.serviceName)['spec'] as Record<
         string,
@@ -146,7 +146,7 @@ for (const app of APPS)
       expect(budget).to.deep.equal({ maxUnavailable: 1, selector: spec.selector });
     });
 
-    it('ask the probes for what it serves, at ports that there are, and select the pods', () => {
+    it('probe existing paths and ports, and select the pods', () => {
       expect(container.startupProbe.httpGet.path).to.equal('/livez');
       expect(container.livenessProbe.httpGet.path).to.equal('/livez');
       expect(container.readinessProbe.httpGet.path).to.equal('/readyz');

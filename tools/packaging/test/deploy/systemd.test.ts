@@ -9,7 +9,10 @@ import { APPS } from './support/apps.js';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
-/** Directives of systemd.unit(5), systemd.service(5), systemd.exec(5), systemd.kill(5) and systemd.resource-control(5) that a service may want. */
+/**
+ * Common directives of systemd.unit(5), systemd.service(5), systemd.exec(5), systemd.kill(5) and
+ * systemd.resource-control(5).
+ */
 const KNOWN: Readonly<Record<string, ReadonlySet<string>>> = {
   Unit: new Set(
     words(`Description Documentation Wants Requires Requisite BindsTo PartOf Upholds Conflicts Before After OnFailure OnSuccess
@@ -54,13 +57,13 @@ for (const app of APPS)
     const { entries, problems } = read(text);
     const values = (key: string): string[] => entries.flatMap(([name, value]) => (name === key ? [value] : []));
 
-    it('has directives that there are', () => {
+    it('uses only known directives', () => {
       expect(problems).to.deep.equal([]);
       expect(read(text.replace('RestrictRealtime', 'RestrictRealTime')).problems).to.have.length(1);
       expect(read(text.replace('[Service]', '[Sevice]')).problems).to.have.length.above(10);
     });
 
-    it('is one that systemd, where it is, accepts, and finds little exposed', function () {
+    it('passes systemd’s verification with a low exposure score, if systemd is installed', function () {
       if (spawnSync('systemd-analyze', ['--version']).status !== 0) {
         console.log('      no systemd-analyze: only the names of directives are checked');
         this.skip();
@@ -69,7 +72,7 @@ for (const app of APPS)
       try {
         const unit = path.join(folder, `${name}.service`);
         const verify = (content: string): string => {
-          // It looks for the program, which is elsewhere on this machine.
+          // systemd checks that the program exists, and Node has another path here.
           writeFileSync(unit, content.replace('/usr/bin/node', process.execPath));
           return spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' }).stderr;
         };
@@ -84,7 +87,7 @@ for (const app of APPS)
       }
     });
 
-    it('starts it with settings that it takes, gives it time to end, and does not try again where that is of no use', () => {
+    it('passes valid settings, allows time to stop, and does not restart after a permanent error', () => {
       const environment = Object.fromEntries(
         values('Environment').flatMap((line) => line.split(' ').map((pair) => pair.split('=', 2) as [string, string])),
       );
@@ -97,7 +100,7 @@ for (const app of APPS)
       expect([dataDir, httpListen]).to.deep.equal([`/var/lib/${systemName}`, '127.0.0.1:9464']);
       expect(Number(values('TimeoutStopSec')[0]) * 1000).to.be.above(shutdownTimeout);
       expect(values('RestartPreventExitStatus')).to.deep.equal(['2 3']);
-      // Never given up: what is missing may come later than any number of tries.
+      // No start limit: a missing dependency may appear after any number of attempts.
       expect(values('StartLimitIntervalSec')).to.deep.equal(['0']);
       expect(values('ExecReload')).to.deep.equal(['/bin/kill -HUP $MAINPID']);
       const place = `/opt/${systemName}`;

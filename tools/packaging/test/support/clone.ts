@@ -3,16 +3,16 @@ import { cpSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../../src/workspace.js';
 
-/** What npm builds the packages with, where somebody installs them by the URL of a clone. */
+/** The dependencies needed to build the packages in a git install. */
 const BUILDERS: readonly string[] = ['typescript', 'esbuild', '@types/node'];
-/** Nobody installs these, and what npm runs there is in tools/bootstrap. */
+/** Tools that users do not install. A git install runs only tools/bootstrap. */
 const FOR_DEVELOPERS = /^tools\/(?!bootstrap\/)/;
 
 interface Manifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-/** Takes out of a package.json what is only there to test and to check the packages. */
+/** Removes the test and lint dependencies from a package.json. */
 function leaveBuilders(file: string): void {
   const { devDependencies = {}, ...manifest } = JSON.parse(readFileSync(file, 'utf8')) as Manifest;
   const left = Object.fromEntries(Object.entries(devDependencies).filter(([name]) => BUILDERS.includes(name)));
@@ -20,8 +20,8 @@ function leaveBuilders(file: string): void {
 }
 
 /**
- * A repository of its own with the files as they are now, committed or not: what somebody would clone next, but for what developers
- * need. npm would install all of that before it builds the packages, hundreds of megabytes, as `npm ci` does for whoever runs this.
+ * Creates a repository from the working tree, including uncommitted changes, but without development tools. npm would
+ * otherwise install hundreds of megabytes of them before building the packages.
  */
 export function cloneOfNow(folder: string): string {
   const git = (cwd: string, ...args: readonly string[]): string =>

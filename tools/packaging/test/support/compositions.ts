@@ -6,9 +6,9 @@ type Edit = readonly [from: RegExp, to: string];
 
 /** What a user might install and compose. */
 export interface Composition {
-  /** Beside what these ask for themselves. */
+  /** Direct dependencies only. */
   readonly packages: readonly string[];
-  /** How the counter in examples/parts.ts becomes one of these. */
+  /** The edits that adapt the counter in examples/parts.ts to these packages. */
   readonly edits: readonly Edit[];
 }
 
@@ -51,7 +51,7 @@ export const COMPOSITIONS: readonly Composition[] = [
   },
 ];
 
-/** The counter of examples/parts.ts, composed so, with `base` in the place of port 7000. */
+/** The counter of examples/parts.ts for this composition, with `base` instead of port 7000. */
 export function counterSource({ edits }: Composition, base: number): string {
   const source = readFileSync(path.join(root, 'examples/parts.ts'), 'utf8');
   return [...edits, [/7000/g, String(base)] as const].reduce((text, [from, to]) => {

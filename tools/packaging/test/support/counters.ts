@@ -28,7 +28,10 @@ export class Counters implements AsyncDisposable {
     return this.#output;
   }
 
-  /** Resolves when one of them has said this. @throws an error with all that they have said, where one ends or the signal aborts. */
+  /**
+   * Resolves when any process has printed `goal`.
+   * @throws with all output, if a process exits or the signal aborts.
+   */
   async say(goal: string, signal: AbortSignal): Promise<void> {
     signal.addEventListener('abort', () => {
       this.#heard();

@@ -5,7 +5,7 @@ import { Project, USER_ENV } from './project.js';
 export interface Manager {
   readonly name: string;
   readonly command: 'npm' | 'pnpm' | 'yarn' | 'bun';
-  /** The pinned package that brings it, and its program in there. */
+  /** The pinned package that provides the manager, and the path of its program. */
   readonly spec: string;
   readonly file: string;
 }

@@ -26,7 +26,7 @@ export async function programsOf(page: string): Promise<Map<string, string>> {
   );
 }
 
-/** Puts the URL of a local clone in the place of the one that the pages leave open. */
+/** Replaces the placeholder git URL of the docs with that of a local clone. */
 export function withGitUrl(command: string, clone: string): string {
   return command.replace('git+https://HOST/PATH/lol.git', `git+file://${clone}`);
 }

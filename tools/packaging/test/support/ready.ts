@@ -1,6 +1,6 @@
 import { askHealth } from '@lolraft/service-kit';
 
-/** Resolves when the node at `url` is ready. @throws where that takes more than a minute. */
+/** Resolves when the node at `url` is ready. @throws if that takes more than a minute. */
 export async function isReady(url: string): Promise<void> {
   const end = performance.now() + 120_000;
   const ask = () =>

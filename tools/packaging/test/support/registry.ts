@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type Serv
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 
-/** What a registry says of a package. */
+/** A registry's metadata for a package. */
 interface Packument {
   readonly name: string;
   readonly versions: Readonly<Record<string, { readonly dist: { readonly tarball: string } }>>;

@@ -2,17 +2,17 @@ import path from 'node:path';
 import ts from 'typescript';
 import { root } from '../../src/workspace.js';
 
-/** Files that are the same for every project, such as the compiler's own, as it reads them. */
+/** Parsed files that all projects share, such as the standard library. */
 const shared = new Map<string, ts.SourceFile | undefined>();
 const SHARED = path.join(root, 'node_modules') + path.sep;
-/** Types of other people in which nothing was wrong, by their text: most projects install the same. */
+/** The texts of third-party declarations that passed the check. Most projects install the same ones. */
 const sound = new Set<string>();
 const ANOTHERS = /[\\/]node_modules[\\/](?!(@lolraft|lolraft)[\\/])/;
 
 /**
- * Compiles programs of a project, as `tsc` does in its folder, and writes their JavaScript beside them unless `noEmit` is set. All types
- * that they import are checked, and only the compiler's own are not.
- * @returns what is wrong, as `tsc` says it; nothing where all is well.
+ * Compiles a project's programs as `tsc` would, and writes the JavaScript next to them unless `noEmit` is set. Checks
+ * all imported types except the standard library.
+ * @returns the diagnostics in `tsc` format. Empty if there are none.
  */
 export function compileIn(folder: string, files: readonly string[], options: ts.CompilerOptions): string {
   const all: ts.CompilerOptions = {

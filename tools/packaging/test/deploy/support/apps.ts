@@ -6,21 +6,24 @@ import { environmentName, type NodeApp, type Settings, settingsOf } from '@lolra
 import { checkSettings } from '@lolraft/node-kit/node';
 import { root } from '../../../src/workspace.js';
 
-/** An app, and the files that deploy it: those of all apps have the same names, and keep the same promises. */
+/** An app and its deployment files. All apps use the same file names and meet the same requirements. */
 export interface Deployed {
   readonly name: string;
   /** Its folder `deploy`, with a slash at the end. */
   readonly folder: string;
-  /** What its place, user and folders are called on a machine with systemd. */
+  /** The name of its install directory, user and folders under systemd. */
   readonly systemName: string;
   file(name: string): string;
   /** The variable of a setting, such as `ID`. */
   variable(setting: string): string;
-  /** What `serve` makes of these variables. @throws on one that begins as the app's do and is no setting, and on what is wrong. */
+  /**
+   * Parses these variables as `serve` does.
+   * @throws on an invalid value, or an unknown variable with the app's prefix.
+   */
   settings(environment: Readonly<Record<string, string>>): Settings & Partial<LockSettings>;
 }
 
-/** Of the client commands. */
+/** Settings that only the client commands use. */
 const OF_CLIENTS = ['ENDPOINTS'];
 
 function deployed<App extends object>(app: NodeApp<App>, { systemName }: Pick<Deployed, 'systemName'>): Deployed {

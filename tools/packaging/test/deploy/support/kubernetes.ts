@@ -9,7 +9,7 @@ export interface Resource {
   readonly [key: string]: unknown;
 }
 
-/** @throws what the parser says against the text. */
+/** @throws if the parser reports a problem. */
 export function parseStrictly(text: string): unknown[] {
   return parseAllDocuments(text, { strict: true, uniqueKeys: true, version: '1.2' }).map((document) => {
     const [problem] = [...document.errors, ...document.warnings];
@@ -18,18 +18,18 @@ export function parseStrictly(text: string): unknown[] {
   });
 }
 
-/** Where the types of Kubernetes' published API have a kind. */
+/** The module of the Kubernetes API types that declares the resource's kind. */
 function moduleOf({ apiVersion }: Resource): string {
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['core', apiVersion];
   return `kubernetes-types/${(group ?? '').replace('.k8s.io', '')}/${version ?? ''}`;
 }
 
-/** The types of Kubernetes, and the compiler's own: the same for all that is checked. */
+/** Parsed Kubernetes and standard library types, shared by all checks. */
 const parsed = new Map<string, ts.SourceFile>();
 
 /**
- * What a resource has that the published API has not, or has otherwise: the compiler refuses unknown fields of a literal, at every
- * depth, missing ones, and values of other types.
+ * Checks resources against the published API types. The compiler rejects unknown fields at any depth, missing fields,
+ * and values of the wrong type.
  */
 export function problemsOf(resources: readonly Resource[]): string[] {
   const file = fileURLToPath(new URL('./resources.ts', import.meta.url));
