@@ -12,9 +12,7 @@ import { report } from './soak-report.mjs';
 
 const USAGE = 'npm run soak -- [--only NAME,...] [--scale SHARE] [--write] [--help]';
 
-/**
- * `resultLines` matches the lines of a step's output that hold its result. `prepare` resolves to more environment variables.
- */
+/** `resultLines` matches the output lines with a step's result. `prepare` resolves to more variables. */
 function steps(scale) {
   const count = (full) => String(Math.max(1, Math.round(full * scale)));
   const npm = (workspace, ...args) => ['npm', 'test', '--silent', '-w', workspace, '--', ...args];

@@ -1,4 +1,5 @@
-// npm test: installs if needed, builds, runs all tests, prints the sum. Arguments go to nx (--skip-nx-cache, -p raft-core).
+// npm test: installs if needed, builds, runs all tests, and prints the totals.
+// Arguments go to nx (--skip-nx-cache, -p raft-core).
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -21,8 +21,8 @@ const MORE_PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'tools/integrati
 const PARTS = ['package.json', 'dist', 'src/generated', 'test', 'proto', 'bin', 'bench', 'README.md', 'node_modules'];
 
 /**
- * A throw-away copy of the compiled projects, beside the real dependencies. A mutant is compiled into it, so the working
- * tree is never touched.
+ * A temporary copy of the compiled projects, linked to the real dependencies. Mutants are compiled into it, so the
+ * working tree is never touched.
  */
 export class Workspace {
   readonly root: string;
