@@ -18,7 +18,7 @@ async function lostBy(pair: Pair, reason: string, says: string): Promise<void> {
 }
 
 describe('apply', () => {
-  it('gives commands with index, term and log time, and takes their responses', async () => {
+  it('sends commands with index, term and log time, and returns their responses', async () => {
     await using pair = await Pair.open();
     const applied = pair.app.apply([command(2 ** 40, 'big')]);
     const { id, body } = await pair.fake.next(FrameType.apply);
@@ -30,7 +30,7 @@ describe('apply', () => {
     expect((await applied).map(text)).to.deep.equal(['done']);
   });
 
-  it('spreads a batch over the frames that it needs, all of them sent at once, and keeps the order', async () => {
+  it('splits a batch into pipelined frames, and keeps the order', async () => {
     await using pair = await Pair.open({ limits: { maxFrameBytes: 1024 } });
     const batch = Array.from({ length: 10 }, (_, i) => command(i + 1, String(i).repeat(200)));
     const applied = pair.app.apply(batch);
@@ -42,18 +42,18 @@ describe('apply', () => {
     expect(frames.flatMap(indexesOf)).to.deep.equal(batch.map(({ index }) => index));
     expect(frames.length).to.equal(3);
     for (const each of frames) expect(each.body.length + 5).to.be.at.most(1024);
-    // Answers are put where they belong, whoever comes first.
+    // Responses are matched to their commands, whatever order they arrive in.
     for (const each of frames.reverse())
       pair.fake.send(FrameType.responses, each.id, responses(...indexesOf(each).map(String)));
     expect((await applied).map(text)).to.deep.equal(batch.map(({ index }) => String(index)));
   });
 
-  it('has nothing to ask where there are no commands', async () => {
+  it('sends nothing for an empty batch', async () => {
     await using pair = await Pair.open();
     expect(await pair.app.apply([])).to.deep.equal([]);
   });
 
-  it('takes the responses to one frame in several', async () => {
+  it('accepts the responses to one frame in several frames', async () => {
     await using pair = await Pair.open();
     const applied = pair.app.apply(commands(3));
     const { id } = await pair.fake.next(FrameType.apply);
@@ -63,7 +63,7 @@ describe('apply', () => {
     expect((await applied).map(text)).to.deep.equal(['1', '2', '3']);
   });
 
-  it('gives responses that hold nothing else in memory', async () => {
+  it('returns responses that do not retain their frame', async () => {
     await using pair = await Pair.open();
     const applied = pair.app.apply(commands(2));
     const { id } = await pair.fake.next(FrameType.apply);
@@ -71,7 +71,7 @@ describe('apply', () => {
     expect((await applied)[0]!.buffer.byteLength).to.equal(1);
   });
 
-  it('fails as the app says, at the command that it names', async () => {
+  it("fails with the app's error, at the command that the app names", async () => {
     await using pair = await Pair.open();
     for (const [named, found] of [
       [2, 2],
@@ -88,7 +88,7 @@ describe('apply', () => {
     expect(pair.app.lost).to.equal(undefined);
   });
 
-  it('names the command after those that were answered, where the app names none', async () => {
+  it('blames the first command without a response if the app names none', async () => {
     await using pair = await Pair.open();
     const applied = pair.app.apply(commands(3)) as Promise<unknown>;
     const { id } = await pair.fake.next(FrameType.apply);
@@ -97,7 +97,7 @@ describe('apply', () => {
     expect(ofClass(await refusal(applied, 'APP_FAILED'), AppFailedError).index).to.equal(2);
   });
 
-  it('refuses commands that no frame can carry: before they are appended, and where they are in the log all the same', async () => {
+  it('rejects commands that exceed a frame, both before the append and on apply', async () => {
     await using pair = await Pair.open({ limits: { maxFrameBytes: 1024 } });
     const fits = 1024 - 37;
     pair.app.validate!(new Uint8Array(fits), { clusterVersion: 1 });
@@ -110,7 +110,7 @@ describe('apply', () => {
     await applied;
   });
 
-  it('fails where the app dies in the middle of it, and so does everything from then on', async () => {
+  it('fails if the app dies during it, as do all later calls', async () => {
     await using pair = await Pair.open();
     const applied = pair.app.apply(commands(2)) as Promise<unknown>;
     const { id } = await pair.fake.next(FrameType.apply);
@@ -122,7 +122,7 @@ describe('apply', () => {
     expect(() => pair.app.query(new Uint8Array(1))).to.throw('closed its connection');
     expect(() => pair.app.snapshot!()).to.throw('closed its connection');
     await refusal(pair.app.install(undefined) as Promise<void>, 'UNAVAILABLE');
-    // Nor does an app that comes later make it whole again.
+    // A later app does not revive the lost one.
     const [next] = await Promise.all([pair.bridge.attach(), FakeApp.welcomed(pair.bridge.address)]);
     expect(next.lost).to.equal(undefined);
     expect(() => pair.app.apply(commands(1))).to.throw('closed its connection');
@@ -132,7 +132,7 @@ describe('apply', () => {
 describe('query', () => {
   const request = new TextEncoder().encode('how many?');
 
-  it('may run in parallel, and be answered in any order', async () => {
+  it('may run concurrently, and complete in any order', async () => {
     await using pair = await Pair.open();
     const asked = [1, 2, 3].map(async () => pair.app.query(request));
     const frames = [];
@@ -143,7 +143,7 @@ describe('query', () => {
     expect((await Promise.all(asked)).map(text)).to.deep.equal(ids.map((id) => `answer ${id}`));
   });
 
-  it('fails as the app says, and harms nothing', async () => {
+  it("fails with the app's error, without affecting other calls", async () => {
     await using pair = await Pair.open();
     const asked = pair.app.query(request) as Promise<unknown>;
     pair.fake.send(FrameType.failed, (await pair.fake.next(FrameType.query)).id, failed('ValueError: 1'));
@@ -152,7 +152,7 @@ describe('query', () => {
     expect(pair.app.lost).to.equal(undefined);
   });
 
-  it('is refused over the bounds, and taken again below them', async () => {
+  it('is rejected above the limits, and accepted again below them', async () => {
     await using pair = await Pair.open({ limits: { maxQueries: 2, maxFrameBytes: 1024 } });
     const asked = [1, 2].map(async () => pair.app.query(request));
     expect(() => pair.app.query(request)).to.throw('2 queries to answer');
@@ -164,7 +164,7 @@ describe('query', () => {
     expect(() => pair.app.query(new Uint8Array(1020))).to.throw('over the limit of 1019');
   });
 
-  it('is refused where the app does not read', async () => {
+  it('is rejected if the app does not read', async () => {
     await using pair = await Pair.open({ limits: { maxQueuedBytes: 1024 * 1024 } });
     pair.fake.socket.pause();
     const asked: Promise<unknown>[] = [];
@@ -182,7 +182,7 @@ describe('query', () => {
     await failures;
   });
 
-  it('ends by its time where the app forgets it, and what comes late is ignored', async () => {
+  it('times out if the app does not respond, and ignores a late response', async () => {
     await using pair = await Pair.open(QUICK);
     const asked = pair.app.query(request) as Promise<unknown>;
     const { id } = await pair.fake.next(FrameType.query);
@@ -196,7 +196,7 @@ describe('query', () => {
 });
 
 describe('capabilities', () => {
-  it('make the app: what it does not have, the node does not see', async () => {
+  it('determine which optional methods the node sees', async () => {
     await using all = await Pair.open();
     const has = (app: object) => ['snapshot', 'fold', 'digest'].map((part) => part in app);
     expect(has(all.app)).to.deep.equal([true, true, true]);
@@ -211,7 +211,7 @@ describe('capabilities', () => {
     expect(text(await digest)).to.equal('d');
   });
 
-  it('the wish for a snapshot is told once', async () => {
+  it('a snapshot request is reported once', async () => {
     await using pair = await Pair.open();
     pair.fake.send(FrameType.wantSnapshot, 0);
     const asked = pair.app.query(new Uint8Array(0));
@@ -221,7 +221,7 @@ describe('capabilities', () => {
   });
 });
 
-describe('an app that breaks the protocol is lost, and told why:', () => {
+describe('an app that violates the protocol is lost, and receives the reason:', () => {
   const cases: Readonly<Record<string, readonly [(id: number) => Buffer, string]>> = {
     'a frame over the limit': [() => Buffer.from([1, 0, 0, 0]), 'over the limit'],
     'a frame without a head': [() => Buffer.from([0, 0, 0, 0]), 'too short'],
@@ -254,7 +254,7 @@ describe('an app that breaks the protocol is lost, and told why:', () => {
       await pair.fake.closed();
     });
 
-  it('a ping that is answered before what came earlier', async () => {
+  it('a ping that is acknowledged before an earlier request', async () => {
     await using pair = await Pair.open(QUICK);
     const applied = refusal(pair.app.apply([command(1)]) as Promise<unknown>, 'UNAVAILABLE');
     await lostBy(pair, 'protocol', 'a ping was answered before');
@@ -263,7 +263,7 @@ describe('an app that breaks the protocol is lost, and told why:', () => {
 });
 
 describe('an app that hangs is lost:', () => {
-  it('with nothing to do', async () => {
+  it('while idle', async () => {
     await using pair = await Pair.open(QUICK);
     pair.fake.answersPings = false;
     await lostBy(pair, 'silent', '200 ms');

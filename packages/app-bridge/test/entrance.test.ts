@@ -11,7 +11,7 @@ import { RefusalCode } from '../src/messages.js';
 import { Pair } from './support/bridge.js';
 import { FakeApp, frame, hello, type HelloParts } from './support/fake-app.js';
 
-describe('whom a bridge lets in', () => {
+describe('the handshake of a bridge', () => {
   let bridge: AppBridge;
   let refused: string[];
 
@@ -35,7 +35,7 @@ describe('whom a bridge lets in', () => {
     expect(refused.pop()).to.include(says);
   }
 
-  it('an app that speaks a version of ours', async () => {
+  it('accepts an app with a supported version', async () => {
     await open({ name: 'orders', limits: { maxFrameBytes: 5000, windowBytes: 6000 } });
     const attached = bridge.attach();
     const app = await FakeApp.open(bridge.address);
@@ -46,7 +46,7 @@ describe('whom a bridge lets in', () => {
     expect((await attached).lost).to.equal(undefined);
   });
 
-  it('one whose hello comes byte by byte', async () => {
+  it('accepts a hello that arrives byte by byte', async () => {
     await open();
     const app = await FakeApp.open(bridge.address);
     app.socket.setNoDelay(true);
@@ -57,20 +57,20 @@ describe('whom a bridge lets in', () => {
     await app.next(FrameType.welcome);
   });
 
-  it('none of another version', async () => {
+  it('rejects an unsupported version', async () => {
     await open();
     await refusedWith({ min: 2, max: 3 }, RefusalCode.version, 'versions 2 to 3');
     await refusedWith({ min: 0, max: 0 }, RefusalCode.version, 'versions 0 to 0');
   });
 
-  it('none without the token', async () => {
+  it('rejects an app without the token', async () => {
     await open({ token: 'right' });
     await refusedWith({}, RefusalCode.token, 'token');
     await refusedWith({ token: 'wrong' }, RefusalCode.token, 'token');
     await FakeApp.welcomed(bridge.address, { token: 'right' });
   });
 
-  it('one at a time, and another one once that has gone', async () => {
+  it('accepts one app at a time, and the next after it disconnects', async () => {
     await open();
     const [first, one] = await Promise.all([bridge.attach(), FakeApp.welcomed(bridge.address)]);
     await refusedWith({}, RefusalCode.busy, 'another app');
@@ -81,7 +81,7 @@ describe('whom a bridge lets in', () => {
     expect(second.lost).to.equal(undefined);
   });
 
-  it('none that begins with something else', async () => {
+  it('rejects a connection that does not begin with a hello', async () => {
     await open();
     await refusedWith({ magic: 'LOLB' }, RefusalCode.protocol, 'hello');
     await refusedWith(frame(FrameType.done, 0, hello()), RefusalCode.protocol, 'hello');
@@ -98,14 +98,14 @@ describe('whom a bridge lets in', () => {
     await FakeApp.welcomed(bridge.address);
   });
 
-  it('none that does not say hello in time', async () => {
+  it('times out without a hello', async () => {
     await open({ timings: { helloTimeout: 20 } });
     const app = await FakeApp.open(bridge.address);
     await app.closed();
     expect(refused).to.deep.equal(['a connection has not said hello in time']);
   });
 
-  it('no more than sixteen strangers at once', async () => {
+  it('allows at most sixteen unauthenticated connections', async () => {
     await open();
     const strangers = await Promise.all(Array.from({ length: 16 }, () => FakeApp.open(bridge.address)));
     const one = await FakeApp.open(bridge.address);
@@ -116,7 +116,7 @@ describe('whom a bridge lets in', () => {
     await stranger!.next(FrameType.welcome);
   });
 
-  it('nobody after it is closed, and an attach that waits fails', async () => {
+  it('accepts nothing after close, and fails a pending attach', async () => {
     await open();
     const attach = bridge.attach();
     const stranger = await FakeApp.open(bridge.address);
@@ -125,7 +125,7 @@ describe('whom a bridge lets in', () => {
     await refusal(bridge.attach(), 'CLOSED');
   });
 
-  it('an attach ends by its signal, and by its time', async () => {
+  it('ends an attach on its signal or timeout', async () => {
     await open({ timings: { connectTimeout: 20 } });
     const stop = new AbortController();
     const attach = bridge.attach(undefined as never, stop.signal);
@@ -135,7 +135,7 @@ describe('whom a bridge lets in', () => {
   });
 });
 
-describe('where a bridge listens', () => {
+describe('the endpoint of a bridge', () => {
   let folder: string;
   beforeEach(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'lol-bridge-'));
@@ -146,7 +146,7 @@ describe('where a bridge listens', () => {
     listen: { type: 'unix', path: path.join(folder, ...parts) },
   });
 
-  it('by default: a socket that only this user can open, in a folder that goes with it', async () => {
+  it('is by default a private socket in a temporary folder', async () => {
     const bridge = await AppBridge.open();
     const file = bridge.address.replace(/^unix:/, '');
     expect((await stat(file)).mode & 0o777).to.equal(0o600);
@@ -155,33 +155,33 @@ describe('where a bridge listens', () => {
     expect(await stat(path.dirname(file)).catch(() => undefined)).to.equal(undefined);
   });
 
-  it('at a path of our own, whose folder it makes', async () => {
+  it('can be a custom path, whose folder is created', async () => {
     const bridge = await AppBridge.open(at('app', 'socket'));
     expect((await stat(path.join(folder, 'app'))).mode & 0o777).to.equal(0o700);
     await FakeApp.welcomed(bridge.address);
     await bridge.close();
   });
 
-  it('not in a folder that is open to others', async () => {
+  it('cannot be in a folder that other users can access', async () => {
     await mkdir(path.join(folder, 'open'));
     await chmod(path.join(folder, 'open'), 0o750);
     const error = await refusal(AppBridge.open(at('open', 'socket')), 'INVALID_ARGUMENT');
     expect(error.message).to.include('mode 750');
   });
 
-  it('not at a file that is something else, nor at a path that no socket can have', async () => {
+  it('cannot be another kind of file, or an invalid socket path', async () => {
     await writeFile(path.join(folder, 'file'), 'precious');
     await refusal(AppBridge.open(at('file')), 'INVALID_ARGUMENT');
     await refusal(AppBridge.open(at('long'.repeat(30))), 'INVALID_ARGUMENT');
   });
 
-  it('in the place of one that was killed, never of one that lives', async () => {
+  it('replaces a stale socket, but never a live one', async () => {
     const file = path.join(folder, 'socket');
     const first = await AppBridge.open(at('socket'));
     await refusal(AppBridge.open(at('socket')), 'STORAGE_LOCKED');
     await FakeApp.welcomed(first.address);
     await first.close();
-    // What a killed process leaves: a socket at which nobody listens.
+    // A killed process leaves a socket file without a listener.
     const left = net.createServer();
     await new Promise<void>((resolve) => left.listen(`${file}-left`, resolve));
     await rename(`${file}-left`, file);
@@ -191,7 +191,7 @@ describe('where a bridge listens', () => {
     await second.close();
   });
 
-  it('on loopback, only with a token', async () => {
+  it('requires a token for TCP on loopback', async () => {
     await refusal(AppBridge.open({ listen: { type: 'tcp' } }), 'INVALID_ARGUMENT');
     await using pair = await Pair.open({ listen: { type: 'tcp' }, token: 'x' }, { token: 'x' });
     expect(pair.bridge.address).to.match(/^tcp:127\.0\.0\.1:\d+$/);
@@ -199,7 +199,7 @@ describe('where a bridge listens', () => {
     await refusal(AppBridge.open({ listen: { type: 'tcp', port }, token: 'x' }), 'UNAVAILABLE');
   });
 
-  it('with limits and times that make sense', async () => {
+  it('requires valid limits and timings', async () => {
     for (const options of [
       { limits: { maxFrameBytes: 100 } },
       { limits: { windowBytes: 0 } },

@@ -55,7 +55,7 @@ describe('a kept node', () => {
     },
   });
 
-  it('is started again, with another app, each time that it has lost one', async () => {
+  it('restarts with a new app whenever its app is lost', async () => {
     const [kept] = await Promise.all([keepNode(options()), connect()]);
     for (let starts = 1; starts <= 4; starts++) {
       const former = kept.node!;
@@ -91,7 +91,7 @@ describe('a kept node', () => {
     await kept.close();
   });
 
-  it('is started again where a start fails, later each time, and says so', async () => {
+  it('retries a failed start with backoff, and reports it', async () => {
     let failures = 0;
     const start = async (app: BridgedApp): Promise<Node> => {
       if (nodes.length > 0 && failures++ < 3) throw new RaftError('STORAGE_LOCKED', 'not yet');
@@ -103,7 +103,7 @@ describe('a kept node', () => {
     kept.events.on('startFailed', ({ delay, error }) => {
       delays.push(delay);
       errors.push(error);
-      // The app of the start that failed is let go.
+      // The app of the failed start is detached.
       void connect();
     });
     fakes[0]!.die();
@@ -117,12 +117,12 @@ describe('a kept node', () => {
     expect(nodes.at(-1)!.calls).to.deep.equal(['shutdown']);
   });
 
-  it('fails where the first start does', async () => {
+  it('fails if the first start fails', async () => {
     const start = (): Promise<Node> => Promise.reject(new RaftError('CORRUPTION', 'a bad disk'));
     await Promise.all([refusal(keepNode(options(start)), 'CORRUPTION'), connect()]);
   });
 
-  it('ends while it waits for an app, and whoever waits for the node hears of it', async () => {
+  it('can be closed while it waits for an app, which rejects pending waits for the node', async () => {
     const [kept] = await Promise.all([keepNode(options()), connect()]);
     const restarting = new Promise((resolve) => kept.events.on('restarting', resolve));
     fakes[0]!.die();
@@ -134,7 +134,7 @@ describe('a kept node', () => {
     expect(nodes[0]!.calls).to.deep.equal(['shutdown']);
   });
 
-  it('stays as it is where its app is there', async () => {
+  it('does not restart while its app is connected', async () => {
     const [kept] = await Promise.all([keepNode(options()), connect()]);
     expect(await kept.running()).to.equal(nodes[0]);
     await kept[Symbol.asyncDispose]();

@@ -17,7 +17,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-/** The pids of the apps as they come. */
+/** Collects the pid of each app that connects. */
 function pidsOf(bridge: AppBridge): number[] {
   const pids: number[] = [];
   bridge.events.on('connected', ({ pid }) => pids.push(pid!));
@@ -25,14 +25,14 @@ function pidsOf(bridge: AppBridge): number[] {
 }
 
 describe('an app that the bridge starts', () => {
-  it('is told where to connect, and a token that nobody else knows', async () => {
+  it('receives the address and a random token', async () => {
     await using bridge = await AppBridge.open({ command: program('serve') });
     expect(bridge.token).to.match(/^[0-9a-f]{32}$/);
     const app = await bridge.attach();
     expect(app.lost).to.equal(undefined);
   });
 
-  it('is another one for each attach, and the former one is gone by then', async () => {
+  it('is a new process for each attach, after the previous one has exited', async () => {
     await using bridge = await AppBridge.open({ command: program('serve') });
     const pids = pidsOf(bridge);
     const first = await bridge.attach();
@@ -51,7 +51,7 @@ describe('an app that the bridge starts', () => {
     expect((await app.ended).reason).to.equal('ended');
   });
 
-  it('is killed where it hangs', async () => {
+  it('is killed if it hangs', async () => {
     await using bridge = await AppBridge.open({ command: program('hang'), timings: { responseTimeout: 100 } });
     const pids = pidsOf(bridge);
     const app = await bridge.attach();
@@ -60,7 +60,7 @@ describe('an app that the bridge starts', () => {
     expect(isAlive(pids[0]!)).to.equal(false);
   });
 
-  it('is killed where it does not end by itself', async () => {
+  it('is killed if it does not exit by itself', async () => {
     const bridge = await AppBridge.open({ command: program('stay'), timings: { closeTimeout: 50 } });
     const pids = pidsOf(bridge);
     await bridge.attach();
@@ -68,18 +68,18 @@ describe('an app that the bridge starts', () => {
     expect(isAlive(pids[0]!)).to.equal(false);
   });
 
-  it('that ends before it connects fails the attach at once, with how', async () => {
+  it('fails the attach at once with its exit status if it exits before connecting', async () => {
     await using bridge = await AppBridge.open({ command: program('exit') });
     const error = ofClass(await refusal(bridge.attach(), 'UNAVAILABLE'), AppLostError);
     expect([error.reason, error.message]).to.deep.equal(['ended', 'the app ended with code 3 before it connected']);
   });
 
-  it('that is not there fails the attach at once, with why', async () => {
+  it('fails the attach at once with the cause if its program is missing', async () => {
     await using bridge = await AppBridge.open({ command: { file: '/no/such/program' } });
     expect((await refusal(bridge.attach(), 'UNAVAILABLE')).message).to.include('ENOENT');
   });
 
-  it('that never connects fails the attach by its time, and is ended', async () => {
+  it('is stopped, and the attach times out, if it never connects', async () => {
     await using bridge = await AppBridge.open({
       command: program('wait'),
       timings: { connectTimeout: 50, closeTimeout: 5000 },

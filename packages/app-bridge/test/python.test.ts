@@ -27,7 +27,7 @@ interface Ask {
 const codec = jsonCodec<Add, number, Ask, number>();
 type Counters = RaftNode<Add, number, Ask, number>;
 
-/** How often a call that has done nothing is made again, and a condition looked at, in milliseconds. */
+/** The interval for retrying unapplied calls and polling conditions, in milliseconds. */
 const PAUSE = 10;
 
 const pause = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, PAUSE));
@@ -39,7 +39,7 @@ class Member {
   pid = 0;
   app: BridgedApp<Add, number, Ask, number> | undefined;
   kept: KeptNode<Counters, Add, number, Ask, number> | undefined;
-  /** What has happened to it, for the message of a test that fails. */
+  /** The member's events, for failure messages. */
   readonly story: string[] = [];
 
   constructor(id: string, bridge: AppBridge) {
@@ -111,7 +111,7 @@ describe('an app in Python', function () {
   const ask = (app: BridgedApp, name: string) =>
     Promise.resolve(app.query(Buffer.from(JSON.stringify({ name })))).then(text);
 
-  it('does what an app does', async () => {
+  it('implements the app interface', async () => {
     await using bridge = await AppBridge.open({ command: PROGRAM, limits: LIMITS });
     const app = await bridge.attach();
     await app.install(undefined);
@@ -120,7 +120,7 @@ describe('an app in Python', function () {
     expect(await ask(app, `name 1 ${'x'.repeat(50)}`)).to.equal('5');
     await refusal(app.query(Buffer.from('no JSON')) as Promise<unknown>, 'APP_FAILED');
 
-    // A view: what comes later is not in it. Both ways of making it give the same bytes.
+    // A point-in-time view excludes later commands. `snapshot` and `fold` produce the same bytes.
     const view = app.snapshot!();
     await app.apply([add(3001, 'later')]);
     const copied = await collect(view.read());
@@ -142,7 +142,7 @@ describe('an app in Python', function () {
     const last = await collect(next.read());
     expect(last).to.include('["later", 1]');
 
-    // Given up half way, all of them; and nothing is the worse for it.
+    // Abandoning each of them halfway does no harm.
     for (const given of [
       app.snapshot!(),
       app.fold!(
@@ -180,7 +180,7 @@ describe('an app in Python', function () {
     expect((await app.apply([add(1, 'a', 5)])).map(text)).to.deep.equal(['5']);
   });
 
-  it('lives on three nodes, through kill -9 and SIGSTOP of its processes, and loses or repeats nothing', async () => {
+  it('runs on three nodes through kill -9 and SIGSTOP, without lost or duplicate writes', async () => {
     const network = new MemoryNetwork();
     const ids = ['n1', 'n2', 'n3'];
     for (const id of ids) {
@@ -207,7 +207,7 @@ describe('an app in Python', function () {
                 writeBufferBytes: 4 * 1024 * 1024,
               }),
               snapshots: new FsSnapshots(path.join(folder, id, 'snapshots'), { reserveBytes: 0 }),
-              // An election takes two writes that are synced: where the disk is slower than the timeout, there is none that ends.
+              // An election needs two synced writes, so it never finishes if the disk is slower than the timeout.
               consensus: { heartbeatInterval: 100, electionTimeoutMin: 2000, electionTimeoutMax: 6000 },
               compaction: { method: id === 'n3' ? 'fold' : 'copy' },
             });
@@ -246,7 +246,7 @@ describe('an app in Python', function () {
       const digests = [];
       for (const member of members) {
         await member.kept!.running();
-        // Waits for what is applied there, and reads it from this node's own Python.
+        // Waits until this node has applied the index, and reads from its own Python process.
         await member.node!.read({ name: 'last' }, { level: { type: 'local', minIndex: lastIndex }, timeout: 30_000 });
         digests.push(Buffer.from(await member.app!.digest!()).toString('hex'));
       }
@@ -258,7 +258,7 @@ describe('an app in Python', function () {
     for (const { node } of members) expect((await node!.takeSnapshot()).size).to.be.above(40_000);
     await writeAll();
 
-    // The leader's Python is killed under load, after a snapshot: it comes back by that and the log.
+    // The leader's app is killed under load, and recovers from a snapshot and the log.
     const first = leader()!;
     const starts = first.kept!.starts;
     const writing = writeAll();
@@ -268,7 +268,7 @@ describe('an app in Python', function () {
     await until('the node is started again', () => first.kept!.starts > starts && first.node !== undefined);
     await agree();
 
-    // One that hangs is found out, killed and replaced.
+    // A hung app is detected, killed and replaced.
     const second = members.find((member) => member !== leader())!;
     const before = second.kept!.starts;
     process.kill(second.pid, 'SIGSTOP');
@@ -276,7 +276,7 @@ describe('an app in Python', function () {
     await until('the node is started again', () => second.kept!.starts > before && second.node !== undefined);
     await agree();
 
-    // Every acknowledged write is there once; one in doubt may be there once.
+    // Every acknowledged write is applied exactly once, and one with an unknown outcome at most once.
     for (const { node } of members) {
       let total = 0;
       for (const name of [...names, 'last']) total += await node!.read({ name }, { timeout: 30_000 });

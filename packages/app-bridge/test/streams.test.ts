@@ -9,7 +9,7 @@ import { credit, failed, payloadsOf, responses, type FakeApp } from './support/f
 const QUICK = { timings: { responseTimeout: 200 } };
 const SMALL = { limits: { maxFrameBytes: 1024, windowBytes: 3000 } };
 
-/** Takes what was sent for a request, up to its end; gives credit for it. */
+/** Reads the stream of a request to its end, and returns credit. */
 async function take(fake: FakeApp, id: number): Promise<string> {
   let all = '';
   for (;;) {
@@ -22,7 +22,7 @@ async function take(fake: FakeApp, id: number): Promise<string> {
   }
 }
 
-/** Whether the app has nothing more to read, after it has read all that was sent until now. */
+/** Waits until the app has received everything that was sent so far. */
 async function settled(pair: Pair): Promise<void> {
   const asked = pair.app.digest!();
   pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.digest)).id);
@@ -39,7 +39,7 @@ describe('install', () => {
     await installed;
   });
 
-  it('brings the snapshot, in pieces and in order', async () => {
+  it('sends the snapshot in chunks, in order', async () => {
     await using pair = await Pair.open(SMALL);
     const all = 'abc'.repeat(3000);
     const source = stored(() => pieces('', all.slice(0, 5), all.slice(5)));
@@ -52,7 +52,7 @@ describe('install', () => {
     await installed;
   });
 
-  it('reads no further than the app takes it', async () => {
+  it('reads the source no faster than the app consumes it', async () => {
     await using pair = await Pair.open(SMALL);
     let read = 0;
     const source = stored(async function* () {
@@ -73,7 +73,7 @@ describe('install', () => {
     await installed;
   });
 
-  it('does not change what the source reuses', async () => {
+  it('is unaffected if the source reuses its buffer', async () => {
     await using pair = await Pair.open();
     const buffer = new Uint8Array(10);
     const source = stored(async function* () {
@@ -90,7 +90,7 @@ describe('install', () => {
     await installed;
   });
 
-  it('is given up where the snapshot cannot be read: the app is told, and asked again later', async () => {
+  it('is cancelled at the app if the snapshot cannot be read, and can be retried', async () => {
     await using pair = await Pair.open();
     const broken = new CorruptionError('a bad block');
     const failing = stored(async function* () {
@@ -108,7 +108,7 @@ describe('install', () => {
     await again;
   });
 
-  it('ends where the app cannot take it, and lets go of the source', async () => {
+  it('fails if the app rejects it, and closes the source', async () => {
     await using pair = await Pair.open(SMALL);
     let isPutAway = false;
     const source = stored(async function* () {
@@ -125,7 +125,7 @@ describe('install', () => {
     expect(isPutAway).to.equal(true);
   });
 
-  it('ends where the app dies in the middle of it, and lets go of the source', async () => {
+  it('fails if the app dies during it, and closes the source', async () => {
     await using pair = await Pair.open(SMALL);
     let isPutAway = false;
     const source = stored(async function* () {
@@ -142,7 +142,7 @@ describe('install', () => {
     expect(isPutAway).to.equal(true);
   });
 
-  it('is not done before everything was sent, whatever the app says', async () => {
+  it('does not complete before everything is sent, even if the app says so', async () => {
     await using pair = await Pair.open(SMALL);
     const installed = pair.app.install(stored(() => pieces(new Uint8Array(9000)))) as Promise<void>;
     pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.install)).id);
@@ -150,14 +150,14 @@ describe('install', () => {
     expect((await pair.app.ended).reason).to.equal('protocol');
   });
 
-  it('is watched over: an app that has it all and does not say so is lost', async () => {
+  it('loses an app that has received everything and does not confirm it', async () => {
     await using pair = await Pair.open(QUICK);
     const installed = pair.app.install(undefined) as Promise<void>;
     await refusal(installed, 'UNAVAILABLE');
     expect((await pair.app.ended).reason).to.equal('protocol');
   });
 
-  it('lets nobody look at the app meanwhile', async () => {
+  it('rejects queries while it runs', async () => {
     await using pair = await Pair.open();
     const installed = pair.app.install(undefined) as Promise<void>;
     expect(() => pair.app.query(new Uint8Array(0))).to.throw('installing a snapshot');
@@ -173,7 +173,7 @@ describe('snapshot', () => {
     return { source, id: (await pair.fake.next(FrameType.snapshot)).id };
   }
 
-  it('is asked for at its place among the commands, and read beside them', async () => {
+  it('is requested in order with the commands, and read concurrently with them', async () => {
     await using pair = await Pair.open();
     const first = pair.app.apply([command(1)]);
     pair.fake.send(FrameType.responses, (await pair.fake.next(FrameType.apply)).id, responses('1'));
@@ -210,7 +210,7 @@ describe('snapshot', () => {
     expect((await reading.next()).done).to.equal(true);
   });
 
-  it('that comes without credit ends the app', async () => {
+  it('loses the app if data arrives without credit', async () => {
     await using pair = await Pair.open(SMALL);
     const { source, id } = await begin(pair);
     const read = refusal(collect(source.read()), 'UNAVAILABLE');
@@ -224,7 +224,7 @@ describe('snapshot', () => {
     expect(id).to.be.below(other);
   });
 
-  it('is given up by its reader: the app is told, and what still comes is ignored', async () => {
+  it('is cancelled at the app if its reader stops, and later frames are ignored', async () => {
     await using pair = await Pair.open(SMALL);
     const { source, id } = await begin(pair);
     pair.fake.send(FrameType.data, id, Buffer.from('some'));
@@ -238,7 +238,7 @@ describe('snapshot', () => {
     expect(pair.app.lost).to.equal(undefined);
   });
 
-  it('fails as the app says, and fails only itself', async () => {
+  it("fails with the app's error, without affecting other calls", async () => {
     await using pair = await Pair.open();
     const { source, id } = await begin(pair);
     pair.fake.send(FrameType.data, id, Buffer.from('half'));
@@ -247,7 +247,7 @@ describe('snapshot', () => {
     await settled(pair);
   });
 
-  it('fails where the app dies in the middle of it, and never ends as if it were whole', async () => {
+  it('fails if the app dies during it, and never appears complete', async () => {
     await using pair = await Pair.open();
     const { source, id } = await begin(pair);
     const read = refusal(collect(source.read()), 'UNAVAILABLE');
@@ -258,11 +258,11 @@ describe('snapshot', () => {
     source.release!();
   });
 
-  it('fails by its time where the app sends nothing more, and not where its reader is slow', async () => {
+  it('times out if the app stalls, but not if its reader is slow', async () => {
     await using pair = await Pair.open(QUICK);
     const { source, id } = await begin(pair);
     pair.fake.send(FrameType.data, id, Buffer.from('half'));
-    // Nobody reads: nothing is wrong with the app. Pings pass meanwhile, twice as long as it would have had.
+    // The reader stalls for twice the timeout, which is not the app's fault. Pings continue meanwhile.
     const until = performance.now() + 400;
     while (performance.now() < until) await settled(pair);
     const reading = (source.read() as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]();
@@ -278,7 +278,7 @@ describe('fold', () => {
     for (const batch of all) yield batch.map((payload) => command(++index, payload));
   }
 
-  it('sends the old snapshot, then the commands, and takes the next snapshot', async () => {
+  it('sends the old snapshot, then the commands, and receives the next snapshot', async () => {
     await using pair = await Pair.open();
     const source = pair.app.fold!(
       stored(() => pieces('old')),
@@ -298,7 +298,7 @@ describe('fold', () => {
     source.release!();
   });
 
-  it('begins with the commands where there is no old snapshot, and sends them as they are taken', async () => {
+  it('begins with the commands if there is no old snapshot, and sends them with flow control', async () => {
     await using pair = await Pair.open({ limits: { maxFrameBytes: 1024, windowBytes: 1500 } });
     let given = 0;
     const source = pair.app.fold!(
@@ -323,7 +323,7 @@ describe('fold', () => {
     expect(await read).to.equal('');
   });
 
-  it('is never whole before the app has all of the commands', async () => {
+  it('never completes before the app has all commands', async () => {
     await using pair = await Pair.open();
     const never = new Promise<never>(() => undefined);
     const source = pair.app.fold!(
@@ -339,7 +339,7 @@ describe('fold', () => {
     expect((await pair.app.ended).reason).to.equal('protocol');
   });
 
-  it('fails where the log cannot be read, and tells the app', async () => {
+  it('fails if the log cannot be read, and notifies the app', async () => {
     await using pair = await Pair.open();
     const source = pair.app.fold!(
       undefined,
@@ -355,7 +355,7 @@ describe('fold', () => {
     await settled(pair);
   });
 
-  it('ends with its reader, and lets go of what it reads itself', async () => {
+  it('ends if its reader stops, and closes its own sources', async () => {
     await using pair = await Pair.open(SMALL);
     let isPutAway = false;
     const source = pair.app.fold!(
@@ -376,7 +376,7 @@ describe('fold', () => {
     await pair.fake.next(FrameType.cancel);
   });
 
-  it('fails as the app says, and where it dies', async () => {
+  it('fails if the app reports an error or dies', async () => {
     await using pair = await Pair.open();
     const first = refusal(collect(pair.app.fold!(undefined, batches(['a'])).read()), 'APP_FAILED');
     pair.fake.send(FrameType.failed, (await pair.fake.next(FrameType.fold)).id, failed('KeyError: a'));

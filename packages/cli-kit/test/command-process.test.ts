@@ -5,7 +5,7 @@ import { Command } from 'commander';
 import { describe, it } from 'mocha';
 import { addCommands, appProgram, callProgram, commandProcess, print, processTerminal } from '../src/index.js';
 
-/** `say` prints its word and what it reads, in two turns, and ends with as many as the word has letters. */
+/** `say` prints its argument and its input in two turns. Its exit code is the argument's length. */
 function program(): Command {
   const say = new Command('say').argument('<word>').action(async (word: string) => {
     print(word);
@@ -21,8 +21,8 @@ async function call(args: readonly string[], input?: string | Uint8Array): Promi
   return [code, stdout.toString(), stderr.toString()];
 }
 
-describe('a command line that is called within a process', () => {
-  it('has streams and an exit code of its own, beside others', async () => {
+describe('a command line that runs in-process', () => {
+  it('has its own streams and exit code, even with concurrent calls', async () => {
     const before = process.exitCode;
     const calls = await Promise.all([call(['say', 'one'], 'first'), call(['say', 'three'], Buffer.from('second'))]);
     expect(calls).to.deep.equal([
@@ -33,12 +33,12 @@ describe('a command line that is called within a process', () => {
     expect(commandProcess()).to.equal(process);
   });
 
-  it('ends where it would end the process', async () => {
+  it('returns instead of exiting the process', async () => {
     expect(await call(['--version'])).to.deep.equal([0, '1.2.3\n', '']);
     expect(await call(['say'])).to.deep.equal([2, '', "error: missing required argument 'word'\n"]);
   });
 
-  it('fails as its command does', async () => {
+  it('rejects if its command throws', async () => {
     const failing = new Command('fail').action(() => Promise.reject(new TypeError('a mistake')));
     const error = await callProgram(addCommands(program(), [failing]), ['fail']).catch((reason: unknown) => reason);
     expect(error).to.be.instanceOf(TypeError);

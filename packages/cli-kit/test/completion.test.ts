@@ -51,7 +51,7 @@ describe('completion', function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  /** What is offered for the last word of a line, by each shell: in what it would put there. */
+  /** The completions that every shell must offer for the last word of a line. */
   const CASES: readonly (readonly [line: string, offered: readonly string[]])[] = [
     ['tool ', ['get', 'snapshot', 'health', 'run', 'completion']],
     ['tool s', ['snapshot']],
@@ -105,8 +105,8 @@ describe('completion', function () {
 
   it('in zsh', function () {
     if (!has('zsh')) return this.skip();
-    // A terminal of its own, in which the keys are typed, each line when it is asked for; what is offered is caught where it goes to
-    // the line editor.
+    // Types each line into a separate terminal at its prompt, and captures the completions on their way to the line
+    // editor.
     const ask = `
       zmodload zsh/zpty
       zpty shell 'zsh -f -i'
@@ -127,7 +127,7 @@ describe('completion', function () {
     const said = execFileSync('zsh', ['-f', '-c', ask, 'zsh', ...lines], { cwd: folder, env: env(), encoding: 'utf8' });
     const offered = new Map(said.split('\n').map((one) => [one.slice(0, one.indexOf(': ')), one] as const));
     for (const [line, expected] of cases) {
-      // File names come as they are to be typed.
+      // File names are escaped for the shell.
       const found = offered
         .get(line)
         ?.slice(line.length + 2)

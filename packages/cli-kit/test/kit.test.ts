@@ -29,7 +29,7 @@ describe('tables', () => {
 });
 
 describe('numbers', () => {
-  it('are whole, and times above 0', () => {
+  it('must be integers, and durations must be positive', () => {
     expect(wholeNumber('0', 'x')).to.equal(0);
     expect(milliseconds('250', 'x')).to.equal(250);
     const units = ['500ms', '5s', '2m', '1h'].map((text) => milliseconds(text, 'x'));
@@ -65,14 +65,14 @@ describe('a failed command', () => {
     expect(await failing(new InvalidArgumentError('so not'))).to.deep.equal({ code: 2, lines: ['prog: so not'] });
   });
 
-  it('says it to programs as an object', async () => {
+  it('reports the error as JSON on request', async () => {
     const { lines } = await failing(new DeadlineExceededError('unknown'), true);
     expect(JSON.parse(lines[0] ?? '')).to.deep.equal({
       error: { code: 'DEADLINE_EXCEEDED', message: 'the deadline has passed', outcome: 'unknown', retryable: true },
     });
   });
 
-  it('that fails for any other reason is a fault of the program', async () => {
+  it('rethrows an unexpected error', async () => {
     const fault = Object.assign(new Error('EACCES'), { code: 'EACCES' });
     expect(isTold(fault)).to.equal(false);
     let thrown: unknown;
@@ -101,7 +101,7 @@ describe('the options of a connection', () => {
     }
   });
 
-  it('take a token from a file or the environment, and show it in no help', async () => {
+  it('take a token from a file or the environment, and hide it from the help', async () => {
     expect(connectionOf(parse([]))).not.to.have.property('credential');
     const folder = await mkdtemp(path.join(tmpdir(), 'lol-cli-'));
     try {
@@ -118,7 +118,7 @@ describe('the options of a connection', () => {
     }
   });
 
-  it('are refused where they are wrong', async () => {
+  it('are rejected if invalid', async () => {
     expect(() => connectionOf(parse(['--timeout', 'soon']))).to.throw(InvalidArgumentError, /timeout/);
     expect(() => connectionOf(parse(['--tls-ca', '/nowhere/ca.pem']))).to.throw(InvalidArgumentError, /nowhere/);
     const folder = await mkdtemp(path.join(tmpdir(), 'lol-cli-'));

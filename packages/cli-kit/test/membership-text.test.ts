@@ -23,15 +23,15 @@ function membership(
   };
 }
 
-describe('the membership in words', () => {
-  it('says who votes and who learns', () => {
+describe('the membership text', () => {
+  it('lists voters and learners', () => {
     expect(membershipLines(membership({ n1: 'voter', n2: 'voter', n3: 'learner' }))).to.deep.equal([
       'membership of entry 7: voters n1, n2; learners n3',
     ]);
     expect(membershipLines(membership({}))).to.deep.equal(['membership of entry 7: voters none']);
   });
 
-  it('says what a change makes of the voters, and whom it waits for', () => {
+  it('shows the old and new voters of a change, and the nodes that are catching up', () => {
     const joint = membership({ n1: 'outgoing', n2: 'voter', m1: 'incoming' }, { joint: true, committed: false });
     expect(membershipLines(joint)).to.deep.equal([
       'membership of entry 7, not committed yet: a change is under way, voters n1, n2 become n2, m1',
@@ -42,7 +42,7 @@ describe('the membership in words', () => {
     );
   });
 
-  it('says what a node is, and that it is none of the members', () => {
+  it('shows the role of a node, or that it is not a member', () => {
     const some = membership({ n1: 'voter', n2: 'learner' });
     expect(['n1', 'n2', 'n3'].map((id) => memberRole(some, id))).to.deep.equal(['voter', 'learner', 'no member']);
     expect(memberRole(undefined, 'n1')).to.equal('');

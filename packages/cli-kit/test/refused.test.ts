@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { statusTable, survey } from '../src/index.js';
 
-describe('the status of nodes that do not answer', () => {
-  it('tells those that refuse from those that are not there', async () => {
+describe('the status of nodes whose request fails', () => {
+  it('distinguishes refused from unreachable', async () => {
     const errors: Readonly<Record<string, Error>> = {
       'ws://a:1': new UnauthenticatedError('no token'),
       'ws://b:1': new PermissionDeniedError('not for you'),

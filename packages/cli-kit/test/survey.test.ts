@@ -51,7 +51,7 @@ function status(id: string, more: Partial<NodeStatus> = {}): NodeStatus {
   };
 }
 
-/** Nodes by address; any other one does not answer. */
+/** Nodes by address. Any other address is unreachable. */
 function client(nodes: Readonly<Record<string, NodeStatus>>): StatusClient & { readonly asked: string[] } {
   const asked: string[] = [];
   return {
@@ -71,8 +71,8 @@ const ALL = {
   'ws://n3:1': status('n3'),
 };
 
-describe('asking every node', () => {
-  it('finds the others through one, each once', async () => {
+describe('a status survey', () => {
+  it('discovers all members through one, and queries each once', async () => {
     const nodes = client(ALL);
     const { answers, best } = await survey(nodes, ['ws://n2:1', 'ws://n2:1']);
     expect(nodes.asked).to.have.members(['ws://n1:1', 'ws://n2:1', 'ws://n3:1']);
@@ -81,13 +81,13 @@ describe('asking every node', () => {
     expect(isHealthy(answers)).to.equal(true);
   });
 
-  it('knows a node under two addresses for one', async () => {
+  it('lists a node with two addresses once', async () => {
     const nodes = client({ ...ALL, 'ws://localhost:1': ALL['ws://n1:1'] });
     const { answers } = await survey(nodes, ['ws://localhost:1', 'ws://n1:1']);
     expect(answers.map(({ endpoint }) => endpoint)).to.deep.equal(['ws://localhost:1', 'ws://n2:1', 'ws://n3:1']);
   });
 
-  it('says who does not answer, by name where somebody knows it', async () => {
+  it('reports unreachable nodes, by id if it is known', async () => {
     const nodes = client({ 'ws://n1:1': ALL['ws://n1:1'] });
     const { answers } = await survey(nodes, ['ws://n2:1', 'ws://nowhere:1', 'ws://n1:1']);
     const errors = answers.flatMap((answer) => ('error' in answer ? [[answer.id, answer.endpoint]] : []));
@@ -104,7 +104,7 @@ describe('asking every node', () => {
     });
   });
 
-  it('goes by the leader of the highest term, and without one by the newest account', async () => {
+  it('prefers the leader of the highest term, or else the newest status', async () => {
     const deposed = { ...ALL, 'ws://n2:1': status('n2', { role: 'leader', term: 5 }) };
     expect((await survey(client(deposed), ['ws://n1:1'])).best?.id).to.equal('n2');
     const leaderless = {
@@ -133,12 +133,12 @@ describe('asking every node', () => {
     expect(waitingFor(await survey(strict, ['ws://n2:1']))).to.match(/^ws:\/\/n2:1 .* a token is needed/);
   });
 
-  it('does not say that no node answers if a host only lacks the group', async () => {
+  it('does not report all nodes as unreachable if a host only lacks the group', async () => {
     for (const error of [new GroupNotFoundError('main'), new RaftError('GROUP_REMOVED', 'main was removed')])
       expect(waitingFor(await survey({ status: () => Promise.reject(error) }, ['ws://n2:1']))).to.equal(undefined);
   });
 
-  it('says of a node that is gone that its directory is an old copy, if another one knows', async () => {
+  it('reports the directory of a stopped node as an old copy if a peer says so', async () => {
     const peer = { id: nodeId('n3'), address: 'ws://n3:1', role: 'learner', connected: false } as const;
     const peers = [{ ...peer, versions: undefined, oldCopy: true, replication: undefined }];
     const nodes = client({ 'ws://n1:1': status('n1', { role: 'leader' }), 'ws://n2:1': status('n2', { peers }) });
@@ -148,7 +148,7 @@ describe('asking every node', () => {
     expect(leaderless).to.include('its data directory is an old copy: read docs/runbooks/damaged-directory.md');
   });
 
-  it('is not healthy if a node that runs is taken for an old copy', async () => {
+  it('is not healthy if a running node is considered an old copy', async () => {
     const peer = { id: nodeId('n3'), address: 'ws://n3:1', role: 'learner', connected: true } as const;
     const peers = [{ ...peer, versions: undefined, oldCopy: true, replication: undefined }];
     const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { peers }) }), ['ws://n1:1']);
@@ -177,7 +177,7 @@ describe('asking every node', () => {
     ]);
   });
 
-  it('shows a replica that differs, and takes the cluster for unhealthy', async () => {
+  it('shows a diverged replica, and reports the cluster as unhealthy', async () => {
     const divergence = { index: 5, repairing: true, message: 'its replica has another state' };
     const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { divergence }) }), ['ws://n2:1']);
     expect(statusTable(found).split('\n')[1]).to.match(/^n2 .* follower, in repair .* its replica has another state$/);
@@ -201,7 +201,7 @@ describe('asking every node', () => {
     expect(waitingFor(await survey(client(nodes), ['ws://n1:1']))).to.include('data directory of n2 is lost');
   });
 
-  it('shows what is wrong with the files of a node, which runs all the same', async () => {
+  it('shows the file problems of a running node', async () => {
     const settings = [{ name: 'files', value: 'line 3 of the access file is not valid' }];
     const { answers, best } = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { settings }) }), ['ws://n2:1']);
     expect(statusTable({ answers, best }).split('\n')[1]).to.match(/^n2 .* line 3 of the access file is not valid$/);

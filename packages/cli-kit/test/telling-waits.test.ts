@@ -4,10 +4,10 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { tellingWaits, type WaitingClient } from '../src/waits.js';
 
-describe('a command that says what it waits for', function () {
+describe('a command that reports why it is waiting', function () {
   this.timeout(30_000);
 
-  it('asks many nodes at once without a warning of Node.js', async () => {
+  it('queries many nodes at once without a Node.js warning', async () => {
     const warnings: string[] = [];
     const onWarning = ({ name }: Error): void => void warnings.push(name);
     const client: WaitingClient = {

@@ -8,7 +8,7 @@ import { Command, Option } from 'commander';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { fromEnvironment, parseJson, readPemFile, readTextFile, readTokenFile } from '../src/index.js';
 
-describe('a file of text', () => {
+describe('a text file', () => {
   let folder = '';
   beforeEach(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'lol-text-'));
@@ -22,7 +22,7 @@ describe('a file of text', () => {
     return file;
   };
 
-  it('is the same in each form that editors save it in', async () => {
+  it('decodes the same in every supported encoding and line ending', async () => {
     const text = 'grüße\nzwei\n';
     const windows = text.replaceAll('\n', '\r\n');
     for (const [form, bytes] of Object.entries({
@@ -36,27 +36,27 @@ describe('a file of text', () => {
       expect(readTextFile(await save(bytes)), form).to.equal(text);
   });
 
-  it('that is none is refused, with the cause', async () => {
+  it('is rejected with the cause if it is not text', async () => {
     const unmarked = await save(Buffer.from('text', 'utf16le'));
     expect(() => readTextFile(unmarked, 'tlsCa')).to.throw(InvalidArgumentError, /^tlsCa cannot be read: .*UTF-16/);
     expect(() => readTextFile(path.join(folder, 'none'))).to.throw(InvalidArgumentError, /ENOENT/);
   });
 
-  it('is found with a space or a carriage return behind its name, unless that is its name', async () => {
+  it('is found despite trailing whitespace in its name, unless that exact name exists', async () => {
     const file = await save('text', 'name');
     expect(readTextFile(`${file}\r`)).to.equal('text');
     await save('other', 'name ');
     expect(readTextFile(`${file} `)).to.equal('other');
   });
 
-  it('has a certificate, also where it is indented; or is no PEM file', async () => {
+  it('may have an indented certificate, and is rejected if it is not PEM', async () => {
     const pem = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
     expect(readPemFile(await save(pem.replaceAll(/^(?=.)/gm, '  ')))).to.equal(pem);
     const der = await save('0\u0001');
     expect(() => readPemFile(der, 'tlsCert')).to.throw(InvalidArgumentError, /tlsCert cannot be used: .* no PEM file/);
   });
 
-  it('has one token, whatever stands behind it, and comments', async () => {
+  it('yields one token, ignoring whitespace and comments', async () => {
     for (const text of ['lol_x', 'lol_x \r\n', '\uFEFF# of the pipeline\r\n\r\nlol_x\t\r\n'])
       expect(readTokenFile(await save(text)), JSON.stringify(text)).to.equal('lol_x');
     expect(readTokenFile(await save('\n'))).to.equal(undefined);
@@ -67,8 +67,8 @@ describe('a file of text', () => {
   });
 });
 
-describe('JSON that people write', () => {
-  it('may have comments, and commas behind the last item', () => {
+describe('lenient JSON', () => {
+  it('may have comments and trailing commas', () => {
     const text = '{ // one\n "a": ["ws://x:1", "//", "/* \\" */", ",]",], /* two\n lines */ "b": 1, // end\n}';
     expect(parseJson(text)).to.deep.equal({ a: ['ws://x:1', '//', '/* " */', ',]'], b: 1 });
     expect(() => parseJson('{ "a": 1 "b" }')).to.throw(SyntaxError);
@@ -81,7 +81,7 @@ describe('an environment variable', () => {
     Reflect.deleteProperty(process.env, NAME);
   });
 
-  it('counts unless it is empty', () => {
+  it('is used unless it is empty', () => {
     const colour = (): unknown => {
       const option = new Option('--colour <name>').default('red');
       return new Command().addOption(fromEnvironment(option, NAME)).parse([], { from: 'user' }).opts()['colour'];

@@ -73,7 +73,7 @@ describe('the bootstrap of served nodes', () => {
     expect(await failed).to.include({ code: 'STORE_REFUSED' });
   });
 
-  it('makes no cluster of the nodes that were added to the list of members, and keeps the data served', async () => {
+  it('bootstraps no cluster from nodes that were added to the member list, and keeps serving the data', async () => {
     const { host } = await start('n1', { members: membersOf('n1') });
     await leader();
     await stop('n1');
@@ -181,7 +181,7 @@ describe('the bootstrap of served nodes', () => {
     expect(refusal).to.include({ code: 'IDENTITY_MISMATCH' });
   });
 
-  it('creates no cluster with a member that waits for one of another name', async () => {
+  it('creates no cluster with a member that has another cluster name', async () => {
     const end = new AbortController();
     const manual = { members: membersOf('n1', 'n2'), bootstrap: 'manual' };
     const started = [start('n1', manual, end.signal), start('n2', { ...manual, clusterName: 'other' }, end.signal)];

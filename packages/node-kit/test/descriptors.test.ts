@@ -14,7 +14,7 @@ describe('connections and open files', () => {
     }
   });
 
-  it('are bounded as ever where there are many', () => {
+  it('keep the default limits if there are many descriptors', () => {
     const { maxConnections, maxPendingConnections } = DEFAULT_LIMITS;
     expect(connectionLimits(1_000_000)).to.deep.equal({
       transport: { maxConnections, maxPendingConnections },
@@ -23,7 +23,7 @@ describe('connections and open files', () => {
     });
   });
 
-  it('are known where the system says them', function () {
+  it('use the limit that the system reports, if any', function () {
     if (process.platform !== 'linux') this.skip();
     expect(descriptorLimit()).to.be.above(16);
   });

@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { HttpPassOn } from '../src/http-pass-on.js';
 
-describe('a request over HTTP that is passed on', () => {
+describe('a forwarded HTTP request', () => {
   const servers: HttpServer[] = [];
   afterEach(async () => {
     await Promise.all(servers.splice(0).map((server) => server.close()));
@@ -29,7 +29,7 @@ describe('a request over HTTP that is passed on', () => {
     expect(await answer.json()).to.deep.equal(['00-1-2-01', 'a=1,b=2']);
   });
 
-  it('keeps path, query, body and the token of its caller, who gets the answer as it is', async () => {
+  it('keeps path, query, body and token, and returns the response unchanged', async () => {
     const leader = await serve(told);
     const follower = await serve((request) => passOn.ask(leader, request) ?? jsonAnswer('not passed on', 500));
     const answer = await ask(follower);
@@ -39,13 +39,13 @@ describe('a request over HTTP that is passed on', () => {
     expect(await answer.json()).to.deep.equal(wanted);
   });
 
-  it('is passed on once', async () => {
+  it('is forwarded only once', async () => {
     const last = await serve((request) => passOn.ask('http://127.0.0.1:1', request) ?? jsonAnswer('here', 200));
     const first = await serve((request) => passOn.ask(last, request) ?? jsonAnswer('not passed on', 500));
     expect(await (await ask(first)).json()).to.equal('here');
   });
 
-  it('is known to have had no effect where nobody was reached', async () => {
+  it('is reported as not applied if no connection was made', async () => {
     const failures: unknown[] = [];
     const follower = await serve(async (request) => {
       await passOn.ask('http://127.0.0.1:1', request)?.catch((error: unknown) => failures.push(error));

@@ -6,7 +6,7 @@ import { pino } from 'pino';
 import { checkSettings, serve } from '../src/node.js';
 import { PLAIN } from './support/plain-app.js';
 
-describe('a server that waits for its own name', () => {
+describe('a server that waits for its host name to resolve', () => {
   const { lookup } = dns;
   afterEach(() => Object.assign(dns, { lookup }));
 

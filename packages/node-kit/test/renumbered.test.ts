@@ -40,7 +40,7 @@ describe('nodes that get new addresses', () => {
     });
     servers.push(...(await Promise.all(begun)));
   };
-  /** As nodes that were added later: each knows some addresses, and not whose they are. */
+  /** Starts the nodes with `join`, so that each knows some addresses but not their ids. */
   const join = async (members: Readonly<Record<string, string>>): Promise<void> => {
     const begun = Object.entries(members).map(([id, own]) => {
       const others = Object.values(members).filter((address) => address !== own);
@@ -59,7 +59,7 @@ describe('nodes that get new addresses', () => {
     await until(() => leader() !== undefined, 'somebody leads');
     await leader()?.host.group('main').write(Buffer.from('drop'));
   };
-  /** By each node's own configuration. */
+  /** The addresses in each node's own configuration. */
   const known = (): unknown[] =>
     servers.map(({ host }) =>
       Object.fromEntries(
@@ -70,7 +70,7 @@ describe('nodes that get new addresses', () => {
       ),
     );
 
-  it('find each other, and have the configuration say so: two of three, and all at once', async () => {
+  it('find each other and update the configuration, whether two of three move or all', async () => {
     const first = await freeAddresses();
     await start(first);
     await write();
@@ -80,7 +80,7 @@ describe('nodes that get new addresses', () => {
       await start(members);
       await write();
       await until(() => known().every((each) => JSON.stringify(each) === JSON.stringify(members)), 'all know it');
-      // Whoever asks for the same by hand is told that it is so.
+      // Requesting the same change manually reports that it is already in effect.
       const [[id, address] = ['', '']] = Object.entries(members);
       await until(() => leader()?.host.group('main').status().membership.committed === true, 'it is committed');
       const moved = await leader()
@@ -91,7 +91,7 @@ describe('nodes that get new addresses', () => {
     }
   });
 
-  it('find each other by the addresses that they were told to join, too', async () => {
+  it('also find each other by their join addresses', async () => {
     await start(await freeAddresses());
     await write();
     await stop();
@@ -118,7 +118,7 @@ describe('nodes that get new addresses', () => {
     }
   });
 
-  it('stay where the configuration has them, as long as they are reached there', async () => {
+  it('keep their configured addresses while those are reachable', async () => {
     const first = await freeAddresses();
     await start(first);
     await write();

@@ -30,7 +30,7 @@ import { PotApp } from './support/pot-app.js';
 import { PLAIN } from './support/plain-app.js';
 import { until } from './support/until.js';
 
-/** Says on a page who may do what, and what its own setting is. */
+/** An app with an HTTP route that checks access and returns the app's own setting. */
 const paged: NodeApp<{ readonly colour: string }> = {
   ...PLAIN,
   compose: async (settings) => ({
@@ -86,7 +86,7 @@ describe('a node of an app', () => {
     return server;
   };
 
-  it('has the settings that all have, and its own, by names of its own', () => {
+  it('has the common settings and its own, under its own names', () => {
     expect(settingsOf(PLAIN).map(({ key }) => key)).to.include.members(['id', 'dataDir', 'colour']);
     expect(environmentName('PLAIN', { flag: '--colour <name>' })).to.equal('PLAIN_COLOUR');
     const given = { id: 'n1', members: 'n1=ws://127.0.0.1:7001' };
@@ -94,7 +94,7 @@ describe('a node of an app', () => {
     expect(() => checkSettings(PLAIN, { ...given, size: 1 })).to.throw(/plain serve --help/);
   });
 
-  it('serves calls, health, metrics, and what the app adds', async () => {
+  it('serves calls, health, metrics, and the routes of the app', async () => {
     const { host } = await start({ colour: 'red' });
     while (host.status()[0]?.role !== 'leader') await sleep(5);
     const { value } = await host.group('main').write(Buffer.from('echo'));
@@ -129,7 +129,7 @@ describe('a node of an app', () => {
     expect(await ask({ host, origin, authorization: `Bearer ${token}` })).to.equal(200);
   });
 
-  it('tells its metrics to clients, from the counts of its page, and those of the app behind them', async () => {
+  it('serves clients the same metrics as its page, followed by those of the app', async () => {
     const shown: NodeApp<{ readonly colour: string }> = {
       ...paged,
       compose: async (settings) => {
@@ -156,7 +156,7 @@ describe('a node of an app', () => {
     expect(await (await fetch(`${urlOf()}/metrics`)).text()).to.match(/^lol_raft_proposals_total\{group="main"\} 3$/m);
   });
 
-  it('takes no address that nobody can dial into its configuration', async () => {
+  it('rejects an undiallable address in a membership change', async () => {
     const port = await findFreePorts(1);
     const own = `ws://127.0.0.1:${port}`;
     const { host } = await start({ members: `n1=${own}`, listen: `127.0.0.1:${port}` });
@@ -177,7 +177,7 @@ describe('a node of an app', () => {
     expect(host.status()[0]?.membership.members.map((member) => member.address)).to.deep.equal([own]);
   });
 
-  it('is not founded with an address that nobody can dial, and its directory is as new', async () => {
+  it('does not bootstrap with an undiallable address, and leaves its directory unbound', async () => {
     const found = async (address: string): Promise<RaftHost> =>
       RaftHost.start({
         id: 'n1',
@@ -199,7 +199,7 @@ describe('a node of an app', () => {
     await (await found('ws://127.0.0.1:7002')).close();
   });
 
-  it('holds its access policy on the routes of the app too, and follows the file', async () => {
+  it('applies its access policy to the routes of the app, and reloads the file', async () => {
     const file = path.join(folder, 'access.json');
     const writer = createToken('writer', 'write', Date.now() + 60_000);
     const reader = createToken('reader', 'read', Date.now() + 60_000);
@@ -221,7 +221,7 @@ describe('a node of an app', () => {
     expect((await fetch(`${urlOf()}/livez`)).status).to.equal(200);
   });
 
-  it('takes a token away whose line has gone, whatever the line ends, and whatever else is wrong', async () => {
+  it('revokes a removed token, with any line endings and despite other errors', async () => {
     const file = path.join(folder, 'access');
     const ca = new Authority('lol');
     const own = ca.issue('n1');
@@ -247,7 +247,7 @@ describe('a node of an app', () => {
     expect([await ask(ops), await ask(second), await ask(third)]).to.deep.equal([200, 200, 200]);
     expect(await report()).to.include('[+]files ok');
 
-    // A certificate that cannot be used keeps no token alive.
+    // An invalid certificate does not prevent the revocation.
     writeFileSync(path.join(folder, 'tlsCert'), 'half of it');
     writeFileSync(file, `# second has left\r\n${line(0)}\r\n${line(2)}\r\n`);
     process.kill(process.pid, 'SIGHUP');
@@ -257,7 +257,7 @@ describe('a node of an app', () => {
 
     expect(await noted()).to.match(/^tlsCert cannot be used/);
 
-    // Nor does a line that cannot be read; and it gives nobody anything.
+    // Nor does an invalid line, which grants nothing.
     writeFileSync(path.join(folder, 'tlsCert'), own.cert);
     writeFileSync(file, `${line(0)}\r\n${line(1)}\r\ntoken third everything\r\n`);
     process.kill(process.pid, 'SIGHUP');
@@ -265,7 +265,7 @@ describe('a node of an app', () => {
     expect([await ask(ops), await ask(second)]).to.deep.equal([200, 401]);
     await until(async () => (await report()).includes('[!]files: line 3 of the access file'), 'health shows it');
 
-    // A file that is not there says nothing of anybody.
+    // A missing file changes no rights.
     rmSync(file);
     process.kill(process.pid, 'SIGHUP');
     await until(async () => (await report()).includes('[!]files: accessFile cannot be read'), 'health shows it');
@@ -277,7 +277,7 @@ describe('a node of an app', () => {
     expect(await noted()).to.equal(undefined);
   });
 
-  it('keeps its data by the storage of choice, and goes on by the one that it finds', async () => {
+  it('uses the configured storage, and detects it on restart', async () => {
     const given = { dataDir: path.join(folder, 'data'), snapshots: 'none' };
     const names = async (storage: string | undefined): Promise<string[]> => {
       await start({ ...given, storage });
@@ -296,7 +296,7 @@ describe('a node of an app', () => {
     if (process.platform !== 'win32') expect(await names('wal')).to.include('identity');
   });
 
-  it('is of the same cluster with a space behind the token, unless its cluster was founded with that', async () => {
+  it('ignores a trailing space in the token, unless the cluster was bootstrapped with it', async () => {
     const members = [{ id: 'n1', address: 'ws://127.0.0.1:7001' }];
     const idOf = (token: string): string => clusterIdOf({ name: 'plain', token }, members);
     const disk = (name: string) => ({ storage: 'rocksdb', dataDir: path.join(folder, name), snapshots: 'none' });

@@ -10,7 +10,7 @@ import { PLAIN } from './support/plain-app.js';
 const checkSettings = (given: Given) => check(PLAIN, given);
 const NODE = { id: 'n1', members: 'n1=ws://127.0.0.1:7001' };
 
-describe('the place of snapshots', () => {
+describe('the snapshot location', () => {
   it('is a folder, a bucket, or none', () => {
     expect(snapshotPlace('none')).to.deep.equal({ type: 'none' });
     expect(snapshotPlace('dir:/var/lib/s')).to.deep.equal({ type: 'dir', path: '/var/lib/s' });
@@ -20,12 +20,12 @@ describe('the place of snapshots', () => {
       expect(() => snapshotPlace(bad), bad).to.throw(InvalidArgumentError, 'dir:PATH');
   });
 
-  it('is beside the data by default, and nowhere where nothing is kept', () => {
+  it('defaults to the data directory, or to none with memory storage', () => {
     expect(checkSettings({ ...NODE, dataDir: '/d' }).snapshots).to.equal('dir:/d/snapshots');
     expect(checkSettings({ ...NODE, storage: 'memory' }).snapshots).to.equal('none');
   });
 
-  it('opens a bucket by the settings of its server', async () => {
+  it('opens a bucket with the S3 settings', async () => {
     const settings = checkSettings({
       ...NODE,
       snapshots: 's3://bucket/prefix',
@@ -38,7 +38,7 @@ describe('the place of snapshots', () => {
     await store?.close();
   });
 
-  it('is needed where a cluster starts from a file, and so is one group', () => {
+  it('is required for a restore, as is a single group', () => {
     expect(() => checkSettings({ ...NODE, restore: 'f', snapshots: 'none' })).to.throw(/needs a place/);
     expect(() => checkSettings({ ...NODE, restore: 'f', groups: 'a,b' })).to.throw(/one group/);
   });

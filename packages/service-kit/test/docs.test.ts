@@ -14,13 +14,13 @@ describe('docs/operations.md', () => {
     ]),
   );
 
-  it('has each line that an event of a host writes, with its level and fields', () => {
+  it('lists the log line of each host event, with its level and fields', () => {
     for (const { message, level, fields } of HOST_LINES)
       expect(lines.get(message), message).to.deep.equal({ level, fields: [...fields] });
     expect(lines.get(REFUSAL_MESSAGE)).to.deep.equal({ level: 'warn', fields: ['reason', 'remote'] });
   });
 
-  it('names each check of health', async () => {
+  it('lists each health check', async () => {
     await using cluster = await Cluster.start(1);
     const health = new Health();
     for (const { host } of cluster.nodes) health.attach(host, barrier);

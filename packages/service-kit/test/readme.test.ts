@@ -22,7 +22,7 @@ async function freePort(): Promise<number> {
 }
 
 describe('the example of the README', () => {
-  it('compiles, serves what it says, and ends well', async function () {
+  it('compiles, serves as documented, and shuts down gracefully', async function () {
     const source = /```ts\n(\/\/ service\.ts\n[\s\S]*?)```/.exec(README)?.[1] ?? '';
     const { outputText } = ts.transpileModule(source, {
       compilerOptions: { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext },

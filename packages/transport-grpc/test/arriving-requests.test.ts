@@ -178,7 +178,7 @@ describe('requests that arrive over gRPC', () => {
   });
 
   for (const cause of ['their deadline', 'an eviction'])
-    it(`end by ${cause} if they are unfinished, but no complete one and no idle stream`, async () => {
+    it(`end by ${cause} if they are unfinished, unlike complete requests and idle streams`, async () => {
       const { memory, seen, arriving, session, start } = await serve();
       const small = message(Buffer.alloc(10));
       const [complete, idle] = [start(UNARY, small), start(PIPELINE.path, small)];
@@ -213,7 +213,7 @@ describe('requests that arrive over gRPC', () => {
     expect([late.code, seen.calls]).to.deep.equal([status.RESOURCE_EXHAUSTED, 0]);
   });
 
-  it('are told apart however they are cut into chunks', () => {
+  it('are delimited correctly however they are split into chunks', () => {
     const bytes = Buffer.concat([0, 300, 0, 1].map((length) => message(Buffer.alloc(length, 1))));
     for (let step = 1; step < 12; step++) {
       const boundaries = new MessageBoundaries();

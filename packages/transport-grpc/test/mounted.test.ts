@@ -92,7 +92,7 @@ describe("an app's own service over gRPC", () => {
       );
     });
 
-  it('is called by its own name, with bytes as they are, and the same through the pipeline', async () => {
+  it('is called by its own name with unchanged bytes, and also through the pipeline', async () => {
     await start();
     const seen: [InvokeRequest, string | undefined][] = [];
     node.onCallWith = async (request, context) => {
@@ -113,7 +113,7 @@ describe("an app's own service over gRPC", () => {
     }
   });
 
-  it('streams, as fast as it is read, and is told when its reader leaves', async () => {
+  it('streams as fast as it is read, and is notified when its reader cancels', async () => {
     await start();
     let made = 0;
     let aborted = false;
@@ -133,7 +133,7 @@ describe("an app's own service over gRPC", () => {
     expect(seen).to.deep.equal([7, 7, 7]);
   });
 
-  describe('with a method that streams both ways', () => {
+  describe('with a duplex method', () => {
     type Talk = ClientDuplexStream<{ name: string }, { token: number }>;
     const talk = (options: object = {}): { stream: Talk; tokens: number[]; end: Promise<status> } => {
       const stream = stub['Talk']!(new Metadata(), options) as Talk;
@@ -168,7 +168,7 @@ describe("an app's own service over gRPC", () => {
       expect(heard).to.deep.equal(['a', 'b', 'c', 'bye']);
     });
 
-    it('ends with the errors of the method, and tells it when its caller goes or is late', async () => {
+    it('ends with the errors of the method, and notifies it of a cancellation or deadline', async () => {
       await start();
       node.onDuplexWith = async function* () {
         yield { type: 'invokeItem', bytes: ANSWER };
@@ -191,11 +191,11 @@ describe("an app's own service over gRPC", () => {
       expect(await talk({ deadline: Date.now() + 300 }).end).to.equal(status.DEADLINE_EXCEEDED);
       await until('the method is told again', () => ends.length === 2);
       expect(ends[0]).to.equal('AbortedError');
-      // The caller cancels when its time is over, which may come a moment before the node's own clock says so.
+      // The client cancels at its deadline, which may pass just before the node's.
       expect(ends[1]).to.be.oneOf(['AbortedError', 'DeadlineExceededError']);
     });
 
-    it('stops whoever sends to a side that does not read, and delays no other call', async () => {
+    it('applies backpressure if one side does not read, and delays no other call', async () => {
       await start();
       const size = 64 * 1024;
       let made = 0;
@@ -225,7 +225,7 @@ describe("an app's own service over gRPC", () => {
     });
   });
 
-  it('fails with a status that any program understands, and whole in the trailers', async () => {
+  it('fails with a standard status, and the complete error in the trailers', async () => {
     await start();
     const details = Uint8Array.of(0, 255);
     const fail = async (error: Error): Promise<ServiceError | undefined> => {
@@ -247,7 +247,7 @@ describe("an app's own service over gRPC", () => {
       retryable: false,
       app: { code: 'SESSION_GONE', details },
     });
-    // The largest that travels, over the bounds of HTTP/2 too.
+    // The largest error that can be encoded, which exceeds the HTTP/2 trailer limit.
     const largest = new AppError('X'.repeat(64), 'm'.repeat(4096), { details: new Uint8Array(4096).fill(255) });
     const big = await fail(largest);
     expect(decodeError(big?.metadata.get(ERROR_TRAILER)[0] as Buffer).app?.details).to.deep.equal(largest.details);
@@ -255,7 +255,7 @@ describe("an app's own service over gRPC", () => {
     expect(elsewhere?.metadata.get(LEADER_ADDRESS_TRAILER)).to.deep.equal(['grpc://h:1']);
   });
 
-  it('has deadlines, bounds and an end as our own', async () => {
+  it('has the same deadlines, limits and shutdown as the built-in service', async () => {
     await start({ limits: { maxCalls: 2 } });
     const contexts: CallContext[] = [];
     node.onCallWith = (_request, context) => {
@@ -276,13 +276,13 @@ describe("an app's own service over gRPC", () => {
     expect(contexts[1]?.signal.aborted).to.equal(true);
   });
 
-  it('does not know what is not mounted, nor answers from elsewhere', async () => {
+  it('rejects unmounted methods, and responses of the wrong type', async () => {
     await start({}, { name: NAME, methods: { Other: { kind: 'unary', role: 'read' } } });
     expect((await acquire()).error?.code).to.equal(status.UNIMPLEMENTED);
     expect(node.calls).to.equal(0);
   });
 
-  it('is found by its name: by the health service, and by reflection where it brings descriptors', async () => {
+  it('is known to the health service, and to reflection if it has descriptors', async () => {
     const descriptors = readDescriptors(['lock.proto'], [folder]);
     await start({ reflection: true }, { name: NAME, methods, descriptors });
     const load = (file: string, ...folders: string[]): any =>
@@ -319,7 +319,7 @@ describe("an app's own service over gRPC", () => {
     expect(answers[2].fileDescriptorResponse.fileDescriptorProto).to.have.length.above(0);
   });
 
-  it('does not start with descriptors that are none', async () => {
+  it('does not start with invalid descriptors', async () => {
     const descriptors = Uint8Array.of(1, 2, 3);
     let failure: unknown;
     try {

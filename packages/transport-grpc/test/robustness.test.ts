@@ -62,7 +62,7 @@ function hello(id: string, options: { cluster?: string; incarnation?: number; ta
   });
 }
 
-describe('what others send', () => {
+describe('a node that receives untrusted input', () => {
   let node: Node;
   const raws: Raw[] = [];
   const sockets: Socket[] = [];
@@ -85,7 +85,7 @@ describe('what others send', () => {
   afterEach(async () => {
     for (const raw of raws.splice(0)) raw.close();
     for (const socket of sockets.splice(0)) socket.destroy();
-    // Whatever was sent, the node answers others.
+    // After any input, the node still serves other clients.
     const client = await new GrpcClientTransport().connect(node.address);
     expect((await client.call(QUERY)).type).to.equal('query');
     await client.close();
@@ -113,13 +113,13 @@ describe('what others send', () => {
     expect(node.rounds).to.deep.equal([]);
   });
 
-  it('answers a ping, also before the hello, and as often as there is room', async () => {
+  it('responds to pings, even before the hello, as capacity allows', async () => {
     const raw = open();
     raw.call.write({ ping: {} });
     await until('it is answered', () => raw.pongs === 1);
   });
 
-  it('refuses another cluster, another node, and our own id, and says why', async () => {
+  it('refuses another cluster, another target node, and its own id, with the reason', async () => {
     for (const [id, options, reason] of [
       ['b', { cluster: 'e'.repeat(32) }, 'belongs to cluster'],
       ['b', { target: 'z' }, 'meant to reach z'],
@@ -144,7 +144,7 @@ describe('what others send', () => {
     expect(error?.code).to.equal(status.RESOURCE_EXHAUSTED);
   });
 
-  it('closes a peer that sends what is no peer batch, and reports it', async () => {
+  it('disconnects a peer that sends an invalid batch, and reports it', async () => {
     const raw = await Raw.peer(node.target);
     raws.push(raw);
     await until('it is up', () => node.up.size === 1);
@@ -155,7 +155,7 @@ describe('what others send', () => {
     expect(node.rounds).to.deep.equal([1]);
   });
 
-  it('takes a goodbye, and the end of a stream without one, for the end of a peer', async () => {
+  it('marks a peer down after a goodbye, or the end of its stream', async () => {
     const polite = await Raw.peer(node.target);
     raws.push(polite);
     await until('it is up', () => node.up.size === 1);
@@ -169,7 +169,7 @@ describe('what others send', () => {
     await until('it is down', () => node.up.size === 0);
   });
 
-  it('cuts off whoever does not say who it is in time: on TCP, on HTTP/2, and on a stream', async () => {
+  it('enforces the handshake timeout on TCP, on HTTP/2, and on a stream', async () => {
     await restart({ timings: { handshakeTimeout: 200 } });
     const silent = connect(node.port, '127.0.0.1');
     const slow = connect(node.port, '127.0.0.1');
@@ -192,12 +192,12 @@ describe('what others send', () => {
     expect(node.refused.filter((line) => line.includes('took too long'))).to.have.length.of.at.least(3);
   });
 
-  it('notices a peer that has fallen silent, though its connection stands', async () => {
+  it('detects a silent peer whose connection is still open', async () => {
     await restart({ timings: { keepAlive: { interval: 50, timeout: 400 } } });
     const raw = await Raw.peer(node.target);
     raws.push(raw);
     await until('it is up', () => node.up.size === 1);
-    // It answers no ping.
+    // The peer does not respond to pings.
     await until('it is down', () => node.up.size === 0);
     expect(node.downs).to.deep.equal(['it was silent for too long']);
   });
@@ -213,7 +213,7 @@ describe('what others send', () => {
     }
   });
 
-  it('takes no more connections than it may', async () => {
+  it('enforces its connection limit', async () => {
     await restart({ limits: { maxConnections: 1, maxPendingConnections: 1 }, timings: { handshakeTimeout: 60_000 } });
     const first = connect(node.port, '127.0.0.1');
     sockets.push(first);
@@ -234,7 +234,7 @@ describe('what others send', () => {
     await one.close();
   });
 
-  it('gives up on one who takes the connection and says nothing, and leaves nothing behind', async () => {
+  it('times out on a server that accepts and stays silent, and leaks nothing', async () => {
     const { createServer } = await import('node:net');
     const taken = new Set<Socket>();
     const server = createServer((socket) => taken.add(socket.on('error', () => undefined).resume()));
@@ -247,7 +247,7 @@ describe('what others send', () => {
     await new Promise((resolve) => server.close(resolve));
   });
 
-  it('is understood where it is compressed', async () => {
+  it('accepts compressed streams', async () => {
     let length = 0;
     node.onCallWith = async (request) => {
       if ('payload' in request) length = request.payload.length;
@@ -260,7 +260,7 @@ describe('what others send', () => {
     await client.close();
   });
 
-  it('tells a client that somebody else is there, or nobody', async () => {
+  it('lets a client distinguish a foreign server from an unreachable one', async () => {
     const { createServer } = await import('node:http');
     const server = createServer((_request, response) => response.end('hello'));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

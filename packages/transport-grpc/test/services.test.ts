@@ -20,8 +20,8 @@ import { METHODS } from '../src/methods.js';
 import { Node, until } from './support/node.js';
 import { described, Stranger } from './support/stranger.js';
 
-/** A program that has the .proto files and gRPC, and nothing of ours. */
-describe('a stranger who speaks gRPC', () => {
+/** A program that uses only gRPC and the .proto files. */
+describe('a generic gRPC client', () => {
   let node: Node;
   let stranger: Stranger;
 
@@ -43,7 +43,7 @@ describe('a stranger who speaks gRPC', () => {
     return start();
   });
 
-  it('writes, reads and administers by calls of one answer', async () => {
+  it('writes, reads and administers by unary calls', async () => {
     await start();
     const asked: ServiceRequest[] = [];
     node.onCallWith = async (request): Promise<ServiceResponse> => {
@@ -63,7 +63,7 @@ describe('a stranger who speaks gRPC', () => {
     expect(asked.map(({ type }) => type)).to.deep.equal(['write', 'takeSnapshot', 'transferLeadership', 'tune']);
   });
 
-  it('is told what failed as a status, and whole in the trailers', async () => {
+  it('receives a failure as a status, with the complete error in the trailers', async () => {
     await start();
     const fail = async (error: Error) => {
       node.onCallWith = () => Promise.reject(error);
@@ -88,7 +88,7 @@ describe('a stranger who speaks gRPC', () => {
     expect(node.refused.some((line) => line.includes('a secret'))).to.equal(true);
   });
 
-  it('is told UNAVAILABLE only of what had no effect, since others retry that by themselves', async () => {
+  it('receives UNAVAILABLE only for calls without effect, since clients retry it automatically', async () => {
     await start();
     for (const [outcome, code] of [
       ['not_applied', status.UNAVAILABLE],
@@ -99,7 +99,7 @@ describe('a stranger who speaks gRPC', () => {
     }
   });
 
-  it('is refused what the protocol does not allow', async () => {
+  it('is refused on a protocol violation', async () => {
     await start();
     let calls = 0;
     node.onCallWith = async () => {
@@ -117,7 +117,7 @@ describe('a stranger who speaks gRPC', () => {
     expect(calls).to.equal(0);
   });
 
-  it('brings its deadline, its trace and its credential, and its cancellation is heard', async () => {
+  it('passes its deadline, trace, credential and cancellation to the handler', async () => {
     await start();
     let seen: CallContext | undefined;
     let aborted = 0;
@@ -143,7 +143,7 @@ describe('a stranger who speaks gRPC', () => {
     await until('the handler hears of the cancellation', () => aborted === 2);
   });
 
-  it('is refused as overloaded what is over the bounds of a connection', async () => {
+  it('is refused as overloaded above the limits of a connection', async () => {
     await start({ limits: { maxCalls: 2 } });
     const release: (() => void)[] = [];
     node.onCallWith = () =>
@@ -158,7 +158,7 @@ describe('a stranger who speaks gRPC', () => {
     expect((await stranger.call('query', query)).response.index).to.equal(2);
   });
 
-  it('is refused what would hold more bytes than one connection may, unless nothing else is in flight', async () => {
+  it('is refused above the byte limit of a connection, unless nothing else is in flight', async () => {
     await start({ limits: { maxCallBytes: 10_000 } });
     const release: (() => void)[] = [];
     node.onCallWith = () =>
@@ -175,7 +175,7 @@ describe('a stranger who speaks gRPC', () => {
     await second;
   });
 
-  it('reads a snapshot no faster than it takes it, and stops it by leaving', async () => {
+  it('streams a snapshot with backpressure, and stops it by cancelling', async () => {
     await start();
     let made = 0;
     let returned = false;
@@ -202,7 +202,7 @@ describe('a stranger who speaks gRPC', () => {
       });
     });
     expect(offsets).to.deep.equal([0, 1, 2].map((i) => i * 64 * 1024));
-    // Windows and buffers of both sides take some; then it stands still.
+    // The stream stalls once the windows and buffers of both sides are full.
     let before = -1;
     await until('it stands still', () => {
       const still = made === before;
@@ -215,7 +215,7 @@ describe('a stranger who speaks gRPC', () => {
     await until('the source is put away', () => returned);
   });
 
-  it('pipelines calls on one stream, gets a sign of life, and all answers after its own end', async () => {
+  it('pipelines calls on one stream, gets a keep-alive, and gets all responses after a half-close', async () => {
     await start();
     const release: (() => void)[] = [];
     node.onCallWith = (request) =>
@@ -248,7 +248,7 @@ describe('a stranger who speaks gRPC', () => {
     ]);
   });
 
-  it('is told on the stream what was wrong with it', async () => {
+  it('receives the reason for a protocol error on the stream', async () => {
     await start();
     const stream = stranger.raft['pipeline']!();
     let end: { code: number; details: string } | undefined;
@@ -261,7 +261,7 @@ describe('a stranger who speaks gRPC', () => {
     expect(end?.details).to.include('id 0');
   });
 
-  it('sees calls in flight settle while the node closes, and then finds nobody', async () => {
+  it('sees calls in flight settle while the node closes, and then cannot connect', async () => {
     await start();
     let answer: (() => void) | undefined;
     node.onCallWith = () =>
@@ -272,7 +272,7 @@ describe('a stranger who speaks gRPC', () => {
     let late = 0;
     const closing = node.close();
     node.onCallWith = async () => ({ type: 'query', index: ++late, value: new Uint8Array() });
-    // What comes after that is refused by the node, or finds nobody; what came before has its time.
+    // Later calls are refused or cannot connect. Earlier calls get time to finish.
     expect((await stranger.call('query', query)).error?.code).to.be.oneOf([
       status.RESOURCE_EXHAUSTED,
       status.UNAVAILABLE,
@@ -286,7 +286,7 @@ describe('a stranger who speaks gRPC', () => {
 });
 
 describe('the health service', () => {
-  it('says of the node and of each group whether they serve, and of others that they are not known', async () => {
+  it('reports whether the node and each group are serving, and other names as unknown', async () => {
     const { loadPackageDefinition, credentials } = await import('@grpc/grpc-js');
     const { loadSync } = await import('@grpc/proto-loader');
     const { protoPath } = await import('grpc-health-check');

@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ERROR_TRAILER, failureOf } from '../src/status.js';
 
-/** What clients take of headers by default, and what others than the error may need of it. */
+/** The default header limit of clients, minus space for the other headers. */
 const MOST = 8_192 - 700;
 
 /** As HTTP/2 counts them: names, values and 32 bytes each. */
@@ -23,7 +23,7 @@ describe('trailers of an error', () => {
   const told = (error: RaftError) =>
     decodeError(new Uint8Array(failureOf(error).metadata.get(ERROR_TRAILER)[0] as Buffer));
 
-  it('are no larger than clients take, whatever the message and the details', () => {
+  it('stay within the limit of clients, for any message and details', () => {
     for (const message of ['e', 'é', '界', '%', '😀'].map((character) => character.repeat(9_000)))
       for (const error of [
         new InvalidArgumentError(message),
@@ -36,7 +36,7 @@ describe('trailers of an error', () => {
       }
   });
 
-  it('have the details of an app whole, and short messages as they are', () => {
+  it('keep the details of an app, and short messages, intact', () => {
     const details = new Uint8Array(4_096).fill(7);
     expect(told(new AppError('FULL', 'x'.repeat(4_096), { details })).app?.details).to.deep.equal(details);
     expect(failureOf(new InvalidArgumentError('ключ')).details).to.equal('INVALID_ARGUMENT: ключ');

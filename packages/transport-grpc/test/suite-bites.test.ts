@@ -18,10 +18,10 @@ import { describe, it } from 'mocha';
 import { GrpcClientTransport } from '../src/index.js';
 import { createTransport } from './support/conformance.js';
 
-// What the suite finds in any transport is shown in transport-ws. Here: that it finds over gRPC what gRPC would hide or make of it,
-// being a library with deadlines, cancellation, flow control and statuses of its own.
+// transport-ws tests that the suite detects generic faults. These tests cover faults that gRPC could mask with its own
+// deadlines, cancellation, flow control and statuses.
 
-/** A sound transport, for one fault each to be put into. */
+/** A correct transport, into which each test injects one fault. */
 class Wrapped implements Transport {
   readonly inner: Transport;
   readonly #change: (handlers: TransportHandlers) => Partial<TransportHandlers>;
@@ -80,7 +80,7 @@ function seeing(change: (context: CallContext) => Partial<CallContext>): Make {
 
 const never = new AbortController().signal;
 
-/** Each with a part of the title of the case that finds it. */
+/** Each fault, with part of the title of the case that detects it. */
 const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
   'turns the order of messages round': [
     reporting((sound) => ({ onMessages: (from, envelopes) => sound.onMessages(from, [...envelopes].reverse()) })),
@@ -139,7 +139,7 @@ const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
   ],
 };
 
-/** Changes how the client's half treats its caller. */
+/** Changes how the client transport handles calls. */
 function calling(
   change: (connection: ClientConnection) => Partial<Pick<ClientConnection, 'call' | 'stream'>>,
 ): () => ClientTransport {
@@ -198,7 +198,7 @@ const CLIENT_FAULTS: Readonly<Record<string, readonly [() => ClientTransport, st
   ],
 };
 
-/** Runs the case that is to find it. */
+/** Runs the case that must detect the fault. */
 async function bites(found: string, create: Make, createClient: () => ClientTransport): Promise<boolean> {
   const made: Transport[] = [];
   const cases = transportConformance({
@@ -228,7 +228,7 @@ describe('the conformance suite finds a transport over gRPC that', () => {
   for (const [fault, [createClient, found]] of Object.entries(CLIENT_FAULTS))
     it(fault, async () => expect(await bites(found, sound, createClient)).to.equal(true));
 
-  it('and finds nothing in one that is sound', async () => {
+  it('and finds no fault in a correct one', async () => {
     for (const [, found] of Object.values(FAULTS))
       expect(await bites(found, sound, soundClient), found).to.equal(false);
   });

@@ -16,11 +16,11 @@ import { DEFAULT_NODE_NAME, NodeName } from './security/node-name.js';
 /** PEM text or bytes. */
 export type Pem = string | Uint8Array;
 
-/** What a client needs to speak TLS; all of it is optional where the server's certificate is signed by a public authority. */
+/** The TLS options of a client. None is needed if a public CA has signed the server's certificate. */
 export interface ClientTlsOptions {
-  /** Who is trusted to sign certificates of servers. Default: the public authorities that Node knows. */
+  /** The CAs that are trusted to sign server certificates. Default: Node's built-in CAs. */
   readonly ca?: Pem | readonly Pem[];
-  /** Our own certificate and its key, where the server asks for one. */
+  /** The client certificate and its key, for servers that request one. */
   readonly cert?: Pem;
   readonly key?: Pem;
   readonly passphrase?: string;
@@ -33,19 +33,19 @@ export interface TlsOptions extends ClientTlsOptions {
   readonly cert: Pem;
   readonly key: Pem;
   /**
-   * Who must show a certificate signed by `ca`: `peers` (the default; clients may come without), `everybody`, or
-   * `nobody` (the network is trusted, and TLS only hides what is said).
+   * Which connections must present a certificate signed by `ca`: `peers` (the default; optional for clients),
+   * `everybody`, or `nobody` (the network is trusted, and TLS only encrypts).
    */
   readonly require?: 'peers' | 'everybody' | 'nobody';
   /**
-   * Which name in a certificate makes it that of a node, `{node}` in it: `URI:lol://node/{node}` by default. `DNS:` and `CN:`
-   * can begin it as well, and `{cluster}` stands for the cluster's id. Whoever speaks as a node has to have a certificate
-   * that names it, and no certificate that names a node is one of a client.
+   * The pattern of a node's name in its certificate. Default: `URI:lol://node/{node}`. It must contain `{node}`, may
+   * contain `{cluster}` for the cluster id, and may also begin with `DNS:` or `CN:`. A peer needs a certificate with
+   * its own name. A certificate that names a node is never treated as a client's.
    */
   readonly nodeName?: string;
   /**
-   * In place of `nodeName`: whether this certificate may speak as this node; returns why not, or undefined where it may. Not
-   * asked of peers without a certificate where `require` is `nobody`.
+   * Replaces the `nodeName` check. Returns undefined if the certificate authenticates the peer, and otherwise the
+   * reason. Not called for a peer without a certificate if `require` is `nobody`.
    */
   readonly authorizePeer?: (peer: PeerIdentity, certificate: PeerCertificate) => string | undefined;
 }
@@ -60,7 +60,7 @@ function credentials(
 ): Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase' | 'minVersion' | 'secureOptions'> {
   return {
     minVersion: 'TLSv1.2',
-    // Connections live long: a session that can be resumed would only be one more secret to keep, and outlive a certificate.
+    // Connections are long-lived. A session ticket would be one more secret, and could outlive its certificate.
     secureOptions: constants.SSL_OP_NO_TICKET,
     ca: authorities(tls),
     cert: tls.cert === undefined ? undefined : pem(tls.cert),
@@ -69,10 +69,10 @@ function credentials(
   };
 }
 
-/** @throws {InvalidArgumentError} where certificates cannot be read, or certificate, key and passphrase do not fit. */
+/** @throws {InvalidArgumentError} if a certificate is malformed, or certificate, key and passphrase do not match. */
 function secureContext(tls: ClientTlsOptions): SecureContext {
   try {
-    // What is no certificate would be skipped in silence, and nobody trusted.
+    // Node would silently skip an invalid CA, and then trust no certificate.
     for (const ca of authorities(tls) ?? []) new X509Certificate(ca);
     return createSecureContext(credentials(tls));
   } catch (error) {
@@ -88,8 +88,8 @@ export function nodeNameOf(tls: TlsOptions | undefined, cluster: ClusterId): Nod
 }
 
 /**
- * Has a server use these certificates for connections that come from now on.
- * @throws {InvalidArgumentError} where they are not valid; the former ones stay.
+ * Makes a server use these certificates for new connections.
+ * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
  */
 export function reloadServer(server: { setSecureContext(options: SecureContextOptions): void }, tls: TlsOptions): void {
   secureContext(tls);
@@ -101,13 +101,13 @@ export function serverTls(tls: TlsOptions): TlsServerOptions {
   return {
     ...credentials(tls),
     requestCert: require !== 'nobody',
-    // Clients may come without a certificate; `peerProblem` sees to the peers.
+    // Clients may connect without a certificate. `peerProblem` checks the peers.
     rejectUnauthorized: require === 'everybody',
   };
 }
 
 /**
- * How to dial with TLS; to be made once, because reading certificates is slow.
+ * Prepares the TLS settings for dialling. Reuse the result, because parsing certificates is slow.
  * @throws {InvalidArgumentError}
  */
 export function dialTls(tls: ClientTlsOptions | undefined): DialTls {
@@ -123,7 +123,7 @@ export interface DialTls {
   readonly servername?: string;
 }
 
-/** What TLS says of a socket; undefined where it has none. */
+/** The result of a socket's TLS handshake; undefined for a plain socket. */
 export function securityOf(socket: Socket): ChannelSecurity | undefined {
   if (!(socket instanceof TLSSocket)) return undefined;
   const certificate = socket.getPeerCertificate();
@@ -134,10 +134,10 @@ export function securityOf(socket: Socket): ChannelSecurity | undefined {
   };
 }
 
-/** Characters of the names in a certificate that a refusal shows. */
+/** Limit on the characters of certificate names in a refusal message. */
 const MAX_SHOWN = 256;
 
-/** Why whoever is at the other end of a channel may not speak as `peer`, if so. */
+/** The reason if the remote side of a channel is not authenticated as `peer`. */
 export function peerProblem(
   tls: TlsOptions | undefined,
   nodes: NodeName,

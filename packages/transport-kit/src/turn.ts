@@ -1,14 +1,14 @@
 import { loudly } from './fail-loudly.js';
 
-/** Does its work once, soon after `Turn.add` named it. */
+/** `flush` is called once, soon after `Turn.add`. */
 export interface Flushable {
   flush(): void;
 }
 
 /**
- * Collects whoever has something to write and lets each write once, when the callback that runs now, and the promises
- * that it has settled, are done: what they produce leaves together. The node above collects the output of a turn of the
- * event loop itself; to wait for another turn here would only be late.
+ * Flushes each registered writer once, on `process.nextTick`, so that the output of the current callback is sent
+ * together. The node already batches its output per event loop turn, so waiting for another turn would only add
+ * latency.
  */
 export class Turn {
   #waiting: Flushable[] = [];
@@ -18,9 +18,9 @@ export class Turn {
     for (const each of waiting) loudly(() => each.flush());
   };
 
-  /** The caller sees to it that it is added once until it is flushed. */
+  /** A writer must not be added again before it has been flushed. */
   add(flushable: Flushable): void {
-    // Ticks come after the microtasks that were queued before them, and before any other input.
+    // A tick runs before any further I/O and, if it is queued from a microtask, after the other microtasks.
     if (this.#waiting.push(flushable) === 1) process.nextTick(this.#run);
   }
 }

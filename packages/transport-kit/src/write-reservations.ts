@@ -5,7 +5,7 @@ import type { ServedCall } from './served-call.js';
 interface ReservationsDeps {
   readonly memory: ClientMemory | undefined;
   readonly share: ClientShare;
-  /** What the writes of the connection may reserve together. One write may reserve more. */
+  /** Limit on the total reservations of the connection. A single write may exceed it. */
   readonly maxBytes: number;
   /** Whether the client has read enough of earlier responses. */
   readonly hasRoom: () => boolean;
@@ -38,7 +38,7 @@ export class WriteReservations implements Piecewise {
     return this.#waiting.length === 0 && this.#take(call, bytes);
   }
 
-  /** Calls `run` when the bytes are reserved, or when the caller waits no more. */
+  /** Calls `run` once the bytes are reserved, or the call has been abandoned. */
   wait(call: ServedCall, bytes: number, run: () => void): void {
     this.#waiting.push({ call, bytes, run });
   }

@@ -1,5 +1,5 @@
-// Calls of clients and messages of peers between two processes on loopback, with handlers that do nothing: how many a
-// second, and the CPU time of each.
+// Measures the throughput and CPU time of client calls and peer messages between two processes on loopback, with empty
+// handlers.
 // node bench/throughput.mjs [seconds for each line]
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

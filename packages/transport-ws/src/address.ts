@@ -1,11 +1,11 @@
 import { invalidAddress } from '@lolraft/transport-kit';
 
-/** The one path that peers and clients ask for, and the subprotocol that names the version of what follows. */
+/** The URL path for both peers and clients, and the versioned WebSocket subprotocol. */
 export const PATH = '/lol';
 export const SUBPROTOCOL = 'lol.v1';
 
 /**
- * Where to dial for an address `ws://host:port` or `wss://host:port`.
+ * The URL to dial for an address `ws://host:port` or `wss://host:port`.
  * @throws {InvalidArgumentError}
  */
 export function parseAddress(address: string): URL {

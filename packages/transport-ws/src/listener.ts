@@ -21,10 +21,10 @@ import { WsChannel } from './ws-channel.js';
 
 const MAX_HEADER_BYTES = 8 * 1024;
 
-/** The one listener of a node: HTTP or HTTPS that speaks nothing but the upgrade to our protocol. */
+/** A node's listener: an HTTP or HTTPS server that accepts only WebSocket upgrades to lol's subprotocol. */
 export class Listener implements CarrierListener {
   readonly #context: ListenerContext;
-  /** Values of the `Origin` header that are let in; browsers always send one, nobody else does. */
+  /** The allowed values of the `Origin` header. Browsers always send it; other clients do not. */
   readonly #origins: readonly string[];
   readonly #admission: Admission;
   readonly #server: Server;
@@ -36,7 +36,7 @@ export class Listener implements CarrierListener {
     this.#origins = origins;
     const { tls, limits, timings } = context;
     this.#admission = new Admission({ ...limits, handshakeTimeout: timings.handshakeTimeout });
-    // Time limits are the admission's, which sees a connection from its first moment to the end of its handshake.
+    // `Admission` enforces the timeout, from the TCP accept to the end of the handshake.
     const http = { maxHeaderSize: MAX_HEADER_BYTES, headersTimeout: 0, requestTimeout: 0 };
     this.#tlsServer = tls === undefined ? undefined : createTlsServer({ ...http, ...serverTls(tls) });
     this.#server = this.#tlsServer ?? createServer(http);
@@ -63,7 +63,7 @@ export class Listener implements CarrierListener {
 
   /**
    * @returns the port.
-   * @throws {UnavailableError} where the address cannot be had.
+   * @throws {UnavailableError} if the address cannot be bound.
    */
   async listen(): Promise<number> {
     const { host, port } = this.#context.listen;
@@ -86,7 +86,7 @@ export class Listener implements CarrierListener {
     if (this.#tlsServer !== undefined) reloadServer(this.#tlsServer, tls);
   }
 
-  /** Cuts off whoever is late with its handshake. */
+  /** Destroys connections whose handshake has timed out. */
   tick(): void {
     this.#admission.expire(this.#context.now(), (socket) => {
       this.#context.onRefused('the handshake took too long', remoteOf(socket));
@@ -112,8 +112,8 @@ export class Listener implements CarrierListener {
     if (request.url !== PATH) {
       this.#reject(request, socket, 404, 'Not Found', `expected path ${PATH}`);
     } else if (origin !== undefined && !this.#origins.includes(origin)) {
-      // Any page that a browser shows could reach a node on loopback otherwise.
-      this.#reject(request, socket, 403, 'Forbidden', 'the Origin is not one that is let in');
+      // Otherwise, any web page could reach a node on loopback.
+      this.#reject(request, socket, 403, 'Forbidden', 'the Origin is not allowed');
     } else if (!offered.includes(SUBPROTOCOL)) {
       this.#reject(request, socket, 400, 'Bad Request', `expected subprotocol ${SUBPROTOCOL}`);
     } else {
@@ -135,7 +135,7 @@ export class Listener implements CarrierListener {
   }
 
   #onClientError(error: Error, socket: Socket): void {
-    // A port scan or a broken-off connection is no news; whatever is malformed is.
+    // Report malformed requests, but not port scans or reset connections.
     if (!('code' in error) || error.code !== 'ECONNRESET')
       this.#context.onRefused(`malformed request: ${error.message}`, remoteOf(socket));
     socket.destroy();
@@ -150,7 +150,7 @@ export class Listener implements CarrierListener {
     });
   }
 
-  /** Cuts off every connection that came through here. */
+  /** Destroys all connections that this listener has accepted. */
   destroyAll(): void {
     this.#admission.destroyAll();
   }

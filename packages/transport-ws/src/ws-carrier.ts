@@ -26,7 +26,7 @@ export class WsCarrier implements Carrier {
   readonly #options: WsCarrierOptions;
   #tls: DialTls;
 
-  /** @throws {InvalidArgumentError} where the TLS options are not valid. */
+  /** @throws {InvalidArgumentError} if the TLS options are invalid. */
   constructor(options: WsCarrierOptions) {
     this.#options = options;
     this.#tls = dialTls(options.tls);

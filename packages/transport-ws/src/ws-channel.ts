@@ -4,7 +4,7 @@ import type { WebSocket } from 'ws';
 
 const SEND_OPTIONS = { binary: true, compress: false };
 
-/** A WebSocket as a channel of frames: one binary message for each. */
+/** Adapts a WebSocket to a `Channel`, with one binary message per frame. */
 export class WsChannel implements Channel {
   readonly remote: string;
   readonly ended: Promise<void>;
@@ -21,7 +21,7 @@ export class WsChannel implements Channel {
     this.#ws = ws;
     this.socket = socket;
     this.remote = remote;
-    // A write to a socket with TLS always ends later.
+    // A write to a TLS socket always completes asynchronously.
     this.freesFrames = !('encrypted' in socket);
     ws.on('message', (data, isBinary) => {
       if (isBinary) this.#events?.onFrame(data as Buffer);
@@ -34,7 +34,7 @@ export class WsChannel implements Channel {
     // `close` follows, and reports it.
     ws.on('error', (error) => (this.#error ??= error.message));
     socket.on('drain', () => this.#events?.onDrain());
-    // The other process has ended its side, perhaps by dying: nothing more can come of this connection.
+    // The remote process has closed its side, or died, so no closing handshake can follow.
     socket.once('end', () => ws.terminate());
     this.ended = new Promise((resolve) => {
       ws.once('close', (code, reason) => {

@@ -21,7 +21,7 @@ const CARRIER: ClientCarrier = {
 export class WsClientTransport implements ClientTransport {
   readonly #client: FrameClientTransport;
 
-  /** @throws {InvalidArgumentError} where an option can never work. */
+  /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(options: WsClientTransportOptions = {}) {
     this.#client = new FrameClientTransport(CARRIER, options);
   }
@@ -32,8 +32,8 @@ export class WsClientTransport implements ClientTransport {
   }
 
   /**
-   * Connects with these certificates from now on; connections that are open stay.
-   * @throws {InvalidArgumentError} where they are not valid; the former ones stay.
+   * Uses these certificates for new connections. Open connections are unaffected.
+   * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: ClientTlsOptions): void {
     this.#client.reload(tls);

@@ -9,7 +9,7 @@ export interface WsOpeningOptions {
   /** Milliseconds that a closing handshake may take. */
   readonly closeTimeout: number;
   readonly tls: DialTls;
-  /** The user agent, for the logs of whatever passes connections on. */
+  /** The user agent, for the logs of proxies. */
   readonly dialler: string;
   /**
    * Whether frames are masked with random keys. The mask keeps scripts of web pages from choosing the bytes on the wire;
@@ -29,7 +29,7 @@ export class WsOpening implements Opening {
       maxPayload: options.maxFrameBytes,
       closeTimeout: options.closeTimeout,
       headers: { 'User-Agent': options.dialler },
-      // The key that is left as it is is zero.
+      // The masking key stays zero if `generateMask` does not fill it.
       ...(options.mask ? {} : { generateMask: () => undefined }),
       ...options.tls,
     };
@@ -42,7 +42,7 @@ export class WsOpening implements Opening {
     ws.once('upgrade', (response) => (socket = response.socket));
     ws.once('open', () => {
       if (socket === undefined) return;
-      // From here on errors are the channel's.
+      // The channel handles errors from now on.
       ws.off('error', onError);
       events.onOpen(new WsChannel(ws, socket, url.host));
     });

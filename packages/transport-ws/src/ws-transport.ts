@@ -10,11 +10,11 @@ export interface WsTransportOptions extends FrameTransportOptions {
 const OPTIONS: OptionNames<WsTransportOptions> = { ...FRAME_OPTIONS, origins: true };
 
 /**
- * Peers and clients over WebSockets: one listener for both, one connection for each pair of peers, one frame for each
- * turn of the event loop.
+ * The WebSocket transport. Peers and clients share one listener. Each pair of peers has one connection, and the
+ * messages of one event loop turn share a frame.
  */
 export class WsTransport extends FrameTransport {
-  /** @throws {InvalidArgumentError} where an option can never work. */
+  /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(options: WsTransportOptions = {}) {
     checkOptionNames('WsTransport', options, OPTIONS);
     const { tls, origins = [] } = options;

@@ -9,7 +9,7 @@ const read = (decoder: HeaderDecoder, hex: string): string =>
     .map(([name, value]) => `${name}: ${value}`)
     .join('; ');
 
-describe('headers of HTTP/2', () => {
+describe('HTTP/2 headers', () => {
   // RFC 7541, appendices C.3 and C.4.
   const requests = [
     ':method: GET; :scheme: http; :path: /; :authority: www.example.com',
@@ -22,30 +22,30 @@ describe('headers of HTTP/2', () => {
       '8286 84be 5808 6e6f 2d63 6163 6865',
       '8287 85bf 400a 6375 7374 6f6d 2d6b 6579 0c63 7573 746f 6d2d 7661 6c75 65',
     ],
-    'in the code for texts': [
+    'with Huffman coding': [
       '8286 8441 8cf1 e3c2 e5f2 3a6b a0ab 90f4 ff',
       '8286 84be 5886 a8eb 1064 9cbf',
       '8287 85bf 4088 25a8 49e9 5ba9 7d7f 8925 a849 e95b b8e8 b4bf',
     ],
   };
   for (const [form, blocks] of Object.entries(forms))
-    it(`are read ${form}, and remembered, as in the examples of the standard`, () => {
+    it(`are decoded ${form}, and indexed, as in the examples of the RFC`, () => {
       const decoder = new HeaderDecoder();
       expect(blocks.map((block) => read(decoder, block))).to.deep.equal(requests);
     });
 
-  it('are forgotten when they no longer fit the table', () => {
+  it('are evicted when they no longer fit the table', () => {
     const decoder = new HeaderDecoder();
     read(decoder, '400a 6375 7374 6f6d 2d6b 6579 0c63 7573 746f 6d2d 7661 6c75 65');
     expect(read(decoder, 'be')).to.equal('custom-key: custom-value');
-    // The table is made empty, and large again.
+    // Resizes the table to 0, and back.
     expect(read(decoder, '20 3f e11f')).to.equal('');
     expect(() => read(decoder, 'be'))
       .to.throw(Http2Error)
       .with.property('code', ErrorCode.Compression);
   });
 
-  it('are read as they were written', () => {
+  it('survive a round trip', () => {
     const text = fc.string({ unit: fc.integer({ min: 32, max: 126 }).map((code) => String.fromCharCode(code)) });
     const name = fc.oneof(
       fc.constantFrom(':status', 'content-type', 'te'),
@@ -59,7 +59,7 @@ describe('headers of HTTP/2', () => {
     );
   });
 
-  it('are refused if they are none', () => {
+  it('are rejected if they are malformed', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         try {

@@ -9,7 +9,7 @@ import { UnaryCall } from '../../src/grpc/unary-call.js';
 import type { Http2Stream } from '../../src/http2/stream.js';
 
 describe('a long response over gRPC', () => {
-  it('is made no faster than it is read, and no further if its caller has gone', async () => {
+  it('is produced no faster than it is read, and stops if its client has gone', async () => {
     const seen = { written: 0, ends: 0, closes: 0 };
     const message: LongMessage = {
       length: 100,

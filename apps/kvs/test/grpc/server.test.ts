@@ -27,7 +27,7 @@ interface Answered {
   readonly body: Buffer;
 }
 
-/** What a call is answered with, by the client that Node has. */
+/** Reads the response to a call with Node's HTTP/2 client. */
 async function answerOf(stream: ClientHttp2Stream): Promise<Answered> {
   const parts: Buffer[] = [];
   let fields: IncomingHttpHeaders = {};
@@ -39,7 +39,7 @@ async function answerOf(stream: ClientHttp2Stream): Promise<Answered> {
   return { status: Number(fields['grpc-status'] ?? -1), message, body: Buffer.concat(parts) };
 }
 
-describe('the server for gRPC', () => {
+describe('the gRPC server', () => {
   let grpc: GrpcServer;
   let server: Server;
   let client: ClientHttp2Session;
@@ -119,7 +119,7 @@ describe('the server for gRPC', () => {
     return withPrefix(bytes);
   };
 
-  it('answers calls, however long their messages are, and however they come', async () => {
+  it('serves calls with messages of any length and chunking', async () => {
     for (const length of [0, 1, DEFAULT_FRAME_BYTES, MAX_REQUEST]) {
       const message = withPrefix(Buffer.alloc(length, 'long'));
       expect(await call('/test/Echo', message)).to.deep.equal({ status: 0, message: '', body: message });
@@ -156,7 +156,7 @@ describe('the server for gRPC', () => {
   const GZIP = { 'grpc-encoding': 'gzip' };
   const compressed = (bytes: Uint8Array): Buffer => withPrefix(bytes).fill(1, 0, 1);
 
-  it('takes requests with gzip, in order with plain ones', async () => {
+  it('accepts gzip requests, in order with uncompressed ones', async () => {
     const [long, plain, last] = [Buffer.alloc(MAX_REQUEST, 'long'), Buffer.from('plain'), Buffer.from('last')];
     const echoed = await call('/test/Echo', compressed(gzipSync(long)), GZIP);
     expect(echoed.body.equals(withPrefix(long))).to.equal(true);
@@ -186,16 +186,16 @@ describe('the server for gRPC', () => {
     expect(codes[0]).to.equal(constants.NGHTTP2_ENHANCE_YOUR_CALM);
   });
 
-  it('lets no long answer hold up a short one', async () => {
+  it('does not let a long response block a short one', async () => {
     const long = begin('/test/Repeat');
     long.end(number(20_000_000));
     await once(long, 'response');
-    // Its reader takes nothing until the other call has its answer.
+    // The long response is not read until the other call has finished.
     expect((await call('/test/Repeat', number(3))).body).to.deep.equal(withPrefix(Buffer.from('xxx')));
     expect((await answerOf(long)).body.length).to.equal(20_000_005);
   });
 
-  it('tells a stream when backpressure begins, and when it ends', async () => {
+  it('notifies a stream when backpressure begins and ends', async () => {
     const stream = begin('/test/Talk');
     await once(stream, 'response');
     const part = Buffer.alloc(100_000, 'y');
@@ -209,14 +209,14 @@ describe('the server for gRPC', () => {
     expect((await answered).body.length).to.equal((sent + 1) * (part.length + 5));
   });
 
-  it('hears when a caller gives up', async () => {
+  it('notices when a client cancels', async () => {
     const stream = begin('/test/Talk');
     await once(stream, 'response');
     stream.close(constants.NGHTTP2_CANCEL);
     await until(() => hasEnded, 'the conversation ends');
   });
 
-  it('finishes what it has begun when it closes, and takes nothing new', async () => {
+  it('finishes open calls when it closes, and accepts no new ones', async () => {
     const waiting = call('/test/Wait', withPrefix(Buffer.from('?')));
     const talking = begin('/test/Talk');
     await once(talking, 'response');
@@ -237,7 +237,7 @@ describe('the server for gRPC', () => {
       fc.asyncProperty(fc.array(frame, { maxLength: 20 }), async (frames) => {
         const output = new FrameOutput();
         for (const [type, flags, stream, payload] of frames) output.frame(type, flags, stream, payload);
-        // There are no promises of clients: so the end comes at the latest here.
+        // Clients must not send PUSH_PROMISE, so the connection fails here at the latest.
         output.frame(FrameType.PushPromise, 0, 1, Buffer.alloc(4));
         const socket = connectSocket(port(), '127.0.0.1');
         socket.on('error', () => undefined);

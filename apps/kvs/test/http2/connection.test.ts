@@ -15,7 +15,7 @@ const bytesOf = (...frames: readonly (readonly [type: number, flags: number, pay
   return Buffer.concat(output.take());
 };
 
-/** A connection over a socket that takes everything at once. */
+/** A connection over a socket without backpressure. */
 function connect(answer: (stream: Http2Stream) => void = () => undefined) {
   const written: Buffer[] = [];
   const stream = new Duplex({
@@ -28,7 +28,7 @@ function connect(answer: (stream: Http2Stream) => void = () => undefined) {
   const socket = Object.assign(stream, {
     setNoDelay: () => undefined,
     setKeepAlive: () => undefined,
-    // The other side does not read what is left to say.
+    // The client does not read the remaining output.
     destroySoon: () => undefined,
   }) as unknown as Socket;
   const heard: string[] = [];
@@ -49,7 +49,7 @@ function connect(answer: (stream: Http2Stream) => void = () => undefined) {
   return { socket, heard, written };
 }
 
-/** The types of the frames in what was written at once. */
+/** The frame types in one write. */
 function typesIn(bytes: Buffer): number[] {
   const types: number[] = [];
   for (let at = 0; at < bytes.length; at += FRAME_HEADER_BYTES + bytes.readUIntBE(at, 3)) types.push(bytes[at + 3]!);
@@ -58,8 +58,8 @@ function typesIn(bytes: Buffer): number[] {
 
 const REQUEST = headerBlock([[':path', '/']]);
 
-describe('a connection of HTTP/2', () => {
-  it('hears nothing more behind a frame that breaks the protocol, though the socket is still open', () => {
+describe('an HTTP/2 connection', () => {
+  it('ignores input after a protocol error, although the socket is still open', () => {
     const { socket, heard } = connect();
     socket.emit('data', Buffer.concat([PREFACE, bytesOf([FrameType.Headers, Flag.EndHeaders, REQUEST])]));
     socket.emit('data', bytesOf([FrameType.Data, 0, Buffer.from('before')]));
@@ -68,7 +68,7 @@ describe('a connection of HTTP/2', () => {
     expect(heard).to.deep.equal(['before']);
   });
 
-  it('answers a ping together with what it sends next, or else a moment later', async () => {
+  it('acknowledges a ping with its next write, or after a short delay', async () => {
     const { socket, written } = connect((stream) => stream.end(REQUEST));
     const frames = (): number[] => written.flatMap(typesIn);
     socket.emit('data', PREFACE);

@@ -104,7 +104,7 @@ const ROUTES: HttpRoutes = {
 };
 
 describe('the parsers of network input', () => {
-  it('read the same frames however the bytes are cut, or throw an Http2Error', () => {
+  it('read the same frames however the bytes are split, or throw an Http2Error', () => {
     const read = (chunks: readonly Buffer[]): unknown[] =>
       outcome(Http2Error, (found) => {
         const reader = new FrameReader();
@@ -129,12 +129,12 @@ describe('the parsers of network input', () => {
     fc.assert(property, INPUTS);
   });
 
-  it("read Huffman's code, at five bits or more for each character, or refuse it", () => {
+  it('decode Huffman coding, at five bits or more for each character, or reject it', () => {
     const property = fc.property(noise, (bytes) => (decodeHuffman(bytes) ?? '').length * 5 <= bytes.length * 8);
     fc.assert(property, INPUTS);
   });
 
-  it('read the same messages however the bytes are cut, or throw a GrpcError', () => {
+  it('read the same messages however the bytes are split, or throw a GrpcError', () => {
     const read = (chunks: readonly Buffer[]): unknown[] =>
       outcome(GrpcError, (found) => {
         const reader = new MessageReader({ maxBytes: 100 }, true);

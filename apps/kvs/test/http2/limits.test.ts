@@ -29,7 +29,7 @@ const DEPS = {
 /** A request for a response of so many bytes. */
 const request = (bytes: number): Uint8Array => withPrefix(numberPayload(bytes));
 
-/** `/unary` is a call with one request. On any other path, each message gets a response of the size that it names. */
+/** `/unary` is a unary call. On any other path, each message gets a response of the size that it requests. */
 function connect(memory = new MemoryBudget(BUDGET)) {
   const client = new RawClient();
   const seen = { messages: 0, ends: 0 };
@@ -81,7 +81,7 @@ function connect(memory = new MemoryBudget(BUDGET)) {
   };
 }
 
-/** Keeps the budget short for one period. `meanwhile` runs after the period has begun. */
+/** Keeps the budget under pressure for one period. `meanwhile` runs after the period has begun. */
 async function staysShort(memory: MemoryBudget, meanwhile = (): void => undefined): Promise<void> {
   mock.timers.enable({ apis: ['setTimeout'] });
   try {
@@ -136,7 +136,7 @@ describe('the limits of an HTTP/2 connection', () => {
     expect([seen.messages, [1, 3, 5].flatMap(resets)]).to.deep.equal([3, []]);
   });
 
-  it('lose only their unfinished requests if others need the memory', async () => {
+  it('evict only unfinished requests if other connections need the memory', async () => {
     const { start, memory, resets } = connect();
     start(1, withPrefix(Buffer.alloc(600_000)).subarray(0, 60_000), '/unary');
     start(3, withPrefix(Buffer.alloc(10)));
@@ -147,7 +147,7 @@ describe('the limits of an HTTP/2 connection', () => {
     expect([1, 3, 5].map(resets)).to.deep.equal([[ErrorCode.EnhanceYourCalm], [], []]);
   });
 
-  it('lose no request that has just begun beside many idle streams, and hide no stalled connection', async () => {
+  it('spare a new request among many idle streams, and still evict a stalled connection', async () => {
     const { start, memory, resets } = connect();
     for (let id = 1; id < 1_100; id += 2) start(id, Buffer.alloc(0));
     const evict = mock.fn();
@@ -156,14 +156,14 @@ describe('the limits of an HTTP/2 connection', () => {
     expect([resets(1_501), evict.mock.callCount()]).to.deep.equal([[], 1]);
   });
 
-  it('lose the requests that wait for credit behind a stalled one too', async () => {
+  it('also evict the requests that wait for credit behind a stalled one', async () => {
     const { start, memory, resets } = connect();
     for (const id of [1, 3, 5]) start(id, withPrefix(Buffer.alloc(600_000)).subarray(0, 60_000), '/unary');
     await staysShort(memory);
     expect([1, 3, 5].flatMap(resets)).to.have.length(3);
   });
 
-  it('reserve no more for a complete request than it has', async () => {
+  it('shrink the reservation of a complete request to its size', async () => {
     const server = new GrpcServer({
       ...DEPS,
       methods: new Map(),
@@ -212,7 +212,7 @@ describe('the limits of an HTTP/2 connection', () => {
     expect([1, 3, 5, 7].map(resets)).to.deep.equal([[ErrorCode.Cancel], [ErrorCode.Cancel], [], []]);
   });
 
-  it('take no messages of a stream, and return no credit, while its output waits', async () => {
+  it('deliver no messages of a stream, and return no credit, while its output is queued', async () => {
     const { client, start, data, credit, seen } = connect();
     start(1, request(100_000));
     data(1, withPrefix(Buffer.alloc(60_000)));
@@ -234,7 +234,7 @@ describe('the limits of an HTTP/2 connection', () => {
     expect(client.numbers(FrameType.GoAway, 0)).to.deep.equal([ErrorCode.FlowControl]);
   });
 
-  it('take nothing of a connection while much of its output waits', async () => {
+  it('deliver no input of a connection while much of its output is queued', async () => {
     const { client, start, data, credit, seen } = connect();
     for (const id of [1, 3]) start(id, request(400_000));
     start(5, request(0));
@@ -367,7 +367,7 @@ describe('the limits of an HTTP/2 connection', () => {
     await until(() => seen.messages === ids.length, 'all requests');
   });
 
-  it('count what a plain HTTP route streams, and tell it of backpressure', async () => {
+  it('count the streamed output of a plain HTTP route, and apply backpressure to it', async () => {
     const memory = new MemoryBudget(BUDGET);
     const onFault = (error: unknown): void => expect.fail(String(error));
     const server = new GrpcServer({ ...DEPS, methods: new Map(), maxRequestBytes: 1, memory, onFault });

@@ -15,7 +15,7 @@ describe('the memory budget', () => {
   beforeEach(() => mock.timers.enable({ apis: ['setTimeout'] }));
   afterEach(() => mock.timers.reset());
 
-  it('keeps memory for requests from responses, and for the native port from both', () => {
+  it('reserves memory for requests that responses cannot use, and for the native port that neither can use', () => {
     const budget = new MemoryBudget(128 * MIB);
     for (let i = 0; i < 200; i++) fill(new MemoryAccount(budget, 'responses'));
     expect(fill(new MemoryAccount(budget, 'requests')).bytes).to.be.at.least(4 * MIB);
@@ -23,7 +23,7 @@ describe('the memory budget', () => {
     expect(fill(new MemoryAccount(budget, 'nativeRequests')).bytes).to.be.at.least(4 * MIB);
   });
 
-  it('closes the largest stalled connection if it stays short, and none that is read', () => {
+  it('closes the largest stalled connection under sustained pressure, but none that is being read', () => {
     const budget = new MemoryBudget(128 * MIB);
     const evicted: number[] = [];
     const accounts = Array.from({ length: 14 }, (_, i) => {

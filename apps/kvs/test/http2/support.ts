@@ -47,7 +47,7 @@ export class RawClient {
     this.send(FrameType.Headers, Flag.EndHeaders, stream, headerBlock([[':path', path]]));
   }
 
-  /** The numbers in the frames of this type that a stream has got: credit, or error codes. */
+  /** The integer payloads (credit or error codes) of a stream's received frames of this type. */
   numbers(type: number, stream: number): number[] {
     const frames = this.received.filter((frame) => frame.type === type && frame.stream === stream);
     return frames.map(({ payload }) => payload.readUInt32BE(payload.length - 4));

@@ -24,7 +24,7 @@ export async function collect(source: AsyncIterable<Uint8Array> | Iterable<Uint8
   return Buffer.concat(all).toString();
 }
 
-/** A bridge, an app of the test at its other end, and what the node has of it. */
+/** A bridge, a fake app that is connected to it, and the node's `BridgedApp`. */
 export class Pair {
   readonly bridge: AppBridge;
   readonly fake: FakeApp;
@@ -48,7 +48,7 @@ export class Pair {
   }
 }
 
-/** @throws where the error is none of this class. */
+/** @throws if the error is not of this class. */
 export function ofClass<T extends Error>(error: Error, expected: new (...args: never[]) => T): T {
   if (!(error instanceof expected)) throw new Error(`expected ${expected.name}, got ${error.stack ?? ''}`);
   return error;

@@ -74,7 +74,7 @@ export function payloadsOf({ body }: Frame): string[] {
   return payloads;
 }
 
-/** An app's end of a connection that does just what a test tells it. Pings are answered unless it is told not to. */
+/** The app side of a connection, scripted by a test. Responds to pings by default. */
 export class FakeApp {
   readonly socket: net.Socket;
   readonly frames: Frame[] = [];
@@ -106,7 +106,7 @@ export class FakeApp {
     return new FakeApp(socket);
   }
 
-  /** Open, and welcome. */
+  /** Connects and completes the handshake. */
   static async welcomed(address: string, parts: HelloParts = {}): Promise<FakeApp> {
     const app = await FakeApp.open(address);
     app.send(FrameType.hello, 0, hello(parts));

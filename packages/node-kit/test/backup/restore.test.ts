@@ -13,7 +13,7 @@ import { firstDrop, PotApp, readPot } from '../support/pot-app.js';
 import { PLAIN } from '../support/plain-app.js';
 import { until } from '../support/until.js';
 
-/** On disks, so that what it begins with is also what it starts with again. */
+/** Stored on disk, so that the restored state survives a restart. */
 const POT: NodeApp<{ readonly colour: string }> = {
   ...PLAIN,
   backup: { read: readPot },
@@ -23,10 +23,10 @@ const POT: NodeApp<{ readonly colour: string }> = {
   }),
 };
 
-describe('a cluster that is founded from a file', function () {
+describe('a cluster that is restored from a file', function () {
   let folder = '';
   let file = '';
-  /** Of the snapshot in the file. */
+  /** The index of the snapshot in the file. */
   let taken = 0;
   let servers: Server[] = [];
 
@@ -98,7 +98,7 @@ describe('a cluster that is founded from a file', function () {
     }
   }
 
-  it('tells a node what to do that was first started without the file', async () => {
+  it('explains what to do if a node was first started without the file', async () => {
     await clusterOf(POT, 'n1', {});
     expect(await clusterOf(POT, 'n1', { restore: file })).to.include('The directory has no data: delete it');
   });
@@ -120,7 +120,7 @@ describe('a cluster that is founded from a file', function () {
     }
   });
 
-  it('begins far behind all that the old cluster may have reached, also when it is started again', async () => {
+  it('begins far above any index of the old cluster, also after a restart', async () => {
     const first = await start('new', { restore: file });
     const { index, value } = await write(first);
     expect([...value]).to.deep.equal([4]);
@@ -149,7 +149,7 @@ describe('a cluster that is founded from a file', function () {
     expect(warnings.splice(0).join()).to.include('NOT restored');
   });
 
-  it('takes a node that joins with the command line of a restore, and does not read the file', async () => {
+  it('accepts a node that joins with the command line of a restore, and does not read the file', async () => {
     const own = `127.0.0.1:${await findFreePorts(1)}`;
     const { host } = await start('new', { restore: file, members: `n1=ws://${own}`, listen: own });
     const members = 'n1=ws://127.0.0.1:7001,n2=ws://127.0.0.1:7002';
@@ -163,7 +163,7 @@ describe('a cluster that is founded from a file', function () {
     expect(warnings.splice(0).join()).to.include('.missing is not used');
   });
 
-  it('begins where it is told to, and not before the file', async () => {
+  it('begins at the configured index, which cannot precede the snapshot', async () => {
     const told = await write(await start('told', { restore: file, restoreIndex: '5000' }));
     expect(told.index).to.be.above(5000).and.below(5010);
     const exact = await write(await start('exact', { restore: file, restoreIndex: taken }));
@@ -181,7 +181,7 @@ describe('a cluster that is founded from a file', function () {
     expect(() => checkSettings(POT, tooFar)).to.throw(/restoreIndex/);
   });
 
-  it('is another cluster with another index: founders that were told different ones do not meet', async () => {
+  it('has an id that depends on the index, so initial members with different ones do not connect', async () => {
     const ids = [];
     for (const restoreIndex of [7000, 7001]) {
       const { host } = await start(`n${restoreIndex}`, { restore: file, restoreIndex, clusterToken: 'same' });
@@ -190,7 +190,7 @@ describe('a cluster that is founded from a file', function () {
     expect(new Set(ids)).to.have.lengthOf(2);
   });
 
-  it('begins with what the app makes of the state', async () => {
+  it('begins with the state as the app transforms it', async () => {
     const app = { ...POT, backup: { read: readPot, restored: firstDrop } };
     const { value } = await write(await start('first', { restore: file }, app));
     expect([...value]).to.deep.equal([2]);

@@ -34,10 +34,10 @@ async function failure(promise: Promise<unknown>): Promise<unknown> {
   throw new Error('it did not fail');
 }
 
-describe('a file with a snapshot', () => {
+describe('a snapshot file', () => {
   let folder = '';
   let file = '';
-  /** What a node sends of its newest snapshot. */
+  /** The parts of a node's newest snapshot. */
   const good: SnapshotPart[] = [];
 
   before(async () => {
@@ -71,7 +71,7 @@ describe('a file with a snapshot', () => {
     good.length = 0;
   });
 
-  /** Parts as they come over the wire, and how often they were asked for. */
+  /** How many times the parts were requested. */
   let asked = 0;
   async function* sent(parts: readonly SnapshotPart[]): AsyncGenerator<SnapshotPart, void, undefined> {
     asked++;
@@ -84,7 +84,7 @@ describe('a file with a snapshot', () => {
     asked = 0;
     return saveFile(file, sent(parts), readPot, replace, () => undefined);
   };
-  /** The parts with one byte of the whole changed. */
+  /** The parts, with one byte changed. */
   const damagedAt = (position: number): SnapshotPart[] =>
     good.map((part) => {
       const bytes = part.bytes.slice();
@@ -93,7 +93,7 @@ describe('a file with a snapshot', () => {
       return { ...part, bytes };
     });
 
-  it('has every byte that came, and is all that is left', async () => {
+  it('has all received bytes, and leaves no temporary file', async () => {
     expect(good.length).to.be.above(1);
     const { index, size } = await save(good);
     expect(readdirSync(folder)).to.deep.equal(['backup.pot']);
@@ -102,7 +102,7 @@ describe('a file with a snapshot', () => {
     expect(await inspectFile(file, readPot)).to.deep.include({ index, counts: { drops: 5 } });
   });
 
-  it('is not there where one byte on the way was another', async () => {
+  it('is not created if a byte was corrupted in transit', async () => {
     const size = good[0]?.size ?? 0;
     for (const position of [0, 20, Math.floor(size / 2), size - 1]) {
       const error = await failure(save(damagedAt(position)));
@@ -111,7 +111,7 @@ describe('a file with a snapshot', () => {
     }
   });
 
-  it('is not there where the end is missing, or the snapshot is another one than was said', async () => {
+  it('is not created if the snapshot is truncated, or is not the announced one', async () => {
     expect(await failure(save(good.slice(0, -1)))).to.include({ code: 'CORRUPTION' });
     expect(await failure(save([]))).to.include({ code: 'CORRUPTION' });
     const other = good.map((part) => ({ ...part, index: part.index + 1 }));
@@ -122,7 +122,7 @@ describe('a file with a snapshot', () => {
     expect(readdirSync(folder)).to.deep.equal([]);
   });
 
-  it('is not there where the state makes no sense, though every checksum is right', async () => {
+  it('is not created if the state is invalid, although all checksums match', async () => {
     const host = await RaftHost.start({
       id: 'n1',
       cluster: { name: 'others', token: '' },
@@ -162,7 +162,7 @@ describe('a file with a snapshot', () => {
     expect(readdirSync(folder)).to.deep.equal([]);
   });
 
-  it('is not replaced unless that was asked for, and nobody is asked for anything before', async () => {
+  it('is replaced only on request, which is checked before the download', async () => {
     writeFileSync(file, 'precious');
     expect(await failure(save(good))).to.include({ code: 'INVALID_ARGUMENT' });
     expect(asked).to.equal(0);
@@ -174,7 +174,7 @@ describe('a file with a snapshot', () => {
     expect(readdirSync(folder)).to.deep.equal(['backup.pot']);
   });
 
-  it('is not replaced either where it comes while the snapshot does', async () => {
+  it('is not replaced if it appears during the download', async () => {
     async function* slow(): AsyncGenerator<SnapshotPart, void, undefined> {
       yield* sent(good);
       writeFileSync(file, 'somebody was faster');
@@ -186,7 +186,7 @@ describe('a file with a snapshot', () => {
     expect(readdirSync(folder)).to.deep.equal(['backup.pot']);
   });
 
-  it('is for its owner alone, and is written through a link, which stays', async () => {
+  it('is owner-only, and is written through a symbolic link, which remains', async () => {
     const link = path.join(folder, 'newest');
     symlinkSync('backup.pot', link);
     await saveFile(link, sent(good), readPot, false, () => undefined);
@@ -196,7 +196,7 @@ describe('a file with a snapshot', () => {
     expect(readdirSync(folder)).to.deep.equal(['backup.pot', 'newest']);
   });
 
-  it('goes into a pipe as it comes, and the pipe stays one', async function () {
+  it('streams into a pipe without replacing it', async function () {
     if (process.platform === 'win32') this.skip();
     execFileSync('mkfifo', [file]);
     const read = readFileAsync(file);
@@ -204,13 +204,13 @@ describe('a file with a snapshot', () => {
     const whole = Buffer.concat(good.map(({ bytes }) => bytes));
     expect((await read).equals(whole)).to.equal(true);
     expect(statSync(file).isFIFO()).to.equal(true);
-    // What is wrong is told, though it is on its way already.
+    // Corruption is reported, although the bytes have already been sent.
     const again = readFileAsync(file);
     expect(await failure(save(good.slice(0, -1)))).to.include({ code: 'CORRUPTION' });
     await again;
   });
 
-  it('is a matter of this machine where it cannot be written or read, and the node is not asked', async () => {
+  it('fails with a local error if it cannot be written or read, without contacting the node', async () => {
     file = path.join(folder, 'nowhere', 'backup.pot');
     const error = await failure(save(good));
     expect(error).to.be.instanceOf(LocalFileError).and.include({ code: 'LOCAL_FILE', outcome: 'not_applied' });
@@ -224,7 +224,7 @@ describe('a file with a snapshot', () => {
     expect(readdirSync(folder)).to.deep.equal(['backup.pot']);
   });
 
-  it('fails as the source does, and leaves nothing', async () => {
+  it('fails with the error of its source, and leaves nothing behind', async () => {
     const broken = new Error('the connection broke');
     async function* breaking(): AsyncGenerator<SnapshotPart, void, undefined> {
       yield* sent(good.slice(0, 1));
@@ -234,7 +234,7 @@ describe('a file with a snapshot', () => {
     expect(readdirSync(folder)).to.deep.equal([]);
   });
 
-  it('is closed by a reader that leaves early', async function () {
+  it('is closed if its reader stops early', async function () {
     if (!existsSync('/proc/self/fd')) {
       console.log('      skipped: this system does not list open files in /proc');
       this.skip();

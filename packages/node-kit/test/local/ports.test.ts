@@ -5,7 +5,7 @@ import { describe, it } from 'mocha';
 import { findFreePorts, findUsualPorts, LOOPBACK } from '../../src/local/ports.js';
 
 describe('the ports of a local cluster', () => {
-  it('are the usual ones, unless one of them is taken', async () => {
+  it('are the default ones, unless one of them is in use', async () => {
     const usual = await findFreePorts(3);
     expect(await findUsualPorts(3, usual)).to.equal(usual);
     const other = createServer().listen(usual + 2, LOOPBACK);

@@ -42,14 +42,14 @@ function statusOf(id: string, role: NodeStatus['role'], term: number, leader?: s
   };
 }
 
-describe('the story of a local cluster', () => {
+describe('the event reporter of a local cluster', () => {
   let folder = '';
   let cluster: LocalCluster;
   let lines: string[] = [];
   let story: Story;
   const last = new Map<string, NodeStatus | undefined>();
 
-  /** A node is heard to say this of itself, or is not heard any more. */
+  /** Simulates a node's status report. Undefined makes the node unreachable. */
   const hear = (id: string, status: NodeStatus | undefined): void => {
     const before = last.get(id);
     last.set(id, status);
@@ -71,7 +71,7 @@ describe('the story of a local cluster', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('a node that is heard before it has heard a leader says later whom it follows', () => {
+  it('reports the leader of a follower once the follower knows it', () => {
     hear('n2', statusOf('n2', 'follower', 1));
     expect(said()).to.deep.equal(['n2 is a follower, in term 1']);
     hear('n2', statusOf('n2', 'follower', 2));
@@ -80,7 +80,7 @@ describe('the story of a local cluster', () => {
     expect(said()).to.deep.equal(['n2 is a follower of n1, in term 2']);
   });
 
-  it('a follower says it when its leader is another one, and nothing when it only loses it', () => {
+  it('reports that a follower has a new leader, but not that it has none', () => {
     hear('n2', statusOf('n2', 'follower', 1, 'n1'));
     hear('n2', statusOf('n2', 'follower', 1));
     hear('n2', statusOf('n2', 'follower', 2, 'n3'));
@@ -88,7 +88,7 @@ describe('the story of a local cluster', () => {
     expect(said()).to.deep.equal(['n2 is a follower of n1, in term 1', 'n2 is a follower of n3, in term 2']);
   });
 
-  it('tells how long there was no leader, where its end was noticed before the next one', () => {
+  it('reports the time without a leader if the exit was seen before the election', () => {
     hear('n1', statusOf('n1', 'leader', 1, 'n1'));
     expect(said()[0]).to.equal('n1 leads, in term 1');
     story.onExit(cluster.node('n1'), 17, { code: null, signal: 'SIGKILL' });
@@ -104,7 +104,7 @@ describe('the story of a local cluster', () => {
     ]);
   });
 
-  it('an end that is noticed after the next leader leaves no gap to tell of', () => {
+  it('reports no gap if the exit is seen after the election', () => {
     hear('n1', statusOf('n1', 'leader', 1, 'n1'));
     hear('n2', statusOf('n2', 'leader', 2, 'n2'));
     said();

@@ -2,7 +2,7 @@ import type { RaftApp } from '@lolraft/raft-core';
 import type { NodeApp } from '../../src/node-app.js';
 import { text } from '../../src/given.js';
 
-/** Remembers nothing, and answers with what it is given. */
+/** A stateless app that echoes its input. */
 const echo: RaftApp = {
   apply: (commands) => commands.map(({ payload }) => payload),
   query: (request) => request,

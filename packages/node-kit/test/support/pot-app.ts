@@ -7,11 +7,11 @@ import {
 } from '@lolraft/raft-core';
 import type { StateCounts } from '../../src/index.js';
 
-/** What each drop begins with in a state: 8 bytes, the length in the last four. */
+/** Begins the 8-byte header of each record ("drop") in a state. The last four bytes are the length. */
 const MARK = 0xd209;
 const HEAD_BYTES = 8;
 
-/** The drops of a state, one after the other. */
+/** Decodes the records of a state. */
 async function dropsOf(state: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> {
   const pieces: Uint8Array[] = [];
   for await (const piece of state) pieces.push(piece.slice());
@@ -37,12 +37,12 @@ export async function readPot(state: AsyncIterable<Uint8Array>): Promise<StateCo
   return { drops: (await dropsOf(state)).length };
 }
 
-/** What a new cluster begins with: the first drop alone. */
+/** The state of a restored cluster: only the first record. */
 export async function* firstDrop(state: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   for (const drop of (await dropsOf(state)).slice(0, 1)) yield encodeDrop(drop);
 }
 
-/** An app that keeps whatever is written, and answers with how much there is. */
+/** An app that stores every write, and responds with the amount stored. */
 export class PotApp implements RaftApp {
   #drops: readonly Uint8Array[] = [];
 

@@ -32,7 +32,7 @@ describe('health', () => {
     expect(failed(health.ready())).to.deep.equal(['started']);
   });
 
-  it('shows a replica that differs, which stays ready if it goes on serving', async () => {
+  it('shows a diverged replica, which stays ready if it keeps serving', async () => {
     await using cluster = await Cluster.start(3);
     const healths = watched(cluster);
     await until('all are ready', () => healths.every(isReady) && cluster.leader !== undefined);
@@ -44,7 +44,7 @@ describe('health', () => {
     expect(notes()).to.deep.equal([true, undefined, undefined]);
   });
 
-  it('is ready once a leader is known and what it had committed is applied; a node in a minority is alive and not ready', async () => {
+  it('is ready once a leader is known and its commits are applied; a node in a minority is alive but not ready', async () => {
     await using cluster = await Cluster.start(3);
     const healths = watched(cluster);
     for (const health of healths) await until('all are ready', () => isReady(health));
@@ -61,7 +61,7 @@ describe('health', () => {
     expect(failed(first.live())).to.deep.equal([]);
   });
 
-  it('is not ready before a linearizable read has come through, whatever the leader is; it is tried again', async () => {
+  it('is not ready until a linearizable read succeeds, and retries the read', async () => {
     await using cluster = await Cluster.start(1);
     let isOpen = false;
     let asked = 0;
@@ -96,7 +96,7 @@ describe('health', () => {
     health[Symbol.dispose]();
   });
 
-  it('is not ready where the app lags behind what is committed', async () => {
+  it('is not ready if the app lags behind the commit index', async () => {
     await using cluster = await Cluster.start(1);
     const health = new Health({ maxApplyLag: 30 });
     const [{ host, app }] = cluster.nodes as [Cluster['nodes'][number]];
@@ -116,7 +116,7 @@ describe('health', () => {
     await until('it is ready again', () => isReady(health));
   });
 
-  it('is not alive where the storage is poisoned: a restart is what helps', async () => {
+  it('is not alive if the storage is poisoned, since a restart helps', async () => {
     await using cluster = await Cluster.start(1);
     const [health] = watched(cluster) as [Health];
     await until('it is ready', () => isReady(health));
@@ -154,7 +154,7 @@ describe('health', () => {
     expect(failed(health.live())).to.deep.equal([]);
   });
 
-  it('is served as Kubernetes serves its own, and metrics beside it', async () => {
+  it('is served in the format of Kubernetes, along with metrics', async () => {
     await using cluster = await Cluster.start(1);
     const [health] = watched(cluster) as [Health];
     using metrics = new MetricsPage();

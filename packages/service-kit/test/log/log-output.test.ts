@@ -22,7 +22,7 @@ describe('a log that cannot be written', function () {
     rmSync(folder, { recursive: true });
   });
 
-  /** Everything that is there to be read now. */
+  /** Reads all data that is available now. */
   function readAll(fd: number): string {
     const buffer = Buffer.alloc(64 * 1024);
     let text = '';
@@ -35,7 +35,7 @@ describe('a log that cannot be written', function () {
     return text;
   }
 
-  it('holds nobody up while the reader of its pipe does not read, and then says how many lines were lost', async () => {
+  it('does not block on a full pipe, and later reports how many lines were lost', async () => {
     const pipe = path.join(folder, 'pipe');
     execFileSync('mkfifo', [pipe]);
     const reader = openSync(pipe, constants.O_RDWR | constants.O_NONBLOCK);
@@ -56,7 +56,7 @@ describe('a log that cannot be written', function () {
     closeSync(blocking);
   });
 
-  it('costs lines and not the process, where its volume is full', () => {
+  it('drops lines instead of crashing if its volume is full', () => {
     const full = openSync('/dev/full', 'w');
     const module = pathToFileURL(path.join(import.meta.dirname, '../../src/index.js')).href;
     const program = `
@@ -73,7 +73,7 @@ describe('a log that cannot be written', function () {
     expect(status).to.equal(0);
   });
 
-  it('has whole lines, in order, on standard output', () => {
+  it('writes complete lines, in order, to standard output', () => {
     const file = path.join(folder, 'log');
     const fd = openSync(file, 'w+');
     const output = new LogOutput(fd);

@@ -11,7 +11,7 @@ function capture(level: LogLevel = 'trace') {
   return { log, texts, lines: (): Line[] => texts.map((text) => JSON.parse(text) as Line) };
 }
 
-/** What the events say. */
+/** The log lines for the emitted events. */
 function told(tell: (events: Events<HostEvents>) => void): Line[] {
   const { log, lines } = capture();
   const events = new Events<HostEvents>();
@@ -33,7 +33,7 @@ describe('the log', () => {
     expect(new Date(String(line['time'])).toISOString()).to.equal(line['time']);
   });
 
-  it('never has secrets: by the names of fields, in URLs, or hung on an error', () => {
+  it('redacts secrets in named fields, URLs and error properties', () => {
     const { log, texts } = capture();
     const error = Object.assign(new Error('PUT https://user:hunter2@s3.example/bucket failed'), {
       request: { headers: { authorization: 'hunter2' } },
@@ -48,7 +48,7 @@ describe('the log', () => {
     expect(JSON.parse(texts[2] ?? '')).to.have.nested.include({ 'err.code': 'UNAVAILABLE', 'err.type': 'RaftError' });
   });
 
-  it('tells roles, leaders and members', () => {
+  it('reports roles, leaders and members', () => {
     const member = (id: string) => ({ id: id as typeof n2, address: 'x', store: undefined });
     const lines = told((events) => {
       events.emit('state', { group, role: 'follower', term: 3, leader: n2 });
@@ -66,7 +66,7 @@ describe('the log', () => {
     expect(lines[1]).to.deep.include({ msg: 'configuration', index: 7, voters: ['n1', 'n3'], from: ['n1', 'n2'] });
   });
 
-  it('tells why a group has stopped: removed is news, anything else is fatal', () => {
+  it('reports why a group has stopped: a removal as info, anything else as fatal', () => {
     const lines = told((events) => {
       events.emit('stopped', { group, error: new RemovedError(n2) });
       events.emit('stopped', { group, error: new RaftError('APP_FAILED', 'oh') });
@@ -77,7 +77,7 @@ describe('the log', () => {
     ]);
   });
 
-  it('tells full and slow disks, and when there is room again', () => {
+  it('reports full and slow disks, and when space is free again', () => {
     const lines = told((events) => {
       events.emit('diskSlow', { milliseconds: 512.4 });
       events.emit('diskFull', { full: true });
@@ -90,7 +90,7 @@ describe('the log', () => {
     ]);
   });
 
-  it('tells the same refusal once until somebody is there again', () => {
+  it('warns of the same refusal only once until a peer connects', () => {
     const refusal = { reason: 'nobody', remote: 'ws://x' };
     const lines = told((events) => {
       events.emit('connectionRefused', refusal);
@@ -142,7 +142,7 @@ describe('the log', () => {
     }
   });
 
-  it('changes its level by a signal, and back', () => {
+  it('toggles its level on a signal', () => {
     const { log, texts } = capture('warn');
     const stop = switchLevelOnSignal(log);
     try {

@@ -8,7 +8,7 @@ import { until } from '../support/wait.js';
 const log = createLog({ level: 'silent', node: 'n1' });
 
 describe('draining', () => {
-  it('hands leadership over, and lets the writes that are under way be answered', async () => {
+  it('transfers leadership, and lets pending writes finish', async () => {
     await using cluster = await Cluster.start(3);
     await until('there is a leader', () => cluster.leader !== undefined);
     const leader = cluster.leader as Cluster['nodes'][number];
@@ -25,7 +25,7 @@ describe('draining', () => {
     await until('another one leads', () => cluster.leader !== undefined && cluster.leader !== leader);
   });
 
-  it('waits no longer than it may for calls that do not end', async () => {
+  it('stops waiting for unfinished calls at the time limit', async () => {
     await using cluster = await Cluster.start(1);
     await until('there is a leader', () => cluster.leader !== undefined);
     const { host, app } = cluster.leader as Cluster['nodes'][number];

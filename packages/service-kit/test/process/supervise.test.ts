@@ -7,7 +7,7 @@ import { until } from '../support/wait.js';
 
 const PROGRAM = fileURLToPath(new URL('../support/supervised.js', import.meta.url));
 
-describe('the end of a process', () => {
+describe('the shutdown of a process', () => {
   let child: ChildProcess | undefined;
   let said = '';
   const start = (what: string): void => {
@@ -25,7 +25,7 @@ describe('the end of a process', () => {
     child?.kill('SIGKILL');
   });
 
-  it('is an orderly one after SIGTERM or SIGINT', async () => {
+  it('is graceful after SIGTERM or SIGINT', async () => {
     for (const signal of ['SIGTERM', 'SIGINT'] as const) {
       start('ends');
       await says('ready');
@@ -35,13 +35,13 @@ describe('the end of a process', () => {
     }
   });
 
-  it('is an orderly one too where the service fails by itself', async () => {
+  it('is graceful if the service fails', async () => {
     start('fails');
     expect(await ended()).to.equal(1);
     expect(said).to.contain('"msg":"closing it"').and.contain('"end":"failure"');
   });
 
-  it('is an orderly one where the signal comes before the start is over; it never says that it is ready', async () => {
+  it('is graceful if the signal arrives during the start, and readiness is never reported', async () => {
     start('starting');
     await says('starting');
     child?.kill('SIGTERM');
@@ -49,7 +49,7 @@ describe('the end of a process', () => {
     expect(said).to.contain('"msg":"closing it"').and.not.contain('"msg":"ready"');
   });
 
-  it('comes at once with a second signal', async () => {
+  it('is immediate on a second signal', async () => {
     start('hangs');
     await says('ready');
     child?.kill('SIGTERM');
@@ -59,7 +59,7 @@ describe('the end of a process', () => {
     expect(said).to.contain('a second signal, SIGINT');
   });
 
-  it('comes at once where it takes too long', async () => {
+  it('is forced after the timeout', async () => {
     start('late');
     await says('ready');
     child?.kill('SIGTERM');

@@ -3,7 +3,7 @@ import { FaultyStorage, MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import type { Barrier } from '../../src/index.js';
 
-/** Answers with the number of commands; `hold` makes it stand still in the middle of one. */
+/** Responds with the number of commands. `hold` pauses it during a command. */
 export class CountingApp implements RaftApp {
   count = 0;
   held: Promise<void> | undefined;
@@ -39,7 +39,7 @@ export class Cluster implements AsyncDisposable {
     return cluster;
   }
 
-  /** `given`: founding members in all, whether they run or not; 0: the node joins. */
+  /** @param given The number of initial members, running or not. With 0, the node joins. */
   async add(n: number, given: number): Promise<Node> {
     const app = new CountingApp();
     const storage = new FaultyStorage(new MemoryStorage());

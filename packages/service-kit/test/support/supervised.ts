@@ -1,4 +1,4 @@
-// A process of tests: `supervised.js WHAT`, where WHAT is how it ends, or does not.
+// A test process: `supervised.js WHAT`, where WHAT selects its shutdown behaviour.
 import process from 'node:process';
 import { RaftError } from '@lolraft/raft-core';
 import { createLog, supervise, type Supervised } from '../../src/index.js';

@@ -52,7 +52,7 @@ export async function until(what: string, condition: () => boolean, timeout = 12
 type OnCall = (request: ServiceRequest, context: CallContext) => Promise<ServiceResponse>;
 type OnStream = (request: StreamRequest, context: CallContext) => AsyncIterable<StreamItem>;
 
-/** A transport that writes down what it reports. */
+/** A transport that records its events. */
 export class Node implements TransportHandlers {
   readonly id: NodeId;
   readonly transport: GrpcTransport;

@@ -35,7 +35,7 @@ export class Stranger {
     this.link = new loaded.lol.v1.Link(target, channelCredentials, all);
   }
 
-  /** A unary call: its answer, or the error that it ends with. */
+  /** Makes a unary call, and returns its response or error. */
   async call(
     method: string,
     request: object,

@@ -30,19 +30,19 @@ const LIMITS = {
 };
 
 describe('admission', () => {
-  it('takes room for newcomers from the address that has most of it, oldest first', () => {
+  it('evicts the oldest pending connection of the address that has the most', () => {
     const admission = new Admission(LIMITS);
     const flood = [socket('10.0.0.1'), socket('10.0.0.1'), socket('10.0.0.1')];
     const honest = socket('10.0.0.2');
     for (const each of [flood[0], honest, flood[1], flood[2]]) expect(admission.arrive(each!, 0)).to.equal(undefined);
     expect(admission.arrive(socket('10.0.0.3'), 0)).to.equal(flood[0]);
     expect(admission.arrive(socket('10.0.0.4'), 0)).to.equal(flood[1]);
-    // Now all are alike: the first that came goes.
+    // All addresses are tied now, so the earliest one is evicted.
     const left = admission.arrive(socket('10.0.0.1'), 0);
     expect([honest, flood[2]]).to.include(left);
   });
 
-  it('bounds clients in all and by address, and keeps room for nodes', () => {
+  it('limits clients in total and by address, and reserves capacity for peers', () => {
     const admission = new Admission(LIMITS);
     const come = (address: string, as: 'client' | 'peer'): [Socket & { end(): void }, string | undefined] => {
       const each = socket(address);
@@ -66,7 +66,7 @@ describe('admission', () => {
     expect(come('10.0.0.5', 'client')[1]).to.equal('too many connections');
   });
 
-  it('cuts off who is late, and nobody who was admitted', () => {
+  it('expires late handshakes, but no admitted connection', () => {
     const admission = new Admission(LIMITS);
     const [late, admitted, fresh] = [socket('10.0.0.1'), socket('10.0.0.1'), socket('10.0.0.1')];
     admission.arrive(late, 0);
@@ -84,7 +84,7 @@ describe('admission', () => {
     expect(admitted.destroyed).to.equal(true);
   });
 
-  it('takes for one address what one subscriber has', () => {
+  it('treats an IPv6 /64 as one address', () => {
     expect(addressOf('10.0.0.1')).to.equal('10.0.0.1');
     expect(addressOf('::ffff:10.0.0.1')).to.equal('10.0.0.1');
     expect(addressOf('2001:db8:1:2:3:4:5:6')).to.equal('2001:db8:1:2');
@@ -94,8 +94,8 @@ describe('admission', () => {
   });
 });
 
-describe('the log of refusals', () => {
-  it('tells a burst one by one, then counts', () => {
+describe('the refusal log', () => {
+  it('reports a burst individually, and then only counts', () => {
     let now = 0;
     const told: string[] = [];
     const log = new RefusalLog(
@@ -108,7 +108,7 @@ describe('the log of refusals', () => {
     log.add('no', 'x');
     log.add('no', 'x');
     expect(told).to.have.length(201);
-    expect(told[200]).to.equal('no (and 800 before, of which nothing was said)');
+    expect(told[200]).to.equal('no (and 800 earlier refusals that were not logged)');
     now += 1_000_000;
     for (let i = 0; i < 1000; i++) log.add('no', 'x');
     expect(told).to.have.length(401);
