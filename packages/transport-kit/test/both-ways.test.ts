@@ -26,17 +26,17 @@ describe('an inbox', () => {
     return { box: new Inbox({ window, grant, onFreed: (credit) => (freed += credit) }), granted, freed: () => freed };
   }
 
-  it('gives messages in order, and credit back only for what was read', async () => {
+  it('yields messages in order, and returns credit only for those that were read', async () => {
     const { box, granted, freed } = inbox(10);
     for (let i = 1; i <= 5; i++) box.push(i, 2);
     await turn();
     expect([granted, freed()]).to.deep.equal([[], 0]);
     for (let i = 1; i <= 5; i++) expect((await box.next()).value).to.equal(i);
-    // For each half of the window.
+    // Credit is returned once half of the window has been read.
     expect([granted, freed()]).to.deep.equal([[6], 10]);
   });
 
-  it('takes one message beyond the credit, whatever its size, and no other', async () => {
+  it('accepts one message of any size beyond the credit, but no second one', async () => {
     const { box, granted } = inbox(10);
     box.push(1, 9);
     box.push(2, 1000);
@@ -47,7 +47,7 @@ describe('an inbox', () => {
     box.push(3, 1);
   });
 
-  it('tells its reader of an error after the messages before it, and at once where the call is over', async () => {
+  it('throws the error of the sender after earlier messages, but at once if the call has failed', async () => {
     for (const isOver of [false, true]) {
       const { box, freed } = inbox(10);
       box.push(1, 1);
@@ -66,7 +66,7 @@ describe('an inbox', () => {
     expect((await reads[1])?.done).to.equal(true);
   });
 
-  it('keeps nothing for a reader that has left', async () => {
+  it('buffers nothing after its reader has stopped', async () => {
     const { box, granted, freed } = inbox(10);
     box.push(1, 5);
     await box.return();
@@ -97,7 +97,7 @@ describe('a pump', () => {
     }),
   });
 
-  it('asks for no more than there is credit and room for', async () => {
+  it('pulls no more than credit and capacity allow', async () => {
     const { pump: one, out, state } = pump();
     const run = one.run(() => source(state));
     await turn();
@@ -120,7 +120,7 @@ describe('a pump', () => {
     expect([await run, state.returned]).to.deep.equal([false, 1]);
   });
 
-  it('says whether its source has ended, and does not touch it where it was stopped before', async () => {
+  it('reports whether its source has ended, and does not open it after a stop', async () => {
     const { pump: ended, out, state } = pump();
     ended.grant(100);
     expect(await ended.run(() => source(state, 3))).to.equal(true);
@@ -132,7 +132,7 @@ describe('a pump', () => {
   });
 });
 
-describe('a call that streams both ways', () => {
+describe('a duplex call', () => {
   type OnDuplex = NonNullable<TransportHandlers['onDuplex']>;
   const TALK: InvokeDuplexRequest = { type: 'invokeDuplex', service: 'lol.test.v1.Chat', method: 'Talk' };
   const closing: (() => Promise<void>)[] = [];
@@ -154,13 +154,13 @@ describe('a call that streams both ways', () => {
     for (let i = 0; i < count; i++) await turn();
   };
 
-  /** Messages in memory that is used again for each. */
+  /** Messages that all reuse one buffer. */
   async function* reusing(count: number): AsyncGenerator<Uint8Array, void, undefined> {
     const memory = new Uint8Array(1);
     for (let i = 0; i < count; i++) yield memory.fill(i);
   }
 
-  it('copies what it keeps until the end of the turn, on both sides', async () => {
+  it('copies the messages that it queues, on both sides', async () => {
     const heard: (number | undefined)[] = [];
     const { answers } = call(async function* (_request, messages) {
       for await (const [byte] of messages) heard.push(byte);
@@ -170,7 +170,7 @@ describe('a call that streams both ways', () => {
     expect(heard).to.deep.equal([0, 1, 2, 3, 4]);
   });
 
-  it('brings an error after the answers before it, however late they are read', async () => {
+  it('delivers an error after earlier responses, however late they are read', async () => {
     const { answers } = call(async function* () {
       for (let i = 0; i < 3; i++) yield item(i);
       throw new AppError('CLOSED', 'the room is closed');
@@ -181,7 +181,7 @@ describe('a call that streams both ways', () => {
     expect((await answers.next()).done).to.equal(true);
   });
 
-  it('ends on both sides when its reader leaves', async () => {
+  it('ends on both sides when its reader stops', async () => {
     const ends: unknown[] = [];
     let returned = 0;
     const silent: AsyncIterableIterator<Uint8Array> = {
@@ -209,7 +209,7 @@ describe('a call that streams both ways', () => {
     expect(ends[1]).to.equal(true);
   });
 
-  it('ends as ever where the messages of its caller cannot be put away', async () => {
+  it('ends normally if closing its request source fails', async () => {
     const stuck: AsyncIterableIterator<Uint8Array> = {
       [Symbol.asyncIterator]: () => stuck,
       next: () => new Promise(() => undefined),
@@ -222,12 +222,12 @@ describe('a call that streams both ways', () => {
     await answers.next();
     await turns();
     await answers.return?.();
-    // A rejection that nobody handles would fail this test.
+    // An unhandled rejection would fail this test.
     await turns();
     expect((await answers.next()).done).to.equal(true);
   });
 
-  it('ends where methods have not read more than the connection may hold', async () => {
+  it('fails if unread input exceeds the limit of the connection', async () => {
     const large = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
       for (let i = 0; i < 3; i++) yield new Uint8Array(1000);
       await new Promise(() => undefined);
@@ -241,7 +241,7 @@ describe('a call that streams both ways', () => {
     expect(await failureOf(answers.next())).to.include({ code: 'OVERLOADED', outcome: 'unknown' });
   });
 
-  it('is not sent to a node that does not know of such calls', async () => {
+  it('is not sent to a node without duplex support', async () => {
     const { answers, frames } = call(() => expect.fail('it was called'), reusing(1), {}, {});
     expect(await failureOf(answers.next())).to.include({ code: 'METHOD_NOT_FOUND', outcome: 'not_applied' });
     await turns();

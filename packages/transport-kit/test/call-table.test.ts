@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { CallTable } from '../src/call-table.js';
 
-describe('the table of calls', () => {
-  it('has each call from its beginning to its end, whatever ids they have', () => {
+describe('the call table', () => {
+  it('holds each call until it is deleted, for any ids', () => {
     const near = fc.nat(40);
-    // They would share their slots.
+    // Ids that are likely to collide.
     const alike = fc.nat(40).map((n) => n * 4_096 + 3);
     const far = fc.maxSafeNat();
     const ids = fc.array(fc.oneof(near, near, alike, far), { maxLength: 2_000, size: 'max' });
@@ -35,7 +35,7 @@ describe('the table of calls', () => {
     );
   });
 
-  it('looks at few others for a call, also while many that follow each other are open', () => {
+  it('probes few slots, even with many consecutive ids', () => {
     const table = new CallTable<{ readonly id: number }>();
     let looked = 0;
     const callOf = (number: number) => ({

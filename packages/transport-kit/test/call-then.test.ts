@@ -7,7 +7,7 @@ const REQUEST = { type: 'takeSnapshot', group: DEFAULT_GROUP } as const;
 const RESPONSE = { type: 'takeSnapshot', index: 1, size: 2 } as const;
 
 describe('a call without a promise', () => {
-  it('is answered, and goes through what a user has put around `call`', async () => {
+  it('gets its response, and goes through an overridden `call`', async () => {
     const { client } = linked({ onCall: () => Promise.resolve(RESPONSE) });
     const ask = () => new Promise((resolve, reject) => client.callThen(REQUEST, {}, { resolve, reject }));
     expect(await ask()).to.deep.equal(RESPONSE);
@@ -21,7 +21,7 @@ describe('a call without a promise', () => {
     await client.close();
   });
 
-  it('is not refused before it has returned', async () => {
+  it('is never rejected synchronously', async () => {
     const { client } = linked({});
     await client.close();
     const ends: unknown[] = [];
@@ -32,7 +32,7 @@ describe('a call without a promise', () => {
   });
 });
 
-describe('an answer without a promise', () => {
+describe('a response without a promise', () => {
   it('counts once', async () => {
     const { client } = linked({
       onCall: callHandler((_request, _context, end) => {
@@ -44,7 +44,7 @@ describe('an answer without a promise', () => {
     await client.close();
   });
 
-  it('is not sent from within its handler, which is in the middle of other work', async () => {
+  it('is not sent synchronously from within its handler', async () => {
     const calls = 256;
     const ends: (() => void)[] = [];
     let sentMeanwhile: number | undefined;

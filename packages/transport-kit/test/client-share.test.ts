@@ -17,17 +17,17 @@ import { resolveLimits } from '../src/limits.js';
 import { ServedClient } from '../src/served-client.js';
 import { Turn } from '../src/turn.js';
 
-/** One more turn of the event loop, behind everything that was asked for by now. */
+/** Waits for the next event loop turn, after everything that is already scheduled. */
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** A clock that only work moves on. */
+/** A clock that only simulated work advances. */
 class Time {
   now = 0;
   readonly share = new ClientShare(() => this.now);
 }
 
-describe('the share that clients have of the event loop', () => {
-  /** `pieces` pieces, each of which takes so many milliseconds. */
+describe('the time slice for clients', () => {
+  /** A task with `pieces` steps, each of which takes `milliseconds`. */
   function worker(time: Time, done: string[], name: string, pieces: number, milliseconds: number): Piecewise {
     let left = pieces;
     return {
@@ -39,7 +39,7 @@ describe('the share that clients have of the event loop', () => {
     };
   }
 
-  it('is used at once where there is some of it left, by whoever has work, in turn', async () => {
+  it('is used at once, round-robin, while time remains', async () => {
     const time = new Time();
     const done: string[] = [];
     time.share.add(worker(time, done, 'a', 2, 1));
@@ -51,14 +51,14 @@ describe('the share that clients have of the event loop', () => {
     expect(done).to.deep.equal(['a', 'a', 'b', 'c', 'b', 'b']);
   });
 
-  it('ends, and what is left waits for the next turn', async () => {
+  it('defers the remaining work to the next turn when it ends', async () => {
     const time = new Time();
     const done: string[] = [];
     time.share.add(worker(time, done, 'a', 5, 6));
     await Promise.resolve();
     await Promise.resolve();
     await Promise.resolve();
-    // Six milliseconds leave some of the ten, twelve none.
+    // After 6 ms, part of the 10 ms slice remains. After 12 ms, none does.
     expect(done).to.deep.equal(['a', 'a']);
     time.share.add(worker(time, done, 'b', 1, 6));
     expect(done, 'also for those who come later').to.deep.equal(['a', 'a']);
@@ -68,7 +68,7 @@ describe('the share that clients have of the event loop', () => {
     expect(done).to.deep.equal(['a', 'a', 'a', 'b', 'a', 'a']);
   });
 
-  it('counts what promises do meanwhile', async () => {
+  it('includes the time of microtasks', async () => {
     const time = new Time();
     const done: string[] = [];
     let left = 4;
@@ -84,12 +84,12 @@ describe('the share that clients have of the event loop', () => {
       },
     });
     await turn();
-    // The second piece is begun before the first one's promise is done; a third would be too much.
+    // The second step may start before the first one's promise has run, but a third must not.
     expect(done.length).to.be.within(1, 2);
   });
 });
 
-/** A channel that only writes down what becomes of it. */
+/** A channel that only records its calls. */
 class Quiet implements Channel {
   readonly remote = 'somebody';
   readonly security = undefined;
@@ -134,8 +134,8 @@ const call = (id: number, payload = new Uint8Array(1), timeout?: number): Client
 const frameOf = (...ids: number[]): Uint8Array => encodeClientFrame(ids.map((id) => call(id)));
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
-describe('a client that asks for very much at once', () => {
-  /** Of a handler that takes a millisecond for each call: whom it was called by, for which call. */
+describe('a client that sends a burst of calls', () => {
+  /** Records the client and id of each call to a handler that takes 1 ms. */
   class Served {
     readonly time = new Time();
     readonly turn = new Turn();
@@ -166,7 +166,7 @@ describe('a client that asks for very much at once', () => {
   const answered = (channel: Quiet): number[] =>
     channel.written.flatMap((frame) => decodeServerFrame(frame).map(({ id }) => id));
 
-  it('is begun with at once, and leaves each turn to others, in the order of its calls', async () => {
+  it('has its calls started at once and in order, without monopolizing a turn', async () => {
     const served = new Served();
     const { channel } = served.client('a');
     channel.events?.onFrame(frameOf(...upTo(500)));
@@ -185,7 +185,7 @@ describe('a client that asks for very much at once', () => {
     expect(answered(channel)).to.deep.equal(upTo(500));
   });
 
-  it('waits with what it has sent for a client that asks for little', async () => {
+  it('does not delay a client with few calls', async () => {
     const served = new Served();
     const [much, little] = [served.client('a').channel, served.client('b').channel];
     much.events?.onFrame(frameOf(...upTo(500)));
@@ -194,12 +194,12 @@ describe('a client that asks for very much at once', () => {
     expect(served.handled.length).to.be.below(100);
   });
 
-  it('is not read from before all of it is begun', async () => {
+  it('is not read from until its backlog has been started', async () => {
     const served = new Served();
     const { channel } = served.client('a');
     channel.events?.onFrame(frameOf(...upTo(300)));
     expect(channel.isPaused).to.equal(true);
-    // A carrier may still bring what it had read.
+    // A carrier may still deliver data that it has already read.
     channel.events?.onFrame(frameOf(301, 302));
     while (served.handled.length < 302) {
       expect(channel.isPaused).to.equal(true);
@@ -213,7 +213,7 @@ describe('a client that asks for very much at once', () => {
     expect(channel.isPaused, 'little needs no pause').to.equal(false);
   });
 
-  it('is shown that the node lives while nothing is read from it, its pings neither', async () => {
+  it('gets keep-alives while its input, including its pings, is not read', async () => {
     const served = new Served();
     const { channel, served: client } = served.client('a');
     const keepAlive = { interval: 10_000, timeout: 30_000 };
@@ -237,7 +237,7 @@ describe('a client that asks for very much at once', () => {
     expect(channel.isPaused).to.equal(false);
   });
 
-  it('has the time that its calls have waited count', async () => {
+  it('has its queueing time counted against its deadlines', async () => {
     const served = new Served();
     const ends: number[] = [];
     const { channel } = served.client('a', (context) => {
@@ -252,7 +252,7 @@ describe('a client that asks for very much at once', () => {
     channel.events?.onClosed(1006, '');
   });
 
-  it('is told of what makes no sense, after what came before it, and nothing comes after', async () => {
+  it('is disconnected at a malformed frame, after earlier calls and before later ones', async () => {
     const served = new Served();
     const { channel } = served.client('a');
     channel.events?.onFrame(frameOf(...upTo(100)));
@@ -265,7 +265,7 @@ describe('a client that asks for very much at once', () => {
     expect(served.handled).to.have.length(100);
   });
 
-  it('has all of it answered where it asks nothing more, and none of it begun where it has gone', async () => {
+  it('has all calls served after a half-close, and none started after a disconnect', async () => {
     const served = new Served();
     const { channel } = served.client('a');
     channel.events?.onFrame(frameOf(...upTo(100)));
@@ -282,7 +282,7 @@ describe('a client that asks for very much at once', () => {
     expect(gone.handled).to.have.length(begun);
   });
 
-  it('has none of it begun once the node closes', async () => {
+  it('has no more calls started once the node closes', async () => {
     const served = new Served();
     const { channel, served: client } = served.client('a');
     channel.events?.onFrame(frameOf(...upTo(100)));

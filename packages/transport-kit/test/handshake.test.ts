@@ -15,8 +15,8 @@ const local: LocalIdentity = {
 const peer: LocalIdentity = { ...local, node: nodeId('n2'), store: storeId('2'.repeat(32)), incarnation: 2 };
 const stranger: LocalIdentity = { ...peer, cluster: 'b'.repeat(32) as LocalIdentity['cluster'] };
 
-/** Each side judges for itself: the other may be of another build, or no node at all. */
-describe('who is taken for a peer', () => {
+/** Each side checks for itself: the other may run another build, or not be a node at all. */
+describe('the peer handshake', () => {
   const hello = (identity: LocalIdentity, target?: string) =>
     judgeHello(
       {
@@ -32,7 +32,7 @@ describe('who is taken for a peer', () => {
   const reply = (identity: LocalIdentity, target = 'n2') =>
     judgeReply({ type: 'peer', protocol: PROTOCOL_MAX, identity }, nodeId(target), local);
 
-  it('of a node that waits for its bootstrap: nobody, and it names no cluster', () => {
+  it('refuses all peers, without naming a cluster, while the node waits for its bootstrap', () => {
     const waiting = { ...local, cluster: '0'.repeat(32) as LocalIdentity['cluster'] };
     const versions = { protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
     const refusal = judgeHello(
@@ -42,7 +42,7 @@ describe('who is taken for a peer', () => {
     expect(refusal).to.include({ reason: 'wrong_cluster', message: 'n1 has no cluster yet' });
   });
 
-  it('of those that dial: another node of the same cluster that means this one', () => {
+  it('accepts a dial only from another node of the same cluster that targets this one', () => {
     expect(hello(peer)).to.equal(undefined);
     expect(hello(peer, 'n1')).to.equal(undefined);
     expect(hello(stranger)).to.equal('wrong_cluster');
@@ -51,7 +51,7 @@ describe('who is taken for a peer', () => {
     expect(hello(local)).to.equal('same_node');
   });
 
-  it('of those that answer: the node that was meant, of the same cluster', () => {
+  it('accepts a reply only from the targeted node of the same cluster', () => {
     expect(reply(peer)).to.equal(undefined);
     expect(reply(stranger)).to.match(/cluster/);
     expect(reply(peer, 'n3')).to.match(/n1 meant to reach n3, and reached n2/);
@@ -59,7 +59,7 @@ describe('who is taken for a peer', () => {
     expect(reply(local, 'n1')).to.match(/a connection of n1 to itself/);
   });
 
-  it('and who speaks a version that both know', () => {
+  it('requires a common protocol version', () => {
     const speaks = (protocolMin: number, protocolMax: number) =>
       agreeOnProtocol({ type: 'client', protocolMin, protocolMax });
     expect(speaks(PROTOCOL_MIN, PROTOCOL_MAX + 5)).to.equal(PROTOCOL_MAX);

@@ -24,11 +24,11 @@ describe('many calls of one turn', () => {
     return counted;
   };
 
-  it('leave together, and so do their answers', async () => {
+  it('are sent together, as are their responses', async () => {
     expect(await countFrames(31)).to.deep.equal([1, 1]);
   });
 
-  it('leave in a few parts if they are very many, so that the other side begins with the first', async () => {
+  it('are flushed early in a few batches if there are very many', async () => {
     const [asked, answered] = await countFrames(256);
     expect(asked).to.be.within(3, 8);
     expect(answered).to.be.within(3, 16);
@@ -45,7 +45,7 @@ describe('many calls of one turn', () => {
     await client.close();
   });
 
-  it('wait for the end of the turn while the socket has not taken what came before them', async () => {
+  it('wait for the end of the turn while the socket has unsent data', async () => {
     const [asked] = await countFrames(256, 1);
     expect(asked).to.equal(1);
   });

@@ -30,7 +30,7 @@ function identity(node: string, incarnation: number): LocalIdentity {
 
 const KNOWN = storeId('c'.repeat(32));
 
-/** The link of `local` to n2, with connections that only write down what becomes of them. */
+/** The link from `local` to n2, with fake connections that record their calls. */
 function linkOf(local: string) {
   const seen: string[] = [];
   const sessions = new Map<string, PeerSession>();
@@ -164,7 +164,7 @@ describe('a link to a peer', () => {
     }
   });
 
-  it('a node that the cluster does not know never takes the place of the one that it knows, and makes room for it', () => {
+  it('an unknown store never displaces the known one, and yields to it', () => {
     const { seen, link, accept } = linkOf('n1');
     accept('stranger', 7);
     accept('known', 3, KNOWN);
@@ -173,7 +173,7 @@ describe('a link to a peer', () => {
     link.close();
   });
 
-  it('of two connections of one moment, the larger id closes the one that it has dialled, and the smaller none', () => {
+  it('after simultaneous dials, the larger id closes its own connection, and the smaller id closes none', () => {
     const smaller = linkOf('n1');
     smaller.dial('ours', 7);
     smaller.accept('theirs', 7);

@@ -4,7 +4,7 @@ import type { OpeningEvents } from '../src/carrier.js';
 import type { Channel } from '../src/channel.js';
 import { openRepeatedly } from '../src/repeated-opening.js';
 
-/** Attempts that hang, but for the third one, which `third` ends. */
+/** All attempts hang except the third, which `third` settles. */
 async function run(third: (events: OpeningEvents) => void): Promise<{ result: string; terminated: number[] }> {
   const terminated: number[] = [];
   let attempts = 0;

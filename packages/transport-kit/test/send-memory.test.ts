@@ -6,7 +6,7 @@ import { Connection, NOBODY } from '../src/connection.js';
 import { piecewise } from '../src/framing.js';
 import { Turn } from '../src/turn.js';
 
-/** A connection whose channel keeps each frame as it is given; one that is stuck says that they are unsent. */
+/** A connection whose channel keeps each frame without copying. A stuck channel reports the frames as unsent. */
 function sender({ freesFrames = true, isStuck = false } = {}) {
   const frames: Uint8Array[] = [];
   const nothing = (): void => undefined;
@@ -33,8 +33,8 @@ function sender({ freesFrames = true, isStuck = false } = {}) {
   return { frames, send, received };
 }
 
-describe('the memory of what is sent', () => {
-  it('is one block for all connections whose frames leave at once', () => {
+describe('send memory', () => {
+  it('is one block for all connections whose writes complete synchronously', () => {
     const [a, b] = [sender(), sender()];
     for (let i = 0; i < 10; i++) for (const each of [a, b]) each.send(i);
     expect(new Set([...a.frames, ...b.frames].map(({ buffer }) => buffer)).size).to.equal(1);
@@ -58,7 +58,7 @@ describe('the memory of what is sent', () => {
     expect(slow.frames.filter(({ buffer, length }) => buffer.byteLength > length)).to.have.length(1);
   });
 
-  it('is new for what does not fit', () => {
+  it('is allocated separately for data that does not fit the block', () => {
     for (const size of [200_000, 300_000]) {
       const one = sender();
       one.send(7, size);

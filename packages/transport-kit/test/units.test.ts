@@ -43,7 +43,7 @@ describe('addresses', () => {
     }
   });
 
-  it('of members are refused where nobody can dial them, with what would be right', () => {
+  it('of members are rejected with a suggestion if they cannot be dialled', () => {
     const schemes = ['ws', 'wss'];
     for (const good of [
       'ws://n1:7001',
@@ -70,14 +70,14 @@ describe('addresses', () => {
     );
   });
 
-  it('of a listener have brackets where they must', () => {
+  it('of a listener have brackets for IPv6', () => {
     expect(formatAddress('wss', '::1', 5)).to.equal('wss://[::1]:5');
     expect(formatAddress('grpc', '127.0.0.1', 5)).to.equal('grpc://127.0.0.1:5');
   });
 });
 
-describe('whole messages', () => {
-  it('leave one by one in their order, and are counted while they wait', () => {
+describe('unfragmented messages', () => {
+  it('are sent one by one in order, and are counted while queued', () => {
     const { writer, reader } = whole('client');
     expect(writer.nextFrame()).to.equal(undefined);
     const messages = [Uint8Array.of(1), Uint8Array.of(2, 3)];
@@ -94,7 +94,7 @@ describe('whole messages', () => {
 });
 
 describe('back-off', () => {
-  it('draws below a bound that doubles up to its cap', () => {
+  it('picks a random delay below a bound that doubles up to its cap', () => {
     const backoff = new Backoff({ first: 50, cap: 1000 }, () => 1);
     const waits = Array.from({ length: 8 }, () => backoff.next());
     expect(waits).to.deep.equal([50, 100, 200, 400, 800, 1000, 1000, 1000]);
@@ -106,8 +106,8 @@ describe('back-off', () => {
   });
 });
 
-describe('silence', () => {
-  it('is pinged once, and is death in the end; any byte ends it', () => {
+describe('the idle detector', () => {
+  it('pings once and then times out, and any byte resets it', () => {
     const silence = new Silence();
     const judge = (now: number, bytes: number): string => silence.judge(now, bytes, { interval: 100, timeout: 300 });
     expect(judge(0, 0)).to.equal('fine');
@@ -121,7 +121,7 @@ describe('silence', () => {
 });
 
 describe('deadlines', () => {
-  it('expire each call at its time, whatever the order of their coming', async () => {
+  it('expire each call on time, in whatever order they were added', async () => {
     const calls = new Set<{ deadline: number }>();
     const late: number[] = [];
     const deadlines = new Deadlines(
@@ -145,7 +145,7 @@ describe('deadlines', () => {
 });
 
 describe('batches', () => {
-  it('are cut by size and count, keep their order, and lose only what is not valid', () => {
+  it('are split by size and count, keep their order, and drop only invalid messages', () => {
     const batches: number[][] = [];
     const invalid: number[] = [];
     encodeBatches(
@@ -164,8 +164,8 @@ describe('batches', () => {
   });
 });
 
-describe('reasons', () => {
-  it('are cut to what a close frame holds, between characters', () => {
+describe('close reasons', () => {
+  it('are truncated to fit a close frame, at a character boundary', () => {
     expect(fitReason('short')).to.equal('short');
     expect(fitReason('x'.repeat(200))).to.have.length(123);
     const cut = fitReason('\u{1f680}'.repeat(50));

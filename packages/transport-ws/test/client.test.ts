@@ -45,11 +45,11 @@ describe('client', () => {
     sequence: 0,
   });
 
-  it('refuses what is no address', async () => {
+  it('rejects an invalid address', async () => {
     expect((await failure(new WsClientTransport().connect('http://127.0.0.1:1'))).code).to.equal('INVALID_ARGUMENT');
   });
 
-  it('tells who is not there from who is somebody else', async () => {
+  it('distinguishes an unreachable address from a foreign server', async () => {
     const client = new WsClientTransport();
     const web = await listen(createServer((_request, response) => response.writeHead(404).end('not here')));
     expect((await failure(client.connect(web))).code).to.equal('PROTOCOL');
@@ -66,7 +66,7 @@ describe('client', () => {
     expect((await failure(client.connect(hangup))).code).to.equal('UNAVAILABLE');
   });
 
-  it('gives up on a node that takes too long, or when its caller does', async () => {
+  it('stops connecting on a timeout or an abort', async () => {
     const sockets: { destroy(): void }[] = [];
     const mute = await listen(createTcpServer((socket) => sockets.push(socket)));
     closing.push(() => sockets.forEach((socket) => socket.destroy()));
@@ -98,7 +98,7 @@ describe('client', () => {
     await connection.closed;
   });
 
-  it('bounds what waits for a node that does not read, and knows of it that it was never sent', async () => {
+  it('bounds its queue to a node that does not read, and reports queued calls as not applied', async () => {
     const node = await start();
     const proxy = await Proxy.start(node.port);
     closing.push(() => proxy.close());
@@ -124,18 +124,18 @@ describe('client', () => {
     const firstUnsent = outcomes.indexOf('not_applied');
     expect(firstUnsent, 'some were sent, and some were not').to.be.greaterThan(0);
     expect(new Set(outcomes.slice(firstUnsent))).to.deep.equal(new Set(['not_applied']));
-    // What waited is within the bound.
+    // The queued calls were within the limit.
     expect(outcomes.length - firstUnsent).to.be.at.most(11);
   });
 
-  it('closes a connection on which it is told what it has not asked', async () => {
+  it('closes a connection on a response that does not match its request', async () => {
     const node = await start();
     const connection = await new WsClientTransport().connect(node.address);
     node.onCallWith = () => new Promise(() => undefined);
     const call = failure(connection.call(queryRequest()));
     const broken = await failure(
       connection.call({ ...write(1) }, { timeout: 20 }).finally(() => {
-        // Nothing can make a sound node say what follows; so the answer of another kind comes from its handler.
+        // A correct node never does this, so its handler supplies the wrong response type.
         node.onCallWith = async () => ({ type: 'write', index: 1, value: new Uint8Array() });
       }),
     );
@@ -146,7 +146,7 @@ describe('client', () => {
     await connection.closed;
   });
 
-  it('passes the whole trace context on', async () => {
+  it('propagates the complete trace context', async () => {
     const node = await start();
     const seen: unknown[] = [];
     node.onCallWith = async (_request, { traceparent, tracestate }) => {

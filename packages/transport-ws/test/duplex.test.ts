@@ -28,14 +28,14 @@ const MIB = 1024 * 1024;
 const TALK: InvokeDuplexRequest = { type: 'invokeDuplex', service: 'lol.test.v1.Chat', method: 'Talk' };
 const item = (length: number): InvokeItem => ({ type: 'invokeItem', bytes: new Uint8Array(length) });
 
-/** Says these, and then nothing, without an end. */
+/** Yields messages of these lengths, and then hangs. */
 async function* say(...lengths: readonly number[]): AsyncGenerator<Uint8Array, void, undefined> {
   for (const length of lengths) yield new Uint8Array(length);
   await new Promise(() => undefined);
 }
 
-// What every transport has to do is in the conformance suite. Here: limits, and others who do as they like.
-describe('calls that stream both ways', () => {
+// The conformance suite covers the common behaviour. These tests cover limits and misbehaving peers.
+describe('duplex calls', () => {
   const closing: (() => unknown)[] = [];
   afterEach(async () => {
     for (const close of closing.splice(0).reverse()) await close();
@@ -69,7 +69,7 @@ describe('calls that stream both ways', () => {
     return expect.fail('it succeeded');
   }
 
-  /** Answers once at once, and then waits for its caller, or reads nothing. */
+  /** Responds once immediately, and then reads the client's messages unless `reads` is false. */
   function attend(node: Node, reads = true): CallContext[] {
     const contexts: CallContext[] = [];
     node.onDuplexWith = async function* (_request, messages, context) {
@@ -81,7 +81,7 @@ describe('calls that stream both ways', () => {
     return contexts;
   }
 
-  it('are refused with a reason where the node is older than they are, and the connection stays', async () => {
+  it('are refused with a reason if the node is too old, and the connection stays open', async () => {
     const server = new WebSocketServer({ port: 0, host: '127.0.0.1', path: '/lol' });
     closing.push(() => new Promise((resolve) => server.close(resolve)));
     await once(server, 'listening');
@@ -92,7 +92,7 @@ describe('calls that stream both ways', () => {
       socket.on('message', (data) => {
         for (const { type } of reader.read(data as Buffer)) {
           frames++;
-          // As the released build answers: it says nothing of such calls.
+          // The released build's reply does not mention duplex calls.
           if (type === 'hello')
             writer.offer('helloReply', 'control', encodeHelloReply({ type: 'client', protocol: 1 }));
           else {
@@ -127,7 +127,7 @@ describe('calls that stream both ways', () => {
     expect(await failure(open(connection))).to.include({ code: 'OVERLOADED', outcome: 'unknown' });
   });
 
-  it('are bounded in number for each connection, and make room when they end', async () => {
+  it('are limited in number per connection, and free their slot when they end', async () => {
     const node = await start({ maxCalls: 2 });
     const contexts = attend(node);
     const connection = await connect(node.address);
@@ -139,7 +139,7 @@ describe('calls that stream both ways', () => {
     expect((await open(connection).next()).done).to.equal(false);
   });
 
-  it('hold a bounded number of bytes together; who goes over it ends, and the others go on', async () => {
+  it('share a byte limit, and only the call that exceeds it fails', async () => {
     const node = await start({ maxCallBytes: MIB });
     const contexts = attend(node, false);
     const connection = await connect(node.address);
@@ -157,14 +157,14 @@ describe('calls that stream both ways', () => {
       void call.next().catch((error: unknown) => broken.push(error));
     }
     await until('all have spoken', () => taken === calls.length);
-    // It comes after all that they have said, and so does its answer.
+    // This round trip ensures that all earlier messages have been processed.
     await connection.call(queryRequest());
     expect(broken).to.have.length(3);
     for (const error of broken) expect(error).to.include({ code: 'OVERLOADED', outcome: 'unknown', retryable: true });
     await until('their methods are told', () => contexts.filter(({ signal }) => signal.aborted).length === 3);
     for (const call of calls) await call.return?.();
     await until('all are told', () => contexts.every(({ signal }) => signal.aborted));
-    // What they held is free again.
+    // Their memory has been released.
     const again = Array.from({ length: 5 }, () => open(connection, speak()));
     for (const call of again) await call.next();
     await until('these have spoken too', () => taken === calls.length + again.length);
@@ -172,7 +172,7 @@ describe('calls that stream both ways', () => {
     expect(contexts.filter(({ signal }) => !signal.aborted)).to.have.length(again.length);
   });
 
-  it('close the connection of who sends without credit', async () => {
+  it('close the connection of a client that sends without credit', async () => {
     const node = await start();
     attend(node, false);
     const raw = await Raw.client(node.address);

@@ -39,7 +39,7 @@ describe('a node whose own name does not resolve', () => {
     return transport.start(IDENTITY, HANDLERS).catch((error: unknown) => error);
   }
 
-  it('says so once, and listens when it resolves', async () => {
+  it('warns once, and listens when it resolves', async () => {
     failures = 20;
     const warnings: string[] = [];
     const timings = { reconnect: { first: 1, cap: 1 } };

@@ -58,12 +58,12 @@ describe('listener', () => {
     return socket;
   }
 
-  it('says what it is to whoever speaks plain HTTP', async () => {
+  it('identifies itself in response to plain HTTP', async () => {
     const { port } = await start();
     const { status, body, headers } = await get(port, '/', {});
     expect(status).to.equal(426);
     expect(body).to.include('/lol').and.include('lol.v1');
-    // Whoever says `Upgrade` says in `Connection` that it is for the next one alone (RFC 9110, 7.8).
+    // A sender of `Upgrade` must also list it in `Connection` (RFC 9110, 7.8).
     expect(headers.upgrade).to.equal('websocket');
     expect(headers.connection?.toLowerCase().split(/, */)).to.have.members(['upgrade', 'close']);
   });
@@ -80,7 +80,7 @@ describe('listener', () => {
     expect(node.refused).to.have.length(4);
   });
 
-  it('lets in no web page, unless its origin was named', async () => {
+  it('rejects web pages unless their origin is allowed', async () => {
     const node = await start({ origins: ['https://admin.example'] });
     const origin = 'https://evil.example';
     expect(await get(node.port, '/lol', { ...UPGRADE, Origin: origin })).to.deep.include({ status: 403 });
@@ -89,7 +89,7 @@ describe('listener', () => {
     raw.ws.terminate();
   });
 
-  it('survives what is no HTTP at all, and headers without end', async () => {
+  it('survives non-HTTP input and endless headers', async () => {
     const node = await start();
     const noise = dial(node);
     noise.write('\x16\x03\x01 this is not HTTP\r\n\r\n');
@@ -101,7 +101,7 @@ describe('listener', () => {
     raw.ws.terminate();
   });
 
-  it('cuts off whoever does not finish its handshake, at whatever stage it stops', async () => {
+  it('times out a handshake that stalls at any stage', async () => {
     const node = await start({ timings: { handshakeTimeout: 100 } });
     const silent = dial(node);
     const slow = dial(node);
@@ -115,7 +115,7 @@ describe('listener', () => {
     expect(node.refused.filter((reason) => reason === 'the handshake took too long')).to.have.length(3);
   });
 
-  it('bounds connections that have not said who they are: the oldest goes, and others are let in', async () => {
+  it('limits pending connections by evicting the oldest', async () => {
     const node = await start({ limits: { maxPendingConnections: 2 }, timings: { handshakeTimeout: 60_000 } });
     const first = [dial(node), dial(node)];
     await until('both are connected', () => first.every(({ readyState }) => readyState === 'open'));
@@ -129,7 +129,7 @@ describe('listener', () => {
     raw.ws.terminate();
   });
 
-  it('bounds connections in all', async () => {
+  it('limits the total number of connections', async () => {
     const node = await start({ limits: { maxConnections: 2 } });
     const clients = [await Raw.client(node.address), await Raw.client(node.address)];
     await until('both are accepted', () => clients.every(({ received }) => received.length === 1));

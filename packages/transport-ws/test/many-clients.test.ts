@@ -11,7 +11,7 @@ import { Raw } from './support/raw.js';
 
 const PROGRAM = fileURLToPath(new URL('support/many-clients-main.js', import.meta.url));
 const CLIENTS = Number(process.env['LOL_CLIENTS'] ?? 1_000);
-/** Of memory for an idle client; a quarter of it would do. */
+/** The memory limit for an idle client. A quarter of it would suffice. */
 const BYTES = 64 * 1024;
 
 /** Bytes on and off the heap that are in use. */
@@ -28,7 +28,7 @@ describe('many clients', function () {
   let child: ChildProcess | undefined;
 
   beforeEach(async () => {
-    // One more is one too many.
+    // The limit allows no additional client.
     node = await Node.start('a', { limits: { maxConnections: CLIENTS } });
     node.onCallWith = async () => ({ type: 'query', index: 1, value: new Uint8Array(10) });
   });
@@ -38,7 +38,7 @@ describe('many clients', function () {
     await node.close();
   });
 
-  it('each get an answer, and cost a bounded amount of memory; one beyond the bound is refused, until they go', async () => {
+  it('each get a response with bounded memory, and one above the limit is refused until they disconnect', async () => {
     const before = inUse();
     child = fork(PROGRAM, [node.address, String(CLIENTS)]);
     const [connected] = (await once(child, 'message')) as [number];
@@ -49,7 +49,7 @@ describe('many clients', function () {
     const last = await Raw.client(node.address);
     expect(await last.closed).to.deep.include({ reason: 'too many connections' });
     child.kill('SIGKILL');
-    // There is room again: the test's own time is the bound.
+    // Retries until there is capacity again, or the test times out.
     for (;;) {
       const raw = await Raw.client(node.address);
       const isRefused = await Promise.race([

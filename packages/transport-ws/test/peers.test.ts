@@ -10,7 +10,7 @@ import { chunk, heartbeat, Node, until } from './support/node.js';
 import { Proxy } from './support/proxy.js';
 import { Raw } from './support/raw.js';
 
-/** Fast enough that a test can wait for everything that takes its time. */
+/** Short timings, so that tests can wait for timeouts. */
 const QUICK: TimingOptions = { keepAlive: { interval: 50, timeout: 300 }, reconnect: { first: 5, cap: 20 } };
 
 function sockets(): number {
@@ -44,7 +44,7 @@ describe('peers', () => {
     return started;
   }
 
-  it('are sent a few MiB of a snapshot at a time, whatever else may wait', async () => {
+  it('have at most a few MiB of snapshot chunks queued, regardless of other limits', async () => {
     const [a, b] = [await start('a'), await start('b')];
     a.setPeers([b.id, b.address]);
     await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
@@ -79,7 +79,7 @@ describe('peers', () => {
     }
   }).timeout(30_000);
 
-  it('that dial each other over a link of which one direction is dead find the other', async () => {
+  it('connect even if dials work in only one direction', async () => {
     const [a, b] = [await start('a'), await start('b')];
     const dead = await Proxy.start(1);
     others.push(dead);
@@ -88,7 +88,7 @@ describe('peers', () => {
     await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
   });
 
-  it('come back a thousand times, and leave nothing behind', async () => {
+  it('reconnect a thousand times without leaks', async () => {
     setFlagsFromString('--expose-gc');
     const gc = runInNewContext('gc') as () => void;
     const timings: TimingOptions = { ...QUICK, reconnect: { first: 1, cap: 2 } };
@@ -116,7 +116,7 @@ describe('peers', () => {
     await until('it arrives', () => b.rounds.length === 1);
   }).timeout(60_000);
 
-  it('whose cable is cut are found out, and reached again once it is mended', async () => {
+  it('go down during a partition, and reconnect once it heals', async () => {
     const [a, b] = [await start('a'), await start('b')];
     const between = await proxy(b);
     a.setPeers([b.id, between.address]);
@@ -160,7 +160,7 @@ describe('peers', () => {
     raw.ws.terminate();
   });
 
-  it('that say nothing, not even to a ping, are closed', async () => {
+  it('that do not respond to pings are disconnected', async () => {
     const a = await start('a');
     const raw = await Raw.peer(a.address, 'b', { autoPong: false });
     await until('it is up', () => a.up.size === 1);
@@ -169,7 +169,7 @@ describe('peers', () => {
     expect(a.downs).to.deep.equal(['it was silent for too long']);
   });
 
-  it('are not held to be dead because we were not awake', async () => {
+  it('are not considered dead because this process was paused', async () => {
     const [a, b] = [await start('a'), await start('b')];
     a.setPeers([b.id, b.address]);
     await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
@@ -180,7 +180,7 @@ describe('peers', () => {
     expect([...a.downs, ...b.downs]).to.deep.equal([]);
   });
 
-  it('that are killed are down at once; those that are stopped, when they have been silent for too long', async () => {
+  it('go down at once if killed, and after the keep-alive timeout if stopped', async () => {
     const a = await start('a');
     const killed = await child('killed');
     const stopped = await child('stopped');
@@ -196,12 +196,12 @@ describe('peers', () => {
     await until('it is up again', () => a.up.size === 1);
   }).timeout(20_000);
 
-  it('are asked rarely where they refuse us, and quickly where they are not there yet', async () => {
+  it('are redialled slowly after a refusal, and quickly if they are not listening yet', async () => {
     const timings: TimingOptions = { ...QUICK, reconnect: { first: 1, cap: 60_000 } };
     const a = await start('a', { timings });
     const b = await start('b');
     const between = await proxy(b);
-    // Another node answers there: the next try is drawn from a minute.
+    // Another node responds there, so the next retry has a random delay of up to a minute.
     a.setPeers(['c', between.address]);
     await until('it was refused', () => a.refused.length > 0);
     const other = await start('d');
@@ -212,7 +212,7 @@ describe('peers', () => {
     expect(between.connections).to.be.at.most(2);
   });
 
-  it('that are no longer wanted are left once the connection is idle', async () => {
+  it('that are no longer needed are disconnected once the connection is idle', async () => {
     const timings: TimingOptions = { ...QUICK, idleTimeout: 200 };
     const [a, b] = [await start('a', { timings }), await start('b', { timings })];
     a.setPeers([b.id, b.address]);
@@ -228,7 +228,7 @@ describe('peers', () => {
     expect(b.downs).to.deep.equal(['no longer needed']);
   });
 
-  it('are dialled anew when their address changes', async () => {
+  it('are redialled when their address changes', async () => {
     const [a, b] = [await start('a'), await start('b')];
     const [first, second] = [await proxy(b), await proxy(b)];
     a.setPeers([b.id, first.address]);
@@ -242,7 +242,7 @@ describe('peers', () => {
     await until('the bad address is reported', () => a.refused.some((reason) => reason.includes('not an address')));
   });
 
-  it('that had dialled us are dialled where they have moved to, and stay up', async () => {
+  it('that had dialled us are dialled at their new address, and stay up', async () => {
     for (const [id, other] of [
       ['a', 'b'],
       ['d', 'c'],
@@ -285,7 +285,7 @@ describe('peers', () => {
     expect([restarted.refusedAsCopy, restarted.downs]).to.deep.equal([[], []]);
   });
 
-  it('do not prove with an old pong that they run', async () => {
+  it('cannot prove their liveness with an old pong', async () => {
     const a = await start('a', {});
     const former = await Raw.peer(a.address, 'b', { autoPong: false });
     await until('it is up', () => a.up.size === 1);
@@ -327,7 +327,7 @@ describe('peers', () => {
     expect(other.otherClusters).to.deep.equal([]);
   });
 
-  it('are told from other nodes at an address, and keep their connections meanwhile', async () => {
+  it('are distinguished from other nodes at an address, without losing their connections', async () => {
     const [a, b] = [await start('a', {}), await start('b', {})];
     const other = await Node.start('b', {}, 1, { cluster: clusterId('e'.repeat(32)) });
     nodes.push(other);
@@ -403,7 +403,7 @@ describe('peers', () => {
       expect(received).to.include({ messagesReceived: 2 * round, bytesReceived: sent?.bytesSent, messagesSent: 0 });
       if (round === 3) break;
       const downs = a.downs.length;
-      // Peers still, so that what is counted of them is kept.
+      // They remain peers, so that their counters are kept.
       b.setPeers([a.id, 'ws://127.0.0.1:1']);
       a.setPeers([b.id, 'ws://127.0.0.1:1']);
       await until('it is gone', () => a.downs.length > downs && !b.up.has(a.id));
@@ -428,7 +428,7 @@ describe('peers', () => {
     raw.ws.terminate();
   });
 
-  it('whose handler throws end their process, with the error, rather than go on in silence', async () => {
+  it('crash their process with the error if a handler throws', async () => {
     const a = await start('a');
     const broken = await child('broken', { THROW: '1' });
     const exit = broken.exit();

@@ -17,9 +17,9 @@ const KIB = 1024;
 
 const codeOf = (error: unknown): string => (error as RaftError).code;
 
-describe('what others send', () => {
+describe('a node that receives untrusted input', () => {
   let node: Node;
-  /** A client that has done nothing wrong, and must not notice the others. */
+  /** A well-behaved client, which must not be affected. */
   let bystander: Raw;
 
   async function start(options: WsTransportOptions = {}): Promise<void> {
@@ -72,7 +72,7 @@ describe('what others send', () => {
     await refusal(twice, CloseCode.Protocol, 'not expected');
   });
 
-  it('refuses a protocol that it does not speak, and says so', async () => {
+  it('refuses an unsupported protocol version, with the reason', async () => {
     const raw = await Raw.open(node.address);
     const hello = { type: 'client', protocolMin: PROTOCOL_MAX + 1, protocolMax: PROTOCOL_MAX + 2 } as const;
     raw.send('hello', 'control', encodeHello(hello));
@@ -81,20 +81,20 @@ describe('what others send', () => {
     expect(PROTOCOL_MIN).to.equal(1);
   });
 
-  it('refuses a peer under our own id', async () => {
+  it('refuses a peer with its own id', async () => {
     const raw = await Raw.peer(node.address, 'a', {}, 2);
     await refusal(raw, CloseCode.Refused, 'two nodes run under the id a');
     const ourselves = await Raw.peer(node.address, 'a', {}, identity('a').incarnation);
     await refusal(ourselves, CloseCode.Refused, 'itself');
   });
 
-  it('closes a connection with a frame over the limit, before the frame is there', async () => {
+  it('closes a connection with a frame over the limit, before the frame has arrived', async () => {
     const raw = await Raw.client(node.address);
     raw.ws.send(new Uint8Array(256 * KIB + 1));
     await refusal(raw, CloseCode.TooLarge, '');
   });
 
-  it('closes a peer that sends what is no peer batch, and reports it', async () => {
+  it('disconnects a peer that sends an invalid batch, and reports it', async () => {
     const raw = await Raw.peer(node.address, 'b');
     await until('it is up', () => node.ups.length === 1);
     raw.send('peer', 'control', encodePeerBatch([heartbeat(1)]));
@@ -108,7 +108,7 @@ describe('what others send', () => {
     expect(node.rounds).to.deep.equal([1]);
   });
 
-  it('delivers a damaged chunk of a snapshot to whoever asked for it, and keeps the connection', async () => {
+  it('delivers a corrupt snapshot chunk to the handler, and keeps the connection', async () => {
     const raw = await Raw.peer(node.address, 'b');
     await until('it is up', () => node.ups.length === 1);
     raw.send('peer', 'background', encodePeerBatch([chunk(7, 100, 12345)]));
@@ -120,7 +120,7 @@ describe('what others send', () => {
     await until('it is down', () => node.downs.length === 1);
   });
 
-  it('ends a stream whose item is larger than a connection carries, and nothing else', async () => {
+  it('ends only the stream whose item exceeds the message limit', async () => {
     await again({ limits: { maxMessageBytes: 2 * KIB * KIB } });
     let ended = false;
     node.onStreamWith = async function* () {
@@ -180,7 +180,7 @@ describe('what others send', () => {
     await connection.close();
   });
 
-  it('does not have a node wait for a client that asks for much at once, and answers that client in the order of its calls', async () => {
+  it('is not blocked by a burst of calls, and responds to them in order', async () => {
     const peer = await Node.start('b');
     peer.setPeers(['a', node.address]);
     await until('the peer is there', () => node.up.has(peer.id));
@@ -206,7 +206,7 @@ describe('what others send', () => {
     await peer.close();
   }).timeout(30_000);
 
-  it('stays bounded where a client asks and never reads', async () => {
+  it('uses bounded memory if a client sends requests and never reads', async () => {
     await again({ limits: { maxUnreadBytes: 256 * KIB, maxAnswerBytes: 1024 * KIB } });
     const value = new Uint8Array(64 * KIB);
     node.onCallWith = async (): Promise<QueryResponse> => ({ type: 'query', index: 1, value });
@@ -215,14 +215,14 @@ describe('what others send', () => {
     raw.ws.pause();
     const total = 20_000;
     let sent = 0;
-    // In frames of their own, so that there is something to stop reading; 4 KiB each, more than sockets buffer.
+    // Separate frames of 4 KiB, which exceed the socket buffers, so that the node has input left to pause.
     const more = async (): Promise<void> => {
       while (sent < total && raw.ws.bufferedAmount < 1024 * KIB) raw.ask(query(++sent, new Uint8Array(4 * KIB)));
       await new Promise((resolve) => setImmediate(resolve));
     };
     let quiet = 0;
     let calls = 0;
-    // Stopped reading: no call for many turns, although many wait.
+    // The node has stopped reading if no call arrives for many turns, although many are queued.
     while (quiet < 2000 && sent < total) {
       await more();
       quiet = node.calls === calls ? quiet + 1 : 0;
@@ -238,7 +238,7 @@ describe('what others send', () => {
     raw.ws.terminate();
   }).timeout(60_000);
 
-  it('asks again for an answer that would be too much to keep for a client; what was written it cannot ask for', async () => {
+  it('repeats a query whose response does not fit the queue, but never a write', async () => {
     await again({ limits: { maxAnswerBytes: 100 * KIB } });
     const value = new Uint8Array(60 * KIB);
     node.onCallWith = async (request): Promise<ServiceResponse> =>
@@ -258,7 +258,7 @@ describe('what others send', () => {
     await connection.close();
   });
 
-  it('fails only the call that cannot be sent, or whose answer cannot', async () => {
+  it('fails only the call whose request or response cannot be sent', async () => {
     const connection = await new WsClientTransport().connect(node.address);
     node.onCallWith = async (request): Promise<QueryResponse> => {
       const bad = 'payload' in request && request.payload[0] === 7;

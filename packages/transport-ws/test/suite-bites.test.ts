@@ -22,7 +22,7 @@ import { describe, it } from 'mocha';
 import { WsClientTransport } from '../src/index.js';
 import { createTransport } from './support/conformance.js';
 
-/** A sound transport, for one fault each to be put into. */
+/** A correct transport, into which each test injects one fault. */
 class Wrapped implements Transport {
   readonly inner: Transport;
   constructor(settings: TransportSettings) {
@@ -50,7 +50,7 @@ class Wrapped implements Transport {
 
 type Make = (settings: TransportSettings) => Transport;
 
-/** The handlers as functions of their own. */
+/** The handlers as standalone functions. */
 type Handlers = Pick<
   TransportHandlers,
   'onMessages' | 'onPeerUp' | 'onPeerDown' | 'onDropped' | 'onRefused' | 'onCall' | 'onStream'
@@ -78,7 +78,7 @@ function reporting(change: (reports: Reports) => Partial<Reports>): Make {
     })(settings);
 }
 
-/** Changes who the node says it is. */
+/** Changes the identity that the node presents. */
 function claiming(change: (identity: LocalIdentity) => LocalIdentity): Make {
   return (settings) =>
     new (class extends Wrapped {
@@ -134,7 +134,7 @@ const handingOut: Make = (settings) => {
 
 const isChunk = ({ message }: PeerEnvelope): boolean => message.type === 'snapshotChunk';
 
-/** Once `count` messages of one type were sent, keeps those of other types back for a second, as a single queue would. */
+/** After `count` messages of one type, delays other types for a second, as a single queue would. */
 function holdingBack(type: PeerMessage['type'], count: number, back: readonly PeerMessage['type'][]): Make {
   return (settings) => {
     const transport = new Wrapped(settings);
@@ -332,7 +332,7 @@ const FAULTS: Readonly<Record<string, Make>> = {
   })),
 };
 
-/** Changes how the client's half treats its caller. */
+/** Changes how the client transport handles calls. */
 function calling(
   change: (connection: ClientConnection) => Partial<Pick<ClientConnection, 'call' | 'stream'>>,
 ): () => ClientTransport {
@@ -449,7 +449,7 @@ const FOUND_BY: Readonly<Record<string, string>> = {
   'skips items of streams': 'bring their items in order',
 };
 
-/** Runs that case. */
+/** Runs the case that must detect the fault. */
 async function bites(found: string, create: Make, createClient: () => ClientTransport): Promise<boolean> {
   const made: Transport[] = [];
   const cases = transportConformance({

@@ -31,7 +31,7 @@ describe('addresses', () => {
     expect(start({ timings: { handshakeTimout: 1 } })).to.throw('did you mean handshakeTimeout?');
   });
 
-  it('of every interface need one to be advertised', () => {
+  it('with a wildcard host need an advertised address', () => {
     expect(() => new WsTransport({ listen: '0.0.0.0:0' })).to.throw('advertise');
     expect(() => new WsTransport({ listen: '[::]:0' })).to.throw('advertise');
     expect(new WsTransport({ listen: '0.0.0.0:0', advertise: 'ws://n1:7001' }).address).to.equal('ws://n1:7001');
@@ -41,7 +41,7 @@ describe('addresses', () => {
 });
 
 describe('options', () => {
-  it('that can never work are refused at once', () => {
+  it('that are invalid are rejected at once', () => {
     expect(() => new WsTransport({ limits: { maxMessageBytes: 2 ** 21 - 1 } })).to.throw('limits.maxMessageBytes');
     expect(() => new WsTransport({ limits: { maxQueuedBackgroundBytes: 0 } })).to.throw('maxQueuedBackgroundBytes');
     expect(() => new WsTransport({ limits: { maxCalls: 0 } })).to.throw('limits.maxCalls');

@@ -36,7 +36,7 @@ describe('the names of a certificate', () => {
     expect(namesOf(certificate(undefined, ['n1', 'n2']))).to.deep.equal([]);
   });
 
-  it('count only in the time for which it was signed', () => {
+  it('count only during its validity period', () => {
     const given = certificate('');
     expect(isOutOfDate(given, Date.UTC(2025, 11, 31))).to.equal(true);
     expect(isOutOfDate(given, Date.UTC(2026, 5, 1))).to.equal(false);
@@ -46,7 +46,7 @@ describe('the names of a certificate', () => {
 });
 
 describe('the name of a node', () => {
-  it('names it, and nobody else', () => {
+  it('matches that node and no other', () => {
     const name = new NodeName(DEFAULT_NODE_NAME, CLUSTER);
     expect(name.of(n1)).to.equal('URI:lol://node/n1');
     expect(name.nodeOf('URI:lol://node/n1')).to.equal('n1');
@@ -65,7 +65,7 @@ describe('the name of a node', () => {
     });
 });
 
-describe('who speaks as a node', () => {
+describe('a peer', () => {
   const peer = { node: n1 } as PeerIdentity;
   const tls: TlsOptions = { cert: '', key: '' };
   const shown = (names: string, authorized = true): ChannelSecurity => ({
@@ -76,7 +76,7 @@ describe('who speaks as a node', () => {
   const problem = (security: ChannelSecurity | undefined, more: Partial<TlsOptions> = {}): string | undefined =>
     peerProblem({ ...tls, ...more }, nodeNameOf(more as TlsOptions, CLUSTER), security, peer);
 
-  it('has a certificate that we trust, and that names it', () => {
+  it('needs a trusted certificate with its name', () => {
     expect(problem(shown('URI:lol://node/n1'))).to.equal(undefined);
     expect(problem(shown('URI:lol://node/n1', false))).to.match(/no trusted certificate: untrusted/);
     expect(problem(shown('URI:lol://node/n2'))).to.match(/URI:lol:\/\/node\/n2, and not of URI:lol:\/\/node\/n1/);
@@ -88,12 +88,12 @@ describe('who speaks as a node', () => {
       .below(500);
   });
 
-  it('speaks TLS, where this node does', () => {
+  it('must use TLS if this node does', () => {
     expect(problem(undefined)).to.match(/there is no TLS/);
     expect(peerProblem(undefined, nodeNameOf(undefined, CLUSTER), undefined, peer)).to.equal(undefined);
   });
 
-  it('is who the program says, or anybody where the network is trusted', () => {
+  it('is checked by authorizePeer if set, and not at all on a trusted network', () => {
     const authorizePeer = (): string => 'no';
     expect(problem(shown('URI:lol://node/n1'), { authorizePeer })).to.equal('no');
     expect(problem(undefined, { require: 'nobody' })).to.equal(undefined);

@@ -25,7 +25,7 @@ import {
 const NODES = new NodeName(DEFAULT_NODE_NAME, 'c'.repeat(32) as ClusterId);
 const DAY = 86_400_000;
 
-/** What each request needs: written down twice on purpose. */
+/** The role that each request needs. Duplicates the source on purpose. */
 const NEEDED: Record<AnyRequest['type'], AccessRole> = {
   query: 'read',
   status: 'read',
@@ -80,17 +80,17 @@ describe('a gate', () => {
   const visit = (policy: AccessPolicy | undefined, security?: ChannelSecurity): Visitor =>
     new Visitor(new Gate(policy, NODES), { security }, () => undefined);
 
-  it('knows every request that there is', () => {
+  it('covers every request type', () => {
     expect(TYPES.filter((type) => !type.startsWith('invoke')).toSorted()).to.deep.equal(
       Object.keys(SERVICE_METHODS).toSorted(),
     );
   });
 
-  it('without a policy lets everybody do everything', () => {
+  it('allows everything without a policy', () => {
     for (const type of TYPES) expect(codeOf(visit(undefined), type, context()), type).to.equal('ok');
   });
 
-  it('with a policy lets nobody in who shows nothing', () => {
+  it('rejects callers without credentials if there is a policy', () => {
     for (const type of TYPES) {
       expect(codeOf(visit(EMPTY), type, context()), type).to.equal('UNAUTHENTICATED');
       expect(codeOf(visit(EMPTY), type, context(undefined, true)), type).to.equal('UNAUTHENTICATED');
@@ -98,7 +98,7 @@ describe('a gate', () => {
   });
 
   for (const role of ['read', 'write', 'admin'] as const) {
-    it(`lets who has the role ${role} do that, and what is less`, () => {
+    it(`allows the role ${role} its own requests and those of lower roles`, () => {
       const { token, record } = createToken('t', role, Date.now() + DAY);
       const byToken = visit({ ...EMPTY, tokens: [record] });
       const byName = visit(
@@ -116,7 +116,7 @@ describe('a gate', () => {
     });
   }
 
-  it('takes no token that is wrong or has expired, whatever certificate comes with it', () => {
+  it('rejects a wrong or expired token, even with a valid certificate', () => {
     const good = createToken('t', 'read', Date.now() + DAY);
     const old = createToken('old', 'read', Date.now());
     const policy = {
@@ -133,7 +133,7 @@ describe('a gate', () => {
     expect(codeOf(visitor, 'query', context(''))).to.equal('UNAUTHENTICATED');
   });
 
-  it('looks at the clock with each call, also of a token that was good a moment ago', () => {
+  it('checks the expiry of a token on every call', () => {
     const now = Date.now;
     try {
       let time = now();
@@ -155,7 +155,7 @@ describe('a gate', () => {
     }
   });
 
-  it('takes no certificate that is not trusted, out of date, or named by nobody', () => {
+  it('rejects an untrusted, expired or unlisted certificate', () => {
     const policy = { ...EMPTY, certificates: [{ name: 'URI:app://x', role: 'admin' as const }] };
     for (const security of [
       shown('URI:app://x', { authorized: false }),
@@ -167,8 +167,8 @@ describe('a gate', () => {
       expect(codeOf(visit(policy, security), 'query', context())).to.equal('UNAUTHENTICATED');
   });
 
-  it('lets a node look, and pass on what it was asked, and nothing else', () => {
-    // Even where somebody gave it a role by mistake.
+  it('lets a node only read and forward', () => {
+    // Even if the policy gives the node a role by mistake.
     const policy = { ...EMPTY, certificates: [{ name: 'URI:lol://node/n2', role: 'admin' as const }] };
     const node = visit(policy, shown('URI:lol://node/n2'));
     const passedOn = new Set(['write', 'session', 'changeMembership', 'transferLeadership']);
@@ -183,7 +183,7 @@ describe('a gate', () => {
     expect(codeOf(passing, 'write', context(token, true))).to.equal('PERMISSION_DENIED');
   });
 
-  it('goes by another policy from the next call on', () => {
+  it('applies a new policy from the next call on', () => {
     const { token, record } = createToken('t', 'write', Infinity);
     const gate = new Gate({ ...EMPTY, tokens: [record] }, NODES);
     const visitor = new Visitor(gate, { security: undefined }, () => undefined);
@@ -196,7 +196,7 @@ describe('a gate', () => {
     expect(codeOf(visitor, 'query', context(token))).to.equal('UNAUTHENTICATED');
   });
 
-  it('asks of a method of the app what it says, and of one that it does not know everything', () => {
+  it('requires the declared role for an app method, and admin for an unknown one', () => {
     const methods = {
       Look: { kind: 'unary', role: 'read' },
       Take: { kind: 'unary', role: 'write' },
@@ -223,7 +223,7 @@ describe('a gate', () => {
       expect(unknown).to.throw('needs the role admin');
   });
 
-  it('stands before every way to call', async () => {
+  it('guards every kind of call', async () => {
     const { token, record } = createToken('t', 'read', Infinity);
     const refused: string[] = [];
     const unguarded = (): never => expect.fail('it was let through');
@@ -246,7 +246,7 @@ describe('a gate', () => {
     expect(refused).to.have.length(3);
   });
 
-  it('ends a stream, and what its caller says in it, once the right to it is taken away', async () => {
+  it('ends both directions of a stream once access is revoked', async () => {
     const { token, record } = createToken('t', 'write', Infinity);
     const gate = new Gate({ ...EMPTY, tokens: [record] }, NODES);
     const visitor = new Visitor(gate, { security: undefined }, () => undefined);
@@ -303,14 +303,14 @@ describe('a gate', () => {
     expect(refused).to.have.length(3);
   });
 
-  it('reads settings for who may read', () => {
+  it('lets the read role read settings', () => {
     const { token, record } = createToken('t', 'read', Infinity);
     const visitor = visit({ ...EMPTY, tokens: [record] });
     const tune = { type: 'tune', group: DEFAULT_GROUP, settings: new Map() } as const;
     expect(() => visitor.check(tune, context(token))).not.to.throw();
   });
 
-  it('admits a connection once, when it has first shown who it is', () => {
+  it('admits a connection once, when it first authenticates', () => {
     const { token, record } = createToken('t', 'read', Infinity);
     const policy = { ...EMPTY, tokens: [record], certificates: [{ name: 'URI:app://x', role: 'read' as const }] };
     const admitted: string[] = [];

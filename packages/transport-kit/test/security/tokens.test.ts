@@ -5,7 +5,7 @@ import { createToken, formatToken, narrowPolicy, parseAccessFile, TokenTable } f
 const SECRET = /[A-Za-z0-9_-]{43}/;
 
 describe('tokens', () => {
-  it('are found by showing them, and by nothing else', () => {
+  it('are found only by the exact token', () => {
     const { token, record } = createToken('ci', 'write', Infinity);
     const other = createToken('other', 'admin', Infinity);
     const table = new TokenTable([record, other.record]);
@@ -30,7 +30,7 @@ describe('tokens', () => {
     for (const each of wrong) expect(table.find(each), each).to.equal(undefined);
   });
 
-  it('are drawn anew each time, with 256 bits that no record shows', () => {
+  it('have 256 fresh random bits, which their records do not reveal', () => {
     const [a, b] = [createToken('ci', 'read', 1), createToken('ci', 'read', 1)];
     expect(a.token).to.match(/^lol_ci_[A-Za-z0-9_-]{43}$/);
     expect(a.token).not.to.equal(b.token);
@@ -39,7 +39,7 @@ describe('tokens', () => {
     expect(formatToken(a.record)).not.to.include(secret);
   });
 
-  it('have ids that can stand in logs and files', () => {
+  it('have ids that are safe in logs and files', () => {
     for (const id of ['', 'a b', 'a_b', '-a', 'a'.repeat(33), 'ä'])
       expect(() => createToken(id, 'read', 1), id).to.throw('is not valid');
   });
@@ -48,7 +48,7 @@ describe('tokens', () => {
 describe('an access file', () => {
   const { record } = createToken('ci', 'write', Date.UTC(2030, 0, 31));
 
-  it('says who may do what', () => {
+  it('assigns roles to callers', () => {
     const text = `
       # who may do what
       ${formatToken(record)}   # the pipeline
@@ -84,21 +84,21 @@ describe('an access file', () => {
     'a word that it does not know': 'user alice admin',
     'a word too many': 'anonymous read write',
   })) {
-    it(`with ${what} is refused, without showing it`, () => {
+    it(`with ${what} is rejected, without quoting it`, () => {
       expect(() => parseAccessFile(line))
         .to.throw('is not valid')
         .and.not.match(SECRET);
     });
   }
 
-  it('names nobody twice', () => {
+  it('must not have duplicate entries', () => {
     const twice = formatToken(record);
     expect(() => parseAccessFile(`${twice}\n${twice}`)).to.throw('token ci is named twice');
     expect(() => parseAccessFile('certificate CN:a read\ncertificate CN:a admin')).to.throw('named twice');
     expect(() => parseAccessFile('anonymous read\nanonymous admin')).to.throw('named twice');
   });
 
-  it('is the same with the line ends of any system', () => {
+  it('accepts the line endings of any platform', () => {
     const lines = [
       '\uFEFF# who may',
       formatToken(record),
@@ -113,7 +113,7 @@ describe('an access file', () => {
       expect(parseAccessFile(lines.join(end)), JSON.stringify(end)).to.deep.equal(expected);
   });
 
-  it('that is broken takes rights away, and gives none', () => {
+  it('can revoke rights but not grant them if it is invalid', () => {
     const [ops, gone, changed] = ['ops', 'gone', 'changed'].map((id) => createToken(id, 'admin', Infinity).record);
     if (ops === undefined || gone === undefined || changed === undefined) throw new Error('there are three');
     const former = {

@@ -17,7 +17,7 @@ describe('watched files', () => {
   let folder: string;
   let watched: WatchedFiles | undefined;
   const file = (name: string): string => path.join(folder, name);
-  /** At once, as far as anybody sees. */
+  /** Replaces a file atomically. */
   const replace = async (name: string, text: string): Promise<void> => {
     await writeFile(file('new'), text);
     await rename(file('new'), file(name));
@@ -34,8 +34,8 @@ describe('watched files', () => {
     await rm(folder, { recursive: true, force: true });
   });
 
-  it('are read anew when one of them has changed, in place or by another that takes its name', async () => {
-    // Whoever writes a file in place empties it first, and that may be seen, too.
+  it('are reloaded when one is modified or replaced', async () => {
+    // Writing in place truncates the file first, and the watcher may see that state too.
     let seen = '';
     const read = async (): Promise<void> => {
       seen = (await Promise.all(['a', 'b'].map((name) => readFile(file(name), 'utf8')))).join();
@@ -49,7 +49,7 @@ describe('watched files', () => {
     await until(() => seen === '22,3');
   });
 
-  it('that cannot be used are told of, and tried again when they change, or on demand', async () => {
+  it('are reported if invalid, and retried on a change or on demand', async () => {
     const errors: unknown[] = [];
     let reads = 0;
     const read = async (): Promise<void> => {
@@ -64,7 +64,7 @@ describe('watched files', () => {
     expect([reads, errors.length]).to.deep.equal([3, 2]);
   });
 
-  it('are read once more where that is asked for while they are being read', async () => {
+  it('are reloaded again if that is requested during a reload', async () => {
     let release: () => void = () => undefined;
     let reads = 0;
     const read = async (): Promise<void> => {
@@ -81,10 +81,10 @@ describe('watched files', () => {
   });
 });
 
-describe('what leaves a node open', () => {
+describe('exposure warnings', () => {
   const setup = { host: '10.0.0.1', tls: true, verifies: true, policy: true };
 
-  it('is said where others can reach it', () => {
+  it('are given if other machines can reach the node', () => {
     expect(exposureOf(setup)).to.deep.equal([]);
     expect(exposureOf({ ...setup, tls: false, verifies: false })[0]).to.match(/without TLS/);
     expect(exposureOf({ ...setup, verifies: false })[0]).to.match(/without asking nodes for certificates/);
@@ -92,7 +92,7 @@ describe('what leaves a node open', () => {
     expect(exposureOf({ host: '0.0.0.0', tls: false, verifies: false, policy: false })).to.have.length(2);
   });
 
-  it('is nothing on the own machine', () => {
+  it('are not given on loopback', () => {
     for (const host of ['127.0.0.1', '127.9.9.9', '::1', 'localhost'])
       expect(exposureOf({ host, tls: false, verifies: false, policy: false }), host).to.deep.equal([]);
   });

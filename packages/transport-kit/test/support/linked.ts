@@ -9,11 +9,11 @@ import { PipelinedClient, type NodeFeatures } from '../../src/pipelined-client.j
 import { ServedClient } from '../../src/served-client.js';
 import { Turn } from '../../src/turn.js';
 
-/** One end of a channel within the process: what is written comes to the other end in the next turn of the event loop. */
+/** One end of an in-process channel. Writes reach the other end in the next event loop turn. */
 class LinkedChannel implements Channel {
   readonly remote = 'the other end';
   readonly security = undefined;
-  /** Bytes that it has no room for. */
+  /** Simulated unsent bytes. */
   unsent = 0;
   readonly taken = 0;
   readonly ended: Promise<void>;
@@ -72,7 +72,7 @@ export function linked(
   readonly client: PipelinedClient;
   readonly frames: () => number;
   readonly answers: () => number;
-  /** So many bytes wait on the client's side from now on. */
+  /** Sets the unsent bytes on the client's side. */
   readonly crowd: (bytes: number) => void;
 } {
   const [near, far] = [new LinkedChannel(), new LinkedChannel()];
@@ -92,7 +92,7 @@ export function linked(
     connect(far, 'client'),
     resolveLimits(limits),
     { ...others, ...handlers },
-    // However slow the machine is, no turn is over early.
+    // A frozen clock, so that the time slice never ends on a slow machine.
     new ClientShare(() => 0),
     () => undefined,
     memory,

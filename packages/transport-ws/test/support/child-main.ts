@@ -1,4 +1,4 @@
-// A node that runs until it is killed or left alone. With THROW set, its handler throws at the first message.
+// A node that runs until it is killed or its parent exits. With THROW set, its handler throws on the first message.
 import { WsTransport } from '../../src/index.js';
 import { identity } from './node.js';
 

@@ -1,8 +1,8 @@
-// So many clients of one node, each with an answer; they stay until the process is left alone. See many-clients.test.ts.
+// Connects many clients to one node, with one call each, until the parent disconnects. See many-clients.test.ts.
 import { DEFAULT_GROUP, type ClientConnection } from '@lolraft/raft-core';
 import { WsClientTransport } from '../../src/index.js';
 
-/** Fewer than a node lets wait for the end of their handshakes. */
+/** Below a node's limit on pending handshakes. */
 const AT_ONCE = 100;
 
 const [, , address = '', wanted = '0'] = process.argv;

@@ -53,7 +53,7 @@ export async function until(what: string, condition: () => boolean, timeout = 12
 
 type OnCall = (request: ServiceRequest, context: CallContext) => Promise<ServiceResponse>;
 
-/** A transport that writes down what it reports. */
+/** A transport that records its events. */
 export class Node implements TransportHandlers {
   readonly id: NodeId;
   readonly transport: WsTransport;
@@ -64,7 +64,7 @@ export class Node implements TransportHandlers {
   readonly refusedAsCopy: NodeId[] = [];
   readonly otherClusters: string[] = [];
   readonly rounds: number[] = [];
-  /** Offsets of the chunks that came. */
+  /** The offsets of the received chunks. */
   readonly chunks: number[] = [];
   readonly up = new Set<NodeId>();
   dropped = 0;

@@ -1,6 +1,6 @@
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 
-/** Passes bytes between whoever connects and one port, until it cuts or stops them. */
+/** A TCP proxy to one port, which can break or freeze its connections. */
 export class Proxy {
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
@@ -41,7 +41,7 @@ export class Proxy {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** Passes nothing on any more, as a cut cable does: nobody is told. */
+  /** Stops forwarding without closing, like a network partition. */
   freeze(): void {
     for (const socket of this.#sockets) {
       socket.unpipe();

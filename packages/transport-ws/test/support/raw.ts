@@ -12,7 +12,7 @@ import {
 import { WebSocket, type ClientOptions } from 'ws';
 import { identity } from './node.js';
 
-/** The other end of a connection, by hand: says whatever a test wants it to say. */
+/** The remote side of a connection, scripted by a test. */
 export class Raw {
   readonly ws: WebSocket;
   readonly received: ReceivedMessage[] = [];
@@ -29,7 +29,7 @@ export class Raw {
     );
   }
 
-  /** Opens the WebSocket and says nothing. */
+  /** Opens the WebSocket without sending a hello. */
   static async open(address: string, options: ClientOptions = {}): Promise<Raw> {
     const ws = new WebSocket(`${address}/lol`, 'lol.v1', { perMessageDeflate: false, ...options });
     const raw = new Raw(ws);
@@ -79,7 +79,7 @@ export function queryRequest(payload: Uint8Array = new Uint8Array(1)): QueryRequ
   return { type: 'query', group: DEFAULT_GROUP, level: { type: 'linearizable' }, payload };
 }
 
-/** A call of a client that asks for nothing in particular. */
+/** An arbitrary client query. */
 export function query(id: number, payload?: Uint8Array): ClientMessage {
   const request = queryRequest(payload);
   return { type: 'call', id, timeout: undefined, traceparent: undefined, credential: undefined, request };
