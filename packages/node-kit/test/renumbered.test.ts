@@ -80,7 +80,7 @@ describe('nodes that get new addresses', () => {
       await start(members);
       await write();
       await until(() => known().every((each) => JSON.stringify(each) === JSON.stringify(members)), 'all know it');
-      // Requesting the same change manually reports that it is already in effect.
+      // Requesting the same change manually succeeds.
       const [[id, address] = ['', '']] = Object.entries(members);
       await until(() => leader()?.host.group('main').status().membership.committed === true, 'it is committed');
       const moved = await leader()

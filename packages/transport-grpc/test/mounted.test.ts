@@ -276,7 +276,7 @@ describe("an app's own service over gRPC", () => {
     expect(contexts[1]?.signal.aborted).to.equal(true);
   });
 
-  it('rejects unmounted methods, and responses of the wrong type', async () => {
+  it('rejects an unmounted method without calling any handler', async () => {
     await start({}, { name: NAME, methods: { Other: { kind: 'unary', role: 'read' } } });
     expect((await acquire()).error?.code).to.equal(status.UNIMPLEMENTED);
     expect(node.calls).to.equal(0);

@@ -36,7 +36,8 @@ export interface TransportLimits {
   /** Queued response bytes for one client, above which the node stops reading from it. */
   readonly maxUnreadBytes: number;
   /**
-   * Queued response bytes for one client, above which an error replaces a response. A single one is always allowed.
+   * Queued response bytes for one client. Above it, a query runs again later, and other responses become errors. An
+   * empty queue always accepts one response.
    */
   readonly maxAnswerBytes: number;
 }
