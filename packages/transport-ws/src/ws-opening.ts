@@ -12,8 +12,8 @@ export interface WsOpeningOptions {
   /** The user agent, for the logs of proxies. */
   readonly dialler: string;
   /**
-   * Whether frames are masked with random keys. The mask keeps scripts of web pages from choosing the bytes on the wire;
-   * between two nodes it protects nothing, so peers use the key zero, which costs nothing.
+   * Whether frames are masked with random keys. Masking keeps scripts of web pages from choosing the bytes on the
+   * wire. Between two nodes it protects nothing, so peers use a zero key, which costs nothing.
    */
   readonly mask: boolean;
 }
