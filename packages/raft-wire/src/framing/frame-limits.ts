@@ -2,13 +2,13 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { FRAME_HEADER_BYTES } from './frame-header.js';
 
 export interface FrameLimits {
-  /** Largest frame, headers included. Both ends must agree, or the smaller sender limit holds. Default 256 KiB. */
+  /** Largest frame, including headers. The sender's limit must not exceed the receiver's. Default 256 KiB. */
   readonly maxFrameBytes: number;
-  /** Largest message, headers not included. Default 40 MiB: a value of 32 MiB, and what goes with it, passes. */
+  /** Largest message, excluding headers. Default 40 MiB, enough for a 32 MiB value and its overhead. */
   readonly maxMessageBytes: number;
-  /** Outbound, for each class: messages that wait, as `offer` counts them. Default 65,536. */
+  /** Maximum queued outbound messages per class, as `offer` counts them. Default 65,536. */
   readonly maxQueuedMessages: number;
-  /** Outbound, for each class: bytes that wait. A class with nothing waiting takes any one message. Default 64 MiB. */
+  /** Maximum queued outbound bytes per class. An empty queue accepts any one message. Default 64 MiB. */
   readonly maxQueuedBytes: number;
 }
 
@@ -19,15 +19,15 @@ export const DEFAULT_FRAME_LIMITS: FrameLimits = {
   maxQueuedBytes: 64 * 1024 * 1024,
 };
 
-/** Largest handshake message, at whatever limits: it is read before anybody has said who they are. */
+/** Largest handshake message. Independent of the limits, because it is read before authentication. */
 export const MAX_HELLO_BYTES = 8 * 1024;
 
-/** A frame is never cut smaller than this, so that nothing travels in crumbs. */
+/** The smallest allowed frame size limit, so that messages are not split into tiny pieces. */
 export const MIN_FRAME_BYTES = 1024;
 
 const MAX_UINT32 = 0xffff_ffff;
 
-/** @throws {InvalidArgumentError} where a limit is not a whole number in its range. */
+/** @throws {InvalidArgumentError} if a limit is not an integer in its range. */
 export function frameLimits(limits: Partial<FrameLimits> = {}): FrameLimits {
   const merged = { ...DEFAULT_FRAME_LIMITS, ...limits };
   const check = (name: keyof FrameLimits, min: number, max: number): void => {

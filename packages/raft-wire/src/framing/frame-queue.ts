@@ -3,11 +3,11 @@ import { type FrameType } from './frame-header.js';
 export interface QueuedMessage {
   readonly type: FrameType;
   readonly bytes: Uint8Array;
-  /** How many messages it stands for. */
+  /** The number of logical messages in `bytes`. */
   readonly count: number;
 }
 
-/** First in, first out, at constant cost; the first message may be sent in part. */
+/** A FIFO queue with amortized constant cost. The first message may be partly sent. */
 export class FrameQueue {
   #messages: (QueuedMessage | undefined)[] = [];
   #first = 0;
@@ -15,12 +15,12 @@ export class FrameQueue {
   #count = 0;
   #bytes = 0;
 
-  /** Messages that wait, wholly or in part, by their counts. */
+  /** The summed `count` of all messages that are not completely sent. */
   get messages(): number {
     return this.#count;
   }
 
-  /** Bytes that wait. */
+  /** Unsent bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -41,7 +41,7 @@ export class FrameQueue {
     this.#bytes += message.bytes.length;
   }
 
-  /** Counts `bytes` of the first message as sent, and forgets it once it is sent whole. */
+  /** Marks `bytes` of the first message as sent, and removes the message once it is complete. */
   take(bytes: number): void {
     const head = this.head;
     if (head === undefined) return;

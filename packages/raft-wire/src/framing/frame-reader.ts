@@ -10,7 +10,7 @@ import {
 import { frameLimits, MAX_HELLO_BYTES, type FrameLimits } from './frame-limits.js';
 import { PartialMessage } from './partial-message.js';
 
-/** A whole message as it was offered at the other end; `bytes` belong to the receiver. */
+/** A complete, reassembled message. The receiver owns `bytes`. */
 export interface ReceivedMessage {
   readonly type: FrameType;
   readonly class: FrameClass;
@@ -18,10 +18,10 @@ export interface ReceivedMessage {
 }
 
 /**
- * The receiving half of a connection: takes frames and gives the messages that they complete.
+ * The receiving half of a connection: reassembles frames into messages.
  *
- * Holds at most one unfinished message for each class that the accepted types travel in, and no more memory for it than
- * about twice what has arrived of it. Every size is checked before anything is allocated.
+ * Holds at most one incomplete message per class, in at most about twice the memory of its received bytes. Every size
+ * is checked before allocation.
  */
 export class FrameReader {
   readonly limits: FrameLimits;
@@ -38,17 +38,17 @@ export class FrameReader {
     this.#accepted = new Set(accepted);
   }
 
-  /** Replaces the types that the other end may send from the next frame on: done once its handshake is settled. */
+  /** Replaces the accepted types from the next frame on. Call it after the handshake. */
   accept(types: readonly FrameType[]): void {
     this.#accepted = new Set(types);
   }
 
   /**
-   * Reads one frame, as the link delivered it, and returns the messages that it completes, in order; mostly one.
+   * Reads one frame and returns the messages that it completes, in order.
    *
-   * Takes ownership of `frame`: a message that came whole in it is a view of it, so nothing may write to it again.
-   * @throws {ProtocolError} on what is malformed, too large, not accepted, or out of order. The connection is then to be
-   * closed: every later call throws.
+   * Takes ownership of `frame`, which must not be modified: unfragmented messages are views of it.
+   * @throws {ProtocolError} on input that is malformed, too large, not accepted or out of order. Close the connection
+   * then, because every later call throws.
    */
   read(frame: Uint8Array): ReceivedMessage[] {
     if (this.#failed) throw new ClosedError('a frame reader that has met a malformed frame');
@@ -85,7 +85,7 @@ export class FrameReader {
     return messages;
   }
 
-  /** The whole message, where this piece completes it. */
+  /** Returns the message if this piece completes it. */
   #piece(header: FrameHeader, piece: Uint8Array): Uint8Array | undefined {
     const { type, first, last, length, total } = header;
     if (!this.#accepted.has(type)) throw new ProtocolError(`a ${type} message is not expected here`);

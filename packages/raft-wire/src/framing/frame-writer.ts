@@ -12,21 +12,20 @@ import { frameLimits, MAX_HELLO_BYTES, MIN_FRAME_BYTES, type FrameLimits } from 
 import { FrameQueue, type QueuedMessage } from './frame-queue.js';
 
 /**
- * Frames of bulk after which background that waits gets one: 1/17 of a link that entries fill. Within one group they never
- * compete for long, since a follower that needs a snapshot gets no entries. But a connection carries all groups, and those of a
- * busy one would otherwise keep the snapshot of another waiting for as long as they last.
+ * After this many bulk frames, one background frame is sent: 1/17 of a saturated link. Within one group the two rarely
+ * compete, because a follower that needs a snapshot gets no entries. But all groups share a connection, so a busy
+ * group could starve another group's snapshot.
  */
 const BULK_PER_BACKGROUND = 16;
 
 /**
- * The sending half of a connection: takes whole encoded messages and hands out frames, `control` before `bulk` before
- * `background`, so that a heartbeat overtakes a half-sent run of entries, and both overtake the bytes of snapshots. Serves one
- * connection; a new one begins with a new writer.
+ * The sending half of one connection: splits encoded messages into frames. The priority is `control`, `bulk`,
+ * `background`, so a heartbeat overtakes partly sent entries, and both overtake snapshot data.
  */
 export class FrameWriter {
   readonly limits: FrameLimits;
   readonly #queues: readonly FrameQueue[];
-  /** Frames of bulk for which background has waited since it was last served. */
+  /** Bulk frames that have overtaken queued background data since its last frame. */
   #overtaken = 0;
   #dropped = 0;
 
@@ -37,12 +36,11 @@ export class FrameWriter {
   }
 
   /**
-   * Queues a message. Takes ownership of `bytes`: the caller never writes to them again. `count` is how many messages
-   * it stands for, in the bound and among the dropped.
+   * Queues a message and takes ownership of `bytes`. `count` is the number of logical messages in it, for the queue
+   * limit and `dropped`.
    *
-   * Returns false, and counts it as dropped, where the class is over its bound.
-   * @throws {InvalidArgumentError} on an empty message, one over the largest size, a class that is none of its type's, or
-   * a count below 1.
+   * Returns false and drops the message if the class's queue is full.
+   * @throws {InvalidArgumentError} on an empty or oversized message, a wrong class for the type, or a count below 1.
    */
   offer(type: FrameType, cls: FrameClass, bytes: Uint8Array, count = 1): boolean {
     checkClass(type, cls);
@@ -65,8 +63,8 @@ export class FrameWriter {
   }
 
   /**
-   * The next frame to send, of one class and at most `maxBytes` (or the largest frame, if that is smaller) long; an
-   * array from `allocate` that belongs to the caller. Undefined where nothing waits, or where `maxBytes` is under 1 KiB.
+   * Returns the next frame, of one class and limited by both `maxBytes` and `maxFrameBytes`. The caller owns the
+   * array, which comes from `allocate`. Returns undefined if nothing is queued or `maxBytes` is under 1 KiB.
    */
   nextFrame(maxBytes: number = this.limits.maxFrameBytes, allocate: Allocate = allocateNew): Uint8Array | undefined {
     const room = Math.min(maxBytes, this.limits.maxFrameBytes);
@@ -86,12 +84,12 @@ export class FrameWriter {
     return first;
   }
 
-  /** Messages that wait, wholly or in part; of all classes where none is named. */
+  /** Queued messages, including partly sent ones. Default: all classes. */
   pendingMessages(cls?: FrameClass): number {
     return cls === undefined ? this.#queues.reduce((sum, q) => sum + q.messages, 0) : this.#queue(cls).messages;
   }
 
-  /** Bytes of messages that wait, without headers; of all classes where none is named. */
+  /** Queued bytes, excluding headers. Default: all classes. */
   pendingBytes(cls?: FrameClass): number {
     return cls === undefined ? this.#queues.reduce((sum, q) => sum + q.bytes, 0) : this.#queue(cls).bytes;
   }
@@ -106,7 +104,7 @@ export class FrameWriter {
   }
 }
 
-/** Takes from a queue that is not empty as many messages as fit into `room`, or a piece of the first one. */
+/** Builds a frame from a non-empty queue: as many messages as fit in `room`, or a piece of the first. */
 function cut(queue: FrameQueue, cls: FrameClass, room: number, allocate: Allocate): Uint8Array {
   const pieces: { message: QueuedMessage; from: number; to: number }[] = [];
   let size = 0;
@@ -116,7 +114,7 @@ function cut(queue: FrameQueue, cls: FrameClass, room: number, allocate: Allocat
     const from = queue.sent;
     const left = message.bytes.length - from;
     const space = room - size - FRAME_HEADER_BYTES;
-    // Begins a message that does not fit only at the front of a frame: a fragment is worth a frame of its own.
+    // A message is split only at the start of a frame.
     if (left > space && size > 0) break;
     const to = from + Math.min(left, space);
     pieces.push({ message, from, to });

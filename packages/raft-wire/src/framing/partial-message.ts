@@ -1,8 +1,8 @@
 import { type FrameType } from './frame-header.js';
 
 /**
- * A message whose pieces arrive one by one. Memory grows with what has arrived, at most to twice of it: whoever
- * announces much and sends little costs little.
+ * A message being reassembled. Its buffer is at most twice the received bytes, so a sender cannot force a large
+ * allocation by announcing a large message.
  */
 export class PartialMessage {
   readonly type: FrameType;
@@ -32,7 +32,7 @@ export class PartialMessage {
     this.#received = needed;
   }
 
-  /** The message, once it is whole. */
+  /** The message, once it is complete. */
   get bytes(): Uint8Array {
     return this.#block;
   }

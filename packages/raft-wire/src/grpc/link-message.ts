@@ -4,14 +4,14 @@ import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
 import { cutText } from '../protobuf/text.js';
 
-/** What a stream between two nodes carries over gRPC: frames, and what WebSockets have of their own. */
+/** A message of a gRPC stream between nodes: a frame, or the equivalent of a WebSocket control frame. */
 export type LinkMessage =
   | { readonly type: 'frame'; readonly frame: Uint8Array }
   | { readonly type: 'ping' }
   | { readonly type: 'pong' }
   | { readonly type: 'goodbye'; readonly code: number; readonly reason: string };
 
-/** Bytes of a message beside those of its frame, at most. */
+/** Maximum bytes that a message adds to its frame. */
 export const LINK_MESSAGE_BYTES = 16;
 const MAX_REASON_BYTES = 1024;
 

@@ -16,11 +16,10 @@ import { proto } from '../protobuf/generated.js';
 import { requestFromProto, requestToProto } from '../service/request-codec.js';
 import { itemFromProto, itemToProto, responseFromProto, responseToProto } from '../service/response-codec.js';
 
-// The messages of the service one by one, as gRPC's methods carry them, where frames carry many. Nothing of them is written
-// down twice: the tables say only which generated class a field of `Call`, `Reply` or `StreamItem` has, and do not compile
-// where a kind of request is new.
+// Codecs for single service messages, as gRPC methods carry them. They reuse the frame codecs: the tables only map
+// each field of `Call`, `Reply` or `StreamItem` to its generated class. A new request type must be added to compile.
 
-// Calls of the app's own services are no methods of it: over gRPC, those have methods of their own, with the bytes as they are.
+// Calls to mounted services are excluded: they have their own gRPC methods, which carry the bytes unchanged.
 
 type Request = Exclude<ServiceRequest | StreamRequest, InvokeRequest | InvokeStreamRequest>;
 type Response = Exclude<ServiceResponse, InvokeResponse>;
@@ -85,13 +84,13 @@ const ITEMS: Readonly<Record<Item['type'], Codec<ItemFields>>> = {
   snapshotPart: of('snapshotPart', proto.SnapshotPart),
 };
 
-/** The items that each stream has. */
+/** The item type of each stream. */
 const ITEMS_OF: Readonly<Record<Exclude<StreamRequest, InvokeStreamRequest>['type'], Item['type']>> = {
   watchStatus: 'status',
   readSnapshot: 'snapshotPart',
 };
 
-/** Whether the answer to a request of each kind is a stream. */
+/** Whether each request type has a streaming response. */
 export const SERVICE_METHODS: Readonly<Record<Request['type'], { readonly stream: boolean }>> = {
   write: { stream: false },
   query: { stream: false },
@@ -106,20 +105,20 @@ export const SERVICE_METHODS: Readonly<Record<Request['type'], { readonly stream
   session: { stream: false },
 };
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function encodeMethodRequest(request: Request): Uint8Array {
   return REQUESTS[request.type].encode(requestToProto(request));
 }
 
 /**
  * Takes ownership of `bytes`, as `decodeClientFrame` does.
- * @throws {ProtocolError} on what the protocol does not allow, or this build does not know.
+ * @throws {ProtocolError} on an invalid or unknown request.
  */
 export function decodeMethodRequest(type: Request['type'], bytes: Uint8Array): ServiceRequest | StreamRequest {
   return decoding('a request', () => requestFromProto(REQUESTS[type].decode(bytes)));
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function encodeMethodResponse(response: Response): Uint8Array {
   return RESPONSES[response.type].encode(responseToProto(response));
 }
@@ -129,7 +128,7 @@ export function decodeMethodResponse(type: Response['type'], bytes: Uint8Array):
   return decoding('a response', () => responseFromProto(RESPONSES[type].decode(bytes)));
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function encodeMethodItem(item: Item): Uint8Array {
   return ITEMS[item.type].encode(itemToProto(item));
 }

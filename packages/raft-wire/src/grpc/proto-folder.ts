@@ -1,2 +1,2 @@
-/** Where the .proto files of this package are, as a folder's URL; for those that describe the service while they run. */
+/** The URL of the folder with this package's .proto files, for loading them at runtime. */
 export const PROTO_FOLDER = new URL('../../../proto/', import.meta.url);

@@ -39,8 +39,8 @@ export function encodeHello(hello: Hello): Uint8Array {
 }
 
 /**
- * Copies what it keeps of `bytes`.
- * @throws {ProtocolError} on what is no hello, or has an id, a range or a length that is not valid.
+ * Does not retain `bytes`.
+ * @throws {ProtocolError} if the hello is malformed, or has an invalid id, range or length.
  */
 export function decodeHello(bytes: Uint8Array): Hello {
   return decoding('a hello', () => {

@@ -62,8 +62,8 @@ function toProto(reply: HelloReply): proto.HelloReply.$Properties {
 }
 
 /**
- * Copies what it keeps of `bytes`. Whether the protocol is one of those that were offered is for the caller to check.
- * @throws {ProtocolError} on what is no reply, or has an id, a range or a length that is not valid.
+ * Does not retain `bytes`. The caller must check that the protocol version is one that it offered.
+ * @throws {ProtocolError} if the reply is malformed, or has an invalid id, range or length.
  */
 export function decodeHelloReply(bytes: Uint8Array): HelloReply {
   return decoding('a reply to a hello', () => {

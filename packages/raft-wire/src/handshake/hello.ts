@@ -1,25 +1,25 @@
 import { type LocalIdentity, type NodeId } from '@lolraft/raft-core';
 
-/** The protocol versions that this build speaks, both included. */
+/** The inclusive range of protocol versions that this build supports. */
 export const PROTOCOL_MIN = 1;
 export const PROTOCOL_MAX = 1;
 
-/** What the side that dialled says first. */
+/** The dialler's first message. */
 export type Hello = PeerHello | ClientHello;
 
-/** From a node. `protocolMin` to `protocolMax` are the protocol versions that it speaks, both included. */
+/** Sent by a node. It supports the protocol versions from `protocolMin` to `protocolMax`, inclusive. */
 export interface PeerHello {
   readonly type: 'peer';
   readonly protocolMin: number;
   readonly protocolMax: number;
   readonly identity: LocalIdentity;
-  /** The node that it means to reach; undefined: whoever answers. */
+  /** The intended receiver. Undefined accepts any node. */
   readonly target: NodeId | undefined;
-  /** Proof of membership, where the cluster asks for it. 1 to 4,096 bytes. Never logged. */
+  /** Proof of membership, if the cluster requires it. 1 to 4,096 bytes. Never logged. */
   readonly token: Uint8Array | undefined;
-  /** Where others reach the sender, as it was started. One of over 512 characters is not sent. */
+  /** The sender's advertised address. Not sent if longer than 512 characters. */
   readonly address?: string;
-  /** Where it has dialled the receiver, if that did not answer at the address of the configuration. */
+  /** The address that was dialled, if the receiver did not respond at its configured one. */
   readonly dialledAddress?: string;
   /** The sender knows the close code that says that its store is a copy. Older builds leave it out. */
   readonly knowsCopies?: true;
@@ -32,10 +32,10 @@ export interface ClientHello {
   readonly protocolMax: number;
 }
 
-/** The answer to a `Hello`. After a refusal the answering side closes the connection. */
+/** The response to a `Hello`. After a refusal, the responder closes the connection. */
 export type HelloReply = PeerAccepted | ClientAccepted | HelloRefused;
 
-/** The answering node's identity, and the protocol version that both speak from here on. */
+/** The responder's identity and the negotiated protocol version. */
 export interface PeerAccepted {
   readonly type: 'peer';
   readonly protocol: number;
@@ -47,26 +47,27 @@ export interface PeerAccepted {
 export interface ClientAccepted {
   readonly type: 'client';
   readonly protocol: number;
-  /** The node knows calls that stream both ways; absent: its build is older than they are. */
+  /** The node supports bidirectional streaming calls. Older builds omit it. */
   readonly duplex?: true;
 }
 
 export interface HelloRefused {
   readonly type: 'refused';
   readonly reason: RefusalReason;
-  /** For people. Cut to 1,024 bytes of UTF-8 when encoded. */
+  /** Human-readable. Truncated to 1,024 bytes of UTF-8 when encoded. */
   readonly message: string;
   /** With `wrong_node`: the node that refuses. Older builds leave it out. */
   readonly node?: NodeId;
 }
 
 /**
- * - `protocol_version`: no protocol version that both speak.
- * - `cluster_version`: the sender's build does not understand the cluster's version.
- * - `wrong_cluster`, `wrong_node`: it meant to reach another; `same_node`: it has the answering node's own id.
- * - `store_refused`: the cluster knows another store under its node id (rule 19).
- * - `duplicate`: another connection of this pair is kept instead; no fault.
- * - `overloaded`, `closing`: may work later, or elsewhere.
+ * - `protocol_version`: there is no common protocol version.
+ * - `cluster_version`: the dialler's build does not support the cluster's version.
+ * - `wrong_cluster`, `wrong_node`: the dialler meant to reach another one.
+ * - `same_node`: the dialler has the responder's id.
+ * - `store_refused`: the dialler's node id is bound to another store (rule 19).
+ * - `duplicate`: another connection between the two is kept instead. Not an error.
+ * - `overloaded`, `closing`: retry later or elsewhere.
  * - `unspecified`: a reason that this build does not know.
  */
 export type RefusalReason =
@@ -82,7 +83,7 @@ export type RefusalReason =
   | 'overloaded'
   | 'closing';
 
-/** The highest protocol version that both sides speak; undefined where there is none. */
+/** The highest protocol version that both sides support, if any. */
 export function chooseProtocol(hello: {
   readonly protocolMin: number;
   readonly protocolMax: number;

@@ -28,7 +28,7 @@ export function identityToProto(identity: LocalIdentity): proto.PeerIdentity.$Pr
   };
 }
 
-/** Throws `InvalidArgumentError` where an id is not valid, otherwise `ProtocolError`. */
+/** Throws `InvalidArgumentError` on an invalid id, and `ProtocolError` on other invalid input. */
 export function identityFromProto(message: proto.PeerIdentity.$Properties | null | undefined): LocalIdentity {
   const m = scalars(present('the identity', message));
   const { clusterVersionMin, clusterVersionMax } = m;

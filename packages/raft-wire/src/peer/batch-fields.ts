@@ -1,5 +1,5 @@
 /** Field number of `PeerBatch.messages`. */
 export const MESSAGES = 1;
 
-/** Most messages of one batch. */
+/** Maximum messages per batch. */
 export const MAX_BATCH_MESSAGES = 65_536;

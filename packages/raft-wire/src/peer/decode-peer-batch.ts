@@ -29,20 +29,21 @@ import { seatField } from './seat-codec.js';
 import { snapshotFromProto } from './snapshot-codec.js';
 
 /**
- * Reads and verifies a batch: every message is known, every number safe and in its range, every group id valid, every
- * entry whole (`EntryBatch.decode`) and of no later term than its message.
+ * Decodes and validates a batch: message types, number ranges, group ids, entry checksums (`EntryBatch.decode`), and
+ * that no entry has a later term than its message.
  *
- * Takes ownership of `bytes`: nothing may write to them again. A run of entries that makes up at least three quarters of
- * the memory below `bytes` stays where it is, as a view; a smaller one is copied, once, into memory of its own. So no
- * payload is copied twice, and no batch of entries pins more than a third above its own size. The same holds for chunks of
- * snapshots. Their checksums are not verified here: to refuse the batch would cost the connection, and with it everything else
- * on its way, where whoever asked for the chunk only has to ask again.
+ * Takes ownership of `bytes`, which must not be modified. Entries or a snapshot chunk that cover at least three
+ * quarters of the underlying buffer stay as a view, and smaller ones are copied. So a payload is copied at most once,
+ * and pins at most a third more than its size.
  *
- * An entry or a snapshot record of a version or kind that this build does not know makes its message a `NotUnderstood`: it ends
- * the group that it is for, and that one alone (rule 20).
+ * Chunk checksums are not verified here. Rejecting the batch would close the connection and lose everything in flight,
+ * whereas the receiver can simply request the chunk again.
  *
- * @throws {ProtocolError} on what the protocol does not allow.
- * @throws {CorruptionError} on entries that are damaged or do not fit together, and on a snapshot record that is none.
+ * A message with an entry or snapshot record of an unknown version or kind becomes a `NotUnderstood`, which stops only
+ * its own group (rule 20).
+ *
+ * @throws {ProtocolError} on a protocol violation.
+ * @throws {CorruptionError} on damaged or inconsistent entries, or an invalid snapshot record.
  */
 export function decodePeerBatch(bytes: Uint8Array): ReceivedEnvelope[] {
   return decoding('a peer batch', () => {
@@ -170,7 +171,7 @@ function appendRequest(m: proto.AppendRequest.$Properties): AppendRequest {
   checkedTerm(term);
   const seat = seatField('seat', m.seat);
   if (packed.length === 0) return { type: 'append', term, prevIndex, prevTerm, commit, entries: undefined, ...seat };
-  // Even an entry without a payload has a header of some bytes, so their indexes cannot leave the safe range unnoticed.
+  // Every entry has a header, so the byte length is an upper bound on the entry count.
   if (prevIndex + packed.length > Number.MAX_SAFE_INTEGER)
     throw new ProtocolError('entries go on above index 2^53 - 1');
   const entries = EntryBatch.decode(prevIndex + 1, ownBytes(packed));
@@ -195,7 +196,7 @@ function heartbeatReply(m: proto.HeartbeatReply.$Properties): HeartbeatReply {
   };
 }
 
-/** A field in which 0 is another thing than nothing. */
+/** An optional field in which 0 differs from absent. */
 function optionalCount<Name extends 'rest' | 'rests'>(
   name: Name,
   value: proto.Heartbeat.$Properties['rest'],

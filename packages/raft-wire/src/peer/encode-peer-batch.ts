@@ -8,20 +8,19 @@ import { MAX_BATCH_MESSAGES, MESSAGES } from './batch-fields.js';
 import { seatToProto } from './seat-codec.js';
 import { snapshotToProto } from './snapshot-codec.js';
 
-/** More than a message takes without its entries and with a group id of some length. */
+/** A generous size estimate for a message with a typical group id, excluding entries. */
 const EXPECTED_BYTES = 96;
 
 /**
- * One turn's messages to one peer, of one priority class, as one message to frame. Entries are copied once, into the
- * result.
- * @throws {InvalidArgumentError} over `MAX_BATCH_MESSAGES`, on a number that is no whole number from 0 to 2^53 - 1, or on a
- * message of a snapshot that no receiver takes.
+ * Encodes one turn's messages for one peer and class as a single message for framing. Entries are copied once.
+ * @throws {InvalidArgumentError} on more than `MAX_BATCH_MESSAGES`, a number that is not an integer from 0 to 2^53 -
+ * 1, or an invalid snapshot message.
  */
 export function encodePeerBatch(envelopes: readonly PeerEnvelope[]): Uint8Array {
   return writePeerBatch(envelopes, allocateNew);
 }
 
-/** As `encodePeerBatch`, into memory that the caller gives. */
+/** Like `encodePeerBatch`, but into memory from `allocate`. */
 export function writePeerBatch(envelopes: readonly PeerEnvelope[], allocate: Allocate): Uint8Array {
   atMost(envelopes.length, MAX_BATCH_MESSAGES);
   let capacity = 0;

@@ -8,12 +8,12 @@ const SEATS = new Names<Seat, proto.Seat>({
   taken: proto.Seat.SEAT_TAKEN,
 });
 
-/** Null, which is not sent, where nothing is said. */
+/** Maps undefined to null, which is not sent. */
 export function seatToProto(seat: Seat | undefined): proto.Seat | null {
   return seat === undefined ? null : SEATS.valueOf(seat);
 }
 
-/** A field of a message; none where the sender says nothing, or what only a newer build knows. */
+/** The decoded field to spread into a message. Empty if the value is absent or unknown. */
 export function seatField<Name extends 'seat' | 'standing'>(
   name: Name,
   value: proto.Seat | null | undefined,

@@ -25,7 +25,7 @@ type SnapshotFields = Pick<
   'snapshotOffer' | 'snapshotReply' | 'snapshotPull' | 'snapshotChunk' | 'snapshotGone'
 >;
 
-/** A record with the longest tag and a configuration of as many members, with as long addresses, as there may be. */
+/** Enough for the longest tag and the largest possible configuration. */
 const MAX_RECORD_BYTES = 4 * 1024 * 1024;
 
 const STATUSES = new Names<SnapshotReply['status'], proto.SnapshotReplyStatus>({
@@ -34,7 +34,7 @@ const STATUSES = new Names<SnapshotReply['status'], proto.SnapshotReplyStatus>({
   needed: proto.SnapshotReplyStatus.SNAPSHOT_REPLY_STATUS_NEEDED,
 });
 
-// The bounds of both directions: what a receiver refuses is not sent, since it would cost the connection. They throw
+// Both encoder and decoder run these checks, because a rejected message would close the connection. They throw
 // `InvalidArgumentError`, which a decoder turns into `ProtocolError`.
 
 function checkLength(what: string, length: number, min: number, max: number): void {
@@ -61,7 +61,7 @@ function checkRange(what: string, offset: number, length: number): void {
   wholeNumber(`the end of ${what}`, offset + length, 1, Number.MAX_SAFE_INTEGER);
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function snapshotToProto(message: SnapshotMessage): SnapshotFields {
   switch (message.type) {
     case 'snapshotOffer': {
@@ -97,7 +97,7 @@ export function snapshotToProto(message: SnapshotMessage): SnapshotFields {
 }
 
 /**
- * The message of a snapshot, where the body is one. Tags are copies; bytes of a chunk are a view where that pins little.
+ * Decodes the body if it is a snapshot message. Tags are copied, and a chunk stays a view if that pins little memory.
  * Throws `InvalidArgumentError`, `ProtocolError`, `CorruptionError` or `UnknownEntryError`.
  */
 export function snapshotFromProto(m: SnapshotFields): SnapshotMessage | undefined {

@@ -1,8 +1,8 @@
 import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
 
 /**
- * Runs a decoder, so that whatever the bytes are wrong in comes out as `ProtocolError`: the reader's complaints, and
- * ids and configurations that the model refuses. Corrupt or unknown entries keep their own errors, and so do bugs.
+ * Runs a decoder, and converts reader errors and invalid ids or configurations to `ProtocolError`. Errors for corrupt
+ * or unknown entries pass through, as do bugs.
  */
 export function decoding<T>(what: string, decode: () => T): T {
   try {
@@ -16,7 +16,7 @@ export function decoding<T>(what: string, decode: () => T): T {
   }
 }
 
-/** protobufjs throws plain errors, and range errors where bytes end too early; a bug of ours would be another class. */
+/** protobufjs throws plain `Error`, or `RangeError` on truncated input. Other classes indicate a bug. */
 function isReadersError(error: unknown): error is Error {
   if (!(error instanceof Error)) return false;
   const prototype: unknown = Object.getPrototypeOf(error);

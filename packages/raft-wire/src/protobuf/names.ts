@@ -1,4 +1,4 @@
-/** The model's names for the numbers of an enum, both ways. */
+/** A two-way mapping between model names and protobuf enum numbers. */
 export class Names<Name extends string, Value extends number> {
   readonly #values: Readonly<Record<Name, Value>>;
   readonly #names = new Map<number, Name>();

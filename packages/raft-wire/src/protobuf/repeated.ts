@@ -2,11 +2,11 @@ import { type WireReader } from '@lolraft/proto-kit';
 import { ProtocolError } from '@lolraft/raft-core';
 
 /**
- * Reads a message whose known fields are all repeated messages, in the order of the wire, and counts them before they
- * become objects. `read` gets the field's number and the message's length, and reads exactly that; it returns false, and
- * reads nothing, where it does not know the field.
+ * Reads a message whose known fields are all repeated messages, in wire order, and counts them before decoding. `read`
+ * gets the field number and length, and must consume exactly that length. For an unknown field it reads nothing and
+ * returns false.
  *
- * @throws {ProtocolError} over `limit` of them.
+ * @throws {ProtocolError} on more than `limit` messages.
  */
 export function readRepeated(
   reader: WireReader,

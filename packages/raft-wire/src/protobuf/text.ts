@@ -1,9 +1,9 @@
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** `text` cut to `maxBytes` of UTF-8 at the end of a character, and with no half characters in it. */
+/** Truncates `text` to `maxBytes` of UTF-8 at a character boundary, and replaces lone surrogates. */
 export function cutText(text: string, maxBytes: number): string {
-  // A character of a string is at least one byte, so what lies behind needs no encoding.
+  // Each code unit takes at least one byte, so later ones need not be encoded.
   const bytes = encoder.encode(text.slice(0, maxBytes));
   if (bytes.length <= maxBytes) return decoder.decode(bytes);
   let end = maxBytes;

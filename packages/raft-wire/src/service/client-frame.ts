@@ -18,18 +18,18 @@ const CANCELS = 3;
 const INPUTS = 4;
 const WINDOWS = 5;
 
-/** More than a call takes without its payload, trace and credential. */
+/** A generous size estimate for a call, excluding payload, trace context and credential. */
 const EXPECTED_BYTES = 96;
 
 /**
- * What a client sends in one turn, as one message to frame.
- * @throws {InvalidArgumentError} over `MAX_SERVICE_MESSAGES`, or on a number or text that is out of its range.
+ * Encodes a client's messages of one turn as a single message for framing.
+ * @throws {InvalidArgumentError} on more than `MAX_SERVICE_MESSAGES`, or a number or string out of range.
  */
 export function encodeClientFrame(messages: readonly ClientMessage[]): Uint8Array {
   return writeClientFrame(messages, allocateNew);
 }
 
-/** As `encodeClientFrame`, into memory that the caller gives. */
+/** Like `encodeClientFrame`, but into memory from `allocate`. */
 export function writeClientFrame(messages: readonly ClientMessage[], allocate: Allocate): Uint8Array {
   atMost(messages.length, MAX_SERVICE_MESSAGES);
   let capacity = 0;
@@ -89,13 +89,13 @@ function callToProto(message: CallMessage): proto.Call.$Properties {
 }
 
 /**
- * What a client has sent, in its order.
+ * Decodes a client's messages, in order.
  *
- * Takes ownership of `bytes`: nothing may write to them again. The payload of a write is a view of them, so it is to be
- * used at once (see `TransportHandlers.onCall`). Those of others may be kept: where one makes up less than three quarters
- * of the memory below `bytes`, it is a copy.
+ * Takes ownership of `bytes`, which must not be modified. A write's payload is a view and must be used immediately
+ * (see `TransportHandlers.onCall`). Other payloads may be retained: they are copied if they cover less than three
+ * quarters of the underlying buffer.
  *
- * @throws {ProtocolError} on what the protocol does not allow, or this build does not know.
+ * @throws {ProtocolError} on an invalid or unknown message.
  */
 export function decodeClientFrame(bytes: Uint8Array): ClientMessage[] {
   return decoding('a client frame', () => {
