@@ -1,6 +1,6 @@
-// What metrics cost: the same writes and reads with and without them, in turns. Once on one node whose disk and network are memory,
-// so that little else is measured, and once on three nodes over WebSockets, all in this process and all with metrics. Prints
-// the CPU time of one call. See README.md.
+// Measures the CPU time per call with and without metrics, in alternating rounds. Runs on one node with in-memory
+// storage and transport, which isolates the cost, and on three nodes over WebSockets, all in this process. See
+// README.md.
 import process from 'node:process';
 import { RaftHost } from '@lolraft/raft-core';
 import { OpenTelemetryMetrics } from '@lolraft/raft-metrics/opentelemetry';

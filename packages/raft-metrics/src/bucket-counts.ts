@@ -1,10 +1,10 @@
 import type { HistogramDefinition } from './definition/metric.js';
 import type { Distribution } from './recorder.js';
 
-/** One series of a histogram in buckets, as Prometheus has them. */
+/** One histogram series with Prometheus-style buckets. */
 export class BucketCounts implements Distribution {
   readonly #bounds: readonly number[];
-  /** Values in each bucket alone, and in the last one those above all bounds. */
+  /** Non-cumulative counts. The last bucket counts values above all bounds. */
   readonly #counts: number[];
   #sum = 0;
 
@@ -29,7 +29,7 @@ export class BucketCounts implements Distribution {
     return this.#sum;
   }
 
-  /** How many values were in each bucket alone, as they are by now; one more than there are bounds. */
+  /** A copy of the non-cumulative counts. There is one more count than bounds. */
   get counts(): readonly number[] {
     return [...this.#counts];
   }
@@ -38,13 +38,13 @@ export class BucketCounts implements Distribution {
     return this.#counts.reduce((sum, count) => sum + count, 0);
   }
 
-  /** How many values are at most each bound; the last one is `+Inf`. */
+  /** The cumulative count for each bound, ending with `+Inf`. */
   cumulative(): Generator<{ readonly le: number | '+Inf'; readonly count: number }> {
     return cumulative(this.#bounds, this.#counts);
   }
 }
 
-/** How many values are at most each bound, where so many were in each bucket alone; the last one is `+Inf`. */
+/** Converts per-bucket counts to the cumulative count for each bound, ending with `+Inf`. */
 export function* cumulative(
   bounds: readonly number[],
   counts: readonly number[],

@@ -5,7 +5,7 @@ import type { HistogramDefinition } from './definition/metric.js';
 import type { HistogramSeries, MetricFamily, MetricSource } from './family.js';
 import { HostMetrics } from './host-metrics.js';
 
-/** The metrics of one host with histograms in buckets: counted once, whoever shows them. Counts from the beginning on. */
+/** The metrics of one host, with bucketed histograms, counted from construction. Several exporters can share them. */
 export class CountedMetrics extends HostMetrics<BucketCounts> implements MetricSource {
   readonly metrics = ALL_METRICS;
 

@@ -7,15 +7,15 @@ interface Description {
   readonly labels: readonly string[];
 }
 
-/** What there is to know of a counter or gauge, of whatever build and app; `CounterDefinition` and `GaugeDefinition` are two. */
+/** Describes a counter or gauge of any build or app. `CounterDefinition` and `GaugeDefinition` satisfy it. */
 export interface ValueDescription extends Description {
   readonly type: 'counter' | 'gauge';
 }
 
-/** What there is to know of a histogram, of whatever build and app; `HistogramDefinition` is one. */
+/** Describes a histogram of any build or app. `HistogramDefinition` satisfies it. */
 export interface HistogramDescription extends Description {
   readonly type: 'histogram';
-  /** Upper bounds, inclusive and rising, without the last one, which is infinite. */
+  /** Inclusive upper bounds in ascending order, without the final `+Inf`. */
   readonly buckets: readonly number[];
 }
 
@@ -31,7 +31,7 @@ export interface ValueSeries {
 export interface HistogramSeries {
   readonly labels: Labels;
   readonly sum: number;
-  /** How many values were in each bucket alone; one more than there are bounds. */
+  /** Non-cumulative counts. There is one more count than bounds. */
   readonly counts: readonly number[];
 }
 
@@ -50,12 +50,12 @@ export interface HistogramFamily {
 /** A metric with all its series at one moment. */
 export type MetricFamily = ValueFamily | HistogramFamily;
 
-/** Somebody who has metrics: a host, or an app. Whatever shows metrics takes them from here. */
+/** Supplies exporters with the metrics of a host or an app. */
 export interface MetricSource {
-  /** All that there are, in the order in which they are shown. Never changes. */
+  /** All metrics, in export order. Never changes. */
   readonly metrics: readonly MetricDescription[];
-  /** As they are now. A metric without series may be left out. Counters are whole numbers from 0 to 2^53 - 1. */
+  /** The current values. A metric without series may be omitted. Counters are integers from 0 to 2^53 - 1. */
   read(): readonly MetricFamily[];
-  /** Begins the counts of a metric anew, for exporters that can be told to. Without it, they count on. */
+  /** Resets the counts of a metric, for exporters that support it. Without this method, a reset has no effect. */
   reset?(name: string): void;
 }

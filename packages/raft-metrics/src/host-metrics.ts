@@ -7,25 +7,25 @@ import { Samples } from './sample.js';
 import type { Labels } from './series.js';
 
 /**
- * The metrics of one host, whoever exports them: counts from its events, and looks at its state when asked. Groups that begin later
- * appear, and those that end disappear, with all their series.
+ * The metrics of one host, independent of the exporter. Counts the host's events, and reads its state at collection
+ * time. A group's series appear when it starts and disappear when it is stopped.
  */
 export class HostMetrics<D extends Distribution> implements Disposable {
   readonly #host: RaftHost;
   readonly #recorder: Recorder<D>;
 
-  /** @param distribution Makes what takes the values of one series of a histogram. */
+  /** @param distribution Creates the sink for one histogram series. */
   constructor(host: RaftHost, distribution: (metric: HistogramDefinition, labels: Labels) => D) {
     this.#host = host;
     this.#recorder = new Recorder(host, distribution);
   }
 
-  /** All counters and gauges as they are now. */
+  /** The current values of all counters and gauges. */
   collect(): Samples {
     const samples = new Samples();
     const groups = presentGroups(this.#host);
     if (groups.length === 0 && this.#host.groups.size > 0) {
-      // It is closed, and has nothing to tell any more.
+      // The host is closed, and has no series any more.
       this.#recorder.forget();
       return samples;
     }
@@ -41,12 +41,12 @@ export class HostMetrics<D extends Distribution> implements Disposable {
     return this.#recorder.distributions(metric);
   }
 
-  /** Begins the counts of a metric anew. */
+  /** Resets the counts of a metric. */
   reset(name: string): void {
     this.#recorder.reset(name);
   }
 
-  /** Listens no longer. */
+  /** Unsubscribes from the host's events. */
   [Symbol.dispose](): void {
     this.#recorder.stop();
   }

@@ -1,7 +1,7 @@
 import { ClosedError, type NodeId, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 
-/** The groups that run on a host, and those that have failed there and wait for somebody; not what is closed. */
+/** The running and the failed groups of a host, without closed ones. */
 export function presentGroups(host: RaftHost): RaftGroup[] {
   return [...host.groups.values()].filter(({ failure }) => !(failure instanceof ClosedError));
 }

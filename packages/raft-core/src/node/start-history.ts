@@ -11,15 +11,15 @@ import { decodeNotes, encodeNotes, isReadable, MAX_NOTES_BYTES } from '../model/
 import { decodeStoreNotes, encodeStoreNotes, type StoreNotes } from '../model/store-notes.js';
 import type { RaftStorage, StoredState } from '../ports/storage.js';
 
-/** Bytes of the notes that are kept for a full history. */
+/** The bytes of the notes that are reserved for a full history. */
 const HISTORY_BYTES = 512;
 
-/** One start of a host, and its place in the history of its store (rule 22). */
+/** One start of a host, and its entry in the start history of its store (rule 22). */
 export class RecordedStart {
   readonly incarnation: number;
   readonly #storage: RaftStorage;
   #former: StoreNotes;
-  /** Undefined if no durable history has the draw of this start. */
+  /** Undefined if this start's incarnation is not in a durable history. */
   #history: StartHistory | undefined;
 
   private constructor(storage: RaftStorage, { incarnation, history }: Start, former: StoreNotes) {
@@ -30,7 +30,7 @@ export class RecordedStart {
   }
 
   /**
-   * Draws the incarnation, and adds it to the history before any peer can meet it.
+   * Draws the incarnation, and adds it to the history before any peer can see it.
    * @throws {CorruptionError | UnknownEntryError | StorageFailedError}
    */
   static async record(storage: RaftStorage, stored: StoredState, random: () => number): Promise<RecordedStart> {
@@ -76,7 +76,7 @@ export class RecordedStart {
   }
 }
 
-/** Returns false if the storage keeps no notes, or has no room: a node must be able to start on a full disk. */
+/** Returns false if the storage keeps no notes or is full: a node must be able to start on a full disk. */
 async function writeHistory(storage: RaftStorage, history: StoreNotes): Promise<boolean> {
   if (storage.writeNotes === undefined) return false;
   try {
@@ -97,7 +97,7 @@ export async function trustStore(storage: RaftStorage, random: () => number): Pr
   const { groups, notes, opened } = await storage.load();
   const former = decodeStoreNotes(notes);
   const trusted = trustedHistory(former);
-  // The history begins here, so that it tells a copy from before the next start too.
+  // Record a start now, so that a copy made before the next real start is detected too.
   await storage.writeNotes(encodeStoreNotes({ ...former, ...(nextStart(opened, trusted, random).history ?? trusted) }));
   const refused = groups
     .filter((group) => isReadable(group.notes))

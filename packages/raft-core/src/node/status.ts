@@ -35,7 +35,7 @@ function replicationOf(progress: Progress, beats: Beats | undefined, now: number
   };
 }
 
-/** Of a host that takes none. */
+/** The snapshot status of a host without a snapshot store. */
 const NO_SNAPSHOTS: SnapshotStatus = { size: 0, activity: 'idle', received: 0, total: 0, failure: undefined };
 
 function roleOf(configuration: Configuration, id: NodeId): MemberRole {
@@ -78,7 +78,7 @@ function versionsOf(build: VersionRange | undefined): VersionRange | undefined {
   return build && { min: build.min, max: build.max };
 }
 
-/** What a group knows of itself beside its consensus. */
+/** The inputs to a group's status other than its consensus state. */
 export interface StatusSources {
   readonly group: GroupId;
   readonly clusterId: ClusterId;
@@ -90,7 +90,7 @@ export interface StatusSources {
   readonly settings: readonly ChangedSetting[];
   readonly failure: RaftError | undefined;
   readonly divergence?: DivergenceStatus | undefined;
-  /** What stands in for heartbeats while the group rests. */
+  /** The host-level beats, which replace heartbeats while the group rests. */
   readonly beatsOf: (peer: NodeId) => Beats | undefined;
   readonly now: number;
 }
@@ -103,7 +103,7 @@ function phiOf(
   return atRest ? beatsOf(leader)?.phi : phi.phi(now);
 }
 
-/** A group's state as people and programs ask for it. */
+/** Builds the public status of a group. */
 export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSources): NodeStatus {
   const { group, clusterId, appliedIndex, snapshot, peersUp, pending, diskFull, settings, failure, beatsOf, now } =
     sources;

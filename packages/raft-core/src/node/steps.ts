@@ -1,10 +1,10 @@
 import type { Steps } from '../ports/app.js';
 import type { Clock } from '../ports/clock.js';
 
-/** After so long in one go, the loop is left to others, and the work goes on in the next turn (milliseconds). */
+/** How long the app may run before the work yields to the event loop until the next turn. */
 export const SLICE_MS = 10;
 
-/** Does steps until there is a result or `end` has come, by the clock; one at least. Undefined: there is more to do. */
+/** Runs at least one step, until there is a result or the clock reaches `end`. Returns undefined if steps remain. */
 export function stepUntil<T>(steps: Steps<T>, clock: Clock, end: number): T | undefined {
   for (;;) {
     const step = steps.next();

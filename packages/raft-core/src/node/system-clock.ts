@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../ports/clock.js';
 
-/** A port as both platforms have it. Only Node's can be kept from holding the process open, and its types leave the handler out. */
+/** A `MessagePort` of Node or a browser. Only Node's has `ref` and `unref`, and its types omit `onmessage`. */
 interface Port {
   onmessage: (() => void) | null;
   ref?: () => void;
@@ -10,7 +10,7 @@ interface Port {
 /** Runs `callback` at the end of this turn of the event loop; the process stays alive until then. */
 type Defer = (callback: () => void) => void;
 
-/** Through a message to ourselves, which every platform has. */
+/** Defers through a `MessageChannel`, which every platform has. */
 function deferByMessage(): Defer {
   const queue: (() => void)[] = [];
   const channel = new MessageChannel();
@@ -28,9 +28,8 @@ function deferByMessage(): Defer {
 }
 
 /**
- * The clock of the machine, in Node and in browsers. Turns end with `setImmediate` where there is one: it comes right
- * after the input that is ready, and not, as a message does, after another round through the kernel. And promises that one callback has
- * settled go on before the next one.
+ * The system clock, for Node and browsers. `defer` uses `setImmediate` if available: it runs right after pending I/O,
+ * whereas a message needs another trip through the kernel. It also runs microtasks between callbacks.
  */
 class SystemClock implements Clock {
   readonly #defer = (globalThis as { setImmediate?: Defer }).setImmediate?.bind(globalThis) ?? deferByMessage();
@@ -44,7 +43,7 @@ class SystemClock implements Clock {
   }
 
   setTimer(delay: number, callback: () => void): Timer {
-    // A longer delay would overflow to an immediate call; the callback's owner sets it again when it comes too early.
+    // A longer delay would overflow and fire at once. The caller must set the timer again if it fires early.
     const handle = setTimeout(callback, Math.min(Math.max(0, Math.ceil(delay)), 0x7fff_ffff));
     return {
       cancel: (): void => {
@@ -60,7 +59,7 @@ class SystemClock implements Clock {
 
 let shared: Clock | undefined;
 
-/** The one clock of this process. What waits for it keeps the process alive; once nothing waits, nothing does. */
+/** The process-wide clock. It keeps the process alive only while a timer or deferred callback is pending. */
 export function systemClock(): Clock {
   shared ??= new SystemClock();
   return shared;

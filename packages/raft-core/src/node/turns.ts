@@ -2,7 +2,7 @@ import type { Clock, Timer } from '../ports/clock.js';
 import { Deadlines, type Timed } from './deadlines.js';
 import { SLICE_MS } from './steps.js';
 
-/** Somebody that wants to be called at the end of the turn, and by its deadline. */
+/** A component that the scheduler calls at the end of a turn, and at its deadline. */
 export interface Wakeable extends Timed {
   tick(): void;
   takeQueued(): void;
@@ -10,34 +10,34 @@ export interface Wakeable extends Timed {
 }
 
 /**
- * The turns of a host's event loop. Inputs step the groups as they come; at the end of the turn, what they caused leaves together, and
- * their apps work. Costs nothing for the groups that have nothing to do, however many there are.
+ * Schedules a host's work in turns of the event loop. Inputs step the groups immediately. At the end of the turn, the
+ * resulting messages and writes are flushed together, and then the apps run. Idle groups cost nothing.
  */
 export class Turns {
   readonly #clock: Clock;
   readonly #leave: () => void;
   readonly #deadlines = new Deadlines<Wakeable>();
-  /** Whose deadline may have come nearer since the timer was set. */
+  /** Groups whose deadline may have moved earlier since the timer was set. */
   readonly #retimed = new Set<Wakeable>();
   #awake = new Set<Wakeable>();
-  /** An empty one to take the place of `#awake` when its turn comes; undefined while that lasts. */
+  /** An empty set that replaces `#awake` in the next turn. Undefined during a turn. */
   #awakeNext: Set<Wakeable> | undefined;
-  /** Whose apps have work, the one that has waited longest first. */
+  /** Groups whose apps have work, longest waiting first. */
   readonly #atWork = new Set<Wakeable>();
   #isDue = false;
-  /** From the beginning of a turn until it has set the timer. */
+  /** True from the start of a turn until it has set the timer. */
   #isInTurn = false;
   #timer: Timer | undefined;
   #timerAt = Infinity;
   #closed = false;
 
-  /** @param leave Hands over what others wait for: messages, and writes to the disk. */
+  /** @param leave Flushes the pending messages and disk writes. */
   constructor(clock: Clock, leave: () => void) {
     this.#clock = clock;
     this.#leave = leave;
   }
 
-  /** From now on the group is called by its deadline. */
+  /** Starts tracking the group's deadline. */
   add(group: Wakeable): void {
     this.#deadlines.add(group);
   }
@@ -46,21 +46,21 @@ export class Turns {
     this.#deadlines.delete(group);
   }
 
-  /** The group has something to do at the end of the turn, or its deadline may have come nearer. */
+  /** Runs the group at the end of the turn, and rechecks its deadline. */
   wake(group: Wakeable): void {
     this.#awake.add(group);
     this.#retimed.add(group);
     this.ask();
   }
 
-  /** Its deadline may have come nearer. */
+  /** Call this if the group's deadline may have moved earlier. */
   retime(group: Wakeable): void {
     this.#retimed.add(group);
-    // The timer is set at the end of a turn, and nothing else may bring one about.
+    // The timer is set only at the end of a turn, so make sure that there is one.
     if (!this.#isInTurn) this.ask();
   }
 
-  /** There is something to do at the end of the turn. */
+  /** Schedules the end-of-turn work, unless it is already scheduled. */
   ask(): void {
     if (this.#isDue || this.#closed) return;
     this.#isDue = true;
@@ -72,8 +72,8 @@ export class Turns {
   }
 
   /**
-   * What others wait for. The own apps follow in a callback of their own: storages and transports begin their work behind some promises, and
-   * must not wait for an app with it.
+   * Takes queued calls, and flushes. The apps run in a separate callback, because storages and transports start their
+   * I/O a few microtasks later, and an app must not delay that.
    */
   #turn(): void {
     if (this.#closed) return;
@@ -88,7 +88,10 @@ export class Turns {
     this.#awakeNext = awake;
   }
 
-  /** Many busy apps must not keep heartbeats waiting: those that do not get their turn now are the first in the next one. */
+  /**
+   * Runs apps for one time slice, so that busy apps do not delay heartbeats. Those left over go first in the next
+   * turn.
+   */
   readonly #runApps = (): void => {
     if (this.#closed) return;
     const end = this.#clock.now() + SLICE_MS;
@@ -102,14 +105,14 @@ export class Turns {
     this.#arm();
   };
 
-  /** With what has come nearer since they were last looked at. */
+  /** The deadline heap, with all pending updates applied. */
   get #known(): Deadlines<Wakeable> {
     for (const group of this.#retimed) this.#deadlines.update(group);
     this.#retimed.clear();
     return this.#deadlines;
   }
 
-  /** One timer for all groups, at the earliest deadline. One that is set too early fires, looks, and is set again. */
+  /** Sets the one timer of all groups to the earliest deadline. If it fires too early, it is simply set again. */
   #arm(): void {
     const at = this.#known.next;
     if (at >= this.#timerAt || at === Infinity) return;
@@ -118,7 +121,7 @@ export class Turns {
     this.#timer = this.#clock.setTimer(at - this.#clock.now(), () => {
       this.#timer = undefined;
       this.#timerAt = Infinity;
-      // What arrived while the loop was blocked is delivered before any timeout is judged.
+      // Deliver input that arrived while the event loop was blocked before checking timeouts.
       this.#clock.defer(() => {
         if (this.#closed) return;
         this.#isInTurn = true;
@@ -129,7 +132,7 @@ export class Turns {
     });
   }
 
-  /** No turn comes any more. */
+  /** Stops scheduling. */
   close(): void {
     this.#closed = true;
     this.#timer?.cancel();

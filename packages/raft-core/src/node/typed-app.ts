@@ -12,19 +12,19 @@ import type { AccessRole } from '../model/access.js';
 import { encodeError, readAnswer } from './app-answers.js';
 import type { AppCodec } from './codec.js';
 
-/** Where a command stands in the log; equal on every replica. */
+/** A command's index, term and log time, which are the same on every replica. */
 export type CommandContext = Omit<AppliedCommand, 'payload'>;
 
 export interface TypedCommand<C> extends CommandContext {
   readonly command: C;
 }
 
-/** A state machine over values instead of bytes; the promises of `RaftApp` hold. */
+/** A state machine over values instead of bytes. The contract of `RaftApp` applies. */
 export interface TypedApp<C, R, Q = C, A = R> {
   /**
-   * An `AppError` that it throws goes to the writer of the command, with its `outcome`; the state is what `apply` has left.
-   * An answer that has no encoding becomes an `AppError` with the outcome `unknown`.
-   * Anything else that it throws stops the group on this node.
+   * A thrown `AppError` goes to the command's writer with its `outcome`, and the state is not rolled back. A response
+   * that cannot be encoded becomes an `AppError` with the outcome `unknown`. Any other error stops the group on this
+   * node.
    */
   apply(command: C, context: CommandContext): R;
   query(query: Q): MaybePromise<A>;
@@ -87,12 +87,12 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
   };
 }
 
-/** `apply` has run, so the command must not be taken for one without effect. */
+/** `apply` has run, so the error must not claim that the command had no effect. */
 const HAS_RUN = { outcome: 'unknown' } as const;
 
 /**
- * The answer of one command. The command is applied by then: an answer that nobody can be given is no reason to stop, and would be
- * one again at each start. The text is the same on every replica, so it does not quote the engine.
+ * Applies one command and encodes its response. An invalid response becomes an error for the caller: stopping the
+ * group would repeat at every start. The text must be the same on every replica, so it does not quote the JS engine.
  */
 function answerOf<R>(apply: () => R, codec: Pick<AppCodec<unknown, R>, 'response'>): Uint8Array {
   let answer: R;
@@ -103,7 +103,7 @@ function answerOf<R>(apply: () => R, codec: Pick<AppCodec<unknown, R>, 'response
     throw error;
   }
   if (isPromise(answer)) {
-    // Nobody else waits for it; unheard, its failure would end the process.
+    // An unhandled rejection would end the process.
     answer.then(undefined, () => undefined);
     return encodeError(
       new AppError('ASYNC_APPLY', 'apply gave a promise: it has to change the state at once', HAS_RUN),
@@ -122,11 +122,11 @@ function isPromise(value: unknown): value is PromiseLike<unknown> {
   return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
 }
 
-/** What the node has to have at once. */
+/** The methods that must not be async. */
 const SYNCHRONOUS = ['apply', 'validate', 'snapshot', 'fold', 'wantsSnapshot', 'roleOfCommand'] as const;
 
 /**
- * What the compiler sees in TypeScript: that an app has the methods it needs, and none that is asynchronous and must not be.
+ * Checks for JavaScript users that an app has the required methods, and that its synchronous methods are not async.
  * @throws {InvalidArgumentError}
  */
 export function checkAppMethods(app: object, needed: readonly string[] = ['apply', 'query', 'install']): void {
@@ -146,7 +146,7 @@ function article(kind: string): string {
   return `${/^[AEIOU]/.test(kind) ? 'an' : 'a'} ${kind}`;
 }
 
-/** What the app does not have, its wrapper must not have either: the node looks. */
+/** The wrapper must have only the optional members that the app has, because the node checks for their presence. */
 function optionalParts<C, R, Q, A>(
   app: TypedApp<C, R, Q, A>,
   decode: (command: AppliedCommand) => TypedCommand<C>,

@@ -1,6 +1,6 @@
 import type { Clock } from '../ports/clock.js';
 
-/** Waits so many milliseconds, or until the signal fires; resolves in either case, and leaves nothing behind. */
+/** Resolves after the delay or when the signal aborts. Never rejects, and leaves no timer or listener behind. */
 export function waitFor(clock: Clock, milliseconds: number, signal?: AbortSignal): Promise<void> {
   if (signal?.aborted === true) return Promise.resolve();
   return new Promise((resolve) => {

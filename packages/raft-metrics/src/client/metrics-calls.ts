@@ -5,16 +5,16 @@ import { METRICS_SERVICE } from '../protocol/service.js';
 
 /** Where a call goes, and how long it may take: as in `ServiceCallOptions` of raft-client. */
 export interface MetricsCallOptions {
-  /** Address of the node that is asked. */
+  /** The address of the node to call. */
   readonly node?: string;
-  /** Where no node is named: whoever leads, by default; otherwise any node. */
+  /** Without `node`: true (default) calls the leader, and false any node. */
   readonly leader?: boolean;
   readonly signal?: AbortSignal;
-  /** Milliseconds; of a stream, for the whole of it. */
+  /** Milliseconds. For a stream, it covers the entire stream. */
   readonly timeout?: number;
 }
 
-/** What can call services of a cluster: a `RaftClient`. */
+/** The part of `RaftClient` that calls services. */
 export interface ServiceCaller {
   call(
     service: string,
@@ -33,7 +33,7 @@ export interface ServiceCaller {
 export interface ReadMetricsOptions extends MetricsCallOptions {
   /** Metrics whose name begins with one of these; by default all. At most 64. */
   readonly prefixes?: readonly string[];
-  /** Series of these groups, and those that are of no group; by default all. At most 64. */
+  /** Selects the series of these groups, and series without a group. Default: all. At most 64. */
   readonly groups?: readonly string[];
 }
 
@@ -44,11 +44,11 @@ export interface WatchMetricsOptions extends ReadMetricsOptions {
 
 function split({ prefixes = [], groups = [], ...call }: ReadMetricsOptions) {
   const filter: proto.Filter.$Properties = { prefixes: [...prefixes], groups: [...groups] };
-  // To look twice does no harm.
+  // Reading metrics is safe to retry.
   return { filter, call: { ...call, idempotent: true } };
 }
 
-/** The metrics of one node, as they are now. @throws {RaftError} `METHOD_NOT_FOUND` where the node has no such service. */
+/** The current metrics of one node. @throws {RaftError} `METHOD_NOT_FOUND` if the node lacks the metrics service. */
 export async function readMetrics(client: ServiceCaller, options: ReadMetricsOptions = {}): Promise<MetricsSample> {
   const { filter, call } = split(options);
   const answer = await client.call(METRICS_SERVICE, 'Read', encodeMessage(proto.ReadRequest, { filter }), call);
@@ -56,8 +56,8 @@ export async function readMetrics(client: ServiceCaller, options: ReadMetricsOpt
 }
 
 /**
- * The metrics of one node, at once and then after each interval. The next sample is made when it is asked for: whoever takes longer than
- * an interval gets fewer, and each is new. Stays with its node, and ends with an error where that goes.
+ * Streams the metrics of one node, at once and then after each interval. Samples are taken on demand, so a slow reader
+ * gets fewer samples instead of stale ones. The stream stays with its node, and fails if that node goes away.
  * @throws {RaftError} from the iteration.
  */
 export async function* watchMetrics(

@@ -1,13 +1,13 @@
-/** Seconds. A disk of any kind, from memory to one that hangs. */
+/** Disk write latency, from in-memory storage to a hanging disk. */
 export const DISK_SECONDS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
 
-/** Seconds. What a caller waits for: within a rack, between continents, through an election. */
+/** Call latency, from within a rack to across continents or during an election. */
 export const CALL_SECONDS = [0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
-/** Seconds. The work of an app on one batch, which holds the event loop where it is synchronous. */
+/** The time to apply one batch. A synchronous app blocks the event loop that long. */
 export const APPLY_SECONDS = [0.00005, 0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.5, 1];
 
-/** Seconds. Whole states. */
+/** The time to take or install a snapshot. */
 export const SNAPSHOT_SECONDS = [0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60, 300, 900];
 
 /** Entries of a batch. */

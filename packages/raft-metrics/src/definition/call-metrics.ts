@@ -3,7 +3,7 @@ import { counter, gauge, histogram } from './metric.js';
 
 const labels = ['group'] as const;
 
-/** What callers ask of a group on this node, and how it ends. */
+/** The reads and writes of a group on this node, and their results. */
 export const CALL_METRICS = {
   proposals: counter({
     name: 'lol_raft_proposals_total',

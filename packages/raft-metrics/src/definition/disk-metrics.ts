@@ -1,7 +1,7 @@
 import { APPLY_SECONDS, BATCH_BYTES, BATCH_ENTRIES, DISK_SECONDS } from './buckets.js';
 import { counter, gauge, histogram } from './metric.js';
 
-/** The storage, which all groups of a host share, and the app, which each has for itself. */
+/** Metrics of the storage, which all groups of a host share, and of each group's app. */
 export const DISK_METRICS = {
   diskWriteDuration: histogram({
     name: 'lol_raft_disk_write_duration_seconds',

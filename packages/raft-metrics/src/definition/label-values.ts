@@ -2,7 +2,7 @@ import type { HostEvents, MemberRole, Outcome, PeerStatus, ReadLevel, Role, Snap
 
 type Replication = NonNullable<PeerStatus['replication']>;
 
-/** The compiler sees to it that none is missing. */
+/** Lists the members of a union type. The compiler checks that none is missing. */
 const all = <T extends string>(values: Readonly<Record<T, true>>): readonly T[] => Object.keys(values) as T[];
 
 export const ROLES = all<Role>({ follower: true, preCandidate: true, candidate: true, leader: true });

@@ -1,4 +1,7 @@
-/** Labels that a metric may have, in the order of `MetricDefinition.labels`. Each takes few values: see `docs/metrics.md`. */
+/**
+ * The possible labels, in the order used in `MetricDefinition.labels`. All have low cardinality: see
+ * `docs/metrics.md`.
+ */
 export type LabelName =
   | 'group'
   | 'peer'
@@ -12,14 +15,14 @@ export type LabelName =
   | 'node'
   | 'cluster';
 
-/** Of the values; `seconds` and `bytes` are also the end of the name. Others are counts of something. */
+/** The unit of a metric's values. `seconds` and `bytes` are also suffixes of the name. The others are counts. */
 export type Unit = 'seconds' | 'bytes' | 'entries' | 'messages' | undefined;
 
 interface Definition {
-  /** As Prometheus knows it, and as the dashboards and rules call it. */
+  /** The Prometheus name, which the dashboards and alert rules use. */
   readonly name: string;
   readonly unit: Unit;
-  /** One sentence for people. */
+  /** A short description. */
   readonly help: string;
   readonly labels: readonly LabelName[];
 }
@@ -29,15 +32,15 @@ export interface CounterDefinition extends Definition {
   readonly type: 'counter';
 }
 
-/** How something stands at the moment of asking. */
+/** A current value, read at collection time. */
 export interface GaugeDefinition extends Definition {
   readonly type: 'gauge';
 }
 
-/** How large, or how long, something was each time. */
+/** A distribution of sizes or durations. */
 export interface HistogramDefinition extends Definition {
   readonly type: 'histogram';
-  /** Upper bounds, inclusive and rising, without the last one, which is infinite. */
+  /** Inclusive upper bounds in ascending order, without the final `+Inf`. */
   readonly buckets: readonly number[];
 }
 

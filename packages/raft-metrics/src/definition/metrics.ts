@@ -6,7 +6,7 @@ import type { MetricDefinition } from './metric.js';
 import { PEER_METRICS } from './peer-metrics.js';
 import { SNAPSHOT_METRICS } from './snapshot-metrics.js';
 
-/** Every metric there is: what is exported, documented and asked for by dashboards all comes from here. */
+/** All metrics: the single source for the exporters, the docs and the dashboards. */
 export const METRICS = {
   ...HOST_METRICS,
   ...GROUP_METRICS,

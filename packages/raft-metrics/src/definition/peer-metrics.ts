@@ -3,7 +3,7 @@ import { counter, gauge } from './metric.js';
 const ofGroup = ['group', 'peer'] as const;
 const labels = ['peer'] as const;
 
-/** The other members: what a leader knows of how they follow, and what the transport knows of the connection with each. */
+/** Metrics per peer: the replication progress that the leader sees, and the state of the connection. */
 export const PEER_METRICS = {
   replicationState: gauge({
     name: 'lol_raft_peer_replication_state',

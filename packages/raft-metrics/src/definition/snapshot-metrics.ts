@@ -3,7 +3,7 @@ import { counter, gauge, histogram } from './metric.js';
 
 const labels = ['group'] as const;
 
-/** Snapshots that this node takes, gets and gives. */
+/** Snapshots that this node takes, fetches and serves. */
 export const SNAPSHOT_METRICS = {
   snapshotIndex: gauge({
     name: 'lol_raft_snapshot_index',

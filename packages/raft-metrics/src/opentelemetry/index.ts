@@ -12,13 +12,13 @@ export { nameOf, unitOf } from './names.js';
 export interface OpenTelemetryOptions {
   /** From the application's own provider. */
   readonly meter: Meter;
-  /** Added to every value: tells hosts of one process apart, which share the meter's instruments. */
+  /** Added to every value. Distinguishes hosts in one process, which share the meter's instruments. */
   readonly attributes?: Labels;
 }
 
 /**
- * The metrics of one host through a meter of OpenTelemetry, from `attach` until `detach`. Counters and gauges are observed when the
- * application's reader collects; durations and sizes are recorded as they happen.
+ * Exports the metrics of one host through an OpenTelemetry meter, from `attach` until `detach`. Counters and gauges
+ * are observed when the application's reader collects. Durations and sizes are recorded as they occur.
  */
 export class OpenTelemetryMetrics implements Disposable {
   readonly #meter: Meter;
@@ -41,7 +41,7 @@ export class OpenTelemetryMetrics implements Disposable {
     meter.addBatchObservableCallback(this.#observe, [...this.#observables.keys()]);
   }
 
-  /** Counts from now on. The host need not know: it may be closed first, and then has nothing to observe. */
+  /** Starts counting. The host may be closed before `detach`, and then has no values to observe. */
   static attach(host: RaftHost, { meter, attributes = {} }: OpenTelemetryOptions): OpenTelemetryMetrics {
     return new OpenTelemetryMetrics(host, meter, attributes);
   }
@@ -71,7 +71,7 @@ export class OpenTelemetryMetrics implements Disposable {
     return { observe: (value) => histogram?.record(value, attributes) };
   }
 
-  /** Observes and records no longer. The application's reader may go on to tell what was recorded. Idempotent. */
+  /** Stops observing and recording. The application's reader may keep exporting earlier values. Idempotent. */
   detach(): void {
     this.#metrics[Symbol.dispose]();
     this.#meter.removeBatchObservableCallback(this.#observe, [...this.#observables.keys()]);

@@ -2,24 +2,24 @@ import type { Metric } from 'prom-client';
 import type { MetricDescription } from '../family.js';
 import type { Labels } from '../series.js';
 
-/** One line of what is scraped. */
+/** One line of a scrape. */
 export interface ScrapedValue {
   readonly labels: Labels | Readonly<Record<string, string | number>>;
   readonly value: number;
-  /** Where it is not the metric's own: `_bucket`, `_sum`, `_count`. */
+  /** Set if the line's name has a suffix: `_bucket`, `_sum` or `_count`. */
   readonly metricName?: string;
 }
 
 /**
- * What a registry of prom-client asks of a metric, and no more. Its own classes keep values that somebody has set; here they are
- * made when they are asked for, and a histogram costs no hash of labels for each value.
+ * The minimal metric that a prom-client registry accepts. Unlike prom-client's own classes, it computes its values at
+ * scrape time, and a histogram does not hash its labels for each observation.
  */
 export class CollectedMetric {
-  /** Written by a registry: it takes `_total` away from counters where it speaks OpenMetrics. */
+  /** Mutable, because an OpenMetrics registry strips `_total` from the names of counters. */
   name: string;
   readonly help: string;
   readonly type: MetricDescription['type'];
-  /** Of processes in a cluster of Node's: what a registry that joins theirs does with the same series. */
+  /** How an `AggregatorRegistry` combines the same series from several workers of Node's `cluster` module. */
   readonly aggregator = 'sum';
   readonly #values: () => readonly ScrapedValue[];
   readonly #reset: () => void;
@@ -37,12 +37,12 @@ export class CollectedMetric {
     return { name, help, type, aggregator, values: this.#values() };
   }
 
-  /** Counters and histograms begin anew; a gauge is what it is. */
+  /** Resets a counter or histogram. Has no effect on a gauge. */
   reset(): void {
     this.#reset();
   }
 
-  /** As the registry's types want it: they name classes, and its code asks for `name`, `type`, `get` and `reset`. */
+  /** A cast for the registry, whose types require its own classes. It only uses `name`, `type`, `get` and `reset`. */
   get forRegistry(): Metric {
     return this as unknown as Metric;
   }

@@ -5,7 +5,7 @@ import { CountedMetrics } from '../counted-metrics.js';
 import type { HistogramFamily, MetricDescription, MetricFamily, MetricSource } from '../family.js';
 import { CollectedMetric, type ScrapedValue } from './collected-metric.js';
 
-/** Of either content type. */
+/** A Prometheus or OpenMetrics registry. */
 type AnyRegistry = Pick<Registry, 'registerMetric' | 'removeSingleMetric' | 'getSingleMetric'>;
 
 export interface PrometheusOptions {
@@ -17,10 +17,10 @@ export interface PrometheusOptions {
 export class PrometheusMetrics implements Disposable {
   readonly #registry: AnyRegistry;
   readonly #source: MetricSource;
-  /** Counts that were made here; whoever made others ends them. */
+  /** Set if this instance created the source, and must dispose of it. */
   readonly #own: CountedMetrics | undefined;
   readonly #registered = new Map<string, CollectedMetric>();
-  /** Of one scrape, by name: a registry asks for all its metrics in one go. */
+  /** The values of one scrape, by name. A registry requests all its metrics synchronously. */
   #families: ReadonlyMap<string, MetricFamily> | undefined;
 
   private constructor(source: RaftHost | MetricSource, registry: AnyRegistry) {
@@ -34,9 +34,9 @@ export class PrometheusMetrics implements Disposable {
   }
 
   /**
-   * Registers every metric. The host need not know: it may be closed first, and then has no series.
-   * @param source a host, which is counted from now on; or metrics that others show too, which go on when these are detached.
-   * @throws {Error} where the registry has a metric of one of these names already; nothing is registered then.
+   * Registers every metric. The host may be closed before `detach`, and then has no series.
+   * @param source a host to count from now on, or a shared source, which keeps counting after `detach`.
+   * @throws {Error} if the registry already has one of the names. Nothing is registered then.
    */
   static attach(source: RaftHost | MetricSource, { registry }: PrometheusOptions): PrometheusMetrics {
     const attached = new PrometheusMetrics(source, registry);
@@ -73,7 +73,7 @@ export class PrometheusMetrics implements Disposable {
     return this.#families;
   }
 
-  /** Takes the metrics out of the registry, and listens no longer. Idempotent. */
+  /** Unregisters the metrics, and stops counting unless the source is shared. Idempotent. */
   detach(): void {
     this.#own?.[Symbol.dispose]();
     for (const [name, { forRegistry }] of this.#registered)

@@ -4,17 +4,17 @@ import { proto } from './generated.js';
 
 const TYPES = { counter: proto.Type.COUNTER, gauge: proto.Type.GAUGE, histogram: proto.Type.HISTOGRAM } as const;
 
-/** One sample as a node tells it. */
+/** One sample to encode. */
 export interface Told {
   readonly node: string;
-  /** Milliseconds; a fraction is left out. */
+  /** Milliseconds, rounded down when encoded. */
   readonly elapsed: number;
-  /** Undefined where the reader has it. */
+  /** Undefined if the reader already has it. */
   readonly catalogue: readonly MetricDescription[] | undefined;
   readonly families: readonly MetricFamily[];
 }
 
-/** @throws {InvalidArgumentError} on a counter that is no whole number. */
+/** @throws {InvalidArgumentError} if a counter is not an integer. */
 export function encodeSample({ node, elapsed, catalogue, families }: Told): Uint8Array {
   return encodeMessage(proto.Sample, {
     node,

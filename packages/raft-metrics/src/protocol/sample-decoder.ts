@@ -11,24 +11,24 @@ import type {
 import type { Labels } from '../series.js';
 import { proto } from './generated.js';
 
-/** What a node said of its metrics at one moment. */
+/** A node's metrics at one moment. */
 export interface MetricsSample {
   /** Id of the node. */
   readonly node: string;
-  /** Milliseconds for which it has counted, by a clock that nobody sets; less than before where it was started again. */
+  /** Monotonic milliseconds since the node began counting. A lower value than before means that it has restarted. */
   readonly elapsed: number;
-  /** All metrics that were asked for, whether or not they have a series by now. */
+  /** All requested metrics, including those without a series yet. */
   readonly catalogue: readonly MetricDescription[];
-  /** Those that have a series, in the order of the catalogue. */
+  /** The metrics that have a series, in catalogue order. */
   readonly families: readonly MetricFamily[];
 }
 
-/** Reads the samples of one answer or stream, of which the first has the catalogue for all. */
+/** Decodes the samples of one response or stream. The first sample carries the catalogue. */
 export class SampleDecoder {
   #catalogue: ReadonlyMap<string, MetricDescription | 'unknown'> | undefined;
   #known: readonly MetricDescription[] = [];
 
-  /** @throws {ProtocolError} on what is no sample, or does not fit its catalogue. */
+  /** @throws {ProtocolError} if the bytes are not a sample, or do not match the catalogue. */
   decode(bytes: Uint8Array): MetricsSample {
     const { node, elapsed, catalogue, families } = decodeMessage('a sample of metrics', proto.Sample, bytes);
     if (this.#catalogue === undefined || catalogue.length > 0) this.#learn(catalogue);
@@ -36,7 +36,7 @@ export class SampleDecoder {
     for (const { name, series } of families) {
       const metric = this.#catalogue?.get(name ?? '');
       if (metric === undefined) throw new ProtocolError(`metric ${String(name)} is not in the catalogue`);
-      // Of a type that this build does not know, it can make nothing.
+      // Skip metric types that this build does not know.
       if (metric !== 'unknown') decoded.push(familyOf(metric, series ?? []));
     }
     return { node, elapsed, catalogue: this.#known, families: decoded };
