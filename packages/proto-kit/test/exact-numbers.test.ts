@@ -19,7 +19,7 @@ describe('exact 64-bit numbers', () => {
       }
   });
 
-  it('are refused if they are cut, or have more bits', () => {
+  it('are rejected if truncated or longer than 64 bits', () => {
     for (const bytes of [[], [0x80], [...Array<number>(9).fill(0xff), 2], Array<number>(11).fill(0x80)])
       expect(() => new WireReader(Uint8Array.from(bytes)).exactInt64()).to.throw(ProtocolError);
     for (const value of [2n ** 64n, -(2n ** 63n) - 1n]) expect(() => readerOf(value)).to.throw(InvalidArgumentError);

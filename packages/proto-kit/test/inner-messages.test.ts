@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import protobuf from 'protobufjs/minimal.js';
 import { WireWriter } from '../src/wire-writer.js';
 
-/** So many bytes, the beginning or the end of an inner message, or that one is taken back. */
+/** Write this many bytes, or begin, end or discard a nested message. */
 type Step = number | 'fork' | 'ldelim' | 'reset';
 
 function written(writer: protobuf.Writer, steps: readonly Step[]): string {
@@ -24,15 +24,15 @@ function expectAsProtobufjs(steps: readonly Step[], capacity: number): void {
   expect(written(new WireWriter(capacity), steps)).to.equal(written(new protobuf.Writer(), steps));
 }
 
-describe('inner messages', () => {
+describe('nested messages', () => {
   const nested = (bytes: number): Step[] => ['fork', 1, 'fork', bytes, 'ldelim', 'ldelim'];
 
-  it('have the shortest length before them, whether the one before was longer or shorter', () => {
+  it('get the shortest length prefix, whatever the size of the previous message', () => {
     const sizes = [0, 123, 126, 127, 300, 300, 5, 16_381, 16_382, 0, 20_000, 200];
     for (const capacity of [1, 100_000]) expectAsProtobufjs(sizes.flatMap(nested), capacity);
   });
 
-  it('are taken back with all the room for their length', () => {
+  it('are discarded together with their reserved length prefix', () => {
     expectAsProtobufjs([...nested(300), 'fork', 3, 'reset', 2], 1_000);
   });
 
@@ -42,7 +42,7 @@ describe('inner messages', () => {
     fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), fc.nat(300), expectAsProtobufjs));
   });
 
-  it('do not double the memory behind a long value', () => {
+  it('do not double the buffer after a long value', () => {
     const writer = new WireWriter(16);
     writer.fork().bytes(new Uint8Array(100_000)).uint32(1).ldelim();
     expect(writer.buf.length).to.be.below(101_000);

@@ -34,12 +34,12 @@ const NUMBERS: MessageType<Numbers, Numbers & { empty: number }> = {
 };
 
 describe('messages', () => {
-  it('come back as they were', () => {
+  it('round-trip', () => {
     const values = [0, 1, 2 ** 40, Number.MAX_SAFE_INTEGER];
     const bytes = encodeMessage(NUMBERS, { values });
     expect(Object.getPrototypeOf(bytes)).to.equal(Uint8Array.prototype);
     expect(decodeMessage('numbers', NUMBERS, bytes)).to.deep.equal({ values, empty: 0 });
-    // A Buffer is no reason to hand out views that only look like copies.
+    // A Buffer as input must not turn copies into views.
     expect(decodeMessage('numbers', NUMBERS, Buffer.from(bytes))).to.deep.equal({ values, empty: 0 });
   });
 
@@ -47,7 +47,7 @@ describe('messages', () => {
     expect(() => encodeMessage(NUMBERS, { values: [1, -1] })).to.throw(InvalidArgumentError, '-1');
   });
 
-  it('are lent for as long as they are used, whatever is encoded meanwhile', () => {
+  it('keep lent bytes valid during nested encoding', () => {
     const encode = (value: number) => (writer: protobuf.Writer) => void writer.uint32(value);
     let kept = new Uint8Array();
     const copy = lendEncoded(encode(7), (bytes) => {
@@ -64,14 +64,14 @@ describe('messages', () => {
     expect(lendEncoded(encode(2), (bytes) => bytes[0])).to.equal(2);
   });
 
-  it('say what is wrong with their bytes', () => {
+  it('report why their bytes are invalid', () => {
     expect(() => decodeMessage('numbers', NUMBERS, Uint8Array.of(10, 5, 1))).to.throw(
       ProtocolError,
       /^numbers cannot be read: /,
     );
   });
 
-  it('have no more fields than they may, however small those are', () => {
+  it('are rejected above the field limit, however small the fields', () => {
     const empty = (count: number): Uint8Array => new Uint8Array(2 * count).map((_, at) => (at % 2 === 0 ? 18 : 0));
     expect(decodeMessage('numbers', NUMBERS, empty(1000)).empty).to.equal(1000);
     expect(() => decodeMessage('numbers', NUMBERS, empty(1_000_001))).to.throw(ProtocolError, '1000000 fields');
@@ -81,7 +81,7 @@ describe('messages', () => {
     );
   });
 
-  it('may have fields that nobody knows, unless the reader minds', () => {
+  it('may have unknown fields unless the reader is strict', () => {
     const later = Uint8Array.of(10, 1, 7, 24, 1);
     expect(decodeMessage('numbers', NUMBERS, later).values).to.deep.equal([7]);
     expect(() => decodeWith('numbers', later, { strict: true }, (reader) => NUMBERS.decode(reader))).to.throw(

@@ -11,7 +11,7 @@ const uint53 = fc.oneof(
   fc.maxSafeNat(),
 );
 
-/** Base 128, by the book. */
+/** A reference varint encoder. */
 function varint(value: bigint | number): number[] {
   const bytes: number[] = [];
   let rest = BigInt(value);
@@ -28,21 +28,21 @@ const write = (value: unknown): Uint8Array => {
 const read = (bytes: Iterable<number>): number => new WireReader(Uint8Array.from(bytes)).uint64();
 
 describe('64-bit integers', () => {
-  it('are numbers that come back as they were', () => {
+  it('round-trip as numbers', () => {
     fc.assert(
       fc.property(uint53, (value) => void expect(read(write(value))).to.equal(value)),
       { numRuns: 2000 },
     );
   });
 
-  it('are written as protobuf says', () => {
+  it('are encoded according to the protobuf specification', () => {
     fc.assert(
       fc.property(uint53, (value) => void expect([...write(value)]).to.deep.equal(varint(value))),
       { numRuns: 1000 },
     );
   });
 
-  it('are read whatever protobuf writes, unless they do not fit', () => {
+  it('are decoded from any valid encoding, unless out of range', () => {
     const bits = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
     const edges = fc.constantFrom(
       2n ** 53n - 1n,
@@ -70,7 +70,7 @@ describe('64-bit integers', () => {
     );
   });
 
-  it('are never written from anything but a safe, whole number from 0 on', () => {
+  it('are encoded only from non-negative safe integers', () => {
     const bad = fc.oneof(
       fc.double().filter((n) => !Number.isSafeInteger(n) || n < 0),
       fc.integer({ max: -1 }),
@@ -79,13 +79,13 @@ describe('64-bit integers', () => {
     fc.assert(fc.property(bad, (value) => void expect(() => write(value)).to.throw(InvalidArgumentError)));
   });
 
-  it('end within the message that they are in', () => {
+  it('are not read past the end of their message', () => {
     const reader = new WireReader(Uint8Array.of(0x80, 0x80, 0x01));
     (reader as unknown as { len: number }).len = 2;
     expect(() => reader.uint64()).to.throw(ProtocolError, /early/);
   });
 
-  it('leave protobufjs as it is for everybody else in the process', () => {
+  it('do not modify protobufjs globally', () => {
     const bytes = protobuf.Writer.create().uint64(7).finish();
     expect(typeof protobuf.Reader.create(bytes).uint64()).to.equal('object');
   });
@@ -104,7 +104,7 @@ describe('64-bit integers with a sign', () => {
     fc.constantFrom(-1, -(2 ** 28), -(2 ** 32), Number.MIN_SAFE_INTEGER),
   );
 
-  it('are written as protobuf says, and come back as they were', () => {
+  it('are encoded according to the protobuf specification, and round-trip', () => {
     fc.assert(
       fc.property(int54, (value) => {
         const bytes = writeSigned(value);
@@ -115,7 +115,7 @@ describe('64-bit integers with a sign', () => {
     );
   });
 
-  it('are read whatever protobuf writes, unless they do not fit', () => {
+  it('are decoded from any valid encoding, unless out of range', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
         const bytes = varint(BigInt.asUintN(64, value));
@@ -128,20 +128,20 @@ describe('64-bit integers with a sign', () => {
     expect(() => readSigned([0x80, 0x80])).to.throw(ProtocolError, /early/);
   });
 
-  it('are never written from anything but a safe, whole number', () => {
+  it('are encoded only from safe integers', () => {
     for (const value of [0.5, NaN, Infinity, 2 ** 53, -(2 ** 53), 5n, '5', null])
       expect(() => writeSigned(value)).to.throw(InvalidArgumentError);
   });
 });
 
 describe('32-bit integers', () => {
-  it('are never written from anything but a whole number that fits', () => {
+  it('are encoded only from integers in range', () => {
     for (const value of [-1, 0.5, NaN, Infinity, 2 ** 32])
       expect(() => new WireWriter(10).uint32(value)).to.throw(InvalidArgumentError);
     expect([...new WireWriter(10).uint32(2 ** 32 - 1).finish()]).to.deep.equal(varint(2 ** 32 - 1));
   });
 
-  it('are read up to 2^32 - 1, and refused instead of cut above', () => {
+  it('are rejected above 2^32 - 1 instead of truncated', () => {
     const read32 = (value: bigint): number => new WireReader(Uint8Array.from(varint(value))).uint32();
     expect(read32(2n ** 32n - 1n)).to.equal(2 ** 32 - 1);
     for (const value of [2n ** 32n, 2n ** 32n + 5n, 2n ** 64n - 1n])

@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { WireReader, WireWriter } from '../src/index.js';
 
-describe('a text behind another one', () => {
-  it('is read as it was written, however alike they are', () => {
+describe('a string that follows another', () => {
+  it('is decoded correctly, however similar the two are', () => {
     const long = 'x'.repeat(128);
     const texts = ['', 'main', 'main', 'mail', 'mai', '', 'Ã©', 'é', 'é', long, long, 'main'];
     const writer = new WireWriter(16);
@@ -19,7 +19,7 @@ describe('a text behind another one', () => {
     expect(() => reader.stringVerify()).to.throw(ProtocolError);
   });
 
-  it('is refused if it goes on behind the end of its message', () => {
+  it('is rejected if it extends past the end of its message', () => {
     const reader = Object.assign(new WireReader(Uint8Array.of(1, 97, 1, 97)), { len: 3 });
     expect(reader.stringVerify()).to.equal('a');
     expect(() => reader.stringVerify()).to.throw(RangeError);

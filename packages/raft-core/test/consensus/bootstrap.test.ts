@@ -8,7 +8,7 @@ import type { MemberChange } from '../../src/model/membership.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
 import { command, Net, storeOf, voters, type Wire } from '../support/net.js';
 
-/** Electing takes no longer than this, whoever has to be waited for. */
+/** Enough for an election, including the wait for absent members. */
 const LONG = 60_000;
 
 function cluster(...ids: string[]): Net {
@@ -19,7 +19,7 @@ function cluster(...ids: string[]): Net {
   return net;
 }
 
-/** The directory of a stopped node is gone; its usual command starts it again. */
+/** Wipes the directories of stopped nodes and restarts them with their usual command. */
 function lose(net: Net, ...ids: string[]): void {
   for (const id of ids) net.wipe(id);
   for (const id of ids) net.restart(id);
@@ -82,7 +82,7 @@ const codesOf = (net: Net, id: string): string[] =>
     .map(({ error }) => error.code);
 
 describe('a bootstrap record that the host has stored (rule 21)', () => {
-  it('waits for no absent member, and binds it all the same', () => {
+  it('binds an absent member without waiting for it', () => {
     const net = new Net(['a', 'b', 'c'], { configuration: recordOf('a', 'b', 'c') });
     net.crash('c');
     net.advance(2_000);
@@ -138,7 +138,7 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
   });
 
   for (const met of [['b', 'c'], ['follower']])
-    it(`stops a second cluster for good as soon as it meets ${met.join(' and ')} of the older one`, () => {
+    it(`permanently stops a second cluster when it connects to ${met.join(' and ')} of the older one`, () => {
       const net = grown();
       net.crash('a');
       net.advance(5_000);
@@ -237,7 +237,7 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
     expect(net.node('a').of('stop')[0]?.error).to.include({ isOldCopy: true });
   });
 
-  it('does not stop the older cluster for a node that it has never heard of', () => {
+  it('does not stop the older cluster because of an unknown node', () => {
     const net = grown();
     tell(net, 'b', 'x', { type: 'storeRefused', term: 50 });
     net.settle();
@@ -258,7 +258,7 @@ describe('a second cluster that has changed its members (rules 21 and 22)', () =
     expect(net.node('a').log).to.equal(log);
   });
 
-  it('does not lead an intact directory that is put in the place of one of its own', () => {
+  it('does not lead an intact directory that replaces one of its own', () => {
     const net = cluster('a', 'b', 'c');
     const [store, build] = [storeOf('c', 9), { min: 1, max: 1 }];
     net.hold(({ to }) => to === 'c');
@@ -323,7 +323,7 @@ describe('a second cluster that has changed its members (rules 21 and 22)', () =
 });
 
 describe('the automatic bootstrap (rule 21)', () => {
-  it('is not put off by a member that restarts in a loop', () => {
+  it('is not delayed by a member that restarts in a loop', () => {
     const net = new Net(['a', 'b', 'c']);
     net.crash('c');
     for (let starts = 0; starts < 4; starts++) {
@@ -334,7 +334,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders()).to.have.length(1);
   });
 
-  it('waits from the time when a majority is there, not from the start of the first member', () => {
+  it('starts its wait when a majority is connected, not when the first member starts', () => {
     const net = new Net(['a', 'b', 'c']);
     for (const id of ['b', 'c']) net.crash(id);
     net.advance(LONG);
@@ -343,7 +343,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders()).to.have.length(0);
   });
 
-  it('never goes on without a member at whose address another cluster runs', () => {
+  it('never proceeds without a member at whose address another cluster runs', () => {
     const net = new Net(['a', 'b', 'c']);
     net.crash('a');
     for (const id of ['b', 'c', 'b']) net.step(id, { type: 'otherCluster', now: net.now, peer: nodeId('a') });
@@ -385,7 +385,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(codesOf(net, 'a')).to.deep.equal([]);
   });
 
-  it('goes on listening if its event loop was blocked', () => {
+  it('extends its listening period if the event loop was blocked', () => {
     const net = new Net(['a']);
     net.step('a', { type: 'listening', now: 0, until: 1_000 });
     net.now = 1_500;
@@ -395,14 +395,14 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders()).to.have.length(1);
   });
 
-  it('asks no peer that is not a member, which may have a group of its own under the same name', () => {
+  it('sends no request to a non-member, which may have its own group with the same name', () => {
     const net = new Net(['a']);
     net.step('a', { type: 'listening', now: 0, until: 1_000 });
     net.join('x');
     expect(net.messages('preVoteRequest', 'a')).to.have.length(0);
   });
 
-  it('never goes on without a member that has a record, even if that is not known to be committed', () => {
+  it('never proceeds without a member that has a record, even if that is not known to be committed', () => {
     const net = new Net(['a', 'b', 'c']);
     net.hold(({ message }) => message.type === 'appendReply');
     net.elect('a');
@@ -453,7 +453,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.sent.filter(({ message }) => message.term === 0)).to.deep.equal([]);
   });
 
-  it('the first entries say which stores founded the cluster, before any command', () => {
+  it('records the initial stores in the first entries, before any command', () => {
     const net = new Net(['a', 'b', 'c']);
     net.hold(({ message }) => message.type === 'append');
     net.elect('a');
@@ -465,7 +465,7 @@ describe('the automatic bootstrap (rule 21)', () => {
       expect(findMember(net.node('a').state.configuration, nodeId(id))?.store).to.equal(storeOf(id));
   });
 
-  it('who has voted for the founder is in its first entries, also if it has gone by then, and votes for it again', () => {
+  it('binds a voter of the first leader even if it has disconnected, and gets its vote again', () => {
     const net = new Net(['a', 'b', 'c', 'd', 'e']);
     for (const id of ['d', 'e']) net.crash(id);
     const isLastVote = ({ from, message }: Wire) => from === 'c' && message.type === 'voteReply';
@@ -489,7 +489,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders().map(({ id }) => id)).to.deep.equal(['a']);
   });
 
-  it('two of three empty stores found nothing beside one that has taken part', () => {
+  it('two empty stores of three do not bootstrap beside one that has participated', () => {
     const net = cluster('a', 'b', 'c');
     for (const id of ['a', 'b', 'c']) net.crash(id);
     lose(net, 'b', 'c');
@@ -500,7 +500,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.node('a').log).to.match(/x$/);
   });
 
-  it('what was heard of an older founding outlives a restart, also where nobody can say it any more', () => {
+  it('remembers an earlier bootstrap across a restart, even if no peer can report it', () => {
     const net = cluster('a', 'b', 'c');
     for (const id of ['a', 'b', 'c']) net.crash(id);
     lose(net, 'b', 'c');
@@ -512,7 +512,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders()).to.have.length(0);
   });
 
-  it('an empty store is no help for one that was away: together they elect nobody', () => {
+  it('an empty store and a lagging one cannot elect a leader together', () => {
     const net = new Net(['a', 'b', 'c']);
     net.crash('c');
     net.elect('a');
@@ -535,7 +535,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.node('c').of('stop')[0]?.error.code).to.equal('STORE_REFUSED');
   });
 
-  it('a founder that is away is waited for, and then done without', () => {
+  it('waits for an absent initial member, then proceeds without it', () => {
     const net = new Net(['a', 'b', 'c']);
     net.crash('c');
     net.advance(4_000);
@@ -549,7 +549,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.node('c').committedLog).to.equal(leader?.committedLog);
   });
 
-  it('clusters that were founded apart stay apart: the later one stops, and the other keeps its log', () => {
+  it('separately bootstrapped clusters do not merge: the later one stops, and the other keeps its log', () => {
     const net = cluster('a', 'b', 'c');
     for (const id of ['a', 'b', 'c']) net.crash(id);
     lose(net, 'b', 'c');
@@ -568,7 +568,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders().filter((node) => !node.state.stopped)).to.have.length(0);
   });
 
-  it('a newcomer that belongs to another cluster does not stop the one that wants to add it', () => {
+  it('a node of another cluster does not stop the cluster that tries to add it', () => {
     const net = cluster('a', 'b', 'c');
     net.join('d');
     net.step('a', {
@@ -588,7 +588,7 @@ describe('the automatic bootstrap (rule 21)', () => {
 });
 
 describe('a store with a seat', () => {
-  it('takes no word of whoever does not know it, and not even its term', () => {
+  it('rejects the messages and the term of a sender that does not know it', () => {
     const net = cluster('a', 'b', 'c');
     const { term, leader } = net.node('b').state;
     const log = net.node('b').log;
@@ -620,7 +620,7 @@ describe('a store with a seat', () => {
     expect(net.node('b').of('stop')).to.have.length(1);
   });
 
-  it('does not vote for a log that lacks what it has committed, whatever its last term', () => {
+  it('does not vote for a candidate that lacks its committed entries, whatever the last term', () => {
     const net = cluster('a', 'b', 'c');
     net.crash('a');
     net.now += 10_000;
@@ -631,7 +631,7 @@ describe('a store with a seat', () => {
   });
 });
 
-describe('a loss that shows (rule 22)', () => {
+describe('detected data loss (rule 22)', () => {
   it('a deposed leader that meets a member which was bound since steps down, and reports no loss', () => {
     const net = new Net(['a', 'b', 'c']);
     net.crash('c');
@@ -643,7 +643,7 @@ describe('a loss that shows (rule 22)', () => {
     expect(net.node('a').state).to.include({ role: 'follower', term: term + 1 });
   });
 
-  it('a leader that lacks what a member has committed stops, and the member keeps it', () => {
+  it("a leader that lacks a member's committed entries stops, and the member keeps them", () => {
     const net = cluster('a', 'b', 'c');
     const older = { disk: [...net.node('c').disk], hardState: net.node('c').hardState, noted: net.node('c').noted };
     net.crash('b');
@@ -654,7 +654,7 @@ describe('a loss that shows (rule 22)', () => {
     net.advance(300);
     net.crash('a');
     net.crash('c');
-    // Put back from a copy that nobody can tell from the store as it was.
+    // Restored from a copy that is indistinguishable from the original.
     Object.assign(net.node('c'), older);
     net.restart('b');
     net.restart('c');
@@ -668,7 +668,7 @@ describe('a loss that shows (rule 22)', () => {
     expect(leader?.of('stop')[0]?.error.code).to.equal('DATA_LOSS');
   });
 
-  it('what is committed is known after a restart, and not given up for the word of a leader', () => {
+  it('the commit index survives a restart, and no leader overrides it', () => {
     const net = cluster('a', 'b', 'c');
     net.crash('b');
     const { commitIndex } = net.node('b').state;
@@ -692,7 +692,7 @@ describe('an old copy of a store', () => {
     });
   };
 
-  it('is refused by whoever has met a later start, also after that one was restarted', () => {
+  it('is rejected by a peer that has seen a later start, even after that peer restarts', () => {
     const net = cluster('a', 'b', 'c');
     connect(net, 'b', 'c', start(4, 1));
     net.settle();
@@ -706,7 +706,7 @@ describe('an old copy of a store', () => {
     expect(stop?.error.code).to.equal('STORE_REFUSED');
     expect(stop?.error.message).to.include('old copy').and.to.include('raftctl replace c');
 
-    // However often it is started: by then its starts are as many as those of the original.
+    // Still rejected after its start count has caught up with the original's.
     net.crash('c');
     const before = net.node('c').of('stop').length;
     net.restart('c');
@@ -714,7 +714,7 @@ describe('an old copy of a store', () => {
     expect(net.node('c').of('stop').at(-1)?.error.message).to.include('old copy');
   });
 
-  it('is known to a founder too, which writes down whom it has met with its first vote', () => {
+  it('is detected by an initial member, which persists peer starts with its first vote', () => {
     const net = new Net(['a', 'b', 'c']);
     connect(net, 'b', 'a', start(4, 1));
     connect(net, 'b', 'c', start(5, 1));
@@ -725,7 +725,7 @@ describe('an old copy of a store', () => {
     expect([...decodeNotes(first?.notes).starts.values()]).to.deep.equal([start(4, 1), start(5, 1)]);
   });
 
-  it('is known to a founder that finds no majority', () => {
+  it('is detected by an initial member that finds no majority', () => {
     const net = new Net(['a', 'b', 'c', 'd', 'e']);
     for (const id of ['a', 'd', 'e']) net.crash(id);
     connect(net, 'b', 'c', start(4, 1));
@@ -737,14 +737,14 @@ describe('an old copy of a store', () => {
     expect([...net.node('b').state.outdated]).to.deep.equal([storeOf('c')]);
   });
 
-  it('runs beside the store itself: two starts of one number', () => {
+  it('is detected if it runs beside the original with the same open count', () => {
     const net = cluster('a', 'b', 'c');
     connect(net, 'b', 'c', start(4, 1));
     connect(net, 'b', 'c', start(4, 2));
     expect(net.messages('storeRefused', 'b')).to.have.length(1);
   });
 
-  it('is not suspected where starts are not counted, or grow', () => {
+  it('is not suspected if starts are uncounted or increasing', () => {
     const net = cluster('a', 'b', 'c');
     for (const incarnation of [900, 5, start(4, 9), 7, start(5, 1), start(5, 1), start(6, 0)])
       connect(net, 'b', 'c', incarnation);
@@ -769,7 +769,7 @@ describe('an old copy of a store', () => {
     expect(net.messages('storeRefused', 'b')).to.have.length(0);
   });
 
-  it('stops for good if a peer has found its original running', () => {
+  it('stops permanently if a peer has found its original running', () => {
     const net = cluster('a', 'b', 'c');
     net.step('c', { type: 'originalRunning', now: net.now });
     net.settle();
@@ -795,7 +795,7 @@ describe('an old copy of a store', () => {
     expect(net.node('c').committedLog).to.equal(net.node('a').committedLog);
   });
 
-  it('is reported, and stops no node, if it takes the refusing node for an old copy too', () => {
+  it('is reported without stopping a node if both sides see each other as old copies', () => {
     const net = cluster('a', 'b', 'c');
     for (const draw of [1, 2]) {
       connect(net, 'b', 'c', start(4, draw));
@@ -808,7 +808,7 @@ describe('an old copy of a store', () => {
     }
   });
 
-  it('nothing that it says counts', () => {
+  it('has all its messages ignored', () => {
     const net = cluster('a', 'b', 'c');
     connect(net, 'b', 'c', start(4, 1));
     connect(net, 'b', 'c', start(2, 1));

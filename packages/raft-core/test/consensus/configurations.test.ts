@@ -13,7 +13,7 @@ const of = (...ids: string[]): Configuration => ({
 });
 
 describe('configurations', () => {
-  it('are kept once by all groups that have the same members', () => {
+  it('are shared by all groups with the same members', () => {
     const [first, second, third] = [of('a', 'b'), of('a', 'b'), of('a', 'c')].map(
       (configuration) => new Configurations(0, configuration).current.configuration,
     );
@@ -21,14 +21,14 @@ describe('configurations', () => {
     expect(third).to.deep.equal(of('a', 'c'));
   });
 
-  it('stay as they are if the caller changes the object that it gave', () => {
+  it('are unaffected if the caller mutates its input', () => {
     const given = of('a', 'b');
     const { current } = new Configurations(0, given);
     (given.voters as unknown[]).pop();
     expect(current.configuration).to.deep.equal(of('a', 'b'));
   });
 
-  it('let reads rest on a lease from where a leader has said so: founders may have been given other settings', () => {
+  it('allow lease reads only once a leader has appended one, because initial settings may differ', () => {
     const leased = { ...of('a', 'b'), settings: { leases: true } };
     expect(new Configurations(0, leased).leasesSince).to.equal(Infinity);
     const [first, ...others] = leased.voters;

@@ -33,7 +33,7 @@ describe('election', () => {
     expect(net.node('a').committedLog).to.equal('c-');
   });
 
-  it('rule 1: no vote request and no vote reply leaves before (term, votedFor) is durable', () => {
+  it('rule 1: no vote request or response is sent before (term, votedFor) is durable', () => {
     const net = new Net(['a', 'b', 'c']);
     net.now = 5_000;
     net.step('a', { type: 'tick', now: net.now });
@@ -54,7 +54,7 @@ describe('election', () => {
     expect(net.messages('voteReply')).to.have.length(1);
   });
 
-  it('a message that waited for its write until its term had passed does not leave at all', () => {
+  it('a message held for a write is dropped if its term has passed', () => {
     const net = new Net(['a', 'b', 'c']);
     net.now = 5_000;
     net.step('b', {
@@ -115,7 +115,7 @@ describe('election', () => {
     net.now = 5_000;
     net.cut(['a'], ['b', 'c']);
     net.step('a', { type: 'tick', now: net.now });
-    // Pre-votes are lost: force the candidacy by answers.
+    // The pre-vote requests are lost, so inject grants to force the candidacy.
     for (const id of ['b', 'c'])
       net.step('a', {
         type: 'message',
@@ -182,7 +182,7 @@ describe('election', () => {
       role: 'follower',
       electionAt,
     });
-    // A grant of the pre-election that comes late is no vote in the real one.
+    // A late pre-vote grant does not count as a vote.
     const grants = net.queue.filter((w) => w.message.type === 'preVoteReply');
     expect(grants).to.have.length(2);
     net.hold((w) => w.message.type === 'voteRequest');
@@ -194,7 +194,7 @@ describe('election', () => {
     expect(net.node('a').state.role).to.equal('candidate');
   });
 
-  it('E4: a pre-vote grant for another term than the one asked for now does not count', () => {
+  it('E4: a pre-vote grant for a term other than the requested one does not count', () => {
     const net = new Net(['a', 'b', 'c']);
     net.now = 5_000;
     net.hold((w) => w.message.type === 'preVoteReply' || w.message.type === 'preVoteRequest');
@@ -265,7 +265,7 @@ describe('election', () => {
     expect(net.messages('preVoteRequest', 'b')).to.have.length(0);
   });
 
-  it('E8: a node that was cut off for long disturbs nobody when it comes back', () => {
+  it('E8: a node that returns from a long partition does not disrupt the cluster', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     const { term } = net.node('a').state;
@@ -306,7 +306,7 @@ describe('election', () => {
     }
   });
 
-  it('rule 9: a voter that has heard a live leader, or has just started, refuses votes and pre-votes', () => {
+  it('rule 9: a voter rejects votes and pre-votes after recent leader contact or startup', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     const { term } = net.node('a').state;
@@ -341,7 +341,7 @@ describe('election', () => {
     expect(net.node('b').state.term).to.equal(term + 5);
   });
 
-  it('rule 9: a closed connection to the leader starts a pre-vote at once, and the next leader is there fast', () => {
+  it('rule 9: a closed connection to the leader starts a pre-vote immediately, for fast failover', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(1_000);
@@ -353,7 +353,7 @@ describe('election', () => {
     expect(net.now - before).to.be.at.most(100);
   });
 
-  it('rule 9: where only one node lost its connection, the others keep the leader', () => {
+  it('rule 9: if only one node loses its connection, the others keep the leader', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     const { term } = net.node('a').state;
@@ -386,11 +386,11 @@ describe('election', () => {
     expect(net.leaders()).to.have.length(1);
   });
 
-  it('D5: much to write takes its time, and a disk that finishes something has not stalled', () => {
+  it('D5: large writes get extra time, and a disk that completes a write has not stalled', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);
-    // 8 MiB, for which half a second more is granted; and a small write behind them.
+    // 8 MiB, which get an extra half second, followed by a small write.
     net.propose('a', 'x'.repeat(8 * 1024 * 1024));
     net.propose('a', 'y');
     net.advance(2_400, ['a']);
@@ -402,7 +402,7 @@ describe('election', () => {
     expect(net.node('a').state.role, 'nothing more comes').to.equal('follower');
   });
 
-  it('D5: a node whose disk hangs does not climb in terms, and asks nobody for votes', () => {
+  it('D5: a node whose disk hangs does not keep raising its term, and requests no votes', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('b');
     net.advance(300);
@@ -425,16 +425,16 @@ describe('election', () => {
     expect(net.node('a').state.held.length).to.be.at.most(1024);
   });
 
-  it('D5: nor does one that hangs while it writes entries of a leader that has gone', () => {
+  it('D5: a node does not campaign while its disk hangs on the entries of a failed leader', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('b');
     net.advance(300);
     net.propose('b', 'x');
     net.settle(['a']);
     net.crash('b');
-    // It is there, so that it could be asked, and says nothing itself.
+    // c stays reachable, but its messages are held.
     net.hold((w) => w.from === 'c');
-    // For a while, it may only be slow.
+    // At first the disk may only be slow.
     net.advance(2_000, ['a']);
     const before = net.messages('preVoteRequest', 'a').length;
     net.advance(20_000, ['a']);
@@ -469,7 +469,7 @@ describe('election', () => {
     expect(net.node('a').state.role, 'nobody has answered').to.equal('follower');
   });
 
-  it('J3: a leader that was blocked and is answered goes on; one that is not, steps down in time', () => {
+  it('J3: a leader that was blocked continues if it gets responses, and otherwise steps down in time', () => {
     for (const answered of [true, false]) {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');

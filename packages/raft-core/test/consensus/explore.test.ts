@@ -1,9 +1,9 @@
 import { describe, it } from 'mocha';
 import { Explorer } from '../support/explorer.js';
 
-/** `SEEDS=1..50000 npm test -- --grep "random walks"` looks further; a failure names its seed. */
+/** `SEEDS=1..50000 npm test -- --grep "random walks"` runs more seeds. A failure names its seed. */
 const [FROM = 1, TO = 250] = (process.env['SEEDS'] ?? '1..250').split('..').map(Number);
-/** Of seeds in one test: so that whoever watches hears of progress. */
+/** Seeds per test, so that long runs show progress. */
 const BLOCK = 50;
 
 function walk(seed: number): void {
@@ -25,7 +25,7 @@ describe('random walks over bare cores', function () {
 
   for (let from = FROM; from <= TO; from += BLOCK) {
     const to = Math.min(from + BLOCK - 1, TO);
-    it(`keep the properties of figure 3, and recover once everything is mended: seeds ${String(from)} to ${String(to)}`, () => {
+    it(`keep the properties of figure 3, and recover once all faults are healed: seeds ${String(from)} to ${String(to)}`, () => {
       for (let seed = from; seed <= to; seed++) walk(seed);
     });
   }

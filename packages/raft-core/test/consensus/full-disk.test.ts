@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { nodeId } from '../../src/model/ids.js';
 import { Net } from '../support/net.js';
 
-/** Three nodes, led by `a`; what is proposed from now on finds no room on the disks of `full`. */
+/** A cluster led by `a`, in which the disks of `full` reject all further entries. */
 function withoutRoom(full: readonly string[], ids: readonly string[] = ['a', 'b', 'c']): Net {
   const net = new Net(ids);
   net.elect('a');
@@ -13,7 +13,7 @@ function withoutRoom(full: readonly string[], ids: readonly string[] = ['a', 'b'
   return net;
 }
 
-/** Time passes, and with each attempt the disks refuse again. */
+/** Advances time while the disks keep rejecting writes. */
 function wait(net: Net, milliseconds: number, full: readonly string[]): void {
   for (let passed = 0; passed < milliseconds; passed += 250) {
     for (const id of full) net.refuse(id);
@@ -22,7 +22,7 @@ function wait(net: Net, milliseconds: number, full: readonly string[]): void {
 }
 
 describe('rule 17: a full disk', () => {
-  it('of a leader, where the others have room: what it cannot store is committed, and one of them takes over', () => {
+  it('of only the leader: the followers commit its entries, and one of them takes over', () => {
     const net = withoutRoom(['a']);
     const { term } = net.node('a').state;
     wait(net, 1000, ['a']);
@@ -38,7 +38,7 @@ describe('rule 17: a full disk', () => {
     expect(net.node('a').log).to.equal(leader?.log);
   });
 
-  it('of all: the leader goes on leading for the sake of reads, for as long as it takes', () => {
+  it('of all nodes: the leader stays indefinitely to serve reads', () => {
     const all = ['a', 'b', 'c'];
     const net = withoutRoom(all);
     const { term } = net.node('a').state;
@@ -53,7 +53,7 @@ describe('rule 17: a full disk', () => {
     for (const id of all) expect(net.node(id).committedLog).to.match(/x$/);
   });
 
-  it('of a majority: the leader does not hand over to the one that has room, which could commit nothing', () => {
+  it('of a majority: the leader does not transfer to the node with space, which could commit nothing', () => {
     const net = withoutRoom(['a', 'b']);
     const { term } = net.node('a').state;
     wait(net, 10_000, ['a', 'b']);
@@ -61,20 +61,20 @@ describe('rule 17: a full disk', () => {
     expect(net.leaders().map((n) => [n.id, n.state.term])).to.deep.equal([['a', term]]);
   });
 
-  it('of the only voter: it leads on', () => {
+  it('of the only voter: it remains leader', () => {
     const net = withoutRoom(['a'], ['a']);
     wait(net, 30_000, ['a']);
     expect(net.leaders()).to.have.length(1);
   });
 
-  it('that hangs as well costs the crown like any that hangs', () => {
+  it('that also hangs makes the leader step down', () => {
     const net = withoutRoom(['a', 'b', 'c']);
     wait(net, 2000, ['a', 'b', 'c']);
     net.advance(2500, ['a', 'b', 'c']);
     expect(net.node('a').state.role).not.to.equal('leader');
   });
 
-  it('of a follower: it votes, in every term, and what it promised survives a crash that its entries do not', () => {
+  it('of a follower: it still votes in every term, and its votes survive a crash that loses its entries', () => {
     const net = withoutRoom(['b']);
     net.crash('a');
     net.now += 5000;
@@ -107,7 +107,7 @@ describe('rule 17: a full disk', () => {
     expect(net.node('b').hardState).to.deep.equal(hardState);
   });
 
-  it('of a follower: it neither campaigns nor takes leadership over, until there is room', () => {
+  it('of a follower: it neither campaigns nor accepts a transfer until there is space', () => {
     const net = withoutRoom(['b']);
     net.crash('a');
     net.crash('c');

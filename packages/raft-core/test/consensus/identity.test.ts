@@ -6,7 +6,7 @@ import { nodeId } from '../../src/model/ids.js';
 import { Net, storeOf } from '../support/net.js';
 
 describe('store identity (rule 19)', () => {
-  it('the first leader binds every node that it meets to its store, replicated', () => {
+  it('the first leader binds every connected node to its store, through the log', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(200);
@@ -16,7 +16,7 @@ describe('store identity (rule 19)', () => {
     }
   });
 
-  it('a node that is met later is bound later, by one change at a time', () => {
+  it('a node that connects later is bound later, one change at a time', () => {
     const net = new Net(['a', 'b', 'c']);
     net.crash('c');
     net.elect('a');
@@ -27,7 +27,7 @@ describe('store identity (rule 19)', () => {
     expect(findMember(net.node('b').state.configuration, nodeId('c'))?.store).to.equal(storeOf('c'));
   });
 
-  it('a wiped voter under its old id is refused, told so, and stops; it does not vote, and the rest goes on', () => {
+  it('a wiped voter with its old id is rejected and stops without voting, while the others continue', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.propose('a', 'x');
@@ -58,7 +58,7 @@ describe('store identity (rule 19)', () => {
     net.restart('c');
     const votes = net.messages('voteRequest').length;
     net.advance(20_000);
-    // b alone holds x; c would vote for anybody. One of two trusted voters is no majority of three.
+    // Only b has x, and c would vote for any node. One of two trusted voters is not a majority of three.
     expect(net.leaders()).to.have.length(0);
     expect(net.messages('voteRequest'), 'its grant does not even begin an election').to.have.length(votes);
     net.restart('a');
@@ -67,7 +67,7 @@ describe('store identity (rule 19)', () => {
     expect(net.leaders()[0]?.committedLog).to.contain('x');
   });
 
-  it('nor does that of one which a candidate knows by an entry that it has not seen committed', () => {
+  it('the vote of a wiped voter does not count even if its binding is not known to be committed', () => {
     const net = new Net(['a', 'b', 'c']);
     net.hold((w) => w.message.type === 'appendReply');
     net.elect('a');
@@ -87,7 +87,7 @@ describe('store identity (rule 19)', () => {
     expect(net.node('b').state.role).to.equal('leader');
   });
 
-  it('a replaced store is refused only by those who know: a voter answers questions from anybody', () => {
+  it('a replaced store is rejected only by nodes that know of it, and still gets vote responses', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(500);

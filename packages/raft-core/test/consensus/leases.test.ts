@@ -13,7 +13,7 @@ const MIN = 500;
 const LEASE = MIN / 1.1;
 const ON: Partial<GroupSettings> = { leases: true };
 
-/** A net whose groups are founded with leases, and whose leader `a` has committed a configuration that says so. */
+/** A cluster bootstrapped with leases, whose leader `a` has committed that configuration. */
 function leased(ids = ['a', 'b', 'c'], change: Partial<Configuration> = {}, settings = ON): Net {
   const net = new Net(ids, { configuration: { ...voters(...ids), settings, ...change } });
   net.elect('a');
@@ -56,7 +56,7 @@ const between =
     w.message.type === type && from.includes(w.from) && to.includes(w.to);
 
 describe('leases', () => {
-  it('answer a read at once, at what is committed, without a message', () => {
+  it('serve a read immediately at the commit index, without a message', () => {
     const net = leased();
     net.propose('a', 'x');
     net.settle();
@@ -66,7 +66,7 @@ describe('leases', () => {
     expect(net.sent.length).to.equal(before);
   });
 
-  it('are for reads that ask for them: any other is confirmed by a round', () => {
+  it('serve only lease reads, while a round confirms all others', () => {
     const net = leased();
     net.step('a', { type: 'read', now: net.now, id: 1 });
     expect(answered(net, 'a')).to.deep.equal([]);
@@ -82,7 +82,7 @@ describe('leases', () => {
     expect(answered(net, 'a')).to.deep.equal([1]);
   });
 
-  it('R5: run from when a round was begun, not from when it was answered, and are shorter by the drift', () => {
+  it('R5: run from the start of a round, not from its responses, and are shortened by the drift', () => {
     const net = leased();
     net.advance(50);
     net.hold((w) => w.message.type === 'heartbeatReply');
@@ -112,7 +112,7 @@ describe('leases', () => {
     });
   }
 
-  it('end without news of a majority, and with them reads at once', () => {
+  it('expire without responses from a majority, which ends immediate reads', () => {
     const net = leased(['a', 'b', 'c', 'd', 'e']);
     net.cut(['a', 'b'], ['c', 'd', 'e']);
     net.now += LEASE / 2;
@@ -128,7 +128,7 @@ describe('leases', () => {
     expect(answered(net, 'a')).to.deep.equal([]);
   });
 
-  it('a learner is no help', () => {
+  it('are not renewed by a learner', () => {
     const net = leased(['a', 'b', 'c', 'd'], {
       voters: voters('a', 'b').voters,
       learners: voters('c', 'd').voters,
@@ -172,7 +172,7 @@ describe('leases', () => {
     expect([holds(net, 'b'), answered(net, 'b')]).to.deep.equal([true, [1]]);
   });
 
-  it('R1: nor does one whose own disk keeps that entry from being committed, though a majority has answered', () => {
+  it('R1: a leader holds none while its own disk delays the first commit, though a majority has responded', () => {
     const net = leased();
     net.hold(between('append', ['b'], ['c']));
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
@@ -184,7 +184,7 @@ describe('leases', () => {
     expect(holds(net, 'b')).to.equal(true);
   });
 
-  it('rule 12: TimeoutNow ends them for its term, even if the transfer comes to nothing', () => {
+  it('rule 12: TimeoutNow ends them for its term, even if the transfer fails', () => {
     const net = leased();
     net.hold((w) => w.message.type === 'timeoutNow');
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
@@ -201,7 +201,7 @@ describe('leases', () => {
     expect(answered(net, 'a'), 'a round confirms it').to.deep.equal([1]);
   });
 
-  it('J3: a leader that was away for three timeouts answers nothing from its lease', () => {
+  it('J3: a leader that was paused for three timeouts serves no read from its lease', () => {
     const net = leased();
     net.now += 3 * MIN;
     read(net, 'a', 1);
@@ -222,7 +222,7 @@ describe('leases', () => {
     expect(holds(net)).to.equal(false);
   });
 
-  it('rest on no configuration that only its founders know', () => {
+  it('do not rely on an initial configuration that is not in the log', () => {
     const net = new Net(['a', 'b', 'c'], { configuration: { ...voters('a', 'b', 'c'), settings: ON } });
     net.hold((w) => w.message.type === 'append' && (w.message.entries?.lastIndex ?? 0) > 1);
     net.elect('a');
@@ -284,7 +284,7 @@ describe('leases', () => {
       expect(holds(net)).to.equal(true);
     });
 
-    it('and not while the own disk is needed for that, and has not got it', () => {
+    it("and not while that commit waits for the leader's disk", () => {
       const net = leased(['a', 'b', 'c'], {}, {});
       net.hold(between('appendReply', ['c'], ['a']));
       setSettings(net, 'a', ON);
@@ -307,7 +307,7 @@ describe('leases', () => {
       net.settle();
       net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
       const first = net.node('a').state.log.lastIndex + 1;
-      // What they have of it is not told.
+      // Hold their acknowledgements of that entry.
       net.hold(
         ({ from, message }) =>
           ['d', 'e'].includes(from) &&
@@ -343,7 +343,7 @@ describe('leases', () => {
   describe('what voters promise', () => {
     for (const on of [true, false]) {
       for (const hasRestarted of [false, true])
-        it(`rule 9: a closed connection to the leader ${on ? 'ends no' : 'ends the'} promise where leases are ${on ? 'on' : 'off'}${hasRestarted ? ', also of one that has just started' : ''}`, () => {
+        it(`rule 9: a closed connection to the leader ${on ? 'ends no' : 'ends the'} promise if leases are ${on ? 'on' : 'off'}${hasRestarted ? ', also of one that has just started' : ''}`, () => {
           const net = leased(['a', 'b', 'c'], {}, { leases: on });
           if (hasRestarted) {
             net.crash('b');
@@ -357,7 +357,7 @@ describe('leases', () => {
           const deadline = net.node('b').core.deadline;
           if (on) expect(deadline).to.be.at.least(heard + MIN);
           else expect(deadline).to.be.below(heard + MIN);
-          // Another one asks within the promise, and is right to do so for all that b knows.
+          // Another node sends an otherwise valid request during b's promise.
           const asks = { type: 'preVoteRequest', term: 2, lastIndex: 99, lastTerm: 1 } as const;
           net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
           net.deliverOne({
@@ -371,7 +371,7 @@ describe('leases', () => {
           expect(net.leaders().some(({ id }) => id !== 'a')).to.equal(true);
         });
 
-      it(`a voter that has heard of the candidate's term from a third ${on ? 'keeps' : 'ends'} its promise where leases are ${on ? 'on' : 'off'}`, () => {
+      it(`a voter that has learnt the candidate's term from a third node ${on ? 'keeps' : 'ends'} its promise if leases are ${on ? 'on' : 'off'}`, () => {
         const net = leased(['a', 'b', 'c'], {}, { leases: on });
         const late = { type: 'preVoteReply', term: 5, granted: false } as const;
         net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: late });
@@ -379,13 +379,13 @@ describe('leases', () => {
         const asks = { type: 'voteRequest', term: 5, lastIndex: 99, lastTerm: 1, transfer: false } as const;
         net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
         expect(net.node('b').state.votedFor).to.equal(on ? undefined : 'c');
-        // Later it is free.
+        // The promise expires.
         net.now += MIN;
         net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
         expect(net.node('b').state.votedFor).to.equal('c');
       });
 
-      it(`a majority that looks for a leader ends ${on ? 'no' : 'the'} promise of a restarted voter where leases are ${on ? 'on' : 'off'}`, () => {
+      it(`a leaderless majority ends ${on ? 'no' : 'the'} promise of a restarted voter if leases are ${on ? 'on' : 'off'}`, () => {
         const net = leased(['a', 'b', 'c'], {}, { leases: on });
         net.crash('b');
         net.restart('b');
@@ -413,8 +413,8 @@ describe('leases', () => {
     });
   });
 
-  describe('at others than the leader', () => {
-    it('the leader tells the index from its lease, to followers and learners', () => {
+  describe('on followers', () => {
+    it('the leader returns the read index to followers and learners from its lease', () => {
       const net = leased(['a', 'b', 'c', 'd'], {
         voters: voters('a', 'b', 'c').voters,
         learners: voters('d').voters,
@@ -428,7 +428,7 @@ describe('leases', () => {
       expect(net.node('b').of('readReady')[0]?.index).to.equal(net.node('a').committed);
     });
 
-    it('where it holds none, it is confirmed first; a question that was lost is asked again as it was', () => {
+    it('a leader without a lease confirms first, and a lost request is resent unchanged', () => {
       const net = leased();
       net.now += LEASE + 1;
       read(net, 'b', 1);
@@ -448,7 +448,7 @@ describe('leases', () => {
     });
   });
 
-  describe('rest on one electionTimeoutMin', () => {
+  describe('require the same electionTimeoutMin', () => {
     const ids = ['a', 'b', 'c'];
     const founded = (own: Readonly<Record<string, { electionTimeoutMin: number }>>): Net => {
       const net = new Net(ids, { configuration: { ...voters(...ids), settings: ON }, own });
@@ -457,7 +457,7 @@ describe('leases', () => {
       return net;
     };
 
-    it('and there is none while a voter that answers has another one', () => {
+    it('and there is none while a responding voter has a different value', () => {
       for (const electionTimeoutMin of [MIN / 2, 2 * MIN]) {
         expect(holds(founded({ a: { electionTimeoutMin } })), `a has ${electionTimeoutMin}`).to.equal(false);
         expect(holds(founded({ c: { electionTimeoutMin } })), `c has ${electionTimeoutMin}`).to.equal(false);
@@ -465,7 +465,7 @@ describe('leases', () => {
       expect(holds(founded({})), 'all have the same').to.equal(true);
     });
 
-    it('and there is none while one does not say what it has, as older builds do not', () => {
+    it('and there is none while a voter reports no value, like older builds', () => {
       const net = leased();
       expect(holds(net)).to.equal(true);
       const { round = 0 } = net.node('a').state.leadership ?? {};
@@ -479,7 +479,7 @@ describe('leases', () => {
       expect(holds(net), 'it runs a newer one by now').to.equal(true);
     });
 
-    it('whatever one has that is gone: nobody counts it', () => {
+    it('but ignore the value of a voter that is down', () => {
       const net = founded({ c: { electionTimeoutMin: 2 * MIN } });
       net.crash('c');
       net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });

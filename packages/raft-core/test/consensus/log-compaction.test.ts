@@ -12,12 +12,12 @@ interface Kept {
   readonly text: string;
 }
 
-/** The slow, obvious log: one object per entry, by index; what is compacted is gone. */
+/** A naive reference log with one object per uncompacted entry. */
 class Model {
   base = 0;
   baseTerm = 0;
   entries: Kept[] = [];
-  /** The write that makes each index durable, from 1 on: what a snapshot covers too. */
+  /** The write that makes each index durable, from 1 on, including indexes that a snapshot covers. */
   made: number[] = [];
   durableWrite = 0;
 
@@ -33,7 +33,7 @@ class Model {
     return index === this.base ? this.baseTerm : this.at(index)?.term;
   }
 
-  /** Up to where everything's own write is durable. */
+  /** The end of the prefix whose writes are all durable. */
   get durable(): number {
     const first = this.made.findIndex((write) => write > this.durableWrite);
     return first < 0 ? this.made.length : first;
@@ -51,7 +51,7 @@ type Step =
   | { readonly do: 'compact'; readonly share: number }
   | { readonly do: 'restart'; readonly ahead: number; readonly agrees: boolean };
 
-/** Small entries and some that are larger than a mark of the sizes. */
+/** Small entries, and some that exceed the mark interval of `LogSize`. */
 const sizes = fc.array(fc.oneof({ weight: 6, arbitrary: fc.nat(60) }, { weight: 1, arbitrary: fc.nat(80_000) }), {
   minLength: 1,
   maxLength: 4,
@@ -73,7 +73,7 @@ const script: fc.Arbitrary<Step[]> = fc.array(
   { maxLength: 40 },
 );
 
-/** Both logs, driven in step; what is at or below `committed` is never replaced. */
+/** Drives both logs in lockstep. Entries up to `committed` are never replaced. */
 class Pair {
   readonly log: RaftLog;
   readonly model = new Model();
@@ -114,7 +114,7 @@ class Pair {
         return;
       }
       case 'compact': {
-        // A snapshot covers what is applied: committed, and durable here.
+        // A snapshot covers applied entries, which are committed and locally durable.
         const to = Math.min(model.durable, model.base + Math.floor((model.entries.length * step.share) / 100));
         if (to <= model.base) return;
         this.committed = Math.max(this.committed, to);
@@ -178,7 +178,7 @@ class Pair {
       expect(log.termAt(i), `term at ${String(i)}`).to.equal(model.term(i));
     for (let i = model.base + 1; i <= model.last; i++) {
       const batch = log.cached(i, model.last, 200);
-      // What is not durable is nowhere else.
+      // Entries that are not durable exist only in the cache.
       if (i > model.durable) expect(batch, `entry ${String(i)} is cached`).to.not.equal(undefined);
       if (batch === undefined) continue;
       expect(batch.firstIndex).to.equal(i);
@@ -187,7 +187,7 @@ class Pair {
     }
   }
 
-  /** The sizes are told to within a mark, or a batch where that is larger. */
+  /** Sizes are accurate to one mark, or one batch if that is larger. */
   checkSizes(slack: number): void {
     const { log, model } = this;
     for (let i = model.base; i <= model.last; i++) {
@@ -205,7 +205,7 @@ describe('a log that is compacted', () => {
     ['with everything cached', 1e9],
     ['with next to nothing cached', 300],
   ] as const) {
-    it(`equals a plain model under appends, cuts, writes, compaction and snapshots from elsewhere, ${what}`, () => {
+    it(`matches a reference model under appends, truncations, writes, compaction and installed snapshots, ${what}`, () => {
       fc.assert(
         fc.property(script, (steps) => {
           const pair = new Pair(limit);
@@ -219,7 +219,7 @@ describe('a log that is compacted', () => {
     });
   }
 
-  it('knows what it weighs from any index on, to within a mark and a batch', () => {
+  it('reports its size after any index, accurate to a mark and a batch', () => {
     fc.assert(
       fc.property(script, (steps) => {
         const pair = new Pair(1e9);
@@ -232,12 +232,12 @@ describe('a log that is compacted', () => {
     );
   });
 
-  it('finds how far back some bytes reach: never more than these, also where these are few', () => {
+  it('finds a suffix that never exceeds a byte limit, even a small one', () => {
     fc.assert(
       fc.property(script, fc.oneof(fc.nat(1000), fc.nat(500_000)), (steps, bytes) => {
         const pair = new Pair(1e9);
         for (const step of steps) {
-          // Cuts forget up to a mark's worth: the bound is then as good as the marks are.
+          // Truncation loses up to one mark of accuracy, so it is skipped here.
           if (step.do !== 'replace') pair.step(step);
           const { log, model } = pair;
           const index = log.lowestWithin(bytes);
@@ -249,7 +249,7 @@ describe('a log that is compacted', () => {
     );
   });
 
-  it('finds it as low as the marks allow', () => {
+  it('finds the longest such suffix that the marks allow', () => {
     const log = new RaftLog({ index: 0, term: 0, time: 0 }, 1e9);
     let entry = 0;
     for (let i = 1; i <= 1000; i++) {
@@ -264,7 +264,7 @@ describe('a log that is compacted', () => {
     expect(log.lowestWithin(Infinity)).to.equal(0);
   });
 
-  it('holds no more marks than there are bytes, however many entries and cuts there are', () => {
+  it('bounds its marks by its bytes, regardless of the number of entries and truncations', () => {
     const size = new LogSize(0);
     let index = 0;
     for (let i = 0; i < 100_000; i++) size.appended(++index, 50);
@@ -278,7 +278,7 @@ describe('a log that is compacted', () => {
     expect(size.after(index)).to.be.at.least(0);
   });
 
-  it('refuses a compaction beyond its end, and a cut into what is compacted', () => {
+  it('rejects compaction past its end, and truncation of compacted entries', () => {
     const log = new RaftLog({ index: 0, term: 0, time: 0 }, 1e9);
     log.append(EntryBatch.pack(1, 1, 0, ['a', 'b', 'c', 'd'].map(command)), 1);
     expect(() => {

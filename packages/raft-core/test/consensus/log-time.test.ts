@@ -103,7 +103,7 @@ describe('rule 15: log time', () => {
     expect(counted(net, 'c')).to.be.within(IDLE - HEARTBEAT, IDLE);
   });
 
-  it('adds nothing at a restarted node that takes over before it has heard its leader', () => {
+  it('adds nothing on a restarted node that takes over before any leader contact', () => {
     const net = idle(false);
     net.hold(({ to, message }) => to === 'b' && message.type !== 'voteReply');
     net.crash('b');

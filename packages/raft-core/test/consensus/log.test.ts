@@ -27,7 +27,7 @@ const steps = fc.array(
   { maxLength: 40 },
 );
 
-/** The slow, obvious log: one object per entry, and for each write the entries that it made. */
+/** A naive reference log: one object per entry, and the entries of each write. */
 class Model {
   entries: { term: number; made: number }[] = [];
   durableWrite = 0;
@@ -77,7 +77,7 @@ function run(log: RaftLog, model: Model, script: readonly Step[]): void {
 }
 
 describe('the log of the core', () => {
-  it('equals a plain model under appends, replaced tails and completed writes; credits only what a write still owns', () => {
+  it('matches a reference model under appends, truncations and writes, and never counts truncated entries as durable', () => {
     fc.assert(
       fc.property(steps, (script) => {
         run(new RaftLog({ index: 0, term: 0, time: 0 }, 1e9), new Model(), script);
@@ -100,7 +100,7 @@ describe('the log of the core', () => {
     );
   });
 
-  it('gives up the memory of durable entries when asked to, and of no others', () => {
+  it('evicts only durable entries on request', () => {
     const log = new RaftLog({ index: 0, term: 0, time: 0 }, 1e9);
     for (let n = 1; n <= 6; n++) log.append(pack(n, 1, 1), n);
     log.written(4);
@@ -112,7 +112,7 @@ describe('the log of the core', () => {
     expect([log.baseIndex, log.lastIndex, log.termAt(1)]).to.deep.equal([0, 6, 1]);
   });
 
-  it('hands out cached entries in byte-bounded batches, at least one, and keeps what is not durable', () => {
+  it('returns at least one cached entry per byte-limited batch, and retains entries that are not durable', () => {
     const log = new RaftLog({ index: 0, term: 0, time: 0 }, 300);
     for (let i = 1; i <= 20; i++) log.append(pack(i, 1, 1), i);
     expect(log.cached(1, 20, 1)?.count).to.equal(1);
@@ -127,7 +127,7 @@ describe('the log of the core', () => {
     expect(log.termAt(1), 'terms are known for evicted entries too').to.equal(1);
   });
 
-  it('refuses gaps and terms that fall', () => {
+  it('rejects gaps and decreasing terms', () => {
     const log = new RaftLog({ index: 0, term: 0, time: 0 }, 1e9);
     log.append(pack(1, 3, 1), 1);
     expect(() => {

@@ -58,7 +58,7 @@ describe('configuration in the log (rule 7)', () => {
     const joint = { ...net.node('a').state.configuration, outgoing: voters('a', 'b', 'c').voters };
     const proposals = [{ kind: EntryKind.Configuration, session: 0, sequence: 0, payload: encodeConfiguration(joint) }];
     net.step('a', { type: 'propose', now: net.now, proposals });
-    // That it is committed is still known, but not what the leader makes of it.
+    // The configuration is known to be committed, but the leader's next step is not known.
     const { index } = net.node('a').state.configurations.current;
     net.hold((w) => w.message.type === 'append' && (w.message.entries?.lastIndex ?? 0) > index);
     net.settle();

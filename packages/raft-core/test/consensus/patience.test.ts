@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { nodeId } from '../../src/model/ids.js';
 import { Net, voters } from '../support/net.js';
 
-/** Lets time pass while every disk needs its own time for each write, one after the other. */
+/** Advances time while each disk completes its writes in sequence, with its own latency. */
 function run(net: Net, took: Readonly<Record<string, number>>, limit: number, done: () => boolean): boolean {
   const ids = Object.keys(took);
   const begun = new Map<string, number>();
@@ -28,10 +28,10 @@ describe('an election on slow disks', () => {
   for (const [what, disks] of [
     ['700 ms each', all(700)],
     ['2 s each', all(2_000)],
-    // The candidate cannot know what its voters need: it learns.
+    // The candidate does not know the voters' disk latency, and must adapt.
     ['quick at one candidate, 1.5 s elsewhere', { ...all(1_500), b: 1 }],
   ] as const) {
-    it(`has an end (${what})`, () => {
+    it(`completes (${what})`, () => {
       for (let seed = 1; seed <= 20; seed++) {
         const net = new Net(ids, { seed });
         net.elect('a');
@@ -48,7 +48,7 @@ describe('an election on slow disks', () => {
     });
   }
 
-  it('is not begun anew before the own vote is on the disk', () => {
+  it('is not restarted before the self-vote is durable', () => {
     const net = new Net(['a', 'b', 'c']);
     net.advance(5_000, ['a', 'b', 'c']);
     const candidates = [...net.nodes.values()].filter(({ state }) => state.role === 'candidate');
@@ -56,7 +56,7 @@ describe('an election on slow disks', () => {
     for (const { state } of candidates) expect(state.term).to.equal(1);
   });
 
-  it('leaves the detection of a dead leader as it was', () => {
+  it('does not slow the detection of a dead leader', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);
@@ -66,8 +66,8 @@ describe('an election on slow disks', () => {
   });
 });
 
-describe('who may not stand for election', () => {
-  it('a learner gives up a dead leader as others do', () => {
+describe('nodes that cannot campaign', () => {
+  it('a learner forgets a dead leader', () => {
     const net = new Net(['a', 'b', 'c', 'l'], {
       configuration: { ...voters('a', 'b', 'c'), learners: voters('l').voters },
     });
@@ -82,7 +82,7 @@ describe('who may not stand for election', () => {
     expect(net.node('l').of('readFailed')).to.have.length(1);
   });
 
-  it('a voter whose disk is full does too', () => {
+  it('a voter with a full disk forgets a dead leader', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);
@@ -94,7 +94,7 @@ describe('who may not stand for election', () => {
     expect({ leader, role }).to.deep.equal({ leader: undefined, role: 'follower' });
   });
 
-  it('one whose app is loading lets others go first, and stands when nobody else does', () => {
+  it('a node whose app is loading campaigns only after the others', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.propose('a', 'x');
@@ -114,7 +114,7 @@ describe('who may not stand for election', () => {
     expect(deadline('b')).to.equal(0);
   });
 
-  it('one whose app is busy with what was committed before its start lets others go first', () => {
+  it('a node that is replaying its log lets others campaign first', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.propose('a', 'x');

@@ -13,14 +13,14 @@ function beats(detector: PhiDetector, from: number, gaps: readonly number[]): nu
 }
 
 describe('phi accrual failure detector', () => {
-  it('has no opinion before it has seen a few heartbeats', () => {
+  it('gives no estimate before it has a few samples', () => {
     const detector = new PhiDetector(0);
     beats(detector, 0, [100, 100, 100]);
     expect(detector.timeout(8)).to.equal(undefined);
     expect(detector.phi(1_000)).to.equal(undefined);
   });
 
-  it('waits for the mean and so many deviations as the level asks for', () => {
+  it('waits for the mean plus the deviations that the threshold implies', () => {
     const detector = new PhiDetector(0);
     beats(detector, 0, [90, 110, 90, 110, 90, 110, 90, 110, 90, 110]);
     // Mean 100, deviation 10; a normal variable exceeds 5.612 deviations with probability 10^-8.
@@ -29,7 +29,7 @@ describe('phi accrual failure detector', () => {
     expect(detector.timeout(1.5)).to.be.within(112.9, 123.2);
   });
 
-  it('grows in suspicion as silence lasts, and adapts to a jittery rhythm', () => {
+  it('raises phi during silence, and adapts to jitter', () => {
     const steady = new PhiDetector(0);
     const jittery = new PhiDetector(0);
     const end = beats(
@@ -50,7 +50,7 @@ describe('phi accrual failure detector', () => {
     expect(jittery.timeout(8) ?? 0).to.be.above((steady.timeout(8) ?? 0) * 3);
   });
 
-  it('takes extra heartbeats of reads as one with the beat before', () => {
+  it('ignores the extra heartbeats of reads', () => {
     const detector = new PhiDetector(50);
     beats(
       detector,
@@ -60,7 +60,7 @@ describe('phi accrual failure detector', () => {
     expect(detector.timeout(1) ?? 0).to.be.closeTo(100, 5);
   });
 
-  it('forgets when it is reset', () => {
+  it('discards its samples on reset', () => {
     const detector = new PhiDetector(0);
     beats(
       detector,

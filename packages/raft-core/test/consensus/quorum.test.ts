@@ -19,7 +19,7 @@ const configurations = fc
     }),
   );
 
-/** The definition, by trying every set: do the members for which `holds` is true contain a majority of each half? */
+/** Reference definition: whether the members that satisfy `holds` include a majority of each half. */
 function isQuorum(configuration: Configuration, holds: (id: NodeId) => boolean): boolean {
   return [configuration.voters, configuration.outgoing].every(
     (half) => half.length === 0 || half.filter((m) => holds(m.id)).length * 2 > half.length,
@@ -27,7 +27,7 @@ function isQuorum(configuration: Configuration, holds: (id: NodeId) => boolean):
 }
 
 describe('quorums', () => {
-  it('a majority of n is the smallest number of which two always share a member', () => {
+  it('a majority is the smallest size at which any two subsets overlap', () => {
     for (let n = 1; n <= 9; n++) {
       expect(majority(n) * 2).to.be.above(n);
       expect((majority(n) - 1) * 2).to.be.at.most(n);

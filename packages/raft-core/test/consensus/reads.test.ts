@@ -4,7 +4,7 @@ import { nodeId } from '../../src/model/ids.js';
 import { Net, voters, type Wire } from '../support/net.js';
 
 describe('linearizable reads', () => {
-  it('R1: a fresh leader answers only after an entry of its own term is committed', () => {
+  it('R1: a new leader serves reads only after committing an entry of its term', () => {
     const net = new Net(['a', 'b', 'c']);
     net.hold((w) => w.message.type === 'appendReply');
     net.elect('a');
@@ -24,11 +24,11 @@ describe('linearizable reads', () => {
   });
 
   for (const size of [2, 3, 4, 5, 6]) {
-    it(`R2, R3: a deposed leader of ${size} answers nothing, and says so once it steps down`, () => {
+    it(`R2, R3: a deposed leader of ${size} serves no read, and fails it on step-down`, () => {
       const ids = ['a', 'b', 'c', 'd', 'e', 'f'].slice(0, size);
       const net = new Net(ids);
       net.elect('a');
-      // With the leader stays one less than a majority needs.
+      // The leader's side is one short of a majority.
       const near = ids.slice(1, Math.floor(size / 2));
       const far = ids.slice(Math.floor(size / 2) === 0 ? 1 : Math.max(1, Math.floor(size / 2)));
       net.cut(['a', ...near], far);
@@ -45,7 +45,7 @@ describe('linearizable reads', () => {
     });
   }
 
-  it('rule 13: an answer to a round that has not begun confirms nothing', () => {
+  it('rule 13: a response to a round that has not begun confirms nothing', () => {
     const net = new Net(['a', 'b', 'c']);
     const { state } = net.elect('a');
     net.advance(200);
@@ -94,12 +94,12 @@ describe('linearizable reads', () => {
     expect(net.messages('heartbeat', 'a').length - before).to.equal(4);
   });
 
-  it('are confirmed by those who answer soonest, and by no more of them than it takes', () => {
+  it('are confirmed by only the fastest quorum', () => {
     const net = new Net(['a', 'b', 'c', 'd', 'e', 'f'], {
       configuration: { ...voters('a', 'b', 'c', 'd', 'e'), learners: voters('f').voters },
     });
     net.elect('a');
-    // Two of them take longer, and the learner none at all.
+    // Two voters are slow, and the learner responds immediately.
     const slow = ['b', 'd'];
     net.hold((w) => w.message.type === 'heartbeatReply' && slow.includes(w.from));
     net.advance(102);
@@ -113,11 +113,11 @@ describe('linearizable reads', () => {
     expect(asked.map(({ to }) => to)).to.have.members(['c', 'e']);
   });
 
-  it('are confirmed by others a moment later if one of those has stopped, which is not asked first again', () => {
+  it('fall back to other voters if a fast one stops, and no longer prefer that one', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     const answersOf = (id: string) => (w: Wire) => w.message.type === 'heartbeatReply' && w.from === id;
-    /** Lets c answer, but only after a while. */
+    /** Lets c respond after a delay. */
     const wait = (milliseconds: number): void => {
       const { holds } = net;
       net.holds = [...holds, answersOf('c')];
@@ -153,7 +153,7 @@ describe('linearizable reads', () => {
       net.step(id, { type: 'read', now: net.now, id: read });
     };
 
-    it('asks the leader, which confirms that it leads before it tells the index', () => {
+    it('requests the index from the leader, which first confirms its leadership', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       net.advance(100);
@@ -169,7 +169,7 @@ describe('linearizable reads', () => {
       expect(net.node('b').of('readReady')).to.deep.equal([{ type: 'readReady', id: 1, index: committed }]);
     });
 
-    it('R2: a deposed leader tells nobody an index', () => {
+    it('R2: a deposed leader returns no read index', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       net.advance(100);
@@ -187,7 +187,7 @@ describe('linearizable reads', () => {
       ).to.deep.equal([1]);
     });
 
-    it('asks again where the question or the answer was lost', () => {
+    it('retries if the request or the response is lost', () => {
       for (const lost of ['readIndexRequest', 'readIndexReply']) {
         const net = new Net(['a', 'b', 'c']);
         net.elect('a');
@@ -206,7 +206,7 @@ describe('linearizable reads', () => {
       }
     });
 
-    it('rule 13: takes no answer to a question of its former process', () => {
+    it('rule 13: ignores a response to a request from before its restart', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       net.advance(100);
@@ -230,7 +230,7 @@ describe('linearizable reads', () => {
       ]);
     });
 
-    it('a fresh leader waits for its no-op before it answers others (R1)', () => {
+    it('a new leader waits for its no-op before it responds to followers (R1)', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       net.advance(100);
@@ -249,7 +249,7 @@ describe('linearizable reads', () => {
       ]);
     });
 
-    it('learners read as well; who is no member is not answered', () => {
+    it('learners can read, but non-members get no response', () => {
       const net = new Net(['a', 'b', 'c', 'd'], {
         configuration: { ...voters('a', 'b', 'c'), learners: voters('d').voters },
       });
@@ -276,7 +276,7 @@ describe('linearizable reads', () => {
       expect(net.sent.filter((w) => w.to === 'e' && w.message.type === 'readIndexReply')).to.deep.equal([]);
     });
 
-    it('fails where no leader is known, and when the leader changes', () => {
+    it('fails if no leader is known or the leader changes', () => {
       const net = new Net(['a', 'b', 'c']);
       read(net, 'b', 1);
       expect(net.node('b').of('readFailed')).to.deep.equal([{ type: 'readFailed', id: 1, leader: undefined }]);

@@ -21,7 +21,7 @@ function led(...ids: string[]): Net {
   return net;
 }
 
-/** Stories tell the rest: scripts/m02, m09, e08. */
+/** See also scripts/m02, m09 and e08. */
 describe('removal (rule 11)', () => {
   it('a member stops once everything that it has committed is applied', () => {
     const net = led('a', 'b', 'c');
@@ -33,7 +33,7 @@ describe('removal (rule 11)', () => {
     expect(net.node('c').core.deadline).to.equal(Infinity);
   });
 
-  it('one that answers a late message from before it had its seat stops as removed, not as refused', () => {
+  it('a member that responds to a delayed message from before its seat stops as removed, not as refused', () => {
     const net = led('a', 'b', 'c');
     net.cut(['c'], ['a', 'b']);
     change(net, 'a', remove('c'));
@@ -54,7 +54,7 @@ describe('removal (rule 11)', () => {
     expect(net.node('c').of('stop')[0]?.error.code).to.equal('REMOVED');
   });
 
-  it('where its state is about to be replaced, it waits for nothing', () => {
+  it('a member stops immediately if a snapshot is about to replace its state', () => {
     for (const how of ['fetching', 'unreadable'] as const) {
       const net = led('a', 'b', 'c', 'd');
       net.cut(['d'], ['a', 'b', 'c']);
@@ -63,7 +63,7 @@ describe('removal (rule 11)', () => {
       net.record('a');
       net.heal();
       net.hold(({ to, message }) => to === 'a' && message.type === 'snapshotReply');
-      // The question where d stands, its answer, and the offer.
+      // The probe to d, its response, and the offer.
       for (const receiver of ['d', 'a', 'd']) {
         const due = net.queue.filter(({ from, to }) => to === receiver && [from, to].includes(nodeId('d')));
         net.queue = net.queue.filter((wire) => !due.includes(wire));
@@ -106,7 +106,7 @@ describe('removal (rule 11)', () => {
     expect(net.node('a').of('stop')[0]?.error.code).to.equal('REMOVED');
   });
 
-  it('a removed leader whose successors do not catch up leaves all the same, after an election timeout', () => {
+  it('a removed leader steps down after an election timeout even if no successor catches up', () => {
     const net = led('a', 'b', 'c');
     net.hold(({ message }) => message.type === 'appendReply' && message.accepted && message.matchIndex >= 4);
     change(net, 'a', remove('a'));
@@ -124,7 +124,7 @@ describe('removal (rule 11)', () => {
     expect(net.messages('timeoutNow')).to.have.length(0);
   });
 
-  it('is told of a removal only where that is committed', () => {
+  it('a member is notified only of a committed removal', () => {
     const net = led('a', 'b', 'c', 'd');
     net.hold(({ message }) => message.type === 'appendReply');
     change(net, 'a', remove('d'));
@@ -137,7 +137,7 @@ describe('removal (rule 11)', () => {
     expect(net.node('a').state.configuration.removed).to.deep.equal(['d']);
   });
 
-  it('nothing that a removed node says counts, and its term disturbs nobody', () => {
+  it('the messages and the term of a removed node are ignored', () => {
     const net = led('a', 'b', 'c', 'd');
     net.cut(['d'], ['a', 'b', 'c']);
     change(net, 'a', remove('d'));
@@ -154,7 +154,7 @@ describe('removal (rule 11)', () => {
     expect(net.messages('memberRemoved')).to.have.length(sent + 3);
   });
 
-  it('tells a removed node that is connected once in a leadership, not with each heartbeat', () => {
+  it('notifies a connected removed node once per term, not with each heartbeat', () => {
     const net = led('a', 'b', 'c', 'd');
     net.cut(['d'], ['a', 'b', 'c']);
     change(net, 'a', remove('d'));
@@ -163,7 +163,7 @@ describe('removal (rule 11)', () => {
     expect(net.messages('memberRemoved', 'a')).to.have.length(1);
   });
 
-  it('while it is served as one that leaves, it hears by the log', () => {
+  it('a leaving member learns of its removal from the log', () => {
     const net = led('a', 'b', 'c', 'd');
     net.hold(({ to }) => to === 'd');
     change(net, 'a', remove('d'));
@@ -183,7 +183,7 @@ describe('removal (rule 11)', () => {
     expect(net.messages('memberRemoved')).to.have.length(0);
   });
 
-  it('one that leaves is served until it has the entry, however often it answers heartbeats', () => {
+  it('a leaving member is replicated to until it has the entry, even if it responds to heartbeats', () => {
     const net = led('a', 'b', 'c', 'd');
     net.hold(({ to, message }) => to === 'd' && message.type === 'append');
     change(net, 'a', remove('d'));
@@ -195,7 +195,7 @@ describe('removal (rule 11)', () => {
     expect(net.node('d').of('stop')[0]?.error.code).to.equal('REMOVED');
   });
 
-  it('contacts hold the leaving as long as they are served, and no longer', () => {
+  it('contacts include a leaving member only while it is replicated to', () => {
     const net = led('a', 'b', 'c', 'd');
     net.crash('d');
     change(net, 'a', remove('d'));
@@ -214,7 +214,7 @@ describe('removal (rule 11)', () => {
 });
 
 describe('a node that joins (rule 19)', () => {
-  it('knows nobody: it grants no vote and no pre-vote to a candidate that does not know its store', () => {
+  it('grants no vote or pre-vote to a candidate that does not know its store', () => {
     const net = new Net(['a', 'b', 'c']);
     net.join('d');
     net.now += 5_000;
@@ -232,7 +232,7 @@ describe('a node that joins (rule 19)', () => {
     expect(net.messages('voteReply', 'd')).to.have.length(1);
   });
 
-  it('a store that runs is not lost: its member is not renewed', () => {
+  it('a member is not renewed while its store is running', () => {
     const net = led('a', 'b', 'c');
     for (const id of ['a', 'b']) change(net, 'a', { type: 'renew', id: nodeId(id) });
     const refused = net.node('a').of('membershipRefused');
@@ -246,7 +246,7 @@ describe('a node that joins (rule 19)', () => {
     net.settle();
     const bound = (): string | undefined => findMember(net.node('a').state.configuration, nodeId('c'))?.store;
     expect(bound()).to.equal(undefined);
-    // The lost directory turns up again: it is not what was asked for.
+    // The lost directory reappears, but the change requires a new one.
     net.restart('c');
     net.advance(500);
     expect(bound()).to.equal(undefined);
@@ -259,7 +259,7 @@ describe('a node that joins (rule 19)', () => {
     expect(net.node('a').state.configuration.voters.map(({ id }) => id)).to.deep.equal(['a', 'b', 'c']);
   });
 
-  it('is ready by what its own store holds, not the one before', () => {
+  it('becomes ready by the log of its new store, not the old one', () => {
     const net = led('a', 'b', 'c');
     net.propose('a', 'x');
     net.advance(300);
@@ -287,7 +287,7 @@ describe('a change of membership (rule 7)', () => {
     expect(refused?.error.code).to.equal('NOT_LEADER');
   });
 
-  it('ends with the leadership', () => {
+  it('fails when leadership is lost', () => {
     const net = led('a', 'b', 'c');
     net.cut(['a'], ['b', 'c']);
     change(net, 'a', remove('c'));
@@ -297,7 +297,7 @@ describe('a change of membership (rule 7)', () => {
     expect(refused?.error).to.include({ code: 'LEADERSHIP_LOST', outcome: 'unknown' });
   });
 
-  it('forced, takes who knows of its membership, however far behind, and never who has nothing', () => {
+  it('if forced, promotes a lagging learner that has the configuration, but never an empty one', () => {
     const net = new Net(['a', 'b', 'c'], { options: { maxAppendBytes: 1, maxInflightMessages: 1 } });
     net.elect('a');
     net.advance(300);
@@ -313,7 +313,7 @@ describe('a change of membership (rule 7)', () => {
     });
     net.advance(3_000);
     expect(net.node('a').state.configuration.voters.map(({ id }) => id)).to.deep.equal(['a', 'b', 'c']);
-    // The log has grown meanwhile: a change that is not forced would want it to come near the end.
+    // The log grows, so an unforced change would wait for the learner to catch up.
     for (let i = 0; i < 20; i++) net.propose('a', `${String(i)};`);
     let behind = 0;
     net.trace = (node, effect) => {
@@ -328,7 +328,7 @@ describe('a change of membership (rule 7)', () => {
     expect(net.node('a').state.configuration.voters.map(({ id }) => id)).to.deep.equal(['a', 'b', 'c', 'd']);
   });
 
-  it('who learns by a snapshot that it votes watches for a leader from then on', () => {
+  it('a node that becomes a voter through a snapshot starts its election timer', () => {
     const net = new Net(['a', 'b', 'c', 'd'], {
       configuration: { ...voters('a', 'b', 'c'), learners: voters('d').voters },
     });
@@ -356,7 +356,7 @@ describe('a change of membership (rule 7)', () => {
     expect(d.core.deadline).to.be.below(Infinity);
   });
 
-  it('a learner that fetches a large snapshot is getting on: its one long round is no reason to give up', () => {
+  it('does not time out while a learner makes progress on a large snapshot', () => {
     const net = new Net(['a', 'b', 'c'], {
       configuration: voters('a', 'b', 'c'),
       options: { snapshotPatience: 3_000 },
@@ -376,7 +376,7 @@ describe('a change of membership (rule 7)', () => {
     const { prevIndex } = net.messages('append', 'a').filter(({ to }) => to === 'd')[0]?.message ?? { prevIndex: 0 };
     say({ type: 'appendReply', term: 1, accepted: false, prevIndex, hintIndex: 0, hintTerm: 0 });
     const { index } = net.node('a').state.snapshot;
-    // Every two seconds a little more has come.
+    // More bytes arrive every two seconds.
     for (let received = 1; received <= 5; received++) {
       say({ type: 'snapshotReply', term: 1, index, status: 'fetching', received });
       net.advance(2_000);

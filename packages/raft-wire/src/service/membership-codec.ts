@@ -31,10 +31,10 @@ const ROLES = new Names<MemberRole, proto.MemberRole>({
   outgoing: proto.MemberRole.MEMBER_ROLE_OUTGOING,
   learner: proto.MemberRole.MEMBER_ROLE_LEARNER,
 });
-/** What is not sent: a node that has joined knows no configuration yet, and neither does one of an older build say it. */
+/** The value of an omitted field: a joining node has no configuration yet, and older builds send none. */
 const NONE: MembershipStatus = { index: 0, committed: true, joint: false, members: [], catchingUp: [] };
 
-// The bounds of both directions: what a receiver refuses is not sent, since it would cost the connection. They throw
+// Both encoder and decoder run these checks, because a rejected message would close the connection. They throw
 // `InvalidArgumentError`, which a decoder turns into `ProtocolError`.
 
 function checkAddress(address: string): string {
@@ -54,7 +54,7 @@ function checkCount(what: string, count: number, max: number): void {
   if (count > max) throw new InvalidArgumentError(`there are ${count} ${what}, over the limit of ${max}`);
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function changesToProto(changes: readonly MemberChange[]): proto.MemberChange.$Properties[] {
   checkCount('changes', changes.length, MAX_CHANGES);
   return changes.map(changeToProto);
@@ -111,7 +111,7 @@ function changeFromProto(m: proto.MemberChange.$Properties): MemberChange {
     const id = idOf(m.prioritize);
     return { type: 'prioritize', id, priority: checkedPriority(id, scalars(m.prioritize).priority) };
   }
-  // Not passed over: the others are meant to be made together with it.
+  // An unknown operation cannot be skipped, because the operations form one change.
   throw new ProtocolError('a change of membership is of no type that this build knows');
 }
 

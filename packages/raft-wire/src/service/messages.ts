@@ -1,13 +1,13 @@
 import { type AnyRequest, type RaftError, type ServiceResponse, type StreamItem } from '@lolraft/raft-core';
 
-/** What a client sends. Ids are the client's: 1 to 2^53 - 1, one for each call that is open on a connection. */
+/** A message from a client. The client assigns each open call of a connection an id from 1 to 2^53 - 1. */
 export type ClientMessage = CallMessage | PullMessage | CancelMessage | InputMessage | WindowMessage;
 
-/** A request. Answered by a `reply` or a `failure`; where it asks for a stream, by `item`s and one `end`. */
+/** A request. The response is a `reply` or `failure`, or for a stream, `item`s and one `end`. */
 export interface CallMessage {
   readonly type: 'call';
   readonly id: number;
-  /** Whole milliseconds that the caller still waits, 1 to 2^31 - 1; undefined: no deadline. */
+  /** The remaining timeout in milliseconds, an integer from 1 to 2^31 - 1. Undefined if there is none. */
   readonly timeout: number | undefined;
   /** W3C `traceparent`: 1 to 256 printable ASCII characters. */
   readonly traceparent: string | undefined;
@@ -15,7 +15,7 @@ export interface CallMessage {
   readonly tracestate?: string | undefined;
   /** Bearer credential: 1 to 16,384 printable ASCII characters. Never logged. */
   readonly credential: string | undefined;
-  /** A node has passed the call on; absent: it has not. */
+  /** Set if a node forwarded the call. */
   readonly forwarded?: true;
   readonly request: AnyRequest;
 }
@@ -27,13 +27,13 @@ export interface PullMessage {
   readonly count: number;
 }
 
-/** The caller has given up; whatever still comes under this id is to be ignored. */
+/** The caller has cancelled the call. Later messages with this id are ignored. */
 export interface CancelMessage {
   readonly type: 'cancel';
   readonly id: number;
 }
 
-/** Of a caller that streams: its next message, or, without bytes, the end of what it has to say. */
+/** The caller's next message in a duplex call. Without `bytes`, it ends the caller's half. */
 export interface InputMessage {
   readonly type: 'input';
   readonly id: number;
@@ -41,8 +41,8 @@ export interface InputMessage {
 }
 
 /**
- * Credit for whoever sends to a call that streams both ways: `bytes` (1 to 2^31 - 1) more, as `creditFor` counts them. Each side begins with
- * `STREAM_WINDOW`, and may send a message while it has any credit left: so a large one passes too.
+ * Grants a duplex call's sender `bytes` (1 to 2^31 - 1) more credit, as `creditFor` counts it. Each side starts with
+ * `STREAM_WINDOW`, and may send while it has any credit, so that large messages also pass.
  */
 export interface WindowMessage {
   readonly type: 'window';
@@ -50,7 +50,7 @@ export interface WindowMessage {
   readonly bytes: number;
 }
 
-/** What a node sends to a client. */
+/** A message from a node to a client. */
 export type ServerMessage = ReplyMessage | FailureMessage | ItemMessage | EndMessage | WindowMessage;
 
 export interface ReplyMessage {
@@ -59,7 +59,7 @@ export interface ReplyMessage {
   readonly response: ServiceResponse;
 }
 
-/** A call, not a stream, has failed. */
+/** A unary call has failed. */
 export interface FailureMessage {
   readonly type: 'failure';
   readonly id: number;
@@ -72,7 +72,7 @@ export interface ItemMessage {
   readonly item: StreamItem;
 }
 
-/** A stream is over: with an error, or, where that is undefined, because there is nothing more. Needs no credit. */
+/** Ends a stream, normally or with `error`. Needs no credit. */
 export interface EndMessage {
   readonly type: 'end';
   readonly id: number;

@@ -8,7 +8,7 @@ import { Names } from '../protobuf/names.js';
 import { MAX_SETTING_NAME } from './limits.js';
 import { changedFromProto, changedToProto } from './settings-codec.js';
 
-/** What a node says of itself beside its part in the group. */
+/** The status fields that describe the node rather than its Raft state. */
 export type Report = Pick<NodeStatus, 'build' | 'uptime' | 'pending' | 'disk' | 'settings'>;
 type ReportFields = Pick<proto.NodeStatus.$Properties, keyof Report>;
 
@@ -22,7 +22,7 @@ export function rangeToProto(range: VersionRange | undefined): proto.VersionRang
   return range === undefined ? null : { min: range.min, max: range.max };
 }
 
-/** @throws {ProtocolError} on what is no range. */
+/** @throws {ProtocolError} on an invalid range. */
 export function rangeFromProto(m: proto.VersionRange.$Properties | null | undefined): VersionRange | undefined {
   if (!m) return undefined;
   const { min, max } = scalars(m);
@@ -30,7 +30,7 @@ export function rangeFromProto(m: proto.VersionRange.$Properties | null | undefi
   return { min, max };
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function reportToProto({ build, uptime, pending, disk, settings }: Report): ReportFields {
   return {
     build: build === undefined ? null : { version: versionText(build.version), versions: rangeToProto(build.versions) },

@@ -50,7 +50,7 @@ function operationOf(value: number): SessionOperation {
   return operation;
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function requestToProto(request: Request): RequestFields {
   if (request.type === 'invoke') return { invoke: invocationToProto(request) };
   if (request.type === 'invokeStream') return { invokeStream: invocationToProto(request) };
@@ -100,7 +100,7 @@ export function requestToProto(request: Request): RequestFields {
 export function requestFromProto(m: RequestFields): Request {
   if (m.write) {
     const { group, session, sequence, window, payload, onCommit } = scalars(m.write);
-    // A view: whoever takes a write copies it into its log at once, and a copy of each would cost more than decoding it.
+    // The payload stays a view: the host copies it immediately, and another copy would cost more than decoding.
     const write = {
       type: 'write',
       group: groupId(group),
@@ -199,7 +199,7 @@ function invocationToProto({ service, method, payload }: Invocation): proto.Invo
   };
 }
 
-/** The bytes are the method's, which may work on them for long: see `decodeClientFrame`. */
+/** The method may retain the payload. See `decodeClientFrame`. */
 function invocationFromProto(m: proto.InvokeRequest.$Properties): Invocation {
   const { service, method, payload } = scalars(m);
   return {

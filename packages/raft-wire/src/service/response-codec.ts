@@ -10,7 +10,7 @@ import { statusFromProto, statusToProto } from './status-codec.js';
 type ResponseFields = Omit<proto.Reply.$Properties, 'id' | 'error' | 'result'>;
 type ItemFields = Pick<proto.StreamItem.$Properties, 'status' | 'snapshotPart' | 'invokeItem'>;
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function responseToProto(response: ServiceResponse): ResponseFields {
   switch (response.type) {
     case 'write':
@@ -70,7 +70,7 @@ export function responseFromProto(m: ResponseFields): ServiceResponse {
   throw new ProtocolError('a reply has no result that this build knows');
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function itemToProto(item: StreamItem): ItemFields {
   switch (item.type) {
     case 'status':

@@ -18,18 +18,18 @@ const ITEMS = 2;
 const ENDS = 3;
 const WINDOWS = 4;
 
-/** More than a reply takes without its value; a status grows the writer. */
+/** A generous size estimate for a reply, excluding its value. A status makes the writer grow. */
 const EXPECTED_BYTES = 48;
 
 /**
- * What a node sends to one client in one turn, as one message to frame.
- * @throws {InvalidArgumentError} over `MAX_SERVICE_MESSAGES`, or on a number out of its range.
+ * Encodes one turn's messages for one client as a single message for framing.
+ * @throws {InvalidArgumentError} on more than `MAX_SERVICE_MESSAGES`, or a number out of range.
  */
 export function encodeServerFrame(messages: readonly ServerMessage[]): Uint8Array {
   return writeServerFrame(messages, allocateNew);
 }
 
-/** As `encodeServerFrame`, into memory that the caller gives. */
+/** Like `encodeServerFrame`, but into memory from `allocate`. */
 export function writeServerFrame(messages: readonly ServerMessage[], allocate: Allocate): Uint8Array {
   atMost(messages.length, MAX_SERVICE_MESSAGES);
   let capacity = 0;
@@ -75,12 +75,12 @@ function valueBytes(message: ServerMessage): number {
 }
 
 /**
- * What a node has sent to this client, in its order.
+ * Decodes a node's messages to this client, in order.
  *
- * Takes ownership of `bytes`: nothing may write to them again. A value that makes up at least three quarters of the
- * memory below them stays there, as a view; a smaller one is copied.
+ * Takes ownership of `bytes`, which must not be modified. A value that covers at least three quarters of the
+ * underlying buffer stays a view, and smaller ones are copied.
  *
- * @throws {ProtocolError} on what the protocol does not allow, or this build does not know.
+ * @throws {ProtocolError} on an invalid or unknown message.
  */
 export function decodeServerFrame(bytes: Uint8Array): ServerMessage[] {
   return decoding('a server frame', () => {

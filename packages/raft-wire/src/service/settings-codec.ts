@@ -5,14 +5,14 @@ import { present } from '../protobuf/check.js';
 import { type proto } from '../protobuf/generated.js';
 import { MAX_SETTING_NAME, MAX_SETTING_TEXT, MAX_SETTINGS } from './limits.js';
 
-// The bounds of both directions, as in membership-codec.ts. Which names and values there are is not theirs to say: the node
-// that is asked refuses what it does not know.
+// Both encoder and decoder run these checks, as in membership-codec.ts. They check only form and size. The receiving
+// node rejects unknown names and invalid values.
 
 function checkName(name: string): string {
   return printable('the name of a setting', name, MAX_SETTING_NAME);
 }
 
-/** Infinity means "no bound", also on the wire; no setting is below every number. */
+/** `Infinity` means unlimited, also on the wire. `-Infinity` is never valid. */
 function checkNumber(name: string, value: number): number {
   if (Number.isNaN(value) || value === -Infinity) throw new InvalidArgumentError(`${name} cannot be set to ${value}`);
   return value;
@@ -31,7 +31,7 @@ function checkList<T>(names: readonly string[], list: T): T {
   return list;
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function settingsToProto(settings: readonly Setting[]): proto.Setting.$Properties[] {
   return checkList(
     settings.map(({ name }) => name),
@@ -39,7 +39,7 @@ export function settingsToProto(settings: readonly Setting[]): proto.Setting.$Pr
   );
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function wantedToProto(wanted: ReadonlyMap<string, SettingValue>): proto.Setting.$Properties[] {
   return checkList(
     [...wanted.keys()],
@@ -47,7 +47,7 @@ export function wantedToProto(wanted: ReadonlyMap<string, SettingValue>): proto.
   );
 }
 
-/** @throws {InvalidArgumentError} on what no receiver takes. */
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function changedToProto(settings: readonly ChangedSetting[]): proto.Setting.$Properties[] {
   return wantedToProto(new Map(settings.map(({ name, value }) => [name, value])));
 }
@@ -87,7 +87,7 @@ function checkChoices(name: string, choices: readonly string[]): string[] {
   return choices.map((each) => checkText(name, each));
 }
 
-/** Throws `InvalidArgumentError` on what is out of its bounds, otherwise `ProtocolError`. */
+/** Throws `InvalidArgumentError` if a limit is exceeded, and `ProtocolError` on other invalid input. */
 export function settingsFromProto(list: readonly proto.Setting.$Properties[]): Setting[] {
   const settings = list.map(fromProto);
   return checkList(

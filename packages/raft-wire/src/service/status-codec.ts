@@ -44,7 +44,7 @@ const ACTIVITIES = new Names<SnapshotStatus['activity'], proto.SnapshotActivity>
   installing: proto.SnapshotActivity.SNAPSHOT_ACTIVITY_INSTALLING,
   unreadable: proto.SnapshotActivity.SNAPSHOT_ACTIVITY_UNREADABLE,
 });
-/** What is not sent: it would be in every status of a node that takes no snapshots. */
+/** The status of a node without snapshots. Omitted on the wire. */
 const NOTHING: SnapshotStatus = { size: 0, activity: 'idle', received: 0, total: 0, failure: undefined };
 
 export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties {

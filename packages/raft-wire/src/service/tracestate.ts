@@ -1,11 +1,11 @@
 import { MAX_TRACESTATE } from './limits.js';
 
-/** Entries above it go first where there is too little room. */
+/** Entries longer than this are dropped first. */
 const LONG_ENTRY = 128;
 
 /**
- * A `tracestate` as it travels: whole, or without as many of its entries as it is too long for. First go those that are long, then
- * others, each time from the end (W3C Trace Context, "tracestate Limits"). Undefined where nothing is left, or it is none: no call fails for it.
+ * Truncates a `tracestate` to the limit by dropping entries from the end, long ones first (W3C Trace Context,
+ * "tracestate Limits"). Returns undefined if it is invalid or nothing remains, so that it never fails a call.
  */
 export function fittingTracestate(value: string): string | undefined {
   if (!/^[\x20-\x7e]+$/.test(value)) return undefined;
