@@ -21,7 +21,7 @@ const changes: MemberChange[] = [
   { type: 'remove', id: nodeId('c') },
 ];
 
-/** `node` fails this often, and then plays its role. */
+/** Makes `node` fail `times` times, and then behave normally. */
 function failing(node: FakeNode, times: number, error: () => RaftError): void {
   let left = times;
   node.script = (request) => {
@@ -30,11 +30,11 @@ function failing(node: FakeNode, times: number, error: () => RaftError): void {
   };
 }
 
-/** What all nodes together were asked, other than their status. */
+/** The number of requests to all nodes, excluding status requests. */
 const asked = ({ cluster }: Fixture): number => cluster.nodes.reduce((sum, { requests }) => sum + requests.length, 0);
 
 describe('changes of membership', () => {
-  it('go to the leader as they are, with all the time that they may take', async () => {
+  it('go to the leader unchanged, with their full timeout', async () => {
     const { clock, cluster, client } = start();
     const timeouts: (number | undefined)[] = [];
     cluster.elect('b').script = (request, { timeout }, node) => {
@@ -54,7 +54,7 @@ describe('changes of membership', () => {
     expect(timeouts).to.deep.equal([600_000, 5_000]);
   });
 
-  it('wait as long as the node gives signs of life, and no longer than their deadline', async () => {
+  it('wait while the node is alive, until their deadline', async () => {
     const { clock, cluster, client } = start();
     const leader = cluster.node('a');
     leader.script = (request) => (request.type === 'changeMembership' ? SILENCE : leader.play(request));
@@ -66,7 +66,7 @@ describe('changes of membership', () => {
     expect(leader.requests).to.have.lengthOf(1);
   });
 
-  it('follow the leader, and are tried again while another one is under way', async () => {
+  it('follow the leader, and are retried while another change is in progress', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('1'));
     failing(cluster.elect('b'), 3, () => new ChangeInProgressError('another one'));
@@ -75,7 +75,7 @@ describe('changes of membership', () => {
     expect(change.value).to.deep.equal({ index: 4 });
   });
 
-  it('are not sent again where they may have been made', async () => {
+  it('are not retried if they may have been applied', async () => {
     for (const [fate, code] of [
       ['lost leadership', 'LEADERSHIP_LOST'],
       ['lost connection', 'UNAVAILABLE'],
@@ -97,7 +97,7 @@ describe('changes of membership', () => {
     }
   });
 
-  it('are unknown where their caller gives up', async () => {
+  it('have an unknown outcome if the caller aborts', async () => {
     const { clock, cluster, client } = start();
     const leader = cluster.node('a');
     leader.script = (request) => (request.type === 'changeMembership' ? SILENCE : leader.play(request));
@@ -109,7 +109,7 @@ describe('changes of membership', () => {
     expect(change.error).to.include({ code: 'ABORTED', outcome: 'unknown' });
   });
 
-  it('are told of what is for people to decide', async () => {
+  it('fail with errors whose retry is left to the operator', async () => {
     const errors = [
       () => new ConfigurationChangedError(3, 7),
       () => new LearnerBehindError('d has not been met'),
@@ -127,7 +127,7 @@ describe('changes of membership', () => {
 });
 
 describe('transfers of leadership', () => {
-  it('say who leads', async () => {
+  it('return the new leader', async () => {
     const { clock, cluster, client } = start();
     const transfer = watch(client.transferLeadership(nodeId('c')));
     await clock.settle();
@@ -140,7 +140,7 @@ describe('transfers of leadership', () => {
     ]);
   });
 
-  it('that have failed are not tried again', async () => {
+  it('are not retried after a failure', async () => {
     const fixture = start();
     failing(fixture.cluster.node('a'), 1, () => new TransferFailedError('c did not take over'));
     const transfer = watch(fixture.client.transferLeadership(nodeId('c')));
@@ -153,7 +153,7 @@ describe('transfers of leadership', () => {
 describe('settings', () => {
   const settings = new Map<string, number | string>([['compaction.entries', Infinity]]);
 
-  it('are those of the node that is named, or of the leader', async () => {
+  it('are those of the named node, or of the leader by default', async () => {
     const { clock, cluster, client } = start();
     const tuned = watch(client.tune(settings, { node: 'c' }));
     const read = watch(client.tune());
@@ -205,7 +205,7 @@ describe('the version of the cluster', () => {
     ]);
   });
 
-  it('is not asked for again where nobody knows what has become of it', async () => {
+  it('is not requested again after an unknown outcome', async () => {
     const fixture = start();
     const { clock, cluster, client } = fixture;
     const leader = cluster.node('a');
@@ -223,7 +223,7 @@ describe('the version of the cluster', () => {
 });
 
 describe('a client of a cluster that changes', () => {
-  it('goes elsewhere from a node that was removed', async () => {
+  it('switches away from a removed node', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('1'));
     cluster.elect('b');
@@ -233,7 +233,7 @@ describe('a client of a cluster that changes', () => {
     expect(write.value && text(write.value.value)).to.equal('b answers 2');
   });
 
-  it('knows the members of now when all of those that it began with are gone', async () => {
+  it('knows the current members after all original ones are gone', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('1'));
     for (const address of ['d', 'e', 'f']) cluster.add(address);
@@ -247,7 +247,7 @@ describe('a client of a cluster that changes', () => {
     expect(write.value && text(write.value.value)).to.equal('e answers 2');
   });
 
-  it('hears of them again from a leader that would not tell at first, and does not ask it all the time', async () => {
+  it('reopens a refused membership watch, at a limited rate', async () => {
     const { clock, cluster, client } = start();
     const leader = cluster.node('a');
     leader.keepsToItself = true;
@@ -262,7 +262,7 @@ describe('a client of a cluster that changes', () => {
     expect(client.addresses).to.deep.equal(['a', 'b', 'c', 'd']);
   });
 
-  it('forgets those that it has learned of and that have gone', async () => {
+  it('forgets learned addresses of removed members', async () => {
     const { clock, cluster, client } = start({ endpoints: ['a'] });
     await client.write(payload('1'));
     expect(client.addresses).to.deep.equal(['a', 'b', 'c']);

@@ -6,7 +6,7 @@ import { FakeCluster, payload, SILENCE, text } from './support/fake-cluster.js';
 import { start, watch } from './support/fixture.js';
 
 describe('bounds', () => {
-  it('of calls that nodes work on at once: others wait their turn, in order', async () => {
+  it('on calls in flight: further calls are queued in order', async () => {
     const { clock, cluster, client } = start({ maxInFlight: 3 });
     const answers: (() => void)[] = [];
     const a = cluster.node('a');
@@ -25,7 +25,7 @@ describe('bounds', () => {
     expect(writes.every(({ value }) => value !== undefined)).to.equal(true);
   });
 
-  it('of calls that are not settled, by number', async () => {
+  it('on the number of pending calls', async () => {
     const { clock, cluster, client } = start({ maxPending: 5, maxInFlight: 2 });
     cluster.depose();
     const writes = Array.from({ length: 7 }, (_, i) => watch(client.write(payload(String(i)))));
@@ -39,7 +39,7 @@ describe('bounds', () => {
     expect((await client.write(payload('again'))).value).to.deep.equal(payload('a answers again'));
   });
 
-  it('of calls that are not settled, by bytes, but one may always begin', async () => {
+  it('on the bytes of pending calls, which a single call may exceed', async () => {
     const { clock, cluster, client } = start({ maxPendingBytes: 100 });
     cluster.depose();
     const write = (bytes: number) => watch(client.write(new Uint8Array(bytes), { timeout: 1_000 }));
@@ -52,7 +52,7 @@ describe('bounds', () => {
     expect(large.map(({ error }) => error?.code)).to.deep.equal([undefined, 'OVERLOADED']);
   });
 
-  it('of connections that are made at once', async () => {
+  it('on concurrent dials', async () => {
     const addresses = Array.from({ length: 12 }, (_, i) => `n${i}`);
     const cluster = new FakeCluster(...addresses);
     cluster.elect('n11');
@@ -63,7 +63,7 @@ describe('bounds', () => {
     expect(cluster.maxDialing).to.equal(3);
   });
 
-  it('of addresses that are learned', async () => {
+  it('on learned addresses', async () => {
     const cluster = new FakeCluster('a', ...Array.from({ length: 100 }, (_, i) => `far${i}`));
     cluster.elect('a');
     const { clock, client } = start({ endpoints: ['a'] }, cluster);
@@ -74,7 +74,7 @@ describe('bounds', () => {
     expect(client.addresses[0]).to.equal('a');
   });
 
-  it('hold also where calls end before they are answered', async () => {
+  it('also hold if calls end before their response', async () => {
     const { clock, cluster, client } = start({ maxInFlight: 2 });
     const a = cluster.node('a');
     let open = 0;
@@ -101,7 +101,7 @@ describe('bounds', () => {
 });
 
 describe('options', () => {
-  it('that can never work are refused by name', () => {
+  it('that are invalid are refused by name', () => {
     const transport: ClientTransport = new FakeCluster('a');
     const wrong: [Partial<RaftClientOptions>, string][] = [
       [{ endpoints: [] }, 'endpoints'],

@@ -13,7 +13,7 @@ import { RaftClient } from '../src/index.js';
 import { FakeCluster, type FakeNode, payload, SILENCE, text } from './support/fake-cluster.js';
 import { VirtualClock } from '@lolraft/raft-testkit';
 
-/** What happens to a call at the leader: whether it is applied, and what its caller hears of it. */
+/** What can happen to a call at the leader: whether it is applied, and what its caller receives. */
 const FATES = [
   'answer',
   'answer',
@@ -36,7 +36,7 @@ type Step =
   | { readonly do: 'write' | 'read'; readonly fate: Fate; readonly idempotent: boolean; readonly timeout: number }
   | { readonly do: 'elect' | 'kill' | 'start' | 'pause' | 'depose'; readonly node: number }
   | { readonly do: 'wait'; readonly time: number }
-  /** Log time passes, at the end of which a session is gone. */
+  /** Advances the log time, which may expire a session. */
   | { readonly do: 'age'; readonly time: number };
 
 const step: fc.Arbitrary<Step> = fc.oneof(
@@ -73,7 +73,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-/** A cluster in which calls meet their fates, once each; it counts how often each write is applied. */
+/** A cluster that injects each fault once, and counts how often each write is applied. */
 class Fates {
   readonly cluster = new FakeCluster('a', 'b', 'c');
   readonly applied = new Map<string, number>();
@@ -89,7 +89,7 @@ class Fates {
     return (this.applied.get(name) ?? 0) + this.cluster.applied.filter((one) => one === name).length;
   }
 
-  /** @throws what a node says that does not lead. */
+  /** @throws the error of a node that is not the leader. */
   #lead(node: FakeNode, request: Parameters<FakeNode['play']>[0]): void {
     if (node.role !== 'leader') node.play(request);
   }
@@ -105,7 +105,7 @@ class Fates {
     this.#fates.delete(name);
     const inSession = request.type === 'write' && request.session !== 0;
     const isApplied = fate === 'answer' || fate.startsWith('applied');
-    // A follower takes nothing, and a write in a session has its effect when it is played.
+    // A follower refuses everything, and `play` itself applies a session write.
     if (node.role !== 'leader' || (inSession && !isApplied)) this.#lead(node, request);
     const answer = inSession && !isApplied ? undefined : node.play(request);
     if (!inSession && request.type === 'write' && isApplied) {
@@ -137,9 +137,9 @@ class Fates {
   }
 }
 
-describe('whatever happens', function () {
+describe('under random faults', function () {
   for (const session of [false, true]) {
-    it(`every call settles in time, and says the truth of what became of it, ${session ? 'with' : 'without'} a session`, async () => {
+    it(`every call settles in time with a correct outcome, ${session ? 'with' : 'without'} a session`, async () => {
       const seen = new Map<string, number>();
       const count = (what: string) => seen.set(what, (seen.get(what) ?? 0) + 1);
       await fc.assert(

@@ -15,7 +15,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RaftClient } from '../src/index.js';
 import { payload, text } from './support/fake-cluster.js';
 
-/** A list of all commands; a query asks for it. */
+/** Keeps a list of all commands, which a query returns. */
 function listApp(): RaftApp {
   let list: string[] = [];
   return {
@@ -51,7 +51,7 @@ describe('against real nodes', function () {
   const stop = (): Promise<unknown> => Promise.all(hosts.map((host) => host.close()));
   afterEach(stop);
 
-  /** Knows one name, behind which these nodes take turns, and none of the members' own. */
+  /** A transport that reaches the nodes in turn through one shared address, and not at their own addresses. */
   const outside = (next: () => string): ClientTransport => ({
     connect: (address, options) =>
       address === 'service'
@@ -59,7 +59,7 @@ describe('against real nodes', function () {
         : Promise.reject(new UnavailableError(`${address} cannot be resolved`, 'not_applied')),
   });
 
-  it('writes from where only one name is known, whichever node it leads to first, and whoever leads then', async () => {
+  it('writes through a shared address, whichever node it reaches first and whichever node leads', async () => {
     let dials = 0;
     const transport = outside(() => members[dials++ % members.length]?.address ?? '');
     for (let i = 0; i < members.length; i++) {
@@ -75,7 +75,7 @@ describe('against real nodes', function () {
     expect(list).to.deep.equal(['before0', 'after0', 'before1', 'after1', 'before2', 'after2']);
   });
 
-  it('writes through a node that passes writes on, if that is all that it reaches', async () => {
+  it('writes through a forwarding node if it can reach no other', async () => {
     await stop();
     await start(true);
     const leader = async (): Promise<string | undefined> => {
@@ -89,7 +89,7 @@ describe('against real nodes', function () {
     expect(text((await client.read(payload(''))).value).split(' ')).to.have.length(50);
   });
 
-  it('writes and reads through the end of a leader, in order, each write once', async () => {
+  it('writes and reads across a leader failure, in order and each write once', async () => {
     await using client = new RaftClient({ transport: network.client(), endpoints: ['mem:n1'] });
     const acknowledged: string[] = [];
     const unknown: string[] = [];
@@ -172,7 +172,7 @@ describe('a node with a service of its app', () => {
     expect(await node.read(null)).to.equal(7);
   });
 
-  it('has methods that stream both ways, which end when their caller leaves', async () => {
+  it('has duplex methods, which end when their caller leaves', async () => {
     const network = new MemoryNetwork();
     const signals: AbortSignal[] = [];
     await using node = await RaftNode.start({
@@ -215,7 +215,7 @@ describe('a node with a service of its app', () => {
     expect(putAway).to.equal(true);
   });
 
-  it('does not start where a service has the name of one of ours, and leaves nothing behind', async () => {
+  it('does not start if a service has a reserved name, and leaks nothing', async () => {
     const network = new MemoryNetwork();
     const given = options(network);
     const started = RaftNode.start({ ...given, services: [{ name: 'lol.v1.Raft', methods: {} }] });

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { asJson, asText } from '../src/index.js';
 
 describe('asText and asJson', () => {
-  it('decode bytes, and pass a missing value on', () => {
+  it('decode bytes, and return undefined for undefined', () => {
     expect(asText(Buffer.from('\ufeffgrüße'))).to.equal('\ufeffgrüße');
     expect(asJson(Buffer.from('{"a":[1]}'))).to.deep.equal({ a: [1] });
     expect([asText(undefined), asJson(undefined)]).to.deep.equal([undefined, undefined]);

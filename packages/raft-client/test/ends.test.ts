@@ -4,14 +4,14 @@ import { describe, it } from 'mocha';
 import { type FakeCluster, payload, SILENCE, text } from './support/fake-cluster.js';
 import { start, watch } from './support/fixture.js';
 
-/** The leader takes calls and never answers them. */
+/** Makes the leader accept calls and never respond. */
 function absorb(cluster: FakeCluster): void {
   const a = cluster.node('a');
   a.script = (request) => (request.type === 'status' ? a.play(request) : SILENCE);
 }
 
 describe('deadlines', () => {
-  it('end a write that was not sent, which is not applied, and say why it waited', async () => {
+  it('fail an unsent write as not applied, with the reason why it waited', async () => {
     const { clock, cluster, client } = start();
     for (const node of cluster.nodes) node.listening = false;
     const write = watch(client.write(payload('x'), { timeout: 500 }));
@@ -22,7 +22,7 @@ describe('deadlines', () => {
     expect(write.error?.message).to.match(/nobody listens at [abc]/);
   });
 
-  it('end a write that was sent, which is unknown, and a read, which has no effect', async () => {
+  it('fail a sent write as unknown, and a read as not applied', async () => {
     const { clock, cluster, client } = start();
     absorb(cluster);
     const write = watch(client.write(payload('x'), { timeout: 700 }));
@@ -32,7 +32,7 @@ describe('deadlines', () => {
     expect(read.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
   });
 
-  it('leave an idempotent write unknown of which an earlier attempt may have been applied', async () => {
+  it('fail an idempotent write as unknown if an earlier attempt may have been applied', async () => {
     const { clock, cluster, client } = start();
     absorb(cluster);
     const write = watch(client.write(payload('x'), { timeout: 2_000, idempotent: true }));
@@ -42,7 +42,7 @@ describe('deadlines', () => {
     expect(write.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'unknown' });
   });
 
-  it('are told to the node as what is left of them', async () => {
+  it('are sent to the node as the remaining time', async () => {
     const { clock, cluster, client } = start({ timeout: 4_000 });
     const timeouts: (number | undefined)[] = [];
     const a = cluster.node('a');
@@ -62,14 +62,14 @@ describe('deadlines', () => {
     expect(timeouts[2]).to.equal(3_000);
   });
 
-  it('of no time at all', async () => {
+  it('of zero fail a call at once', async () => {
     const { client } = start();
     const write = watch(client.write(payload('x'), { timeout: 0 }));
     await new Promise((resolve) => setImmediate(resolve));
     expect(write.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
   });
 
-  it('let an answer win that came before them, however late the loop looks', async () => {
+  it('yield to a response that arrived in time, even after a blocked event loop', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     let answer = () => {};
@@ -79,7 +79,7 @@ describe('deadlines', () => {
     };
     const write = watch(client.write(payload('x'), { timeout: 500 }));
     await clock.settle();
-    // The loop was blocked beyond the deadline: the timer comes first, and the answer is there in the same turn.
+    // The loop was blocked past the deadline: the timer fires first, and the response is delivered in the same turn.
     const defer = clock.defer.bind(clock);
     let late = false;
     clock.defer = (callback) => {
@@ -92,7 +92,7 @@ describe('deadlines', () => {
     expect(write.value && text(write.value.value)).to.equal('a answers x');
   });
 
-  it('ignore whatever comes after them', async () => {
+  it('ignore late results', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     let answer = () => {};
@@ -110,7 +110,7 @@ describe('deadlines', () => {
 });
 
 describe('aborts', () => {
-  it('end a call before it begins, while it waits, and while it is under way', async () => {
+  it('end a call before it starts, while it is queued, and while it is in flight', async () => {
     const { clock, cluster, client } = start();
     const reason = new Error('enough');
     const before = watch(client.write(payload('x'), { signal: AbortSignal.abort(reason) }));
@@ -168,7 +168,7 @@ describe('aborts', () => {
 });
 
 describe('close', () => {
-  it('settles every call, says what is known of it, and takes no more', async () => {
+  it('settles every call with its outcome, and refuses new calls', async () => {
     const { clock, cluster, client } = start({ maxInFlight: 2 });
     absorb(cluster);
     const calls = [
@@ -198,7 +198,7 @@ describe('close', () => {
     await client.close();
   });
 
-  it('ends while it connects, while it looks for the leader, and while a call pauses', async () => {
+  it('completes during a dial, a leader search, and a backoff', async () => {
     for (const listening of [true, false, 'hang'] as const) {
       const { clock, cluster, client } = start();
       cluster.depose();
@@ -223,7 +223,7 @@ describe('close', () => {
     for (const node of cluster.nodes) expect(node.connections.size).to.equal(0);
   });
 
-  it('is done at the end of a block', async () => {
+  it('runs at the end of an await using block', async () => {
     const { client, clock } = start();
     {
       await using inner = client;

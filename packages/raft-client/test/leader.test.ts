@@ -5,7 +5,7 @@ import { FakeCluster, payload, text } from './support/fake-cluster.js';
 import { start, watch } from './support/fixture.js';
 
 describe('finding the leader', () => {
-  it('asks for it before it sends anything, and stays with it', async () => {
+  it('happens before the first call is sent, and the result is reused', async () => {
     const { clock, cluster, client } = start({ endpoints: ['b', 'c', 'a'] });
     const writes = [1, 2, 3].map((i) => watch(client.write(payload(String(i)))));
     await clock.settle();
@@ -59,7 +59,7 @@ describe('finding the leader', () => {
     expect(cluster.node('b').writes).to.deep.equal(['2', '3', '4']);
   });
 
-  it('finds the leader in spite of a hint that leads nowhere', async () => {
+  it('finds the leader despite a dead hint', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('1'));
     await clock.settle();
@@ -70,7 +70,7 @@ describe('finding the leader', () => {
     expect(write.value && text(write.value.value)).to.equal('b answers 2');
   });
 
-  it('does not go in circles between two nodes that believe in each other', async () => {
+  it('does not loop between two nodes that name each other as the leader', async () => {
     const { clock, cluster, client } = start();
     cluster.depose();
     cluster.node('a').leader = 'b';
@@ -85,7 +85,7 @@ describe('finding the leader', () => {
     expect(write.value && text(write.value.value)).to.equal('c answers 1');
   });
 
-  it('does not go in circles with a node that says that it leads and refuses all the same', async () => {
+  it('does not spin on a node that claims to lead but refuses calls', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     a.script = (request) => {
@@ -101,7 +101,7 @@ describe('finding the leader', () => {
     expect(write.error?.message).to.include('not the leader');
   });
 
-  it('waits for an election, asking at growing intervals, and goes on when it is over', async () => {
+  it('polls with backoff during an election, and continues after it', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('1'));
     await clock.settle();
@@ -117,7 +117,7 @@ describe('finding the leader', () => {
     expect(write.value && text(write.value.value)).to.equal('c answers 2');
   });
 
-  it('finds the next leader within milliseconds where it is elected at once', async () => {
+  it('finds the next leader within milliseconds after an immediate election', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('1'));
     await clock.settle();
@@ -128,7 +128,7 @@ describe('finding the leader', () => {
     expect(write.value && text(write.value.value)).to.equal('b answers 2');
   });
 
-  it('does not believe a node that was left behind and thinks that it still leads', async () => {
+  it('ignores a stale leader', async () => {
     const { clock, cluster, client } = start({ endpoints: ['b', 'a', 'c'] });
     const left = cluster.node('a');
     cluster.elect('c', [cluster.node('b'), cluster.node('c')]);
@@ -145,7 +145,7 @@ describe('finding the leader', () => {
     expect(left.writes).to.deep.equal([]);
   });
 
-  it('moves on when it hears of a later leader, though the one it has still answers', async () => {
+  it('switches to the leader of a later term, although the old one still responds', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('1'));
     await clock.settle();
@@ -154,7 +154,7 @@ describe('finding the leader', () => {
     a.paused = true;
     const lost = watch(client.write(payload('2')));
     await clock.advance(1_100);
-    // Whoever answers first is believed, until the other is heard.
+    // The first node to respond is taken as the leader, until the other responds.
     a.paused = false;
     const either = watch(client.write(payload('3')));
     await clock.settle();

@@ -5,7 +5,7 @@ import { payload, text } from './support/fake-cluster.js';
 import { start, watch } from './support/fixture.js';
 
 describe('local reads', () => {
-  it('are answered by any node, and shared among them', async () => {
+  it('are served by any node, and balanced among the nodes', async () => {
     const { clock, cluster, client } = start();
     cluster.depose();
     const reads = [];
@@ -17,7 +17,7 @@ describe('local reads', () => {
     expect(cluster.nodes.filter((node) => node.requests.length > 0).length).to.be.above(0);
   });
 
-  it('say how much the node must have applied', async () => {
+  it('carry the minimum applied index', async () => {
     const { clock, cluster, client } = start();
     const read = client.read(payload('x'), { level: { type: 'local', minIndex: 17 } });
     await clock.settle();
@@ -26,7 +26,7 @@ describe('local reads', () => {
     expect(request).to.deep.include({ type: 'query', level: { type: 'local', minIndex: 17 } });
   });
 
-  it('go on to the next node where one is gone, refuses or breaks off', async () => {
+  it('move to the next node if one is down, refuses or disconnects', async () => {
     const { clock, cluster, client } = start();
     cluster.node('a').listening = false;
     const b = cluster.node('b');
@@ -38,7 +38,7 @@ describe('local reads', () => {
     expect(read.value && text(read.value.value)).to.equal('c answers x');
   });
 
-  it('begin again after a pause where no node answers, until their deadline', async () => {
+  it('are retried with backoff until their deadline if no node responds', async () => {
     const { clock, cluster, client } = start();
     for (const node of cluster.nodes) node.listening = false;
     const read = watch(client.read(payload('x'), { level: 'local' }));
@@ -50,7 +50,7 @@ describe('local reads', () => {
     expect(read.value && text(read.value.value)).to.equal('b answers x');
   });
 
-  it('end where what they ask for can never be answered', async () => {
+  it('fail on a permanent error', async () => {
     const { clock, cluster, client } = start();
     for (const node of cluster.nodes) {
       node.script = () => {
@@ -65,7 +65,7 @@ describe('local reads', () => {
 });
 
 describe('status', () => {
-  it('is that of the node that is asked, or of the leader', async () => {
+  it('is that of the named node, or of the leader by default', async () => {
     const { clock, client } = start();
     const asked = [client.status('b'), client.status()];
     await clock.settle();
@@ -74,7 +74,7 @@ describe('status', () => {
     expect([leader?.id, leader?.role]).to.deep.equal(['a', 'leader']);
   });
 
-  it('fails at once where the node is not there', async () => {
+  it('fails at once if the node is unreachable', async () => {
     const { clock, cluster, client } = start();
     cluster.node('b').listening = false;
     const status = watch(client.status('b'));
@@ -107,7 +107,7 @@ describe('status', () => {
 });
 
 describe('a credential', () => {
-  it('goes with every call', async () => {
+  it('is sent with every call', async () => {
     const { clock, cluster, client } = start({ credential: 'secret' });
     const credentials = new Set<string | undefined>();
     for (const node of cluster.nodes) {

@@ -4,8 +4,8 @@ import { FakeCluster, type FakeNode, payload, text } from './support/fake-cluste
 import { start, watch } from './support/fixture.js';
 
 /**
- * Three nodes behind one name, as a service of Kubernetes has it, whose own names mean nothing to the client. Each dial leads to the next
- * of `behind`.
+ * Three nodes behind one name, as with a Kubernetes service. The client cannot dial their own names. Each dial reaches
+ * the next node of `behind`.
  */
 function behindOneName(...behind: readonly string[]) {
   const cluster = new FakeCluster('a', 'b', 'c');
@@ -18,22 +18,22 @@ function behindOneName(...behind: readonly string[]) {
   return { ...start({ endpoints: ['service'] }, cluster), direct, dials: () => dials };
 }
 
-describe('a leader whose address is out of reach', () => {
-  it('is met by dialling again the name that was given', async () => {
+describe('a leader whose address is unreachable', () => {
+  it('is found by redialling the configured address', async () => {
     const { clock, cluster, client, dials } = behindOneName('b', 'c', 'b', 'a');
     const write = watch(client.write(payload('x')));
     const call = watch(client.call('app', 'Method', payload('y')));
     await clock.advance(2_000);
     expect(write.value && text(write.value.value)).to.equal('a answers x');
     expect(call.value && text(call.value)).to.equal('a answers y');
-    // And that was it: connections to others have ended, and no more are made.
+    // The connections to other nodes are closed, and no new ones are made.
     expect(cluster.nodes.map(({ connections }) => connections.size)).to.deep.equal([1, 0, 0]);
     await clock.advance(5_000);
     await client.write(payload('z'));
     expect(dials()).to.equal(4);
   });
 
-  it('is written to through a node that passes calls on', async () => {
+  it('receives writes through a forwarding node', async () => {
     const { clock, cluster, client, dials } = behindOneName('b');
     cluster.node('b').forwards = true;
     const writes = ['1', '2', '3'].map((number) => watch(client.write(payload(number))));
@@ -44,7 +44,7 @@ describe('a leader whose address is out of reach', () => {
       'a answers 3',
     ]);
     expect(dials()).to.equal(1);
-    // What nobody passes on waits for the leader, in nobody's way.
+    // A call that is not forwarded waits for the leader without blocking others.
     const call = watch(client.call('app', 'Method', payload('y'), { timeout: 3_000 }));
     const later = watch(client.write(payload('4')));
     await clock.advance(1_000);
@@ -76,7 +76,7 @@ describe('a leader whose address is out of reach', () => {
     expect(first.value?.value).to.deep.equal(payload('from b'));
   });
 
-  it('leaves a backup to the node that is met, once that has all acknowledged writes', async () => {
+  it('leaves a backup to the stand-in, once that has all acknowledged writes', async () => {
     const { clock, cluster, client } = behindOneName('b');
     const b = cluster.node('b');
     let appliedIndex = 0;
@@ -91,11 +91,11 @@ describe('a leader whose address is out of reach', () => {
     expect(node.value).to.equal('service');
   });
 
-  it('is backed up at the address that was given, if that leads to it', async () => {
+  it('is backed up through the configured address, if that reaches it', async () => {
     expect(await behindOneName('a').client.upToDateNode()).to.equal('service');
   });
 
-  it('is not needed for reads, also where the node that is met passes nothing on', async () => {
+  it('is not needed for reads, even if the stand-in does not forward', async () => {
     const { clock, cluster, client } = behindOneName('b');
     const write = watch(client.write(payload('x'), { timeout: 5_000 }));
     await clock.settle();
@@ -105,7 +105,7 @@ describe('a leader whose address is out of reach', () => {
     await clock.advance(4_000);
     expect(write.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
     expect(write.error?.message).to.include('nobody listens at');
-    // It was asked now and then, not all the time.
+    // The client retried only occasionally.
     expect(cluster.node('b').requests.filter(({ type }) => type !== 'query')).to.have.length.within(1, 3);
   });
 
@@ -123,7 +123,7 @@ describe('a leader whose address is out of reach', () => {
     expect(cluster.node('a').writes).to.include('3');
   });
 
-  it('costs no call that is on a connection which another takes the place of', async () => {
+  it('loses no call on a connection that is replaced', async () => {
     const { clock, cluster, client } = behindOneName('b', 'a');
     const b = cluster.node('b');
     let answer = (): void => undefined;
@@ -141,13 +141,13 @@ describe('a leader whose address is out of reach', () => {
     expect(b.connections.size).to.equal(0);
   });
 
-  it('is not looked for by new connections while there is only an election', async () => {
+  it('causes no redials during an ordinary election', async () => {
     const { clock, cluster, client, dials } = behindOneName('b', 'a');
     cluster.depose();
     const write = watch(client.write(payload('x')));
     await clock.advance(1_500);
     expect(dials()).to.equal(1);
-    // It may be a node that has lost sight of the others.
+    // The node may be partitioned from the others.
     cluster.elect('a', [cluster.node('a'), cluster.node('c')]);
     await clock.advance(2_000);
     expect(write.value && text(write.value.value)).to.equal('a answers x');

@@ -10,7 +10,7 @@ import { Deadlines } from '../src/deadlines.js';
 import { VirtualClock } from '@lolraft/raft-testkit';
 
 describe('deadlines of many items', () => {
-  it('come in time, none early, with one timer', async () => {
+  it('expire on time and never early, with one timer', async () => {
     const clock = new VirtualClock();
     const begun = clock.now();
     const expired: [number, number][] = [];
@@ -25,7 +25,7 @@ describe('deadlines of many items', () => {
     expect(clock.pendingTimers).to.equal(0);
   });
 
-  it('can be added to when one comes', async () => {
+  it('can be added from an expiry callback', async () => {
     const clock = new VirtualClock();
     let count = 0;
     const deadlines = new Deadlines<string>(clock, (item) => {
@@ -48,7 +48,7 @@ const call = (number: number) =>
   );
 
 describe('the queue of calls', () => {
-  it('is in the order of their numbers, without those that are settled', () => {
+  it('is ordered by call number, and skips settled calls', () => {
     const numbers = fc.uniqueArray(fc.nat(3_000), { maxLength: 200, size: 'max' });
     fc.assert(
       fc.property(numbers, fc.func(fc.boolean()), fc.nat(100), (given, isSettled, taken) => {
@@ -70,7 +70,7 @@ describe('the queue of calls', () => {
     );
   });
 
-  it('does not keep what is settled behind one that waits', () => {
+  it('does not retain settled calls behind a waiting one', () => {
     const queue = new CallQueue();
     const waiting = call(0);
     queue.add(waiting);
@@ -85,7 +85,7 @@ describe('the queue of calls', () => {
 });
 
 describe('the back-off', () => {
-  it('doubles up to its bound, less a random half', () => {
+  it('doubles up to its maximum, with up to half taken off as jitter', () => {
     const options = { min: 20, max: 1_000 };
     fc.assert(
       fc.property(
@@ -101,7 +101,7 @@ describe('the back-off', () => {
 });
 
 describe('the address book', () => {
-  it('has the given addresses first, each once, and forgets the oldest of those that it has learned', () => {
+  it('lists configured addresses first, has no duplicates, and evicts the oldest learned address', () => {
     const book = new AddressBook(['a', 'b']);
     for (const address of ['c', 'a', '', 'd', 'c']) book.learn(address);
     expect(book.all).to.deep.equal(['a', 'b', 'd', 'c']);
@@ -110,7 +110,7 @@ describe('the address book', () => {
     expect(book.all).to.have.lengthOf(66);
   });
 
-  it('is as the newest committed configuration says, whoever says it', () => {
+  it('follows the newest committed configuration from any node', () => {
     const book = new AddressBook(['a', 'b']);
     const members = (index: number, committed: boolean, ...addresses: string[]): MembershipStatus => ({
       index,

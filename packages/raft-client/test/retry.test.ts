@@ -21,7 +21,7 @@ import { type Settled, start, watch } from './support/fixture.js';
 
 const said = ({ value }: Settled<Answer>) => value && text(value.value);
 
-/** Fails the first `times` calls that are no status requests. */
+/** Fails the first `times` calls other than status requests. */
 function failing(node: FakeNode, error: () => RaftError, times = Infinity): void {
   let left = times;
   node.script = (request: ServiceRequest) => {
@@ -30,8 +30,8 @@ function failing(node: FakeNode, error: () => RaftError, times = Infinity): void
   };
 }
 
-describe('what is tried again', () => {
-  it('a refusal of a leader that remains the leader, after a pause', async () => {
+describe('a client after a failed attempt', () => {
+  it('retries after a backoff if the leader refuses but remains the leader', async () => {
     for (const refusal of [new OverloadedError('test'), new StorageFullError('test')]) {
       const { clock, cluster, client } = start();
       failing(cluster.node('a'), () => refusal, 3);
@@ -46,7 +46,7 @@ describe('what is tried again', () => {
     }
   });
 
-  it('also for a layer that makes its own promise, which gets back what it gave', async () => {
+  it('also retries for the callback API, which gets its request back', async () => {
     const { clock, cluster, client } = start();
     const heard: unknown[] = [];
     const end = (throws = false) => ({
@@ -68,7 +68,7 @@ describe('what is tried again', () => {
     expect(heard.slice(4), 'at once').to.deep.equal(['the deadline has passed', 'y']);
   });
 
-  it('and a refusal of the retry does not hide that the first attempt may be applied', async () => {
+  it('reports an unknown outcome if the retry is refused and the first attempt may have been applied', async () => {
     for (const refusal of [new InvalidArgumentError('test'), new AppError('INVALID_INPUT', 'test')]) {
       const { clock, cluster, client } = start();
       const errors = [new LeadershipLostError(), refusal];
@@ -80,7 +80,7 @@ describe('what is tried again', () => {
     }
   });
 
-  it('not a refusal that will always be the same', async () => {
+  it('does not retry a permanent refusal', async () => {
     for (const refusal of [
       new InvalidArgumentError('test'),
       new EntryTooLargeError(2, 1),
@@ -95,7 +95,7 @@ describe('what is tried again', () => {
     }
   });
 
-  it('not a write whose outcome is unknown', async () => {
+  it('does not retry a write with an unknown outcome', async () => {
     for (const failure of [new LeadershipLostError(), new StorageFailedError('test'), new AppFailedError(7, 'test')]) {
       const { clock, cluster, client } = start();
       failing(cluster.node('a'), () => failure, 1);
@@ -106,7 +106,7 @@ describe('what is tried again', () => {
     }
   });
 
-  it('a write whose outcome is unknown, where its caller says that it is idempotent', async () => {
+  it('retries an idempotent write with an unknown outcome', async () => {
     const { clock, cluster, client } = start();
     failing(cluster.node('a'), () => new LeadershipLostError(), 1);
     const write = watch(client.write(payload('x'), { idempotent: true }));
@@ -115,7 +115,7 @@ describe('what is tried again', () => {
     expect(cluster.node('a').writes).to.deep.equal(['x', 'x']);
   });
 
-  it('a read, whatever happened', async () => {
+  it('retries a read whatever its outcome', async () => {
     for (const failure of [new LeadershipLostError(), new StorageFailedError('test'), new OverloadedError('test')]) {
       const { clock, cluster, client } = start();
       failing(cluster.node('a'), () => failure, 1);
@@ -125,7 +125,7 @@ describe('what is tried again', () => {
     }
   });
 
-  it('on a broken connection: a read and an idempotent write, but not another write', async () => {
+  it('retries reads and idempotent writes after a broken connection, but no other writes', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     await clock.settle();
@@ -144,7 +144,7 @@ describe('what is tried again', () => {
     expect(cluster.node('b').writes).to.deep.equal(['i']);
   });
 
-  it('a call to a node that closes or has failed, which left no trace, at the next leader', async () => {
+  it('retries an unapplied call at the next leader if its node closes or has failed', async () => {
     for (const failure of [new ClosedError('the node'), new RaftError('STORAGE_FAILED', 'test')]) {
       const { clock, cluster, client } = start();
       await client.write(payload('warm'));
@@ -157,7 +157,7 @@ describe('what is tried again', () => {
     }
   });
 
-  it('not again and again at a node that leads on and fails on', async () => {
+  it('stops retrying at a leader that keeps failing', async () => {
     const { clock, cluster, client } = start();
     failing(cluster.node('a'), () => new RaftError('APP_FAILED', 'the query failed'));
     const read = watch(client.read(payload('x')));
@@ -166,7 +166,7 @@ describe('what is tried again', () => {
     expect(cluster.node('a').requests).to.have.lengthOf(2);
   });
 
-  it('not where no node will ever answer', async () => {
+  it('does not retry if all nodes fail permanently', async () => {
     const { clock, cluster, client } = start();
     for (const node of cluster.nodes) {
       node.script = () => {
@@ -178,7 +178,7 @@ describe('what is tried again', () => {
     expect(write.error).to.include({ code: 'GROUP_NOT_FOUND', outcome: 'not_applied' });
   });
 
-  it('not where no node answers any more, and says then that an earlier attempt may have been applied', async () => {
+  it('reports that an earlier attempt may have been applied if all nodes then fail permanently', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     await clock.settle();
@@ -196,7 +196,7 @@ describe('what is tried again', () => {
     expect(write.error).to.include({ code: 'GROUP_NOT_FOUND', outcome: 'unknown' });
   });
 
-  it('where one node lacks the group, but another has it', async () => {
+  it('retries if one node lacks the group but another has it', async () => {
     const { clock, cluster, client } = start({ endpoints: ['b', 'a'] });
     cluster.node('b').script = () => {
       throw new GroupNotFoundError('main');
@@ -206,7 +206,7 @@ describe('what is tried again', () => {
     expect(said(write)).to.equal('a answers x');
   });
 
-  it('where the leader has lost the group, which lives on elsewhere', async () => {
+  it('retries if the group has left its leader and runs elsewhere', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     cluster.elect('b');
@@ -218,7 +218,7 @@ describe('what is tried again', () => {
     expect(said(write)).to.equal('b answers x');
   });
 
-  it('if the group has moved to a node that lacked it before', async () => {
+  it('retries if the group has moved to a node that lacked it before', async () => {
     const { clock, cluster, client } = start({ endpoints: ['b', 'c', 'a'] });
     const notFound = (): never => {
       throw new GroupNotFoundError('main');
@@ -237,7 +237,7 @@ describe('what is tried again', () => {
     expect(said(write)).to.equal('c answers x');
   });
 
-  it('in its place before later calls', async () => {
+  it('retries a call before later calls', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     await clock.settle();
@@ -252,7 +252,7 @@ describe('what is tried again', () => {
     expect(cluster.node('b').writes).to.deep.equal(['1', '2', '3']);
   });
 
-  it('an error of a transport that is none of ours counts as unknown', async () => {
+  it('treats an unrecognized transport error as an unknown outcome', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     a.script = (request) => {
@@ -266,15 +266,15 @@ describe('what is tried again', () => {
   });
 });
 
-describe('the decision', () => {
-  it('looks elsewhere where a node cannot serve any more, be it removed from the cluster', () => {
+describe('the retry decision', () => {
+  it('is to go elsewhere if a node can no longer serve, as after its removal', () => {
     const codes = ['CLOSED', 'STORAGE_FAILED', 'STORE_REFUSED', 'REMOVED'] as const;
     for (const code of codes)
       expect(decide(new RaftError(code, '', { outcome: 'not_applied' }), false), code).to.equal('elsewhere');
     expect(decide(new RaftError('INVALID_ARGUMENT', ''), true)).to.equal('fail');
   });
 
-  it('never repeats what may have been applied', () => {
+  it('is never to repeat a call that may have been applied', () => {
     const codes = ['NOT_LEADER', 'OVERLOADED', 'UNAVAILABLE', 'CLOSED', 'INTERNAL', 'DEADLINE_EXCEEDED'] as const;
     for (const code of codes) {
       for (const retryable of [true, false]) {

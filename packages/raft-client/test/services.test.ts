@@ -17,14 +17,14 @@ import { start, watch, type Fixture } from './support/fixture.js';
 
 const LOCK = 'lol.lock.v1.Lock';
 
-/** What each node was asked of services. */
+/** The service calls that each node received. */
 function asked({ cluster }: Fixture): string[] {
   return cluster.nodes.flatMap(({ address, requests }) =>
     requests.filter((r) => r.type === 'invoke').map((r) => `${address} ${r.method} ${text(r.payload)}`),
   );
 }
 
-/** The node fails the calls of services with these errors, one after the other, and then answers. */
+/** Makes the node fail service calls with these errors in turn, and then respond. */
 function failing(node: FakeNode, ...errors: RaftError[]): void {
   node.script = (request) => {
     const error = request.type === 'invoke' ? errors.shift() : undefined;
@@ -42,7 +42,7 @@ async function collect(stream: AsyncIterable<Uint8Array>, seen: string[]): Promi
 }
 
 describe('calls of services', () => {
-  it('go to the leader, and after it where another one leads', async () => {
+  it('go to the leader, and follow a leader change', async () => {
     const fixture = start();
     const { clock, cluster, client } = fixture;
     expect(text(await client.call(LOCK, 'Acquire', payload('x')))).to.equal('a answers x');
@@ -53,7 +53,7 @@ describe('calls of services', () => {
     expect(asked(fixture)).to.deep.equal(['a Acquire x', 'a Acquire y', 'c Acquire y']);
   });
 
-  it('are tried again where nothing was done, and else only where they are said to be idempotent', async () => {
+  it('are retried only if they had no effect or are idempotent', async () => {
     for (const [error, idempotent, attempts] of [
       [new OverloadedError('busy'), false, 2],
       [new LeadershipLostError(), false, 1],
@@ -75,7 +75,7 @@ describe('calls of services', () => {
     }
   });
 
-  it('whose connection breaks are in doubt: the caller is told, unless they are idempotent', async () => {
+  it('fail as unknown if their connection breaks, unless they are idempotent', async () => {
     for (const idempotent of [false, true]) {
       const fixture = start();
       const { clock, cluster, client } = fixture;
@@ -92,7 +92,7 @@ describe('calls of services', () => {
     }
   });
 
-  it('may wait for minutes at a leader that lives', async () => {
+  it('may wait for minutes at a live leader', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     let grant: () => void = () => undefined;
@@ -107,7 +107,7 @@ describe('calls of services', () => {
     expect(text(call.value ?? payload(''))).to.equal('a answers x');
   });
 
-  it('that wait are in nobody’s way, and bounded, with streams among them', async () => {
+  it('that are long-running do not block others, and share a limit with streams', async () => {
     const { clock, cluster, client } = start({ maxInFlight: 1, maxWaiting: 3 });
     const a = cluster.node('a');
     const grants: (() => void)[] = [];
@@ -138,7 +138,7 @@ describe('calls of services', () => {
     expect(grants).to.have.lengthOf(4);
   });
 
-  it('need no leader where any node will do, nor any other than the one that is named', async () => {
+  it('need no leader if they go to any node or to a named node', async () => {
     const fixture = start();
     const { clock, cluster, client } = fixture;
     for (const node of cluster.nodes)
@@ -151,7 +151,7 @@ describe('calls of services', () => {
     const gone = watch(client.call(LOCK, 'Look', payload('z'), { node: 'b' }));
     await clock.settle();
     expect(gone.error).to.include({ code: 'UNAVAILABLE', outcome: 'not_applied' });
-    // A node that has no such service says nothing of the others; a doubt is the caller's.
+    // Another node may have the missing service. An unknown outcome goes to the caller.
     failing(cluster.node('a'), ...Array.from({ length: 9 }, () => new MethodNotFoundError(LOCK, 'Look')));
     const other = watch(client.call(LOCK, 'Look', payload('x'), { leader: false }));
     await clock.advance(1_000);
@@ -171,7 +171,7 @@ describe('streams of services', () => {
   it('come from the leader, and follow it until the first item', async () => {
     const { clock, cluster, client } = start();
     const c = cluster.node('c');
-    // It believes that it leads, and its app knows better.
+    // The node's status says that it leads, but its app refuses.
     let refusals = 0;
     cluster.node('a').invokeStream = async function* () {
       refusals++;
@@ -214,7 +214,7 @@ describe('streams of services', () => {
     expect(cluster.node('a').streams.filter(({ request }) => request.type === 'invokeStream')).to.have.lengthOf(1);
   });
 
-  it('that fail before their first item begin again only where nothing was done, or they are idempotent', async () => {
+  it('are retried before their first item only if they had no effect or are idempotent', async () => {
     for (const [idempotent, attempts] of [
       [false, 1],
       [true, 2],
@@ -234,7 +234,7 @@ describe('streams of services', () => {
     }
   });
 
-  it('do not try for ever to begin, and stop at once when they are given up or the client closes', async () => {
+  it('stop retrying at a timeout, and at once on abort or close', async () => {
     for (const how of ['time', 'signal', 'close'] as const) {
       const { clock, cluster, client } = start({ timeout: 5_000 });
       cluster.node('a').invokeStream = async function* () {
@@ -270,14 +270,14 @@ describe('streams of services', () => {
   });
 });
 
-describe('calls of services that stream both ways', () => {
+describe('duplex calls of services', () => {
   const talk = (client: Fixture['client'], messages: Iterable<Uint8Array>, options = {}): AsyncGenerator<Uint8Array> =>
     client.duplex(LOCK, 'Talk', messages, options);
   const echo = async function* (messages: AsyncIterable<Uint8Array>): AsyncGenerator<InvokeItem> {
     for await (const bytes of messages) yield { type: 'invokeItem', bytes };
   };
 
-  it('go to the leader, and elsewhere only while nobody has heard anything', async () => {
+  it('go to the leader, and are retried only before the first message is consumed', async () => {
     for (const hears of [false, true]) {
       const { clock, cluster, client } = start();
       let refusals = 0;
@@ -295,7 +295,7 @@ describe('calls of services that stream both ways', () => {
       expect(refusals).to.equal(1);
       expect(seen).to.deep.equal(hears ? [] : ['1', '2']);
       expect(end.error?.code).to.equal(hears ? 'NOT_LEADER' : undefined);
-      // Where it leads to, the next one goes.
+      // The next call follows the hint.
       const next = watch(collect(talk(client, [payload('3')]), seen));
       await clock.advance(1_000);
       expect([next.isOpen, next.error]).to.deep.equal([false, undefined]);
@@ -303,7 +303,7 @@ describe('calls of services that stream both ways', () => {
     }
   });
 
-  it('fail with what their caller throws, as it is', async () => {
+  it('rethrow an error of the message iterator unchanged', async () => {
     const { clock, cluster, client } = start();
     cluster.node('a').invokeDuplex = echo;
     const own = new RangeError('the caller’s own');
@@ -318,7 +318,7 @@ describe('calls of services that stream both ways', () => {
     expect(seen).to.deep.equal(['1']);
   });
 
-  it('end at once when their reader leaves, though nothing comes', async () => {
+  it('end at once when their reader leaves, even while waiting for an item', async () => {
     const { clock, cluster, client } = start({ maxWaiting: 1 });
     const signals: (AbortSignal | undefined)[] = [];
     const silent = async function* (_messages: unknown, { signal }: CallOptions): AsyncGenerator<InvokeItem> {
@@ -339,7 +339,7 @@ describe('calls of services that stream both ways', () => {
     expect(signals.map((signal) => signal?.aborted)).to.deep.equal([true, true]);
   });
 
-  it('are refused where the transport has none', async () => {
+  it('are refused if the transport does not support them', async () => {
     const { clock, client } = start();
     const end = watch(collect(talk(client, []), []));
     await clock.settle();

@@ -23,7 +23,7 @@ const operations = (cluster: FakeCluster): string[] =>
 const writes = (cluster: FakeCluster): string[] =>
   asked(cluster, 'write').map((r) => (r.type === 'write' ? `${text(r.payload)} ${r.sequence}/${r.window}` : ''));
 
-/** Does what it is asked, and fails all the same: the answer is lost. */
+/** Makes the node apply a request and then fail, as if the response were lost. */
 function losing(node: FakeNode, error: () => RaftError, times = Infinity): void {
   let left = times;
   node.script = (request) => {
@@ -47,7 +47,7 @@ describe('a client with a session', () => {
     expect(writes(cluster).at(-1)).to.equal('later 4/1');
   });
 
-  it('needs none for a write that is idempotent, or where it is told so', async () => {
+  it('uses none for an idempotent write, or if sessions are disabled', async () => {
     const { cluster, client } = start();
     await client.write(payload('x'), { idempotent: true });
     const without = start({ session: false });
@@ -55,7 +55,7 @@ describe('a client with a session', () => {
     expect([...operations(cluster), ...operations(without.cluster)]).to.deep.equal([]);
   });
 
-  it('sends what a caller has numbered as it is, and again if its answer is lost', async () => {
+  it('sends a caller-numbered write unchanged, and retries it if the response is lost', async () => {
     const { clock, cluster, client } = start();
     const { session } = await client.operateSession('open');
     losing(cluster.node('a'), () => new LeadershipLostError(), 1);
@@ -70,7 +70,7 @@ describe('a client with a session', () => {
     expect(late).to.be.instanceOf(SessionExpiredError);
   });
 
-  it('C1: sends a write again whose answer is lost, and it is applied once', async () => {
+  it('C1: retries a write whose response is lost, and it is applied once', async () => {
     for (const failure of [new LeadershipLostError(), new StorageFailedError('test')]) {
       const { clock, cluster, client } = start();
       losing(cluster.node('a'), () => failure, 1);
@@ -82,7 +82,7 @@ describe('a client with a session', () => {
     }
   });
 
-  it('C1: sends it to the next leader where the connection breaks', async () => {
+  it('C1: retries a write at the next leader if the connection breaks', async () => {
     const { clock, cluster, client } = start();
     const first = ['x', 'y'].map((name) => watch(client.write(payload(name))));
     await clock.settle();
@@ -93,12 +93,12 @@ describe('a client with a session', () => {
     a.kill();
     cluster.elect('b', [cluster.node('b'), cluster.node('c')]);
     await clock.advance(100);
-    // The answers are those of the first time.
+    // The responses are those of the first attempts.
     expect([...first, ...lost].map(said)).to.deep.equal(['x', 'y', 'v', 'w'].map((name) => `a answers ${name}`));
     expect(cluster.applied).to.deep.equal(['x', 'y', 'v', 'w']);
   });
 
-  it('C1: gives up a paused leader, and sends it to the next one', async () => {
+  it('C1: abandons a paused leader, and retries at the next one', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     const a = cluster.node('a');
@@ -115,7 +115,7 @@ describe('a client with a session', () => {
     expect(cluster.applied).to.deep.equal(['warm', 'x']);
   });
 
-  it('a write that is given up is not waited for by the others, and is never applied later', async () => {
+  it('does not let an abandoned write block others, or be applied later', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     await client.write(payload('warm'));
@@ -158,7 +158,7 @@ describe('a client with a session', () => {
     expect(cluster.applied).to.have.lengthOf(10);
   });
 
-  it('hears of a smaller window while it is busy, keeps within it, and fails no write', async () => {
+  it('adapts to a smaller window under load without failing a write', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     const a = cluster.node('a');
@@ -181,7 +181,7 @@ describe('a client with a session', () => {
     expect(writes(cluster).length - before, 'none was refused any more').to.equal(20);
   });
 
-  it('asks for the window anew where writes had to wait for it', async () => {
+  it('refreshes the window if writes had to wait for it', async () => {
     const { clock, cluster, client } = start();
     cluster.limit({ sessionWindow: 1 });
     await Promise.all([client.write(payload('x')), client.write(payload('y'))]);
@@ -204,7 +204,7 @@ describe('a client with a session', () => {
     let release: (() => void) | undefined;
     a.script = async (request) => {
       if (request.type !== 'write') return a.play(request);
-      // As a group does whose table of sessions is full.
+      // Behave like a group whose session table is full.
       if (request.window > 1) throw new OverloadedError('clients have not acknowledged enough');
       if (text(request.payload) === 'first') await new Promise<void>((resolve) => (release = resolve));
       return a.play(request);
@@ -216,7 +216,7 @@ describe('a client with a session', () => {
     expect(all.map(said)).to.deep.equal(['a answers first', 'a answers second', 'a answers third']);
   });
 
-  it('J1: writes what it was given, though its caller uses the memory again at once', async () => {
+  it('J1: writes the original payload although the caller reuses its buffer', async () => {
     const { cluster, client } = start();
     const buffer = Buffer.from('one');
     const write = client.write(buffer);
@@ -225,7 +225,7 @@ describe('a client with a session', () => {
     expect(cluster.applied).to.deep.equal(['one']);
   });
 
-  it('keeps it while nothing is written, and tells what is settled', async () => {
+  it('keeps an idle session alive, and acknowledges settled writes', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('x'));
     for (let i = 0; i < 10; i++) {
@@ -240,11 +240,11 @@ describe('a client with a session', () => {
     expect(operations(cluster).filter((operation) => operation === 'open')).to.have.lengthOf(1);
   });
 
-  it('C2: a session that is gone: what is in doubt ends as unknown, with a typed error, and the rest goes on in another', async () => {
+  it('C2: after an expiry, fails writes in doubt as unknown with a typed error, and moves others to a new session', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     const a = cluster.node('a');
-    // It is applied, its answer is lost, and so is the session before it is sent again.
+    // The write is applied, its response is lost, and the session expires before the retry.
     a.script = (request) => {
       const answer = a.play(request);
       if (request.type !== 'write' || text(request.payload) !== 'doubt') return answer;
@@ -262,7 +262,7 @@ describe('a client with a session', () => {
     expect(operations(cluster)).to.deep.equal(['open', 'open']);
   });
 
-  it('a session that is gone and nothing is in doubt: its caller does not notice', async () => {
+  it('replaces an expired session transparently if no write is in doubt', async () => {
     const { cluster, client } = start();
     await client.write(payload('x'));
     cluster.time += 100_000;
@@ -271,7 +271,7 @@ describe('a client with a session', () => {
     expect(cluster.applied).to.deep.equal(['x', 'y', 'z']);
   });
 
-  it('finds out by keeping it that it is gone', async () => {
+  it('detects an expired session by its keep-alive', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('x'));
     cluster.time += 100_000;
@@ -281,7 +281,7 @@ describe('a client with a session', () => {
     expect(operations(cluster)).to.deep.equal(['open', 'keep', 'open']);
   });
 
-  it('rule 15: passes on that a response is not kept any more', async () => {
+  it('rule 15: reports an evicted response', async () => {
     const { clock, cluster, client } = start();
     cluster.limit({ maxSessionResponses: 0 });
     losing(cluster.node('a'), () => new LeadershipLostError(), 1);
@@ -291,7 +291,7 @@ describe('a client with a session', () => {
     expect(cluster.applied).to.deep.equal(['x']);
   });
 
-  it('waits where there are too many sessions, until its writes are late', async () => {
+  it('waits until its writes time out if there are too many sessions', async () => {
     const { clock, cluster, client } = start();
     cluster.limit({ maxSessions: 1 });
     const other = startAny({ session: true }, cluster);
@@ -308,7 +308,7 @@ describe('a client with a session', () => {
     expect(said(write)).to.equal('a answers x');
   });
 
-  it('tells all that wait where none can be opened', async () => {
+  it('fails all queued writes if no session can be opened', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     a.script = (request) => {
@@ -321,7 +321,7 @@ describe('a client with a session', () => {
     expect(writes(cluster)).to.deep.equal([]);
   });
 
-  it('opens one although the client has as many calls as it may', async () => {
+  it('opens one even at the limit of pending calls', async () => {
     const { clock, cluster, client } = start({ maxPending: 2 });
     const all = ['x', 'y', 'z'].map((name) => watch(client.write(payload(name))));
     await clock.settle();
@@ -330,7 +330,7 @@ describe('a client with a session', () => {
     expect(operations(cluster)).to.deep.equal(['open']);
   });
 
-  it('goes on after a refusal, in the same place', async () => {
+  it('retries a refused write with the same sequence number', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
     let refused = 0;
@@ -348,7 +348,7 @@ describe('a client with a session', () => {
     expect(writes(cluster).at(-1)).to.equal('next 3/1');
   });
 
-  it('closes it at the end, and does not wait long for a leader that says nothing', async () => {
+  it('closes the session on close, and waits only briefly for an unresponsive leader', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('x'));
     await client.close();

@@ -7,7 +7,7 @@ import { type Settled, start, watch } from './support/fixture.js';
 const said = ({ value }: Settled<Answer>) => value && text(value.value);
 
 describe('a node that goes silent, as a paused process does', () => {
-  it('costs the writes that it has, not their whole deadline; what comes later goes to the next leader', async () => {
+  it('fails its writes before their deadline, and later writes go to the next leader', async () => {
     const { clock, cluster, client } = start({ timeout: 60_000 });
     await client.write(payload('warm'));
     await clock.settle();
@@ -19,7 +19,7 @@ describe('a node that goes silent, as a paused process does', () => {
     await clock.advance(990);
     const inTime = watch(client.write(payload('early')));
     await clock.advance(20);
-    // Suspected: others are asked.
+    // The node is suspected, so the client probes the others.
     const next = watch(client.write(payload('next')));
     await clock.settle();
     expect(said(next)).to.equal('b answers next');
@@ -33,7 +33,7 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(cluster.node('b').writes).to.deep.equal(['next']);
   });
 
-  it('is found out by calls that each wait only for a short time', async () => {
+  it('is detected even if all calls have short timeouts', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     await clock.settle();
@@ -49,7 +49,7 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(outcomes.slice(-2)).to.deep.equal(['done', 'done']);
   });
 
-  it('keeps its connection where it answers anything in time', async () => {
+  it('keeps its connection if it sends any response in time', async () => {
     const { clock, cluster, client } = start({ timeout: 60_000 });
     const a = cluster.node('a');
     let answer = () => {};
@@ -66,19 +66,19 @@ describe('a node that goes silent, as a paused process does', () => {
     answer();
     await clock.settle();
     expect(said(write)).to.equal('a answers slow');
-    // Nothing is owed any more, so nothing is asked.
+    // No response is outstanding, so no more probes are sent.
     const asked = a.statusRequests;
     await clock.advance(10_000);
     expect(a.statusRequests).to.equal(asked);
   });
 
-  it('keeps its calls as long as its transport hears of it: it is only busy', async () => {
+  it('keeps its calls while the transport receives data, because it is only busy', async () => {
     const { clock, cluster, client } = start({ timeout: 60_000 });
     await client.write(payload('warm'));
     await clock.settle();
     const a = cluster.node('a');
     a.paused = true;
-    // As of pongs.
+    // Simulates pongs.
     a.received = () => Math.floor(clock.now() / 500);
     const write = watch(client.write(payload('slow')));
     await clock.advance(10_000);
@@ -97,7 +97,7 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(said(other)).to.equal('b answers next');
   });
 
-  it('gets what waited when it comes back in time', async () => {
+  it('receives the queued calls if it recovers in time', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     await clock.settle();
@@ -116,7 +116,7 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(a.dials).to.equal(1);
   });
 
-  it('does not keep the client from the others when it is the first to be asked', async () => {
+  it('does not block the search if it is probed first', async () => {
     const { clock, cluster, client } = start({ endpoints: ['c', 'b', 'a'] });
     cluster.node('c').paused = true;
     cluster.node('b').listening = 'hang';
@@ -139,7 +139,7 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(said(write)).to.equal('b answers x');
   });
 
-  it('is given up while it is being connected to', async () => {
+  it('times out during the dial', async () => {
     const { clock, cluster, client } = start({ endpoints: ['a'], connectTimeout: 700 });
     cluster.node('a').listening = 'hang';
     const status = watch(client.status('a'));
@@ -150,14 +150,14 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(status.error?.message).to.equal('a has not answered for 700 ms');
   });
 
-  it('is not taken for an answer that our own side gave', async () => {
+  it('is not considered alive because of an error of the local transport', async () => {
     const { clock, cluster, client } = start({ attemptTimeout: 100 });
     await client.write(payload('warm'));
     await clock.settle();
     const a = cluster.node('a');
     a.paused = true;
     cluster.elect('b', [cluster.node('b'), cluster.node('c')]);
-    // A transport that ends calls by itself, in time.
+    // A transport that times calls out by itself.
     a.script = (_request, { timeout = 0 }) =>
       new Promise((_resolve, reject) => {
         clock.setTimer(timeout, () => reject(Object.assign(new Error('late'), {})));
@@ -167,7 +167,7 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(said(read)).to.equal('b answers x');
   });
 
-  it('leaves no call open, not even where the transport does', async () => {
+  it('leaves no call pending, even if the transport does', async () => {
     const { clock, cluster, client } = start();
     await client.write(payload('warm'));
     await clock.settle();

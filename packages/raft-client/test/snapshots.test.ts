@@ -16,7 +16,7 @@ import type { FakeNode, Script } from './support/fake-cluster.js';
 import { type Fixture, start, watch } from './support/fixture.js';
 import type { VirtualClock } from '@lolraft/raft-testkit';
 
-/** Plays every request but `takeSnapshot`, which it answers when it is told to, or ends at the timeout that it came with. */
+/** Serves all requests normally except `takeSnapshot`, which waits for `finish` or its timeout. */
 class Slow {
   readonly asked: string[] = [];
   readonly #clock: VirtualClock;
@@ -37,15 +37,15 @@ class Slow {
     });
   }
 
-  /** Answers the last one; the others are never answered. */
+  /** Responds to the last request only. */
   finish(): void {
     for (const timer of this.#timers) timer.cancel();
     this.#answer?.({ type: 'takeSnapshot', index: 300, size: 7_000 });
   }
 }
 
-describe('a snapshot that is asked for', () => {
-  it('is that of the node that is asked, or of the leader', async () => {
+describe('a requested snapshot', () => {
+  it('is that of the named node, or of the leader by default', async () => {
     const { clock, cluster, client } = start();
     for (const node of cluster.nodes) {
       node.script = (request) =>
@@ -61,7 +61,7 @@ describe('a snapshot that is asked for', () => {
     ]);
   });
 
-  it('is asked for once, however long it takes within its timeout', async () => {
+  it('is requested once, however long it takes within its timeout', async () => {
     for (const endpoint of ['b', undefined]) {
       const fixture = start();
       const { clock, client } = fixture;
@@ -75,7 +75,7 @@ describe('a snapshot that is asked for', () => {
     }
   });
 
-  it('is asked for again of the next leader where the connection breaks', async () => {
+  it('is requested again from the next leader if the connection breaks', async () => {
     const fixture = start();
     const { clock, cluster, client } = fixture;
     const long = new Slow(fixture);
@@ -90,7 +90,7 @@ describe('a snapshot that is asked for', () => {
     expect(snapshot.value).to.deep.equal({ index: 300, size: 7_000 });
   });
 
-  it('may be taken all the same where its caller gives up, but not where nobody was asked', async () => {
+  it('has an unknown outcome if the caller gives up, unless the request was never sent', async () => {
     const fixture = start();
     const { clock, cluster, client } = fixture;
     const long = new Slow(fixture);
@@ -109,7 +109,7 @@ describe('a snapshot that is asked for', () => {
     expect(nowhere.error).to.include({ code: 'UNAVAILABLE', outcome: 'not_applied' });
   });
 
-  it('fails as the node says, or where it answers something else', async () => {
+  it('fails with the error of the node, or on an unexpected response', async () => {
     const { clock, cluster, client } = start();
     cluster.node('b').script = () => {
       throw new InvalidArgumentError('no snapshot store');
@@ -136,7 +136,7 @@ describe('a snapshot that is read', () => {
   };
   const WHOLE = [part(0, 4), part(4, 4), part(8, 2)];
 
-  /** What came before the end, and the error that it ended with. */
+  /** The parts received, and the error that ended the stream. */
   async function read(parts: AsyncIterable<SnapshotPart>): Promise<{ seen: SnapshotPart[]; error?: RaftError }> {
     const seen: SnapshotPart[] = [];
     try {
@@ -148,7 +148,7 @@ describe('a snapshot that is read', () => {
     return { seen };
   }
 
-  it('comes in its parts, from the node that is asked, with the credential of the client', async () => {
+  it('arrives in parts from the named node, using the credential of the client', async () => {
     const { cluster, client } = start({ credential: 'secret' });
     cluster.node('b').parts = WHOLE;
     const { signal } = new AbortController();
@@ -158,7 +158,7 @@ describe('a snapshot that is read', () => {
     ]);
   });
 
-  it('ends with an error where the connection does, after what came before', async () => {
+  it('fails after the parts received so far if the connection breaks', async () => {
     const { clock, cluster, client } = start();
     Object.assign(cluster.node('b'), { parts: WHOLE.slice(0, 2), stalls: true });
     const reading = watch(read(client.readSnapshot('b')));
@@ -195,7 +195,7 @@ describe('a snapshot that is read', () => {
     'in another size': [[part(0, 4), part(4, 6, { size: 11 })], 1],
   };
   for (const [how, [parts, sound]] of Object.entries(faults)) {
-    it(`is refused where it comes ${how}`, async () => {
+    it(`is refused if it comes ${how}`, async () => {
       const { cluster, client } = start();
       cluster.node('b').parts = parts;
       const { seen, error } = await read(client.readSnapshot('b'));
@@ -204,7 +204,7 @@ describe('a snapshot that is read', () => {
     });
   }
 
-  it('is refused where it is something else', async () => {
+  it('is refused if the stream has items of another type', async () => {
     const { cluster, client } = start();
     cluster.node('b').parts = [{ type: 'status', status: cluster.node('b').status() }];
     expect((await read(client.readSnapshot('b'))).error?.code).to.equal('INTERNAL');

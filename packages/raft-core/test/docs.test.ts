@@ -10,7 +10,7 @@ import { DEFAULT_COMPACTION } from '../src/node/snapshots/compaction-options.js'
 
 const page = readFileSync(new URL('../../../../docs/tuning.md', import.meta.url), 'utf8');
 
-/** The rows of the tables whose first cell is the name of a setting: what the column heads say of it. */
+/** The table rows whose first cell names a setting, with their cells keyed by column heading. */
 function documented(): Map<string, Record<string, string>> {
   const rows = new Map<string, Record<string, string>>();
   let heads: string[] = [];
@@ -50,7 +50,7 @@ describe('docs/tuning.md', () => {
   });
 
   for (const setting of settings)
-    it(`says of ${setting.name} what is so`, () => {
+    it(`documents ${setting.name} correctly`, () => {
       const { default: initial, unit = '', possible: range, effect, scope = 'group' } = rows.get(setting.name) ?? {};
       expect({ scope, initial, unit, range }).to.deep.equal({
         scope: setting.scope,

@@ -5,7 +5,7 @@ import { METRICS } from './definition/metrics.js';
 import type { GaugeDefinition } from './definition/metric.js';
 import type { Samples } from './sample.js';
 
-/** One series for each state that there is, of which the present one is 1. */
+/** Adds one series per possible state: 1 for the current state, and 0 for the others. */
 function addState(
   samples: Samples,
   metric: GaugeDefinition,
@@ -70,7 +70,7 @@ function readPending(samples: Samples, group: RaftGroup): void {
   samples.add(METRICS.pendingReadBytes, at, readBytes);
 }
 
-/** A connection serves all groups, so each of them tells the same of it. */
+/** All groups share the connection to a peer, so they report the same state for it. */
 function readConnections(samples: Samples, statuses: readonly NodeStatus[]): void {
   const connected = new Map(
     statuses.flatMap(({ peers }) => peers.map((peer) => [hostOfReplica(peer.id), peer.connected] as const)),
@@ -88,7 +88,7 @@ function readTraffic(samples: Samples, host: RaftHost, peers: ReadonlySet<string
   }
 }
 
-/** Everything that can be read at the moment of asking, without having been counted before. */
+/** Adds the values that are read from the host's state instead of counted from events. */
 export function read(samples: Samples, host: RaftHost, groups: readonly RaftGroup[], peers: ReadonlySet<string>): void {
   samples.add(METRICS.nodeInfo, [host.id, host.clusterId], 1);
   samples.add(METRICS.groups, [], groups.length);

@@ -16,11 +16,11 @@ interface Tally {
   value: number;
 }
 
-/** Counts and measures what a host tells by its events, from the beginning on. */
+/** Records a host's events in counters and histograms, from construction on. */
 export class Recorder<D extends Distribution> {
   readonly #counters = new Map<string, Series<CounterDefinition, Tally>>();
   readonly #histograms = new Map<string, Series<HistogramDefinition, D>>();
-  /** Of each group the newest term that is known to have had a leader. */
+  /** For each group, the latest term known to have had a leader. */
   readonly #led = new Map<GroupId, number>();
   readonly #ends: (() => void)[] = [];
 
@@ -45,7 +45,6 @@ export class Recorder<D extends Distribution> {
     this.#ends.push(events.on(name, listener));
   }
 
-  /** Counts on, by `more`. */
   #count(metric: CounterDefinition, values: readonly string[], more = 1): void {
     this.#tallies(metric).at(...values).value += more;
   }
@@ -142,8 +141,8 @@ export class Recorder<D extends Distribution> {
   }
 
   /**
-   * Leaves the series of these groups and peers, and begins those that are known beforehand at 0, so that their first event is
-   * seen as a rise.
+   * Drops the series of all other groups and peers. Creates predictable counters at 0, so that their first event shows
+   * as an increase.
    */
   tidy(groups: ReadonlySet<string>, peers: ReadonlySet<string>): void {
     const isThere = ({ group, peer }: Labels): boolean =>
@@ -165,18 +164,18 @@ export class Recorder<D extends Distribution> {
     for (const series of [...this.#counters.values(), ...this.#histograms.values()]) series.clear();
   }
 
-  /** Adds what has been counted. */
+  /** Adds the counters to `samples`. */
   addTo(samples: Samples): void {
     for (const series of this.#counters.values())
       for (const { labels, state } of series) samples.push(series.metric, { labels, value: state.value });
   }
 
-  /** What has been measured. */
+  /** The series of a histogram. */
   distributions({ name }: HistogramDefinition): Iterable<{ readonly labels: Labels; readonly state: D }> {
     return found(this.#histograms, name);
   }
 
-  /** Begins a metric anew. */
+  /** Clears the series of a metric. */
   reset(name: string): void {
     this.#counters.get(name)?.clear();
     this.#histograms.get(name)?.clear();

@@ -2,7 +2,7 @@ import { labelled, type MetricDefinition } from './definition/metric.js';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** No id, code or level has it in it. */
+/** No label value contains this character. */
 const SEPARATOR = ' ';
 
 /** The series of one metric: one state for each combination of label values that has occurred. */
@@ -28,7 +28,7 @@ export class Series<M extends MetricDefinition, T> {
     return found.state;
   }
 
-  /** Forgets the series that are about something that is gone, so that they do not pile up. */
+  /** Drops the series that fail the predicate, so that those of removed groups and peers do not accumulate. */
   keep(isThere: (labels: Labels) => boolean): void {
     for (const [key, { labels }] of this.#byValues) if (!isThere(labels)) this.#byValues.delete(key);
   }

@@ -20,7 +20,7 @@ function checked(id: string, { hasLeader = true, connected = 2, role = 'voter', 
   };
 }
 
-/** The checks with a problem: `-` before those that fail, and `!` before notes. */
+/** The checks with a problem, prefixed with `-` for failures and `!` for warnings. */
 function problems(placed: string[] | undefined, replicas: Record<string, Replica>, lost: string[] = []): string[] {
   const running = new Map(Object.entries(replicas).map(([id, replica]) => [id, checked(id, replica)]));
   return placedResults({ groups: () => placed, hasLostMajority: (id) => lost.includes(id) }, running)
@@ -39,12 +39,12 @@ describe('the readiness of a host with a placement', () => {
     expect(problems([], {})).to.deep.equal([]);
   });
 
-  it('fails if the host is no part of the service', () => {
+  it('fails if the host is not part of the service', () => {
     const placement = { groups: () => [], hasLostMajority: () => false, problem: () => 'n1 was removed' };
     expect(placedResults(placement, new Map())).to.deep.equal([{ name: 'placement', problem: 'n1 was removed' }]);
   });
 
-  it('only notes a group that has lost its majority elsewhere', () => {
+  it('only warns about a group that has lost its majority elsewhere', () => {
     expect(problems(['a', 'b'], { a: {}, b: ALONE })).to.deep.equal(['!group/b/leader']);
     expect(problems(['a', 'b'], { a: {}, b: { hasLeader: false } }, ['b'])).to.deep.equal(['!group/b/leader']);
   });
@@ -58,7 +58,7 @@ describe('the readiness of a host with a placement', () => {
     expect(problems(['a', 'b'], { a: ALONE, b: ALONE }, ['a'])).to.deep.equal(['-group/a/leader', '-group/b/leader']);
   });
 
-  it('only notes replicas that arrive or leave', () => {
+  it('only warns about replicas that are being added or removed', () => {
     const replicas = { a: {}, b: { hasLeader: false }, c: { failure: 'removed' } };
     expect(problems(['a'], replicas)).to.deep.equal(['!group/b/leader', '!group/c/running']);
   });

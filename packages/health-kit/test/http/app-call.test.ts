@@ -10,7 +10,7 @@ describe('a call of an app over HTTP', () => {
   const notHere = (): Promise<JsonAnswer> => Promise.reject(new NotLeaderError(LEADER));
   const leaderUrl: AppCallOptions<AppRequest>['leaderUrl'] = ({ id }) => `http://${id}:80/`;
 
-  it('goes on to the leader, whose answer is the answer', async () => {
+  it('is forwarded to the leader, and returns its response', async () => {
     const asked: string[] = [];
     const passOn = (url: string): Promise<JsonAnswer> => {
       asked.push(url);
@@ -21,7 +21,7 @@ describe('a call of an app over HTTP', () => {
     expect(asked).to.deep.equal(['http://n2:80/']);
   });
 
-  it('sends a caller there that it cannot speak for, and has others try again where nobody is reached', async () => {
+  it('is redirected if it cannot be forwarded, and is retryable if the leader is unreachable', async () => {
     const sent = await answerAppCall(REQUEST, 'write', { leaderUrl, passOn: () => undefined }, notHere);
     expect([sent.status, sent.headers['location']]).to.deep.equal([307, 'http://n2:80/v1/a%20b?x=1']);
     for (const outcome of ['not_applied', 'unknown'] as const) {
@@ -34,7 +34,7 @@ describe('a call of an app over HTTP', () => {
     expect([unknown.status, JSON.parse(unknown.body).leader]).to.deep.equal([503, LEADER]);
   });
 
-  it('changes nothing for pages of other sites, unless they have a token to show', async () => {
+  it('refuses cross-origin writes without a token', async () => {
     const call = async (role: 'read' | 'write', headers: AppRequest['headers']): Promise<number> =>
       (await answerAppCall({ ...REQUEST, headers }, role, {}, () => Promise.resolve(json(200, {})))).status;
     expect(await call('write', { 'sec-fetch-site': 'cross-site' })).to.equal(403);
@@ -46,7 +46,7 @@ describe('a call of an app over HTTP', () => {
     expect(await call('read', { 'sec-fetch-site': 'cross-site' })).to.equal(200);
   });
 
-  it('asks for more rights where it needs them, and tells failures by their codes', async () => {
+  it('checks further roles on demand, and maps error codes to responses', async () => {
     const authorize = (role: string): void => {
       if (role !== 'read') throw new PermissionDeniedError('not for you');
     };

@@ -6,7 +6,7 @@ import { afterEach, describe, it } from 'mocha';
 import { HttpServer, jsonAnswer, type Route } from '../../src/index.js';
 import { until } from '../support/wait.js';
 
-/** What load balancers keep idle connections for by default, in seconds. */
+/** The default idle timeout of load balancers, in seconds. */
 const BALANCERS_KEEP = 60;
 
 setFlagsFromString('--expose-gc');
@@ -23,14 +23,14 @@ describe('the HTTP server behind proxies and load balancers', () => {
     server = undefined;
   });
 
-  it('keeps idle connections for longer than they do: a request that meets the end of one is lost', async () => {
+  it('keeps idle connections longer than they do, so that no request races with a close', async () => {
     const url = await start({ method: 'GET', handle: () => ({ status: 200, body: '' }) });
     const answered = await fetch(url);
     const [, seconds] = /timeout=(\d+)/.exec(answered.headers.get('keep-alive') ?? '') ?? [];
     expect(Number(seconds)).to.be.above(BALANCERS_KEEP);
   });
 
-  it('sees every header, however many each of them has added', async () => {
+  it('sees all headers, however many the proxies add', async () => {
     const url = await start({
       method: 'POST',
       maxBodyBytes: 10,
@@ -50,18 +50,18 @@ describe('the HTTP server behind proxies and load balancers', () => {
     expect(JSON.parse(answer)).to.deep.equal(['body', 'Bearer x']);
   });
 
-  it('keeps nothing of a request that is over, on connections that last for ever', async () => {
+  it('does not leak finished requests on long-lived connections', async () => {
     const signals: WeakRef<AbortSignal>[] = [];
     const url = await start({
       method: 'GET',
       handle: ({ signal }) => {
         signals.push(new WeakRef(signal));
-        // Whoever waits for the end of a request seldom takes the listener away.
+        // Handlers seldom remove their abort listeners.
         signal.addEventListener('abort', () => undefined);
         return { status: 200, body: '' };
       },
     });
-    // What it makes stays with the source that lives longest, on Node 20 even without a listener.
+    // The longest-lived source retains the result of `AbortSignal.any`, on Node 20 even without a listener.
     const any = AbortSignal.any.bind(AbortSignal);
     let combined = 0;
     AbortSignal.any = (sources) => {

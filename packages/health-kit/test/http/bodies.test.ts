@@ -16,10 +16,10 @@ describe('large bodies of the HTTP server', () => {
     server = undefined;
   });
 
-  /** Begins a request that says how much it will send, and sends nothing of it yet. */
+  /** Starts a request that declares its body length, but sends no body yet. */
   function begin(url: string, bytes: number): { sent: ClientRequest; status: Promise<number | undefined> } {
     const sent = request(url, { method: 'PUT', headers: { 'content-length': bytes } });
-    // Some are cut off at the end of their test.
+    // Some requests are cut off when their test ends.
     sent.on('error', () => undefined);
     sent.flushHeaders();
     open.push(sent);
@@ -33,7 +33,7 @@ describe('large bodies of the HTTP server', () => {
     return { sent, status };
   }
 
-  it('are read only of callers that the route admits; small ones are its handler’s to refuse', async () => {
+  it('are read only if the route admits the request, while small ones go straight to the handler', async () => {
     const handled: number[] = [];
     const route: Route = {
       method: 'PUT',
@@ -51,16 +51,16 @@ describe('large bodies of the HTTP server', () => {
       const answer = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(bytes), headers });
       return `${answer.status} ${await answer.text()}`;
     };
-    // Nothing was sent yet: the answer does not wait for it.
+    // The response does not wait for the body, which was not sent.
     expect(await begin(server.url, MIB).status).to.equal(401);
-    // Callers that are in the middle of sending see their answer too.
+    // A client that is still sending also gets the response.
     expect(await put(MIB)).to.equal('401 read 0');
     expect(await put(MIB, { authorization: 'x' })).to.equal('200 taken');
     expect(await put(10)).to.equal('200 taken');
     expect(handled).to.deep.equal([MIB, 10]);
   });
 
-  it('share a bound, and one of any size is taken alone', async () => {
+  it('share a size limit, but a single one may exceed it', async () => {
     let admitted = 0;
     const route: Route = {
       method: 'PUT',
@@ -79,7 +79,7 @@ describe('large bodies of the HTTP server', () => {
     expect(await begin(server.url, MIB).status).to.equal(503);
     expect(await (await fetch(server.url)).text()).to.equal('ok');
     expect((await fetch(server.url, { method: 'PUT', body: 'small' })).status).to.equal(200);
-    // Its caller leaves: there is room again.
+    // The first client disconnects, which frees capacity.
     first.sent.destroy();
     await until('there is room', async () => {
       const answer = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(MIB) });

@@ -39,7 +39,7 @@ describe('connections of HTTP/2', () => {
     expect(await (await fetch(`${url}/hello`)).text()).to.equal('hello by HTTP/1');
   });
 
-  it('are told by TLS', async () => {
+  it('are detected by ALPN with TLS', async () => {
     const authority = new Authority('ours');
     const { cert, key } = authority.issue('node');
     const url = (await start({ cert, key })).replace('127.0.0.1', 'localhost');
@@ -51,7 +51,7 @@ describe('connections of HTTP/2', () => {
     expect(await text(response)).to.equal('hello by HTTP/1');
   });
 
-  it('are told by their first bytes, however few come at a time', async () => {
+  it('are detected by their first bytes, however these are split', async () => {
     const url = await start();
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
     await once(socket, 'connect');

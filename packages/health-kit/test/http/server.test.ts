@@ -41,19 +41,19 @@ describe('the HTTP server', () => {
     server = undefined;
   });
 
-  /** What comes back for bytes as they are. */
+  /** Sends raw bytes and returns the raw response. */
   async function raw(url: string, bytes: string): Promise<string> {
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
     let answer = '';
     socket.on('data', (piece) => (answer += String(piece)));
-    // Being cut off is what some of these are about.
+    // Some tests expect the connection to be reset.
     socket.on('error', () => undefined);
     socket.write(bytes);
     await new Promise((resolve) => socket.once('close', resolve));
     return answer;
   }
 
-  it('answers routes: parameters, query, body, JSON; HEAD as GET without a body', async () => {
+  it('serves routes with parameters, query, body and JSON, and HEAD as GET without a body', async () => {
     const url = await start([echo, hello]);
     const posted = await fetch(`${url}/locks/a%2Fb?wait=5`, { method: 'POST', body: 'x=1' });
     expect(posted.status).to.equal(201);
@@ -77,7 +77,7 @@ describe('the HTTP server', () => {
     );
   });
 
-  it('says 404, 405 with what is possible, and 400 to what is no path', async () => {
+  it('responds with 404, with 405 and the allowed methods, and with 400 for an invalid path', async () => {
     const url = await start([echo, hello]);
     expect((await fetch(`${url}/nothing`)).status).to.equal(404);
     const wrong = await fetch(`${url}/hello`, { method: 'DELETE' });
@@ -86,7 +86,7 @@ describe('the HTTP server', () => {
     expect(await raw(url, 'GET http://elsewhere/ HTTP/1.1\r\nhost: x\r\n\r\n')).to.match(/^HTTP\/1\.1 400 /);
   });
 
-  it('reads no more of a body than the route takes, and none where it takes none', async () => {
+  it('stops reading a body at the limit of its route, and reads none if the route accepts none', async () => {
     const url = await start([echo, hello]);
     expect((await fetch(`${url}/locks/a`, { method: 'POST', body: 'x'.repeat(10) })).status).to.equal(201);
     const long = await fetch(`${url}/locks/a`, { method: 'POST', body: 'x'.repeat(11) });
@@ -101,7 +101,7 @@ describe('the HTTP server', () => {
     const url = await start([hello], { maxConnections: 2 });
     const idle = [1, 2].map(() => connect(Number(new URL(url).port), '127.0.0.1'));
     await Promise.all(idle.map((socket) => once(socket, 'connect')));
-    // The third is closed before it can ask.
+    // The third connection is closed before its request is read.
     expect(await raw(url, 'GET /hello HTTP/1.1\r\nhost: x\r\n\r\n')).to.equal('');
     for (const socket of idle) socket.destroy();
     await until('there is room again', () =>
@@ -114,7 +114,7 @@ describe('the HTTP server', () => {
     expect(huge).to.match(/^HTTP\/1\.1 431 /);
   });
 
-  it('tells its callers HttpErrors, and of any other failure only that there was one', async () => {
+  it('sends an HttpError to the client, and hides the details of other errors', async () => {
     const errors: unknown[] = [];
     const fault = new Error('password=hunter2');
     const url = await start(
@@ -141,7 +141,7 @@ describe('the HTTP server', () => {
     expect(errors).to.deep.equal([fault]);
   });
 
-  it('gives up a route that takes too long, and lets it know; also where the caller leaves', async () => {
+  it('aborts the signal of a route on timeout, and when the client disconnects', async () => {
     const ended: string[] = [];
     const waiting = (path: string, timeout: number): Route => ({
       ...hello,
@@ -166,7 +166,7 @@ describe('the HTTP server', () => {
     await until('both know', () => ended.includes('/slow') && ended.includes('/long'));
   });
 
-  it('ends what waits when it closes, and then listens no more', async () => {
+  it('ends pending requests and stops listening when it closes', async () => {
     let isAsked = false;
     const url = await start([
       {
@@ -193,7 +193,7 @@ describe('the HTTP server', () => {
     );
   });
 
-  it('listens on the loopback interface unless told otherwise', () => {
+  it('listens on the loopback interface by default', () => {
     expect(listenAddress('9464')).to.deep.equal({ host: '127.0.0.1', port: 9464 });
     expect(listenAddress('0.0.0.0:9464')).to.deep.equal({ host: '0.0.0.0', port: 9464 });
     expect(listenAddress('[::1]:80')).to.deep.equal({ host: '::1', port: 80 });
@@ -201,19 +201,19 @@ describe('the HTTP server', () => {
       expect(() => listenAddress(wrong), wrong).to.throw(InvalidArgumentError);
   });
 
-  it('says where it cannot listen', async () => {
+  it('reports an address that it cannot listen on', async () => {
     const url = await start([hello]);
     await HttpServer.start({ listen: new URL(url).port, routes: [hello] }).then(
       () => expect.fail('it started'),
       (error: unknown) => {
         expect(String(error)).to.match(/cannot listen on \d+: .*EADDRINUSE/);
-        // A state of the machine, which passes: whoever starts the node tries again.
+        // This condition is temporary, so starting the node can be retried.
         expect(error).to.include({ code: 'UNAVAILABLE', outcome: 'not_applied' });
       },
     );
   });
 
-  it('lets an answer go on, until its caller has gone', async () => {
+  it('streams a response until the client disconnects', async () => {
     const gone = deferred();
     const url = await start([
       {
@@ -260,7 +260,7 @@ describe('the HTTP server', () => {
       handle: ({ certificate }) => ({ status: 200, body: String(certificate?.subject.CN) }),
     };
 
-    it('serves everybody who trusts it, and renews its certificate', async () => {
+    it('serves clients that trust it, and renews its certificate', async () => {
       const url = await start([who], { tls: own });
       expect(url).to.match(/^https:/);
       expect(await ask(url)).to.equal('undefined');
@@ -273,7 +273,7 @@ describe('the HTTP server', () => {
       );
     });
 
-    it('asks for certificates of its authority, and knows who calls', async () => {
+    it('requires client certificates from its CA, and identifies the client', async () => {
       const url = await start([who], { tls: { ...own, ca: authority.cert, requireCertificate: true } });
       expect(await ask(url, authority.issue('caller'))).to.equal('caller');
       for (const wrong of [{}, new Authority('another').issue('caller')])
@@ -283,7 +283,7 @@ describe('the HTTP server', () => {
         );
     });
 
-    it('refuses options that make no sense', async () => {
+    it('refuses invalid options', async () => {
       for (const tls of [
         { ...own, requireCertificate: true },
         { ...own, cert: 'none' },

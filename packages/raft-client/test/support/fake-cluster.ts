@@ -27,7 +27,7 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 
-/** What a node does with a request: answer it, fail it, or (a promise that stays open) say nothing. */
+/** How a node handles a request: it responds, fails, or returns a promise that never settles. */
 export type Script = (
   request: ServiceRequest,
   options: CallOptions,
@@ -38,40 +38,40 @@ export const SILENCE = new Promise<never>(() => {});
 export const payload = (text: string): Uint8Array => new TextEncoder().encode(text);
 export const text = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 
-/** A node that does as it is told. By default it plays its role truthfully. */
+/** A scriptable node. By default it behaves correctly for its role. */
 export class FakeNode {
   readonly address: string;
   readonly cluster: FakeCluster;
   role: Role = 'follower';
   term = 1;
-  /** Address of the leader that it believes in. */
+  /** The address of the node that it considers the leader. */
   leader: string | undefined;
   clusterId = 'c'.repeat(32);
-  /** Whether it accepts connections; `hang`: it takes them and never greets. */
+  /** Whether it accepts connections. With `hang` it accepts them but never completes the handshake. */
   listening: boolean | 'hang' = true;
   #paused = false;
   script: Script | undefined;
-  /** Whether calls stay open when their connection ends, as no transport should leave them. */
+  /** Whether calls stay pending after their connection closes, as with a faulty transport. */
   forgetful = false;
   readonly connections = new Set<FakeConnection>();
-  /** Signs of life beside answers, where the transport knows of any. */
+  /** The transport's counter of received data, including keep-alives, if it has one. */
   received: (() => number) | undefined;
-  /** Everything it was asked, except for its status. */
+  /** All requests received, except status requests. */
   readonly requests: ServiceRequest[] = [];
   statusRequests = 0;
-  /** What it answers to whoever reads its snapshot. */
+  /** The items of its `readSnapshot` stream. */
   parts: readonly StreamItem[] = [];
-  /** Whether no end comes after them. */
+  /** Whether that stream hangs after its items. */
   stalls = false;
-  /** What it answers to a stream of a service. */
+  /** Handles service streams. */
   invokeStream:
     | ((request: InvokeStreamRequest, node: FakeNode, options: CallOptions) => AsyncIterable<InvokeItem>)
     | undefined;
-  /** What it answers to a call that streams both ways; without it, its connections have none. */
+  /** Handles duplex calls. Without it, the connections do not support them. */
   invokeDuplex: ((messages: AsyncIterable<Uint8Array>, options: CallOptions) => AsyncIterable<InvokeItem>) | undefined;
-  /** Whether it passes on to its leader what only that does. */
+  /** Whether it forwards leader-only requests. */
   forwards = false;
-  /** Whether it takes no watch on its status. */
+  /** Whether it refuses status watches. */
   keepsToItself = false;
   readonly streams: { readonly request: StreamRequest; readonly options: CallOptions }[] = [];
   dials = 0;
@@ -81,7 +81,7 @@ export class FakeNode {
     this.cluster = cluster;
   }
 
-  /** Whether it answers nothing, as a paused process: what it was asked meanwhile, it answers when it goes on. */
+  /** Whether it acts like a paused process, which responds only after it resumes. */
   get paused(): boolean {
     return this.#paused;
   }
@@ -275,7 +275,7 @@ export class FakeCluster implements ClientTransport {
   maxDialing = 0;
   #watchers: (() => void)[] = [];
   settings: GroupSettings = DEFAULT_GROUP_SETTINGS;
-  /** What all nodes agree on: the real thing. */
+  /** The real session table, shared by all nodes. */
   sessions = new SessionTable(DEFAULT_GROUP_SETTINGS);
   /** Log time, in milliseconds. */
   time = 0;
@@ -310,7 +310,7 @@ export class FakeCluster implements ClientTransport {
     return node;
   }
 
-  /** Makes a node the leader of a later term; those that still talk to each other know it. */
+  /** Makes a node the leader of a new term, known to the nodes in `knownBy`. */
   elect(address: string, knownBy = this.nodes): FakeNode {
     const term = Math.max(...this.nodes.map((node) => node.term)) + 1;
     for (const node of new Set([...knownBy, this.node(address)])) {
@@ -322,7 +322,7 @@ export class FakeCluster implements ClientTransport {
     return this.node(address);
   }
 
-  /** Nobody leads. */
+  /** Leaves the cluster without a leader. */
   depose(): void {
     for (const node of this.nodes) Object.assign(node, { role: 'follower', leader: undefined });
   }
@@ -351,13 +351,13 @@ export class FakeCluster implements ClientTransport {
     });
   }
 
-  /** Other settings, and no session that was opened before. */
+  /** Changes the settings, and drops all sessions. */
   limit(settings: Partial<GroupSettings>): void {
     this.settings = { ...DEFAULT_GROUP_SETTINGS, ...settings };
     this.sessions = new SessionTable(this.settings);
   }
 
-  /** Commits and applies what a session is asked for. */
+  /** Commits and applies a session write or session operation. */
   apply(request: WriteRequest | SessionRequest, address: string): ServiceResponse {
     const index = ++this.#index;
     const isWrite = request.type === 'write';

@@ -13,7 +13,7 @@ export interface Fixture {
 
 let fixtures: Fixture[] = [];
 
-/** A client of three nodes; `a` leads. What a test leaves behind is an error of the client's. */
+/** A client of three nodes, of which `a` leads. Resources left after a test count as leaks of the client. */
 export function start(options: Partial<RaftClientOptions> = {}, cluster = new FakeCluster('a', 'b', 'c')): Fixture {
   const clock = new VirtualClock();
   if (cluster.nodes.every((node) => node.role === 'follower')) cluster.elect('a');
@@ -34,7 +34,7 @@ afterEach(async () => {
   }
 });
 
-/** What a promise is now: its value, its error, or still open. */
+/** The current state of a promise: its value, its error, or pending. */
 export type Settled<T> = { value?: T; error?: RaftError; isOpen: boolean };
 
 export function watch<T>(promise: Promise<T>): Settled<T> {

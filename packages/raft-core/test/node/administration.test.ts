@@ -13,7 +13,7 @@ import { ListApp, SnapshotCluster, type SnapshotNode, type NodeSettings } from '
 
 const payload = new TextEncoder().encode('x');
 
-/** How a call has ended by now: what it gave, or its code and outcome. */
+/** Tracks a call's result: its value, or its error code and outcome. */
 function watch(call: Promise<unknown>): { ending: unknown } {
   const watched: { ending: unknown } = { ending: 'open' };
   call.then(
@@ -40,7 +40,7 @@ async function up(
   return { cluster, leader, others };
 }
 
-/** What is lost from now on. */
+/** Drops all messages of this type from now on. */
 function lose(cluster: SnapshotCluster, type: PeerMessage['type']): void {
   cluster.lose = (_from, _to, message) => message.type === type;
 }
@@ -54,7 +54,7 @@ const rolesOf = (cluster: SnapshotCluster): string[] =>
   [...cluster.nodes.values()].filter(({ host }) => host !== undefined).map(({ group }) => group.status().role);
 
 describe('a change of membership', () => {
-  it('is done when its configuration is committed, and says at which index', async () => {
+  it('resolves with the index of its configuration once that is committed', async () => {
     const { cluster, leader } = await up();
     await cluster.join('d');
     const call = watch(leader.group.changeMembership([learn('d')]));
@@ -81,7 +81,7 @@ describe('a change of membership', () => {
     await cluster.close();
   });
 
-  it('that is ended before it begins leaves no trace', async () => {
+  it('has no effect if it is cancelled before it starts', async () => {
     const { cluster, leader } = await up();
     const { lastIndex } = leader.group.consensusState.log;
     const calls = [
@@ -102,7 +102,7 @@ describe('a change of membership', () => {
     await cluster.close();
   });
 
-  it('goes on after its caller has gone', async () => {
+  it('continues after its caller has gone', async () => {
     for (const how of ['signal', 'timeout'] as const) {
       const { cluster, leader } = await up();
       const stop = new AbortController();
@@ -183,7 +183,7 @@ describe('a change of membership', () => {
     await cluster.close();
   });
 
-  it('is unknown where leadership is lost on the way, and where the node closes', async () => {
+  it('has an unknown outcome if leadership is lost or the node closes', async () => {
     const { cluster, leader, others } = await up();
     lose(cluster, 'appendReply');
     const lost = watch(leader.group.changeMembership([learn('d')]));
@@ -202,7 +202,7 @@ describe('a change of membership', () => {
     expect(closed.ending).to.equal('CLOSED unknown');
   });
 
-  it('that removes the leader: writes that wait are not applied, the group says why it has ended, and the others go on', async () => {
+  it('that removes the leader fails queued writes as not applied, reports why the group stopped, and lets the others continue', async () => {
     const { cluster, leader } = await up();
     const call = watch(leader.group.changeMembership([remove(leader.id)]));
     const write = watch(leader.group.write(payload));
@@ -227,7 +227,7 @@ describe('a change of membership', () => {
     await cluster.close();
   });
 
-  it('a member that is removed gives everything that is committed to its app before it ends', async () => {
+  it('lets a removed member apply all committed entries before it stops', async () => {
     const { cluster, leader, others } = await up();
     const last = other(others);
     let go = (): void => undefined;
@@ -247,7 +247,7 @@ describe('a change of membership', () => {
     await cluster.close();
   });
 
-  it('a member that is removed while it fetches a snapshot ends, whatever its app waits for', async () => {
+  it('stops a member that is removed during a snapshot fetch, even if its app is waiting', async () => {
     const { cluster, leader, others } = await up();
     const last = other(others);
     cluster.cut(last.id);
@@ -255,7 +255,7 @@ describe('a change of membership', () => {
     leader.group.tuneCompaction({ trailingEntries: 0 });
     const taken = watch(leader.group.takeSnapshot());
     await cluster.until('a snapshot', () => taken.ending !== 'open');
-    // Chunks are lost: it asks for them again and again.
+    // Chunks are dropped, so the member keeps requesting them.
     cluster.heal();
     cluster.lose = (_from, _to, message) => message.type === 'snapshotChunk';
     await cluster.until('it fetches', () => last.group.consensusState.fetching !== undefined);
@@ -282,7 +282,7 @@ describe('a transfer of leadership', () => {
     await cluster.close();
   });
 
-  it('that comes to nothing is settled after an election timeout; writes wait, and are taken then', async () => {
+  it('that fails is settled after an election timeout, and queued writes then proceed', async () => {
     const { cluster, leader, others } = await up();
     lose(cluster, 'timeoutNow');
     const call = watch(leader.group.transferLeadership(other(others).id));
@@ -296,7 +296,7 @@ describe('a transfer of leadership', () => {
     await cluster.close();
   });
 
-  it('that succeeds sends the writes that wait to the next leader', async () => {
+  it('that succeeds redirects queued writes to the next leader', async () => {
     const { cluster, leader, others } = await up();
     const call = watch(leader.group.transferLeadership(other(others).id));
     const write = watch(leader.group.write(payload));
@@ -306,7 +306,7 @@ describe('a transfer of leadership', () => {
     await cluster.close();
   });
 
-  it('is settled by whoever leads next, another node or the same one again', async () => {
+  it('is settled by the next leader, even if that is the same node', async () => {
     for (const next of ['another', 'the same']) {
       const { cluster, leader, others } = await up({ rest: false });
       const [target, third] = others;
@@ -325,7 +325,7 @@ describe('a transfer of leadership', () => {
     }
   });
 
-  it('ends with the node', async () => {
+  it('fails when the node closes', async () => {
     const { cluster, leader, others } = await up();
     lose(cluster, 'timeoutNow');
     const call = watch(leader.group.transferLeadership(other(others).id));
@@ -335,7 +335,7 @@ describe('a transfer of leadership', () => {
     await cluster.close();
   });
 
-  it('ends though its caller names no timeout, and no leader comes any more', async () => {
+  it('has a default timeout in case no leader is elected', async () => {
     const { cluster, leader, others } = await up({ rest: false });
     for (const { id } of others) cluster.cuts.add(`${leader.id}>${id}`).add(`${id}>${leader.id}`);
     const call = watch(leader.group.transferLeadership());
@@ -346,7 +346,7 @@ describe('a transfer of leadership', () => {
     await cluster.close();
   });
 
-  it('ends with the target', async () => {
+  it('fails when the target goes down', async () => {
     const { cluster, leader, others } = await up();
     lose(cluster, 'timeoutNow');
     const call = watch(leader.group.transferLeadership(other(others).id));
@@ -361,7 +361,7 @@ describe('a transfer of leadership', () => {
 });
 
 describe('shutdown', () => {
-  it('hands over first: nobody has to wait for a timeout', async () => {
+  it('transfers leadership first, so that no election timeout is needed', async () => {
     const { cluster, leader, others } = await up();
     const { term } = leader.group.status();
     const before = cluster.clock.now();
@@ -392,7 +392,7 @@ describe('shutdown', () => {
     await cluster.close();
   });
 
-  it('has a first step of its own, after which the node goes on as a follower', async () => {
+  it('can transfer leadership separately, after which the node continues as a follower', async () => {
     const { cluster, leader, others } = await up();
     const under = watch(leader.group.write(payload));
     await cluster.clock.settle();
@@ -407,7 +407,7 @@ describe('shutdown', () => {
     await cluster.close();
   });
 
-  it('asked twice, waits twice for the same end', async () => {
+  it('called twice waits for the same completion', async () => {
     const { cluster, leader, others } = await up();
     const { host } = leader;
     if (host === undefined) throw new Error('no host');
@@ -423,7 +423,7 @@ describe('shutdown', () => {
     await cluster.close();
   });
 
-  it('does not wait where nobody could take over, and a close overtakes it', async () => {
+  it('does not wait if no voter could take over, and is cut short by close', async () => {
     const { cluster, leader, others } = await up();
     for (const { id } of others) await cluster.stop(id);
     await cluster.clock.advance(450);
@@ -447,7 +447,7 @@ describe('shutdown', () => {
     expect(second.cluster.clock.timers).to.equal(0);
   });
 
-  it('hands over to the next one where the first goes as well, and waits for nobody once all have gone', async () => {
+  it('tries the next voter if the first is stopping too, and does not wait once all are gone', async () => {
     const { cluster, leader, others } = await up();
     const before = cluster.clock.now();
     lose(cluster, 'timeoutNow');
@@ -476,7 +476,7 @@ describe('shutdown', () => {
     await all.cluster.close();
   });
 
-  it('lets the last word of a leader out that was removed in this very turn', async () => {
+  it('flushes the final message of a leader that was removed in the same turn', async () => {
     const { cluster, leader, others } = await up();
     const before = cluster.clock.now();
     const { host } = leader;
@@ -535,7 +535,7 @@ describe('joining', () => {
     await cluster.close();
   });
 
-  it('a crash between its binding and its first write founds nothing: it joins at the next start', async () => {
+  it('a node that crashes between binding its store and its first write joins at the next start, without bootstrapping', async () => {
     const cluster = new SnapshotCluster(ids);
     const leader = await cluster.up();
     const nodes = cluster.nodes;
@@ -556,7 +556,7 @@ describe('joining', () => {
     await cluster.close();
   });
 
-  it('S8: takes no snapshot before it knows whose state it is', async () => {
+  it('S8: takes no snapshot before it knows a configuration', async () => {
     const cluster = new SnapshotCluster(ids);
     const d = await cluster.join('d');
     const hear = async (index: number, kind: EntryKind, bytes: Uint8Array): Promise<void> => {
@@ -568,7 +568,7 @@ describe('joining', () => {
     };
     await hear(1, EntryKind.Command, payload);
     expect(d.app.state).to.deep.equal(['1:x']);
-    // The change that added it may come to nothing, so nobody is kept waiting.
+    // The change that added the node may be lost, so the call fails instead of waiting.
     const early = watch(d.group.takeSnapshot());
     await cluster.clock.advance(1_000);
     expect(early.ending).to.equal('UNAVAILABLE not_applied');
@@ -582,7 +582,7 @@ describe('joining', () => {
     await cluster.close();
   });
 
-  it('a directory that has lost one of its groups, votes and all, does not join with it again', async () => {
+  it('a directory that has lost a group, including its votes, does not rejoin that group', async () => {
     const cluster = new SnapshotCluster(ids);
     const d = await cluster.join('d', { others: { more: new ListApp() } });
     await cluster.stop('d');

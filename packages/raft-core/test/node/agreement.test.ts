@@ -27,7 +27,7 @@ async function up(build = NEXT): Promise<{ cluster: SnapshotCluster; leader: Sna
   return { cluster, leader, others: [...cluster.nodes.values()].filter((node) => node !== leader) };
 }
 
-/** How a call has ended, once all that can happen has happened: its value, or its code and outcome. */
+/** A call's result once the cluster has settled: its value, or its error code and outcome. */
 async function ending(cluster: SnapshotCluster, call: Promise<unknown>): Promise<unknown> {
   const ended = call.then(
     (value) => value,
@@ -41,7 +41,7 @@ const leasesOf = ({ group }: SnapshotNode): SettingValue | undefined =>
   group.getConfig().find(({ name }) => name === 'group.leases')?.value;
 
 describe('settings of the group', () => {
-  it('are changed at the leader, and then count on every node', async () => {
+  it('are changed at the leader, and then apply on every node', async () => {
     const { cluster, leader, others } = await up();
     const settings = (await ending(cluster, leader.group.tune(LEASES))) as { name: string; value: SettingValue }[];
     expect(settings.find(({ name }) => name === 'group.leases')).to.include({ value: true, scope: 'group' });
@@ -53,7 +53,7 @@ describe('settings of the group', () => {
     await cluster.close();
   });
 
-  it('count on a node as soon as it has appended them', async () => {
+  it('apply on a node as soon as it has appended them', async () => {
     const { cluster, leader } = await up();
     cluster.lose = (_from, _to, message) => message.type === 'append';
     const call = leader.group.tune(LEASES);
@@ -74,7 +74,7 @@ describe('settings of the group', () => {
     await cluster.close();
   });
 
-  it('are not changed anywhere else, nor where the configuration is another one, nor with settings of a node', async () => {
+  it('cannot be changed at a follower, with a stale expected index, or together with node settings', async () => {
     const { cluster, leader, others } = await up();
     const { index } = leader.group.consensusState.configurations.current;
     const refused: [SnapshotNode | undefined, Record<string, SettingValue>, number | undefined, string][] = [
@@ -110,7 +110,7 @@ describe('a build that does not know the version of its cluster', () => {
     await cluster.close();
   });
 
-  it('is one that has given up the versions before', async () => {
+  it('includes a build that has dropped support for older versions', async () => {
     const { cluster, others } = await up();
     const [other] = others;
     if (other === undefined) throw new Error('nobody else');
@@ -147,7 +147,7 @@ describe('a build that does not know the version of its cluster', () => {
       await cluster.close();
     });
 
-  it('takes no notice of what a deposed leader has to say', async () => {
+  it('ignores the messages of a deposed leader', async () => {
     const { cluster, leader } = await up();
     const message = { type: 'notUnderstood', term: leader.group.status().term - 1, why: 'kind 77' } as const;
     leader.handlers?.onMessages(peerIdentity('d'), [{ group: leader.group.id, message }]);
@@ -157,8 +157,8 @@ describe('a build that does not know the version of its cluster', () => {
   });
 });
 
-describe('what a node tells of itself', () => {
-  it('has all that an operator asks for', async () => {
+describe('the status of a node', () => {
+  it('has all the fields that an operator needs', async () => {
     const { cluster, leader } = await up();
     await cluster.clock.advance(2_000);
     const status = leader.group.status();
@@ -183,7 +183,7 @@ describe('what a node tells of itself', () => {
     await cluster.close();
   });
 
-  it('says what waits: calls, bytes, the disk', async () => {
+  it('reports pending calls, bytes and disk writes', async () => {
     const { cluster, leader, others } = await up();
     const { storage } = leader;
     for (const { id } of others) cluster.cut(id);
@@ -211,7 +211,7 @@ describe('what a node tells of itself', () => {
 
 /** Rule 20, for commands of apps. */
 describe('a command that older builds do not know', () => {
-  /** Whether it is one of the next version says its first letter. */
+  /** The first letter of a command says whether it needs the next version. */
   class NextApp extends ListApp {
     readonly asked: number[] = [];
 
@@ -244,7 +244,7 @@ describe('a command that older builds do not know', () => {
     await cluster.close();
   });
 
-  it('is refused too where the version falls again before it is appended', async () => {
+  it('is also refused if the version drops again before it is appended', async () => {
     const core = { role: 'leader', configuration: { clusterVersion: 2 }, commitIndex: 0, appliedIndex: 0 };
     const app = new NextApp();
     const clock = new ManualClock();
@@ -266,7 +266,7 @@ describe('a command that older builds do not know', () => {
     const write = (text: string) =>
       new Promise((resolve, reject) => writes.write(command(text), {}, undefined, undefined, { resolve, reject }));
     const calls = ['New', 'old'].map((text) => write(text).catch((error: unknown) => error));
-    // The entry that raised it is overwritten, and the one that was let in before the raise is none of that.
+    // The entry that raised the version is overwritten. The command admitted before the raise is unaffected.
     core.configuration = { clusterVersion: 1 };
     const early = write('early');
     const handed: string[] = [];

@@ -41,7 +41,7 @@ async function failureOf(
     );
     applier.committed(7);
     applier.run();
-    // Everything that it waits for is settled already, so it has failed by then.
+    // All promises that the applier awaits are already settled, so it has failed by then.
     setImmediate(() => {
       reject(new Error('it neither fails nor goes on'));
     });
@@ -49,7 +49,7 @@ async function failureOf(
 }
 
 describe('an app that fails', () => {
-  it('is named with the first command of the batch, whatever it throws', async () => {
+  it('is reported with the first command of the batch, whatever it throws', async () => {
     for (const thrown of [new Error('broken'), new InvalidArgumentError('broken'), 'broken']) {
       const failures = [
         await failureOf(() => {
@@ -83,7 +83,7 @@ describe('an app that fails', () => {
     expect(failure.code).to.equal('INVALID_ARGUMENT');
   });
 
-  it('fails by an answer too few', async () => {
+  it('includes one that returns too few responses', async () => {
     expect(await failureOf(() => [payload])).to.include({ code: 'APP_FAILED' });
   });
 });

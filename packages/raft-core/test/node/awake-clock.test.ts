@@ -6,8 +6,8 @@ async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setTimeout(resolve, 2));
 }
 
-describe('the clock by which silence is judged', () => {
-  it('J3: stands still while our own loop is blocked', async () => {
+describe('the clock for idle timeouts', () => {
+  it('J3: stands still while the event loop is blocked', async () => {
     const period = 10;
     const ticks: number[] = [];
     const clock = new AwakeClock(period, (now) => ticks.push(now));

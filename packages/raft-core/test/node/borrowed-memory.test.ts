@@ -11,10 +11,10 @@ const decoder = new TextDecoder();
 const text = (bytes: Uint8Array): string => decoder.decode(bytes);
 
 // A Node `Buffer` is a `Uint8Array` whose `slice` is a view.
-describe('J1: memory that a caller uses again as soon as its call has returned', () => {
+describe('J1: a buffer that the caller reuses as soon as its call has returned', () => {
   afterEach(endAll);
 
-  it('a write commits what it was given', async () => {
+  it('a write commits the original payload', async () => {
     const { cluster: only, node } = await alone();
     const buffer = Buffer.from('one');
     const write = watch(node.group.write(buffer));
@@ -24,7 +24,7 @@ describe('J1: memory that a caller uses again as soon as its call has returned',
     expect(node.app.state.map((line) => line.slice(line.indexOf(':') + 1))).to.deep.equal(['one']);
   });
 
-  it('a read that waits asks what it was given, and so does one that the app is slow to answer', async () => {
+  it('a queued read and a slow query see the original payload', async () => {
     let answer: (() => void) | undefined;
     const app = Object.assign(new ListApp(), {
       query: async (question: Uint8Array) => {
@@ -46,7 +46,7 @@ describe('J1: memory that a caller uses again as soon as its call has returned',
     }
   });
 
-  it('a change of the members is the one that was asked for', async () => {
+  it('a membership change uses the original changes', async () => {
     const all = cluster(['a', 'b', 'c'], { compaction: NEVER });
     for (const id of ['a', 'b', 'c']) await all.start(id);
     const leader = await all.leader();
@@ -63,7 +63,7 @@ describe('J1: memory that a caller uses again as soon as its call has returned',
     expect(members.find(({ id }) => id === 'd')).to.include({ address: 'mem:d', role: 'voter' });
   });
 
-  it('C1: a command that is sent again gets its former answer, though the app has used the memory again', async () => {
+  it('C1: a retried command gets its original response although the app has reused its buffer', async () => {
     const response = Buffer.alloc(1);
     let count = 0;
     const app = new ListApp();
@@ -88,7 +88,7 @@ describe('J1: memory that a caller uses again as soon as its call has returned',
     await write(2, 2);
     const again = await write(1, 1);
     expect([...again.value]).to.deep.equal([1]);
-    // It is the caller's: whoever asks next gets another copy.
+    // The caller owns this buffer: the next retry gets another copy.
     again.value[0] = 9;
     expect([...(await write(1, 1)).value]).to.deep.equal([1]);
   });

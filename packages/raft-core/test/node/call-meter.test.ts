@@ -24,7 +24,7 @@ function setUp() {
 }
 
 describe('a meter of calls', () => {
-  it('tells those that ended well together, by how long each took, and failures at once', async () => {
+  it('reports the latencies of successful calls in batches, and failures at once', async () => {
     const { clock, told, meter, ends, settle } = setUp();
     const first = meter.begin(settle);
     await clock.advance(5);
@@ -43,7 +43,7 @@ describe('a meter of calls', () => {
     expect(told.at(-1)).to.equal('OVERLOADED');
   });
 
-  it('measures nothing that begins while nobody listens', () => {
+  it('does not measure calls that start without a listener', () => {
     const { told, state, meter, ends, settle } = setUp();
     state.watched = false;
     const call = meter.begin(settle);
@@ -54,7 +54,7 @@ describe('a meter of calls', () => {
     expect(ends).to.deep.equal(['1']);
   });
 
-  it('hears of a call once where its time is up before its end', async () => {
+  it('counts a call once if it times out before it completes', async () => {
     const { clock, told, meter, ends, settle } = setUp();
     const late = bounded(clock, { timeout: 10 }, 'unknown', meter.begin(settle));
     const inTime = bounded(clock, { timeout: 10 }, 'unknown', meter.begin(settle));
@@ -69,7 +69,7 @@ describe('a meter of calls', () => {
 });
 
 describe('events', () => {
-  it('know whether anybody listens', () => {
+  it('know whether they have a listener', () => {
     const events = new Events<{ a: number; b: number }>();
     expect(events.isWatched('a')).to.equal(false);
     const end = events.on('a', () => undefined);

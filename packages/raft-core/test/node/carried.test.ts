@@ -7,10 +7,10 @@ import { alone, cluster, endAll, NEVER } from '../support/snapshot-trial.js';
 
 const LARGEST = 10_000 - ENTRY_HEADER_BYTES;
 
-describe('what does not fit in a message between nodes', () => {
+describe('an entry that does not fit in a message between nodes', () => {
   afterEach(endAll);
 
-  it('never enters the log, and the others go on', async () => {
+  it('never enters the log, and does not block other writes', async () => {
     const { node, write } = await alone({}, { maxMessageBytes: 10_000 });
     const before = node.group.status().lastIndex;
     const error = await node.group.write(new Uint8Array(LARGEST + 1)).catch((thrown: unknown) => thrown);
@@ -20,7 +20,7 @@ describe('what does not fit in a message between nodes', () => {
     await write('x'.repeat(LARGEST));
   });
 
-  it('is refused where a peer could not receive it, whatever the own transport carries', async () => {
+  it('is refused if it exceeds the limit of a peer, whatever the local limit', async () => {
     const all = cluster(['a', 'b', 'c'], { compaction: NEVER });
     for (const id of ['a', 'b', 'c']) await all.start(id, id === 'c' ? { maxMessageBytes: 10_000 } : {});
     let leader = await all.leader();
@@ -37,7 +37,7 @@ describe('what does not fit in a message between nodes', () => {
     expect(write.ending).to.equal('done');
   });
 
-  it('reaches a follower by a snapshot, if it was written while more was possible', async () => {
+  it('reaches a follower by snapshot if it was written under a higher limit', async () => {
     const ids = ['a', 'b', 'c'];
     const all = cluster(ids, { compaction: NEVER });
     await all.up();
@@ -55,7 +55,7 @@ describe('what does not fit in a message between nodes', () => {
     await all.until('c has the next one', () => all.node('c').app.state.at(-1)?.endsWith(':z') === true);
   });
 
-  it('is no setting: neither at the start nor later', async () => {
+  it('cannot be allowed by a setting, at startup or later', async () => {
     const limits = { maxEntryBytes: LARGEST + 1 };
     const starting = await alone({}, { maxMessageBytes: 10_000, limits }).catch((thrown: unknown) => thrown);
     expect(starting).to.include({ code: 'INVALID_ARGUMENT' });

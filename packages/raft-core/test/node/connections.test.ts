@@ -17,7 +17,7 @@ describe('hosts that connect', () => {
     expect([...all.nodes.values()].filter(({ group }) => group.status().role === 'leader')).to.have.length(1);
   });
 
-  it('do not send what they had to say while the peer was not connected', async () => {
+  it('drop messages that were queued while the peer was disconnected', async () => {
     const leader = await all.up();
     const { identity } = all.node(leader.id === 'c' ? 'b' : 'c');
     const { handlers } = leader;
@@ -33,7 +33,7 @@ describe('hosts that connect', () => {
     expect(types).to.not.have.length(0);
   });
 
-  it('do not send what they had to say on the connection before', async () => {
+  it('drop messages that were queued for the previous connection', async () => {
     const leader = await all.up();
     const { identity } = leader;
     const { handlers } = all.node(leader.id === 'c' ? 'b' : 'c');

@@ -24,7 +24,7 @@ describe('the contacts of a host', () => {
     expect([...contacts.peers]).to.deep.equal([]);
   });
 
-  it('are where the newest word has them, while the groups hear one after the other that a node has moved', () => {
+  it('use the most recent address while the groups learn of a move one by one', () => {
     const contacts = new Contacts(nodeId('a'));
     contacts.set(G, members('a', 'b@old'));
     contacts.set(H, members('a', 'b@old'));

@@ -6,7 +6,7 @@ import { Deadlines } from '../../src/node/deadlines.js';
 type Step = { readonly do: 'add' | 'delete' | 'change'; readonly which: number; readonly at: number };
 
 describe('deadlines', () => {
-  it('have the same order as a look at all of them, whatever comes nearer, is put off, or goes', () => {
+  it('match a linear scan as they are advanced, postponed and removed', () => {
     const step = fc.record<Step>({
       do: fc.constantFrom('add', 'delete', 'change', 'change', 'change'),
       which: fc.nat(12),
@@ -28,7 +28,7 @@ describe('deadlines', () => {
           } else if (member !== undefined) {
             const isNearer = at < member.deadline;
             member.deadline = at;
-            // Only that has to be told.
+            // Only an earlier deadline needs an update.
             if (isNearer) deadlines.update(member);
           }
           expect(deadlines.due(25)).to.deep.equal([...all.values()].filter(({ deadline }) => deadline <= 25));
@@ -38,7 +38,7 @@ describe('deadlines', () => {
     );
   });
 
-  it('that are put off cost nothing until they are the next', () => {
+  it('that are postponed cost nothing until they reach the top', () => {
     const deadlines = new Deadlines<{ readonly deadline: number }>();
     let looks = 0;
     const at = Array.from({ length: 10_000 }, (_, i) => 1000 + i);

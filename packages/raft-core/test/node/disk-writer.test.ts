@@ -11,7 +11,7 @@ import { command, voters } from '../support/net.js';
 
 const GROUP = groupId('g');
 
-/** A disk whose every write ends as the test says. */
+/** A disk whose writes the test settles. */
 class Disk {
   readonly writes: (readonly GroupWrite[])[] = [];
   #settle: { resolve: () => void; reject: (error: Error) => void }[] = [];
@@ -98,7 +98,7 @@ describe('the disk writer', () => {
     expect(seen).to.deep.equal(['g 1', 'g 3']);
   });
 
-  it('tells of each write that ended well how long it took, and what it added to the log', async () => {
+  it('reports the duration and size of each successful write', async () => {
     const { disk, clock, writer, seen, done } = setUp();
     add(writer, 1);
     writer.kick();
@@ -125,7 +125,7 @@ describe('the disk writer', () => {
     expect(done, 'a failure is none').to.have.length(2);
   });
 
-  it('rule 17: a failure poisons it: nothing is written or reported any more', async () => {
+  it('rule 17: writes and reports nothing more after a failure', async () => {
     const { disk, writer, seen } = setUp();
     add(writer, 1);
     writer.kick();
@@ -174,7 +174,7 @@ describe('the disk writer', () => {
     expect(seen, 'a closed node hears nothing').to.deep.equal([]);
   });
 
-  it('a full disk: what makes room overtakes the entries that found none, and they follow when there is some', async () => {
+  it('lets housekeeping overtake entries on a full disk, and writes the entries once there is space', async () => {
     const { disk, clock, writer, seen } = setUp();
     const end = async (error?: Error): Promise<void> => {
       await disk.end(error);
@@ -202,14 +202,14 @@ describe('the disk writer', () => {
     expect(disk.writes).to.have.length(5);
   });
 
-  describe('rule 17: hard states do not wait for room', () => {
+  describe('rule 17: hard states on a full disk', () => {
     const HARD2 = { group: GROUP, hardState: { term: 2, votedFor: undefined } };
     const full = async (disk: Disk): Promise<void> => {
       await disk.end(new StorageFullError('full'));
       await turn();
     };
 
-    it('neither those that came with the entries, nor those that come later, and the newest stays', async () => {
+    it('overtake the entries, whether they came with them or later, and the newest wins', async () => {
       const { disk, clock, writer, seen } = setUp();
       add(writer, 1);
       append(writer, 2, 1);
@@ -234,7 +234,7 @@ describe('the disk writer', () => {
       expect(seen.slice(3)).to.deep.equal(['room', 'g 2', 'g 4']);
     });
 
-    it('nor does anything of a group whose neighbour has entries', async () => {
+    it('are written with the other data of their group while another group waits for space', async () => {
       const { disk, writer, seen } = setUp();
       append(writer, 1, 1, 1, groupId('big'));
       add(writer, 2);
@@ -245,7 +245,7 @@ describe('the disk writer', () => {
       expect(seen).to.deep.equal(['full', 'g 2']);
     });
 
-    it('one in flight: what comes meanwhile, the next attempt included, waits for its end', async () => {
+    it('keep one write in flight: later writes and the retry wait for it', async () => {
       const { disk, clock, writer, seen } = setUp();
       append(writer, 1, 1);
       writer.kick();
@@ -265,7 +265,7 @@ describe('the disk writer', () => {
       expect(disk.writes, 'of the last number nothing was left to write').to.have.length(3);
     });
 
-    it('and where they fail, the store is poisoned', async () => {
+    it('stop the storage if their write fails', async () => {
       const { disk, clock, writer, seen } = setUp();
       append(writer, 1, 1);
       writer.kick();
@@ -278,7 +278,7 @@ describe('the disk writer', () => {
       expect([disk.writes.length, clock.timers]).to.deep.equal([2, 0]);
     });
 
-    it('but a storage that refuses even them is not asked at full speed', async () => {
+    it('are not retried in a busy loop if the storage refuses them too', async () => {
       const { disk, clock, writer, seen } = setUp();
       add(writer, 1);
       writer.kick();
@@ -293,7 +293,7 @@ describe('the disk writer', () => {
     });
   });
 
-  it('rule 17: housekeeping that fails on a full disk poisons it too', async () => {
+  it('rule 17: also stops if housekeeping fails on a full disk', async () => {
     const { disk, clock, writer, seen } = setUp();
     append(writer, 1, 1);
     writer.kick();
@@ -307,7 +307,7 @@ describe('the disk writer', () => {
     expect(clock.timers).to.equal(0);
   });
 
-  it('ends while housekeeping is under way, and leaves no timer', async () => {
+  it('closes during housekeeping, and leaves no timer', async () => {
     const { disk, clock, writer, seen } = setUp();
     append(writer, 1, 1);
     writer.kick();
@@ -331,7 +331,7 @@ describe('the disk writer', () => {
     expect([disk.writes.length, seen.length]).to.deep.equal([0, 0]);
   });
 
-  it('rule 14: what follows a snapshot from elsewhere is a write of its own', async () => {
+  it('rule 14: does not merge later writes into a snapshot install', async () => {
     const { disk, writer, seen } = setUp();
     const snapshot = { ...foundingRecord(voters('a')), index: 9 };
     add(writer, 1);
@@ -358,14 +358,14 @@ describe('the disk writer', () => {
     expect(disk.writes[1]?.[0]).to.deep.equal({ group: GROUP, hardState: { term: 4, votedFor: undefined } });
   });
 
-  describe('rule 17: a snapshot that takes the place of entries makes room for itself', () => {
+  describe('rule 17: a snapshot that replaces pending entries', () => {
     const replace = (writer: DiskWriter, write: number, index: number): void => {
       writer.add(GROUP, { ...NOTHING, type: 'write', write, snapshot: { ...foundingRecord(voters('a')), index } });
     };
     const shape = (writes: readonly GroupWrite[] | undefined): unknown =>
       writes?.map(({ entries, snapshot }) => [entries?.map((batch) => batch.lastIndex), snapshot?.index]);
 
-    it('where they wait together', async () => {
+    it('drops them if they are queued together', async () => {
       const { disk, writer, seen } = setUp();
       append(writer, 1, 1, 3);
       append(writer, 2, 4, 3);
@@ -376,7 +376,7 @@ describe('the disk writer', () => {
       expect(seen).to.deep.equal(['g 3']);
     });
 
-    it('but what goes beyond it is written with it', () => {
+    it('is written with the entries that extend beyond it', () => {
       const { disk, writer } = setUp();
       append(writer, 1, 1, 3);
       append(writer, 2, 4, 4);
@@ -385,7 +385,7 @@ describe('the disk writer', () => {
       expect(shape(disk.writes[0])).to.deep.equal([[[3, 7], 6]]);
     });
 
-    it('where they have found the disk full already', async () => {
+    it('drops them if a full disk has already refused them', async () => {
       const { disk, clock, writer, seen } = setUp();
       append(writer, 1, 1, 3);
       writer.kick();
@@ -403,7 +403,7 @@ describe('the disk writer', () => {
     });
   });
 
-  it('writes no more than a share of one busy group at a time, so that the others are not kept waiting', async () => {
+  it('limits the share of a busy group in each write, so that other groups are not delayed', async () => {
     const { disk, writer, seen } = setUp();
     const load = (write: number): void => {
       const entries = EntryBatch.pack(write, 1, 0, [command('x'.repeat(1_500_000))]);
@@ -423,7 +423,7 @@ describe('the disk writer', () => {
     expect(seen).to.deep.equal(['g 3', 'quiet 1', 'g 6', 'g 9', 'g 10']);
   });
 
-  it('has room made by a snapshot that is several shares behind what found none', async () => {
+  it('frees space with a snapshot that is queued several writes behind the refused one', async () => {
     const { disk, clock, writer, seen } = setUp();
     for (let write = 1; write <= 8; write++) {
       const entries = EntryBatch.pack(write, 1, 0, [command('x'.repeat(1_500_000))]);
@@ -445,7 +445,7 @@ describe('the disk writer', () => {
     expect(seen.at(-1)).to.equal('g 9');
   });
 
-  it('lets a task have the storage for itself, in turn with writes', async () => {
+  it('gives a task exclusive access to the storage, alternating with writes', async () => {
     const { disk, writer } = setUp();
     const order: string[] = [];
     const task = (name: string): Promise<void> =>
@@ -472,7 +472,7 @@ describe('the disk writer', () => {
     expect(order).to.deep.equal(['first after 1 writes', 'first ends', 'second after 2 writes', 'second ends']);
   });
 
-  it('goes on where a task was refused, and fails with one that has failed', async () => {
+  it('continues after a refused task, and stops after a failed one', async () => {
     const { writer, seen } = setUp();
     const codeOf = (task: () => Promise<void>): Promise<string> =>
       writer.exclusively(task).then(
@@ -491,7 +491,7 @@ describe('the disk writer', () => {
     expect(seen).to.deep.equal(['STORAGE_FAILED']);
   });
 
-  it('goes on with other groups when all that waited for room have stopped', async () => {
+  it('continues with other groups when all groups that waited for space have stopped', async () => {
     const { disk, clock, writer, seen } = setUp();
     append(writer, 1, 1);
     writer.kick();
@@ -504,7 +504,7 @@ describe('the disk writer', () => {
     expect(seen).to.deep.equal(['full', 'room', 'other 1']);
   });
 
-  it('does not try again for a group that was stopped, be it in flight or waiting for room', async () => {
+  it('does not retry the write of a stopped group, whether in flight or waiting for space', async () => {
     for (const isWaiting of [false, true]) {
       const { disk, clock, writer, seen } = setUp();
       append(writer, 1, 1);

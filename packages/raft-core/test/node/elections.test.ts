@@ -5,7 +5,7 @@ import { Elections, type Candidate } from '../../src/node/elections.js';
 import type { NewGroupOptions } from '../../src/node/host-options.js';
 import { ListApp, SnapshotCluster } from '../support/snapshot-cluster.js';
 
-/** A group that looks for a leader when it is called, or asks whether it may. */
+/** A group that starts an election on `tick` if it is admitted. */
 class Group implements Candidate {
   electionAt: number;
   isCampaigning = false;
@@ -39,11 +39,11 @@ class Group implements Candidate {
   }
 
   takeQueued(): void {
-    // Not of interest here.
+    // Not used in these tests.
   }
 
   runApp(): void {
-    // Nor is this.
+    // Not used in these tests.
   }
 }
 
@@ -55,7 +55,7 @@ function host(count: number) {
     { now: () => 1_000, random: () => 0 },
   );
   const groups = Array.from({ length: count }, (_, i) => new Group(`g${i}`, i, elections, begun));
-  /** Turns of the loop, until nobody asks for another one. */
+  /** Runs turns until no further one is requested. */
   const run = (): void => {
     while (woken > 0) {
       woken = 0;
@@ -66,7 +66,7 @@ function host(count: number) {
 }
 
 describe('elections of many groups', () => {
-  it('are held a few at a time, whose time came first, and go on as they end', () => {
+  it('run a few at a time, earliest first, and more start as they finish', () => {
     const { groups, begun, run } = host(100);
     for (const group of [...groups].reverse()) group.tick();
     run();
@@ -81,7 +81,7 @@ describe('elections of many groups', () => {
     expect(begun).to.have.length(100);
   });
 
-  it('are held the more at once, the more come to their end, and half as many where one is tried again', () => {
+  it('raise their concurrency as they finish, and halve it on a retry', () => {
     const { groups, begun, run } = host(1_000);
     for (const group of groups) group.tick();
     run();
@@ -99,7 +99,7 @@ describe('elections of many groups', () => {
     expect(begun.length).to.be.above(5 * least);
   });
 
-  it('are half as many only once for all that ran at the same time', () => {
+  it('halve their concurrency only once for all that ran together', () => {
     const { groups, begun, run } = host(2_000);
     for (const group of groups) group.tick();
     run();
@@ -115,7 +115,7 @@ describe('elections of many groups', () => {
     expect(begun.length - before).to.be.above(100);
   });
 
-  it('leave out a group that has heard its leader while it waited', () => {
+  it('skip a group whose leader made contact while it was queued', () => {
     const { elections, groups, begun, run } = host(100);
     for (const group of groups) group.tick();
     run();
@@ -130,13 +130,13 @@ describe('elections of many groups', () => {
     expect(elections.isWaiting(last), 'it looks after its own time again').to.equal(false);
   });
 
-  it('are held for groups of other nodes when the own ones have had their turn', () => {
+  it('start with the groups in which this node has precedence', () => {
     const { groups, begun, run } = host(100);
     const others = groups.slice(20, 60);
     for (const group of others) group.goesFirst = false;
     for (const group of groups) group.tick();
     run();
-    // More begin while it goes on.
+    // More elections start during the loop.
     for (const name of begun) {
       groups.find((group) => group.name === name)?.end();
       run();
@@ -145,7 +145,7 @@ describe('elections of many groups', () => {
     expect(begun.slice(-others.length)).to.deep.equal(others.map(({ name }) => name));
   });
 
-  it('that come to nothing hold nobody up: who tries again goes behind the others', () => {
+  it('that fail go to the back of the queue, and block no others', () => {
     const { groups, begun, run } = host(100);
     for (const group of groups) group.tick();
     for (let tries = 0; tries < 10; tries++) {

@@ -7,7 +7,7 @@ import { ManualClock } from '../support/manual-clock.js';
 import { TestStorage } from '../support/test-storage.js';
 import { TestTransport } from '../support/test-transport.js';
 
-/** Apps take time on it, and it tells where turns end. */
+/** A clock that apps can advance, and that tracks the ends of turns. */
 class WorkingClock extends ManualClock {
   #worked = 0;
   turns = 0;
@@ -42,7 +42,7 @@ function slowApp(clock: WorkingClock, milliseconds: number, applied: (turn: numb
 }
 
 describe('the turns of a host', () => {
-  it('hold the loop for the work of one app at a time, and give each group its share', async () => {
+  it('block the event loop for one app at a time, and are fair to all groups', async () => {
     const clock = new WorkingClock();
     const names = Array.from({ length: 6 }, (_, i) => `g${i}`);
     const applied: { readonly group: string; readonly turn: number }[] = [];

@@ -28,7 +28,7 @@ interface Asked {
   readonly fail: (error: Error) => void;
 }
 
-/** Connections that do what the test says. */
+/** A transport whose connections the test controls. */
 class Elsewhere implements ClientTransport {
   readonly asked: Asked[] = [];
   readonly dials: string[] = [];
@@ -81,8 +81,8 @@ function setup(limits = {}) {
   return { clock, transport, forwarder, pass };
 }
 
-describe('calls that are passed on', () => {
-  it('go to the leader over one connection, and are answered as it answers', async () => {
+describe('forwarded calls', () => {
+  it('go to the leader over one connection, and return its responses', async () => {
     const { clock, transport, forwarder, pass } = setup();
     const [one, two] = [pass(), pass()];
     await clock.settle();
@@ -127,7 +127,7 @@ describe('calls that are passed on', () => {
     expect(transport.last.options.signal?.aborted).to.equal(true);
   });
 
-  it('are those of this process alone, if clients are to be told who leads', async () => {
+  it('are limited to local callers if clients are to be redirected', async () => {
     const clock = new ManualClock();
     const transport = new Elsewhere();
     const forwarder = new Forwarder({ transport, clients: false }, DEFAULT_HOST_LIMITS, clock);
@@ -139,7 +139,7 @@ describe('calls that are passed on', () => {
     transport.last.answer(ANSWER);
   });
 
-  it('are not passed on again, nor where nobody knows the leader, nor after other refusals', () => {
+  it('are not forwarded twice, without a known leader, or after other errors', () => {
     const { forwarder } = setup();
     const origin = { forwarded: true } as CallContext;
     expect(forwarder.target(elsewhere(), origin)).to.equal(undefined);
@@ -148,7 +148,7 @@ describe('calls that are passed on', () => {
     expect(forwarder.target(new LeadershipLostError(), undefined)).to.equal(undefined);
   });
 
-  it('have no effect where the leader cannot be reached, in time or at all', async () => {
+  it('are not applied if the dial fails or times out', async () => {
     const { clock, transport, pass } = setup();
     transport.dial = Promise.reject(new UnavailableError('nobody', 'unknown'));
     const refused = pass();
@@ -171,7 +171,7 @@ describe('calls that are passed on', () => {
     expect(again.value, 'the next one dials anew').to.deep.equal(ANSWER);
   });
 
-  it('end with their deadline: what was sent may be applied', async () => {
+  it('time out with an unknown outcome once sent', async () => {
     const { clock, transport, pass } = setup();
     const end = pass({ timeout: 100 });
     await clock.settle();
@@ -185,7 +185,7 @@ describe('calls that are passed on', () => {
     expect(transport.asked).to.have.length(1);
   });
 
-  it('end some time after their leader leads no longer, with whatever it has not answered by then', async () => {
+  it('fail after a grace period if their target has lost leadership', async () => {
     const { clock, transport, forwarder, pass } = setup();
     const [answered, lost] = [pass(), pass()];
     await clock.settle();
@@ -203,7 +203,7 @@ describe('calls that are passed on', () => {
     expect(transport.last.options.signal?.aborted).to.equal(true);
   });
 
-  it('live as long as their leader is heard again, however often this node loses sight of it', async () => {
+  it('survive as long as their target is confirmed as the leader again', async () => {
     const { clock, transport, forwarder, pass } = setup();
     const end = pass();
     await clock.settle();
@@ -219,7 +219,7 @@ describe('calls that are passed on', () => {
     expect(end.value).to.deep.equal(ANSWER);
   });
 
-  it('leave a connection on which nothing comes any more: its machine may be gone', async () => {
+  it('retire a connection that has gone silent', async () => {
     const { clock, transport, pass } = setup();
     const [hasty, patient] = [pass({ timeout: 100 }), pass()];
     await clock.settle();
@@ -269,7 +269,7 @@ describe('calls that are passed on', () => {
     expect(late.error).to.include({ code: 'CLOSED' });
   });
 
-  it('leave no connection to who is no member any more, nor to one that has closed', async () => {
+  it('keep no connection to a removed member, and no closed connection', async () => {
     const { clock, transport, forwarder, pass } = setup();
     pass();
     await clock.settle();
@@ -288,7 +288,7 @@ describe('calls that are passed on', () => {
     expect(transport.closed).to.deep.equal(['mem:b']);
   });
 
-  it('that are answered with something else have failed', async () => {
+  it('fail on a response of the wrong type', async () => {
     const { clock, transport, pass } = setup();
     const end = pass();
     await clock.settle();

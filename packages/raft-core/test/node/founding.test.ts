@@ -10,7 +10,7 @@ import {
 } from '../../src/node/founding.js';
 import type { RaftStorage, StoreIdentity } from '../../src/ports/storage.js';
 
-describe('founding', () => {
+describe('bootstrap', () => {
   it('SHA-256 gives the published digests', () => {
     expect(sha256Hex('')).to.equal('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
     expect(sha256Hex('abc')).to.equal('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad');
@@ -24,7 +24,7 @@ describe('founding', () => {
     { id: 'n2', address: 'x:2' },
   ];
 
-  it('the cluster id depends on name, token and founding ids, not on their order or addresses', () => {
+  it('the cluster id depends on name, token and initial member ids, not on their order or addresses', () => {
     const id = clusterIdOf({ name: 'demo', token: 'blue' }, members);
     expect(id).to.match(/^[0-9a-f]{32}$/);
     expect(clusterIdOf({ name: 'demo', token: 'blue' }, [...members].reverse())).to.equal(id);
@@ -39,7 +39,7 @@ describe('founding', () => {
     expect(clusterIdOf({ name: 'demo', token: 'blue' }, members.slice(1))).to.not.equal(id);
   });
 
-  it('the cluster id depends on the snapshots that are restored: two of them found two clusters (rule 19)', () => {
+  it('the cluster id depends on the restored snapshots: different ones bootstrap different clusters (rule 19)', () => {
     const cluster = { name: 'demo', token: 'blue' };
     const id = clusterIdOf(cluster, members, 'aa');
     expect(clusterIdOf(cluster, members, 'aa')).to.equal(id);
@@ -47,14 +47,14 @@ describe('founding', () => {
     expect(clusterIdOf(cluster, members)).to.not.equal(id);
   });
 
-  it('refuses a founding list that could not work', () => {
+  it('refuses an invalid list of initial members', () => {
     expect(() => foundingConfiguration([])).to.throw(/no voter/);
     expect(() => foundingConfiguration([...members, { id: 'n1', address: 'x:3' }])).to.throw(/twice/);
     expect(() => foundingConfiguration([{ id: '../etc', address: 'x:1' }])).to.throw(/node id/);
   });
 });
 
-/** Rule 19: a directory is founded once, and stays with its node and its cluster. */
+/** Rule 19: a directory is bootstrapped once, and stays bound to its node and cluster. */
 describe('the identity of a store', () => {
   const cluster = { name: 'demo', token: 'blue' };
   const members = ['n1', 'n2'].map((id) => ({ id, address: `x:${id}` }));
@@ -84,19 +84,19 @@ describe('the identity of a store', () => {
     );
   }
 
-  it('a new one is bound by a founder, and known again', async () => {
+  it('is bound at bootstrap, and recognized later', async () => {
     const owner = { cluster: demo, node: nodeId('n1') };
     expect(await establish(undefined)).to.deep.equal([demo, [owner]]);
     expect((await establish(owner))[0]).to.equal(demo);
   });
 
-  it('one of another node, or of another cluster, is refused', async () => {
+  it('is refused if it is of another node or cluster', async () => {
     expect(await refused({ cluster: demo, node: nodeId('n2') })).to.equal('IDENTITY_MISMATCH');
     const red = clusterIdOf({ ...cluster, token: 'red' }, members);
     expect(await refused({ cluster: red, node: nodeId('n1') })).to.equal('IDENTITY_MISMATCH');
   });
 
-  it('who joins never founds, and keeps what the store says', async () => {
+  it('is kept by a joining node, which never bootstraps', async () => {
     expect(await refused(undefined, { initial: 'existing', members: [] })).to.equal('INVALID_ARGUMENT');
     const red = clusterIdOf({ ...cluster, token: 'red' }, members);
     expect(await refused({ cluster: red, node: nodeId('n1') }, { initial: 'existing' })).to.equal('IDENTITY_MISMATCH');
@@ -105,7 +105,7 @@ describe('the identity of a store', () => {
     expect(await refused({ cluster: red, node: nodeId('n2') }, { initial: 'existing' })).to.equal('IDENTITY_MISMATCH');
   });
 
-  it('who joins is bound to the cluster that it is given, by its id or by what makes it', async () => {
+  it('is bound by a joining node to the cluster named by id, or by name, token and members', async () => {
     const owner = { cluster: demo, node: nodeId('n9') };
     const joining = { id: nodeId('n9'), initial: 'existing' } as const;
     expect(await establish(undefined, joining)).to.deep.equal([demo, [owner]]);
@@ -115,11 +115,11 @@ describe('the identity of a store', () => {
     expect(await refused(undefined, { ...byId, cluster: { id: 'demo' } })).to.equal('INVALID_ARGUMENT');
   });
 
-  it('nobody founds a cluster by its id', async () => {
+  it('cannot be bootstrapped from a cluster id alone', async () => {
     expect(await refused(undefined, { cluster: { id: demo } })).to.equal('INVALID_ARGUMENT');
   });
 
-  it('nobody founds a cluster that it is not a member of', async () => {
+  it('cannot be bootstrapped by a node that is not an initial member', async () => {
     expect(await refused(undefined, { id: nodeId('n3') })).to.equal('INVALID_ARGUMENT');
   });
 });

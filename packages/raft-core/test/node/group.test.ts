@@ -17,12 +17,12 @@ import { peerIdentity, TestTransport } from '../support/test-transport.js';
 
 const payload = new Uint8Array([1]);
 
-/** A disk that forgets everything, and does so as the test says. */
+/** A disk that stores nothing, and whose writes the test can hold. */
 class Disk {
-  /** Settles a write that is under way; undefined where none is, or where none is held. */
+  /** Settles the held write. Undefined if there is none. */
   end: ((error?: Error) => void) | undefined;
   held = false;
-  /** Of each write that had some, how many entries each of its batches had. */
+  /** For each write with entries, the number of entries in each batch. */
   readonly written: number[][] = [];
 
   readonly storage: RaftStorage = {
@@ -47,10 +47,10 @@ class Disk {
   };
 }
 
-/** Answers a command with nothing, and a query with the number of commands so far. */
+/** Returns an empty response to a command, and the number of commands so far to a query. */
 class Counter implements RaftApp {
   readonly applied: number[] = [];
-  /** Of each call of `apply`, how many commands it had, and in how many blocks of memory they lay. */
+  /** For each call of `apply`, the number of commands and of their underlying buffers. */
   readonly calls: { readonly commands: number; readonly blocks: number }[] = [];
   /** What `apply` waits for. */
   busy: Promise<void> | undefined;
@@ -108,7 +108,7 @@ async function leader() {
   const say = (message: PeerMessage): void => {
     transport.handlers?.onMessages(peerIdentity('b'), [{ group: group.id, message }]);
   };
-  /** `b` says yes to whatever it was asked. */
+  /** Makes `b` accept all requests that it has received. */
   const agree = async (): Promise<void> => {
     for (let asked = transport.sent.splice(0); asked.length > 0; asked = transport.sent.splice(0)) {
       for (const { to, message } of asked) {
@@ -136,7 +136,7 @@ async function leader() {
   return { ...started, say, agree };
 }
 
-/** How a call has ended by now. */
+/** Tracks a call's result. */
 function watch(call: Promise<unknown>): { ending: string } {
   const watched = { ending: 'open' };
   call.then(
@@ -151,7 +151,7 @@ function watch(call: Promise<unknown>): { ending: string } {
 }
 
 describe('a group', () => {
-  it('whatever is open when it ends is settled, by what is known of it', async () => {
+  it('settles all pending calls with their outcomes when it stops', async () => {
     const { clock, disk, host, group } = await alone();
     disk.held = true;
     const appended = watch(group.write(payload));
@@ -177,7 +177,7 @@ describe('a group', () => {
     expect(after.ending).to.equal('CLOSED not_applied');
   });
 
-  it('hands on as one what it was asked to write in one turn', async () => {
+  it('batches the writes of one turn', async () => {
     const { clock, disk, app, transport, group, agree } = await leader();
     disk.written.length = 0;
     app.calls.length = 0;
@@ -191,7 +191,7 @@ describe('a group', () => {
     expect(new Set(writes.map(({ ending }) => ending))).to.deep.equal(new Set(['done']));
   });
 
-  it('tells those who listen how calls end, in batches, and what waits', async () => {
+  it('reports call results in batches, and counts pending calls', async () => {
     const { clock, disk, host, group } = await alone({ maxPendingWrites: 3 });
     const told: unknown[] = [];
     host.events.on('writesProposed', ({ writes }) => told.push({ proposed: writes }));
@@ -213,7 +213,7 @@ describe('a group', () => {
       watch(group.read(payload, { level: { type: 'local', minIndex: 1000 }, timeout: 9 })),
       watch(group.read(payload, { level: 'local' })),
     ];
-    // Those that are answered at once are told together, before their callers go on.
+    // Reads that complete synchronously are reported together, before their callers resume.
     await group.read(payload, { level: 'local' });
     expect(heard()).to.deep.equal([{ local: [0, 0] }]);
     expect(group.pending).to.include({ reads: 2, readBytes: 2 });
@@ -229,7 +229,7 @@ describe('a group', () => {
     await host.close();
   });
 
-  it('rule 18: refuses over its bounds, at once', async () => {
+  it('rule 18: refuses calls beyond its limits at once', async () => {
     const { clock, disk, host, group } = await alone({ maxPendingWrites: 2, maxPendingReads: 2 });
     disk.held = true;
     const write = () => watch(group.write(payload));
@@ -247,7 +247,7 @@ describe('a group', () => {
     await host.close();
   });
 
-  it('rule 17: refuses writes while the disk is full, and finishes what it had begun when there is room', async () => {
+  it('rule 17: refuses writes while the disk is full, and completes pending ones once there is space', async () => {
     const { clock, disk, host, group } = await alone();
     disk.held = true;
     const begun = watch(group.write(payload));
@@ -266,7 +266,7 @@ describe('a group', () => {
     await host.close();
   });
 
-  it('rule 17: where the store fails, every group on it stops', async () => {
+  it('rule 17: stops, like all groups on its storage, if the storage fails', async () => {
     const { clock, disk, host, group } = await alone();
     disk.held = true;
     const write = watch(group.write(payload));
@@ -281,7 +281,7 @@ describe('a group', () => {
     await host.close();
   });
 
-  it('rule 18: where the app is too far behind what is committed, takes no more writes until it has caught up', async () => {
+  it('rule 18: refuses writes while the app lags too far behind the commit index', async () => {
     for (const limits of [{ maxApplyLag: 1 }, { maxApplyLagBytes: 200 * 1024 }]) {
       const { clock, app, host, group } = await alone(limits);
       let release = (): void => undefined;
@@ -311,7 +311,7 @@ describe('a group', () => {
     }
   });
 
-  it('rule 17: what waits for room on the disk too long ends as unknown, and reads go on', async () => {
+  it('rule 17: fails writes as unknown if they wait too long for disk space, and keeps serving reads', async () => {
     const { clock, disk, host, group } = await alone();
     disk.held = true;
     const begun = watch(group.write(payload));
@@ -334,7 +334,7 @@ describe('a group', () => {
     await host.close();
   });
 
-  it('rule 20: what this build does not know stops the group that it was sent to, and no other', async () => {
+  it('rule 20: stops on data that this build does not know, without affecting other groups', async () => {
     const { clock, host, transport, group } = await start(['a', 'b', 'c']);
     const errors: string[] = [];
     host.events.on('stopped', ({ group: of, error }) => errors.push(`${of} ${error.code}`));
@@ -348,7 +348,7 @@ describe('a group', () => {
     await host.close();
   });
 
-  it('what was committed before its leadership ended is answered, and only the rest is unknown', async () => {
+  it('resolves writes that were committed before it lost leadership, and fails the others as unknown', async () => {
     const { clock, app, host, group, say, agree } = await leader();
     let go = (): void => undefined;
     app.busy = new Promise((resolve) => {
@@ -369,7 +369,7 @@ describe('a group', () => {
     await host.close();
   });
 
-  it('gives each command to the app once, in order, and lets no query look into the middle', async () => {
+  it('applies each command once and in order, and runs no query during a batch', async () => {
     const { clock, app, host, group } = await alone();
     let go = (): void => undefined;
     app.busy = new Promise((resolve) => {
@@ -394,7 +394,7 @@ describe('a group', () => {
 });
 
 describe('a write that is acknowledged on commit', () => {
-  it('is answered while the app has it still, and one that is not waits for the app', async () => {
+  it('resolves while it is still being applied, unlike an ordinary write', async () => {
     const { clock, app, host, group } = await alone();
     app.busy = new Promise(() => undefined);
     const ends: string[] = [];
@@ -418,8 +418,8 @@ describe('a write that is acknowledged on commit', () => {
   });
 });
 
-describe('a host that passes on', () => {
-  it('sends the leader what it was asked, though its caller uses the memory for something else by then', async () => {
+describe('a forwarding host', () => {
+  it('forwards the original payload although the caller reuses its buffer', async () => {
     const requests: ServiceRequest[] = [];
     const forward: ClientTransport = {
       connect: async () => ({

@@ -20,21 +20,21 @@ import { METRICS_METHODS, METRICS_SERVICE } from '../protocol/service.js';
 import { Selection } from './selection.js';
 
 export interface MetricsServiceOptions {
-  /** Counts that others show too, and end; by default its own, from now on. */
+  /** Shared metrics, which the caller disposes of. By default the service counts its own. */
   readonly metrics?: CountedMetrics;
-  /** Metrics of the app, shown behind those of the host. */
+  /** The app's metrics, listed after the host's. */
   readonly sources?: readonly MetricSource[];
   /** Streams at once, over all clients; more are refused as overloaded. By default 32. */
   readonly maxWatchers?: number;
-  /** The machine's by default. */
+  /** Default: the system clock. */
   readonly clock?: Clock;
 }
 
 const DEFAULT_MAX_WATCHERS = 32;
-/** Calls beside the streams: they are answered at once. */
+/** The call capacity reserved for `Read`, in addition to the streams. */
 const MAX_READS = 64;
 
-/** `lol.metrics.v1.Metrics` of one host: the metrics that its other exporters show, for any client of the node. */
+/** The service `lol.metrics.v1.Metrics`, which serves clients the same metrics as the host's other exporters. */
 export class MetricsService implements Disposable {
   /** To be mounted on the host. */
   readonly mounted: MountedService;
@@ -48,7 +48,7 @@ export class MetricsService implements Disposable {
   readonly #maxWatchers: number;
   #watchers = 0;
 
-  /** @throws {InvalidArgumentError} where two sources have a metric of the same name, or a bound is none. */
+  /** @throws {InvalidArgumentError} if two metrics have the same name, or `maxWatchers` is invalid. */
   constructor(host: RaftHost, options: MetricsServiceOptions = {}) {
     const { metrics, sources = [], maxWatchers = DEFAULT_MAX_WATCHERS, clock = systemClock() } = options;
     if (!Number.isSafeInteger(maxWatchers) || maxWatchers < 1)
@@ -82,7 +82,7 @@ export class MetricsService implements Disposable {
     return this.#sample(new Selection(this.#host, filter), this.#clock.now(), true);
   }
 
-  /** Nothing is made ahead: what a slow reader missed is never kept, and its next sample is of the moment that it asks. */
+  /** Samples on demand: nothing is buffered for a slow reader, and its next sample is always current. */
   async *#watch(bytes: Uint8Array, { signal }: MethodContext): AsyncGenerator<Uint8Array, void, undefined> {
     const request = decoded(proto.WatchRequest, bytes);
     const interval = checkedInterval(request.interval);
@@ -95,7 +95,7 @@ export class MetricsService implements Disposable {
         const wait = due - this.#clock.now();
         if (!isFirst && wait > 0) await waitFor(this.#clock, wait, signal);
         if (signal.aborted) {
-          // The node's end is told; a caller that has left hears nothing any more.
+          // Report that the node is closing. A caller that has left needs no error.
           if (signal.reason instanceof RaftError) throw signal.reason;
           return;
         }
@@ -118,7 +118,7 @@ export class MetricsService implements Disposable {
     });
   }
 
-  /** Counts no longer. Streams end with the host. */
+  /** Stops counting, unless the metrics are shared. Streams end with the host. */
   [Symbol.dispose](): void {
     if (this.#isOwn) this.#counted[Symbol.dispose]();
   }
@@ -142,7 +142,7 @@ function checkedInterval(given: number): number {
   return interval;
 }
 
-/** @throws {InvalidArgumentError} on bytes that are no such message. */
+/** @throws {InvalidArgumentError} if the bytes do not decode. */
 function decoded<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
   try {
     return decodeMessage('the request', type, bytes);

@@ -6,14 +6,14 @@ import type { proto } from '../protocol/generated.js';
 
 const PRINTABLE = /^[\x20-\x7e]+$/;
 
-/** What one reader asks for. */
+/** The metrics and series that one request selects. */
 export class Selection {
   readonly #prefixes: readonly string[];
   readonly #groups: ReadonlySet<string>;
 
   /**
-   * @throws {InvalidArgumentError} on a filter that nobody can mean.
-   * @throws {GroupNotFoundError} where the host runs no such group.
+   * @throws {InvalidArgumentError} if the filter is invalid.
+   * @throws {GroupNotFoundError} if the host does not run a selected group.
    */
   constructor({ groups: running }: Pick<RaftHost, 'groups'>, filter: proto.Filter.$Properties | null | undefined) {
     const { prefixes, groups } = filter ?? {};
@@ -31,8 +31,8 @@ export class Selection {
   }
 
   /**
-   * What is left of these, without metrics that have no series.
-   * @throws {InvalidArgumentError} where that is more than fits a sample.
+   * Filters the families, and drops those without series.
+   * @throws {InvalidArgumentError} if more than `MAX_SERIES` series remain.
    */
   of(families: readonly MetricFamily[]): MetricFamily[] {
     const chosen: MetricFamily[] = [];

@@ -26,7 +26,7 @@ function resultsOf(...responses: Uint8Array[]): number | undefined {
 const state = (value: number): Digest => ({ kind: 'state', format: 7, after: 0, value, support: 'unconfirmed' });
 
 describe('digests', () => {
-  it('of responses still tell bytes apart that open a million objects', () => {
+  it('of responses still distinguish inputs that open a million objects', () => {
     const of = (text: string) => resultsOf(bytes('{'.repeat(1_000_000) + text));
     expect(of('{"a":1},"b":2}')).not.to.equal(of('{"a":2},"b":1}'));
   });
@@ -55,7 +55,7 @@ describe('digests', () => {
     expect(resultsOf(bytes('a'), bytes('b'))).to.equal(0x1e3234db);
   });
 
-  it('of a state do not depend on the borders of its pieces', () => {
+  it('of a state do not depend on how it is split into pieces', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 11 })), (pieces) => {
         expect(streamHash(...pieces)).to.equal(streamHash(Buffer.concat(pieces)));

@@ -444,7 +444,7 @@ describe('the comparison of replicas', () => {
     expect(alarms).to.deep.equal([]);
   });
 
-  it('digests a large state only after a start, or when the log has paid for it', async () => {
+  it('digests a large state only after a start, or after enough log growth', async () => {
     const [leader, other] = await three({ padding: 1024 * 1024 });
     for (let i = 0; i < 5; i++) {
       await cluster.write(leader, '1');
