@@ -5,8 +5,8 @@ import { Explorer } from './support/explorer.js';
 import { Net, type NetNode } from './support/net.js';
 
 /**
- * The claims of "In Search of an Understandable Consensus Algorithm" (Ongaro and Ousterhout, extended version, 2014), in our
- * words, each with the place where it is made.
+ * The claims of "In Search of an Understandable Consensus Algorithm" (Ongaro and Ousterhout, extended version, 2014),
+ * paraphrased and ordered by section.
  */
 describe('the Raft paper', () => {
   const commits = (node: NetNode): string => node.committedLog.replace(/[-c]/g, '');
@@ -20,7 +20,7 @@ describe('the Raft paper', () => {
       'state machine safety',
     ];
     for (const [i, property] of properties.entries()) {
-      it(`${property}, in fifty random histories of its own with crashes, cuts and lost messages`, () => {
+      it(`${property}, in fifty random histories with crashes, partitions and lost messages`, () => {
         for (let seed = 9_000 + i * 50; seed < 9_050 + i * 50; seed++) {
           const explorer = new Explorer(seed);
           // A violation carries the name of its property; all are checked after each step.
@@ -32,7 +32,7 @@ describe('the Raft paper', () => {
   });
 
   describe('§5.1 basics', () => {
-    it('a server whose term is behind adopts the larger one that it hears of', () => {
+    it('a server adopts a higher term when it sees one', () => {
       const net = new Net(['a', 'b', 'c']);
       net.step('a', {
         type: 'message',
@@ -44,7 +44,7 @@ describe('the Raft paper', () => {
       expect(net.node('a').state.term).to.equal(7);
     });
 
-    it('a candidate or leader that hears of a larger term becomes a follower at once', () => {
+    it('a candidate or leader that sees a higher term becomes a follower immediately', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       const term = net.node('a').state.term + 1;
@@ -74,7 +74,7 @@ describe('the Raft paper', () => {
   });
 
   describe('§5.2 leader election', () => {
-    it('servers start as followers, and stay so while they hear from a leader', () => {
+    it('servers start as followers, and remain so while they receive messages from a leader', () => {
       const net = new Net(['a', 'b', 'c']);
       expect([...net.nodes.values()].map((n) => n.state.role)).to.deep.equal(['follower', 'follower', 'follower']);
       net.elect('a');
@@ -83,7 +83,7 @@ describe('the Raft paper', () => {
       expect(net.node('a').state).to.include({ role: 'leader', term });
     });
 
-    it('a follower that hears nothing for an election timeout begins an election: it increments its term and votes for itself', () => {
+    it('a follower starts an election after an election timeout: it increments its term and votes for itself', () => {
       const net = new Net(['a']);
       net.advance(1);
       expect(net.node('a').hardState).to.deep.equal({ term: 1, votedFor: 'a' });
@@ -142,7 +142,7 @@ describe('the Raft paper', () => {
       expect(commits(net.node('c'))).to.equal('x');
     });
 
-    it('the leader retries until every follower stores every entry, also after it has answered', () => {
+    it('the leader retries until every follower stores every entry, even after responding to the client', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       net.crash('c');
@@ -213,9 +213,9 @@ describe('the Raft paper', () => {
   });
 
   describe('§5.6 timing', () => {
-    it('safety does not depend on timing: any clock gives the same promises (figure 3, above); only progress does', () => {
+    it('only progress depends on timing, not the safety properties of figure 3', () => {
       const net = new Net(['a', 'b', 'c']);
-      // Messages that take longer than an election timeout: nobody gets on, and nothing is broken.
+      // Messages take longer than an election timeout: there is no progress, and no safety violation.
       net.hold(() => true);
       net.advance(30_000);
       expect(net.leaders()).to.have.length(0);
@@ -250,7 +250,7 @@ describe('the Raft paper', () => {
       expect(net.node('a').committedLog).to.match(/-$/);
     });
 
-    it('a leader exchanges heartbeats with a majority before it answers a read', () => {
+    it('a leader exchanges heartbeats with a majority before it serves a read', () => {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       net.advance(100);

@@ -4,9 +4,9 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { parseScript, ScriptRunner, withOutputs } from './support/script.js';
 
-/** From dist/test to the sources: stories are data. */
+/** The stories are not compiled, so resolve from dist/test to the sources. */
 const FOLDER = fileURLToPath(new URL('../../test/scripts/', import.meta.url));
-/** `REWRITE=1` writes what the core does into the stories; the difference is then for a person to judge. */
+/** `REWRITE=1` writes the actual output into the stories. Review the diff afterwards. */
 const REWRITE = process.env['REWRITE'] === '1';
 
 describe('stories', () => {

@@ -55,7 +55,7 @@ describe('docs/protocol.md', () => {
 
   it('names every request, with the role that it needs', () => {
     const request = (type: string, more: object = {}) => ({ type, settings: new Map(), ...more }) as never;
-    // The compiler sees to it that none is missing.
+    // The compiler checks that none is missing.
     const roles: Record<AnyRequest['type'], AccessRole | 'method' | 'admin; read to list'> = {
       write: roleOf(request('write')),
       session: roleOf(request('session')),
@@ -87,8 +87,8 @@ describe('docs/protocol.md', () => {
     for (const [name] of rows) expect(section, `what ${name} does`).to.match(new RegExp(`^\\*\\*.*\`${name}\``, 'm'));
   });
 
-  it('says what every code of an error means', () => {
-    // The compiler sees to it that none is missing.
+  it('explains every error code', () => {
+    // The compiler checks that none is missing.
     const codes: Record<ErrorCode, true> = {
       INVALID_ARGUMENT: true,
       ENTRY_TOO_LARGE: true,

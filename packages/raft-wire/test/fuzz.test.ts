@@ -27,7 +27,7 @@ interface Codec {
   readonly decode: (bytes: Uint8Array) => unknown;
   /** Valid encodings, to damage. */
   readonly encoded: fc.Arbitrary<Uint8Array>;
-  /** What may be thrown besides `ProtocolError`. */
+  /** Errors allowed besides `ProtocolError`. */
   readonly throws?: readonly unknown[];
 }
 
@@ -87,7 +87,7 @@ function mutate(bytes: Uint8Array, mutation: Mutation): Uint8Array {
   }
 }
 
-/** What may be any number. */
+/** Fields that may hold any number. */
 const MEASUREMENTS = new Set([
   'electionTimeoutMin',
   'phi',
@@ -101,7 +101,7 @@ const MEASUREMENTS = new Set([
   'max',
 ]);
 
-/** Every number anywhere within a decoded value, but those that measure (`phi`, `lastContact`) and the values of settings. */
+/** All numbers in a decoded value, except measurements (`phi`, `lastContact`) and setting values. */
 function numbers(value: unknown): number[] {
   if (typeof value === 'number') return [value];
   if (value instanceof EntryBatch) {
@@ -111,9 +111,9 @@ function numbers(value: unknown): number[] {
   return Object.entries(value).flatMap(([key, inner]) => (MEASUREMENTS.has(key) ? [] : numbers(inner)));
 }
 
-describe('decoders of anything', function () {
+describe('fuzzed decoders', function () {
   for (const [name, { decode, encoded, throws = [] }] of Object.entries(codecs)) {
-    /** Decodes, and checks what must hold of every result and of every error. */
+    /** Decodes, and checks the invariants of the result or error. */
     const check = (bytes: Uint8Array): void => {
       let value: unknown;
       try {
@@ -127,14 +127,14 @@ describe('decoders of anything', function () {
     };
 
     describe(name, () => {
-      it('takes damaged encodings for what they are', () => {
+      it('handles damaged encodings', () => {
         fc.assert(
           fc.property(encoded, mutations, (bytes, list) => check(list.reduce(mutate, bytes))),
           { numRuns: INPUTS },
         );
       });
 
-      it('takes every beginning of an encoding for what it is', () => {
+      it('handles every prefix of an encoding', () => {
         fc.assert(
           fc.property(encoded, (bytes) => {
             for (let end = 0; end <= bytes.length; end++) check(bytes.slice(0, end));
@@ -143,7 +143,7 @@ describe('decoders of anything', function () {
         );
       });
 
-      it('takes noise for what it is', () => {
+      it('handles random bytes', () => {
         fc.assert(fc.property(fc.uint8Array({ maxLength: 64 }), check), { numRuns: INPUTS });
         fc.assert(
           fc.property(fc.array(piece, { maxLength: 12 }), (parts) =>

@@ -37,7 +37,7 @@ import {
 } from './support/arbitraries.js';
 import { plain } from './support/plain.js';
 
-/** What a stranger has: the .proto files and a protobuf library that knows nothing of ours. */
+/** A third party's view: only the .proto files and a stock protobuf library. */
 function stranger(): protobuf.Root {
   const root = new protobuf.Root();
   root.resolvePath = (_origin, target) => fileURLToPath(new URL(`../../proto/${target}`, import.meta.url));
@@ -46,8 +46,8 @@ function stranger(): protobuf.Root {
 
 const root = stranger();
 
-describe('a stranger with the .proto files', () => {
-  /** Reads our bytes by the .proto file alone and writes what it understood anew; we read what we sent. */
+describe('a third party with the .proto files', () => {
+  /** Decodes and re-encodes our bytes using only the .proto files. Our decoder must then return the original. */
   const understands = <T>(
     name: string,
     values: fc.Arbitrary<T>,

@@ -84,7 +84,7 @@ describe('replication', () => {
     net.cut(['a'], ['b', 'c']);
     net.propose('a', 'x');
     net.settle();
-    // What the follower held then may have been replaced since: this says nothing about what it holds now.
+    // The follower's entries may have been replaced since, so the old acknowledgement proves nothing.
     const { lastIndex } = net.node('a').state.log;
     tell(net, 'a', 'b', { type: 'appendReply', term, accepted: true, matchIndex: lastIndex });
     expect(net.node('a').state.leadership?.peers.get(nodeId('b'))?.matchIndex).to.be.below(lastIndex);
@@ -92,7 +92,7 @@ describe('replication', () => {
     expect(net.node('a').committed).to.be.above(committed);
   });
 
-  it('F3: a window that was lost on a connection that lives is sent again after an election timeout', () => {
+  it('F3: a window lost on an open connection is resent after an election timeout', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(200);
@@ -121,7 +121,7 @@ describe('replication', () => {
     expect(net.messages('appendReply', 'b').at(-1)?.message).to.include({ accepted: false, term: 5 });
   });
 
-  it('rule 18: while the disk hangs, no more than a bound of messages waits for it, and the oldest go first', () => {
+  it('rule 18: messages held for a hanging disk are bounded, and the oldest are dropped first', () => {
     const net = new Net(['a', 'b', 'c']);
     tell(net, 'b', 'a', append(5, 0, 0, 0, []));
     for (let round = 1; round <= 2000; round++) tell(net, 'b', 'a', { type: 'heartbeat', term: 5, commit: 0, round });
@@ -132,7 +132,7 @@ describe('replication', () => {
     );
   });
 
-  it('a late rejection, of what the follower has acknowledged since, does not interrupt the stream', () => {
+  it('a late rejection of entries that were since acknowledged does not interrupt replication', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.propose('a', 'x');
@@ -144,7 +144,7 @@ describe('replication', () => {
     expect(progress).to.include({ state: 'replicate' });
   });
 
-  it('entries that were read from the disk in a former leadership are not sent in this one', () => {
+  it('entries read from disk in an earlier term are not sent in this one', () => {
     const net = new Net(['a', 'b', 'c'], { options: { logCacheBytes: 1 } });
     net.elect('a');
     net.elect('b');
@@ -154,7 +154,7 @@ describe('replication', () => {
     net.settle();
     const { store, state } = net.node('b');
     core.step({ type: 'peerUp', now: net.now, peer: nodeId('b'), store, build: BUILD_VERSIONS });
-    // It is asked where it stands, and answers.
+    // The follower responds to a probe.
     const [prevIndex, { lastIndex: hintIndex, lastTerm: hintTerm }] = [core.state.log.lastIndex, state.log];
     const message = {
       type: 'appendReply',
@@ -169,14 +169,14 @@ describe('replication', () => {
       .filter((effect) => effect.type === 'readLog');
     expect(reads).to.have.length(1);
     const from = reads[0]?.from ?? 0;
-    // The answer to an earlier question for the same place, which only comes now.
+    // The late result of an earlier read at the same index.
     const batch = EntryBatch.pack(from, 1, 0, [command('o')]);
     const effects = core.step({ type: 'logRead', now: net.now, peer: nodeId('b'), batch });
     expect(effects.filter((effect) => effect.type === 'send' && effect.message.type === 'append')).to.have.length(0);
     expect(effects, 'asks again').to.deep.include({ ...reads[0] });
   });
 
-  it('a completed write credits only the entries that it still owns', () => {
+  it('a completed write counts only for entries that were not truncated', () => {
     const net = new Net(['a', 'b', 'c']);
     tell(
       net,
@@ -189,7 +189,7 @@ describe('replication', () => {
     );
     tell(net, 'b', 'c', append(2, 1, 1, 0, [[2, 'z']]));
     const node = net.node('b');
-    // The writes of term 1 complete: entry 2 is another one by now, and the leader of term 1 must not hear of it.
+    // The writes of term 1 complete. Entry 2 was replaced, and must not be acknowledged to the old leader.
     const firstEntries = node.writes.findIndex((w) => w.entries !== undefined);
     net.sync('b', firstEntries + 1);
     expect(node.state.log.durableIndex).to.equal(1);
@@ -220,7 +220,7 @@ describe('replication', () => {
     expect(node.committed).to.equal(1);
   });
 
-  it('L1, rule 5: what was verified against a leader is not verified against the next one', () => {
+  it('L1, rule 5: entries verified against one leader are not verified against the next', () => {
     const net = new Net(['a', 'b', 'c']);
     tell(
       net,
@@ -237,7 +237,7 @@ describe('replication', () => {
     expect(net.node('b').committed).to.equal(0);
   });
 
-  it('L1: a leader tells in heartbeats only what the receiver is known to hold', () => {
+  it("L1: the commit index in a heartbeat never exceeds the receiver's match index", () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.hold((w) => w.to === 'c' && w.message.type === 'append');
@@ -257,7 +257,7 @@ describe('replication', () => {
     expect(Math.max(...toB)).to.equal(committed);
   });
 
-  it('L2, rule 4: entries of an older term commit only together with one of the own term (figure 8)', () => {
+  it('L2, rule 4: entries of an older term commit only together with one of the current term (figure 8)', () => {
     const net = new Net(['a', 'b', 'c']);
     withLog(net, 'a', 3, [
       [1, 'x'],
@@ -286,7 +286,7 @@ describe('replication', () => {
     expect(a.committedLog).to.match(/^xyc-/);
   });
 
-  it('L4, rule 6: a late, shorter or empty message removes nothing that was right', () => {
+  it('L4, rule 6: a late, shorter or empty append removes no matching entries', () => {
     const net = new Net(['a', 'b', 'c']);
     const five: [number, string][] = [
       [1, 'v'],
@@ -319,7 +319,7 @@ describe('replication', () => {
     expect(net.node('b').log, 'exactly the conflicting tail goes').to.equal('vwq');
   });
 
-  it('rule 6: a leader that contradicts a committed entry is told so instead of being obeyed', () => {
+  it('rule 6: a follower rejects a leader that contradicts a committed entry', () => {
     const net = new Net(['a', 'b', 'c']);
     tell(
       net,
@@ -368,7 +368,7 @@ describe('replication', () => {
     expect(net.node('b').log).to.equal(net.node('a').log);
   });
 
-  it('pipelines up to the in-flight bounds, and goes on as acknowledgements come', () => {
+  it('pipelines up to the in-flight limits, and continues as acknowledgements arrive', () => {
     const net = new Net(['a', 'b', 'c'], { options: { maxInflightMessages: 3, maxAppendBytes: 1 } });
     net.elect('a');
     net.advance(300);
@@ -422,7 +422,7 @@ describe('replication', () => {
     expect(net.node('b').committedLog).to.match(/xy$/);
   });
 
-  it('serves a follower from storage where the cache is too small', () => {
+  it('serves a follower from storage if the cache is too small', () => {
     const net = new Net(['a', 'b', 'c'], { options: { logCacheBytes: 200, maxAppendBytes: 150 } });
     net.elect('a');
     net.cut(['c'], ['a', 'b']);
@@ -436,7 +436,7 @@ describe('replication', () => {
     expect(net.node('c').log).to.equal(net.node('a').log);
   });
 
-  it('J2: acknowledging what the leader never had is a fault of the peer, not a commit', () => {
+  it("J2: an acknowledgement beyond the leader's log is a peer fault and commits nothing", () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     const { committed } = net.node('a');
@@ -445,7 +445,7 @@ describe('replication', () => {
     expect(net.node('a').of('peerFault')).to.have.length(1);
   });
 
-  it('F1, rule 18: a leader refuses commands while too much is not committed, and takes them again', () => {
+  it('F1, rule 18: a leader rejects commands while too many bytes are uncommitted, then resumes', () => {
     const net = new Net(['a', 'b', 'c'], { options: { maxUncommittedBytes: 100 } });
     net.elect('a');
     net.hold((w) => w.message.type === 'appendReply');
@@ -469,7 +469,7 @@ describe('replication', () => {
     expect(accepted()).to.equal(taken + 1);
   });
 
-  it('F1: a quorum that stays away bounds what all leaders together append, however often they change', () => {
+  it('F1: without a quorum, the uncommitted tail stays bounded across leader changes', () => {
     const max = 300;
     const net = new Net(['a', 'b', 'c'], { options: { maxUncommittedBytes: max } });
     net.elect('a');
@@ -493,7 +493,7 @@ describe('replication', () => {
       expect(net.node(id).committed, 'nothing is committed').to.equal(committed);
     }
     expect([taken, refused]).to.deep.equal([first, 120 - first]);
-    // The tail is as much after a restart, where nobody knows yet what of it is committed.
+    // The tail also counts after a restart, when its commit status is unknown.
     net.crash('c');
     net.restart('c');
     net.elect('c');
@@ -507,7 +507,7 @@ describe('replication', () => {
     expect(taken).to.equal(first + 1);
   });
 
-  it('F1: what is not committed is never counted too low, and exactly once all of it is', () => {
+  it('F1: uncommitted bytes are never underestimated, and are exact once all are committed', () => {
     const size = (batch: EntryBatch, from: number): number =>
       from > batch.lastIndex ? 0 : batch.slice(Math.max(from, batch.firstIndex)).byteLength;
     const step = fc.record({ do: fc.constantFrom('append', 'cut', 'commit'), by: fc.nat(6), bytes: fc.nat(30_000) });
@@ -549,7 +549,7 @@ describe('replication', () => {
     );
   });
 
-  it('rule 15: log time goes on from the last entry by elapsed leadership, and never back', () => {
+  it('rule 15: log time advances from the last entry by elapsed leadership, and never decreases', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(1_000);
@@ -567,7 +567,7 @@ describe('replication', () => {
     expect((times.at(-1) ?? 0) - last).to.be.below(1_000);
   });
 
-  it('D1: a crash of everybody at any moment loses nothing that was committed', () => {
+  it('D1: a crash of all nodes at any moment loses no committed entry', () => {
     for (let writes = 0; writes < 6; writes++) {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');

@@ -21,7 +21,7 @@ function isAtRest(net: Net): boolean {
   return deadlines(net).every((deadline) => deadline === Infinity);
 }
 
-/** What is sent while time passes. */
+/** Advances time and counts the messages sent. */
 function sentIn(net: Net, milliseconds: number): number {
   const before = net.sent.length;
   net.advance(milliseconds);
@@ -43,7 +43,7 @@ const between =
   (w: Wire): boolean =>
     w.message.type === type && w.from === from && w.to === to;
 
-/** Its host says that that of `peer` does not vouch for it. */
+/** Notifies `id` that the host of `peer` no longer vouches for that peer. */
 function notVouched(net: Net, id: string, peer: string, silentSince?: number): void {
   net.step(id, { type: 'notVouched', now: net.now, peer: nodeId(peer), silentSince });
 }
@@ -58,7 +58,7 @@ describe('a group at rest', () => {
     expect(net.node('a').state.role).to.equal('leader');
   });
 
-  it('wakes for a write, tells all that it is committed, and rests again', () => {
+  it('wakes for a write, announces its commit, and rests again', () => {
     const net = resting();
     for (const command of ['x', 'y']) {
       net.propose('a', command);
@@ -70,7 +70,7 @@ describe('a group at rest', () => {
     for (const id of IDS) expect(net.node(id).committedLog).to.match(/xy$/);
   });
 
-  it('stays awake while a member lacks something that others have', () => {
+  it('stays awake while a member lags', () => {
     const net = resting();
     net.hold(between('append', 'a', 'c'));
     net.propose('a', 'x');
@@ -82,13 +82,13 @@ describe('a group at rest', () => {
     expect(net.node('c').committedLog).to.match(/x$/);
   });
 
-  it('counts on the hosts while it is busy: its leader sends few heartbeats, and nobody has a timer', () => {
+  it('relies on the hosts while busy: few heartbeats and no election timers', () => {
     const net = resting();
     const { term } = net.node('a').state;
     const before = net.messages('heartbeat', 'a').length;
     for (let command = 0; command < 100; command++) {
       net.propose('a', 'x');
-      // Each entry tells that the one before it is committed.
+      // Each append carries the commit of the previous entry.
       net.advance(5);
       for (const id of ['b', 'c']) expect(net.node(id).core.deadline).to.equal(Infinity);
     }
@@ -98,7 +98,7 @@ describe('a group at rest', () => {
     expect(net.node('a').state.term).to.equal(term);
   });
 
-  it('has heartbeats until all who are there have answered one that tells them what is committed (rule 5)', () => {
+  it('sends heartbeats until all reachable followers have acknowledged the commit index (rule 5)', () => {
     const net = resting();
     net.propose('a', 'x');
     // Neither the notice nor the first round after it arrives.
@@ -113,7 +113,7 @@ describe('a group at rest', () => {
     expect(net.node('b').committedLog).to.match(/x$/);
   });
 
-  it('asks few times, however long the answers take: with thousands of groups, they are late because of the questions', () => {
+  it('sends few retries while responses are slow, because retries of many groups add to the delay', () => {
     const net = new Net(IDS, { rests: true, options: { electionTimeoutMin: 2_000, electionTimeoutMax: 4_000 } });
     net.holds.push(between('heartbeatReply', 'b', 'a'), between('heartbeatReply', 'c', 'a'));
     net.elect('a');
@@ -128,7 +128,7 @@ describe('a group at rest', () => {
     expect(net.node('a').state).to.include({ role: 'leader', term });
   });
 
-  it('sends what was lost again, though nobody is awake', () => {
+  it('resends lost messages while all followers rest', () => {
     const net = resting();
     net.holds.push(between('append', 'a', 'b'));
     net.propose('a', 'x');
@@ -140,7 +140,7 @@ describe('a group at rest', () => {
     expect(isAtRest(net)).to.equal(true);
   });
 
-  it('does not take the answer to a former permission for rest when it was awakened since', () => {
+  it('ignores a rest confirmation from before the follower was woken', () => {
     const net = resting();
     net.propose('a', 'x');
     read(net, 'a', 1);
@@ -148,14 +148,14 @@ describe('a group at rest', () => {
     expect(net.node('b').state.atRest, 'a round of a read wakes it').to.equal(false);
     net.holds.push(between('heartbeatReply', 'b', 'a'));
     net.advance(300);
-    // It has been allowed to rest, and its answer is on its way.
+    // b was allowed to rest, and its response is in flight.
     expect(net.node('b').state.atRest).to.equal(true);
     net.holds.push(between('heartbeatReply', 'c', 'a'));
     read(net, 'a', 2);
-    // The other one is asked first, and says nothing.
+    // The other follower is contacted first, and does not respond.
     net.advance(10);
     expect(net.node('b').state.atRest).to.equal(false);
-    // What it has said since is lost.
+    // The later responses are lost.
     net.queue = net.queue.filter(({ message }) => message.type !== 'heartbeatReply' || message.rests !== undefined);
     net.holds = [];
     net.settle();
@@ -166,7 +166,7 @@ describe('a group at rest', () => {
     expect(net.node('a').state.term, 'nobody has missed a heartbeat').to.equal(leader);
   });
 
-  it('lets nobody rest whose build is older, and goes on with its heartbeats', () => {
+  it('keeps sending heartbeats to an older build instead of letting it rest', () => {
     const net = new Net(IDS, { rests: true });
     net.node('c').build = { min: 1, max: 1 };
     net.down('a', 'c');
@@ -180,7 +180,7 @@ describe('a group at rest', () => {
     expect(net.messages('preVoteRequest', 'c')).to.have.length(0);
   });
 
-  it('rests without a member that is away, and serves it when it comes back', () => {
+  it('rests while a member is down, and catches it up on its return', () => {
     const net = resting();
     net.crash('c');
     net.advance(1_000);
@@ -192,7 +192,7 @@ describe('a group at rest', () => {
     expect(isAtRest(net)).to.equal(true);
   });
 
-  it('has a leader that looks for its followers when no majority is there (rule 10)', () => {
+  it('keeps its leader awake if no majority is reachable (rule 10)', () => {
     const net = resting();
     for (const id of ['b', 'c']) net.crash(id);
     const before = net.messages('heartbeat', 'a').length;
@@ -202,7 +202,7 @@ describe('a group at rest', () => {
     expect(net.node('a').state.role).not.to.equal('leader');
   });
 
-  it('has a leader that waits for who is to lead instead (rule 12)', () => {
+  it('keeps its leader awake until a preferred voter takes over (rule 12)', () => {
     const configuration = voters(...IDS);
     const prior = configuration.voters.map((member) => (member.id === 'b' ? { ...member, priority: 1 } : member));
     const net = new Net(IDS, { rests: true, configuration: { ...configuration, voters: prior } });
@@ -212,7 +212,7 @@ describe('a group at rest', () => {
     expect(isAtRest(net)).to.equal(true);
   });
 
-  it('hands its leadership over as ever', () => {
+  it('can transfer leadership', () => {
     const net = resting();
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: undefined });
     net.settle();
@@ -233,12 +233,12 @@ describe('reads at a group at rest (rule 13)', () => {
     expect(ready(net, 'a')).to.deep.equal([1]);
   });
 
-  it('a follower asks the leader, and hears from it again', () => {
+  it('a follower requests the index and gets heartbeats again', () => {
     const net = resting();
     net.holds.push(between('readIndexRequest', 'b', 'a'));
     read(net, 'b', 1);
     net.advance(100);
-    // The question is lost; its own patience brings it to ask again.
+    // The request is lost, and the follower's timeout leads to a retry.
     net.queue = net.queue.filter((wire) => !between('readIndexRequest', 'b', 'a')(wire));
     net.holds = [];
     net.advance(5_000);
@@ -253,7 +253,7 @@ describe('reads at a group at rest (rule 13)', () => {
     expect(net.node('a').state.role).to.equal('leader');
   });
 
-  it('the lease runs out, and the read that finds it so is confirmed', () => {
+  it('the lease expires, and a round confirms the next read', () => {
     const net = resting({ configuration: { ...voters(...IDS), settings: { leases: true } } });
     const { state } = net.node('a');
     net.advance(1_000);
@@ -268,7 +268,7 @@ describe('reads at a group at rest (rule 13)', () => {
     expect(ready(net, 'a')).to.deep.equal([1]);
   });
 
-  it('a lease that is used is kept', () => {
+  it('a lease in use is renewed', () => {
     const net = resting({ configuration: { ...voters(...IDS), settings: { leases: true } } });
     read(net, 'a', 1, true);
     for (let number = 2; number < 10; number++) {
@@ -282,7 +282,7 @@ describe('reads at a group at rest (rule 13)', () => {
 });
 
 describe('a group at rest that loses its leader', () => {
-  it('is loyal to it while its host is heard, and elects another one then (rule 9)', () => {
+  it('keeps it while its host responds, and then elects another (rule 9)', () => {
     const net = resting();
     net.cut(['c'], ['a']);
     net.down('c', 'a');
@@ -296,10 +296,10 @@ describe('a group at rest that loses its leader', () => {
     expect(['b', 'c'].filter((id) => net.node(id).state.role === 'leader')).to.have.length(1);
   });
 
-  it('gives its vote to the former leader itself, whose host may be heard', () => {
+  it('votes for the former leader even while its host responds', () => {
     const net = resting();
     const { term } = net.node('a').state;
-    // It has lost its leadership, and nobody has heard of that.
+    // The leader has stepped down, and no follower knows.
     net.holds.push((w) => w.from === 'c' || w.to === 'c');
     net.step('a', {
       type: 'message',
@@ -315,7 +315,7 @@ describe('a group at rest that loses its leader', () => {
     expect(net.node('a').state.role).to.equal('leader');
   });
 
-  it('finds out that it has not, if its host was wrong', () => {
+  it('keeps the leader after a false alarm from the host', () => {
     const net = resting();
     const { term } = net.node('a').state;
     notVouched(net, 'b', 'a');
@@ -325,7 +325,7 @@ describe('a group at rest that loses its leader', () => {
     expect(isAtRest(net)).to.equal(true);
   });
 
-  it('has a leader that gives up when the hosts of a majority are silent (rule 10)', () => {
+  it('has its leader step down when the hosts of a majority are silent (rule 10)', () => {
     const net = resting();
     notVouched(net, 'a', 'b', net.now - 500);
     net.advance(50);
@@ -336,7 +336,7 @@ describe('a group at rest that loses its leader', () => {
     expect(net.node('a').state.role).to.equal('follower');
   });
 
-  it('names its companions before it lets anybody rest, and none when its leadership ends', () => {
+  it('announces its companions before any follower rests, and clears them on step-down', () => {
     const net = resting();
     const named = (id: string): (readonly string[])[] =>
       net
@@ -364,7 +364,7 @@ describe('a quiescent member that is woken', () => {
   };
 
   for (const [way, wake] of Object.entries(WAYS)) {
-    it(`by ${way} does not stand while the lease of its leader holds (rule 9)`, () => {
+    it(`by ${way} does not campaign while the lease of its leader holds (rule 9)`, () => {
       const net = resting({ configuration: { ...voters(...IDS), settings: { leases: true } } });
       net.propose('a', 'x');
       while (!isAtRest(net)) net.advance(10);
@@ -381,7 +381,7 @@ describe('a quiescent member that is woken', () => {
       expect(net.node('b').state.role).to.equal('preCandidate');
     });
 
-    it(`by ${way} gives up a dead leader, also as a learner`, () => {
+    it(`by ${way} forgets a dead leader, even as a learner`, () => {
       const configuration = { ...voters(...IDS), learners: voters('d').voters };
       const net = resting({ configuration }, [...IDS, 'd']);
       expect(isAtRest(net)).to.equal(true);

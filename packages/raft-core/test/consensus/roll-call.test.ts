@@ -16,8 +16,8 @@ function serves(net: Net, id: string): boolean {
   return net.node(id).committed >= lastIndex;
 }
 
-/** Stories m10 and m14 tell the rest. */
-describe('a change that takes votes away', () => {
+/** See also scripts/m10 and m14. */
+describe('a change that removes voters', () => {
   for (const type of ['remove', 'demote'] as const) {
     for (const [voters, dead] of [
       [['a', 'b', 'c'], ['a']],
@@ -26,7 +26,7 @@ describe('a change that takes votes away', () => {
         ['a', 'e'],
       ],
     ] as const) {
-      it(`is refused by a fresh leader of ${voters.length} that has not heard the majority in its own term (${type})`, () => {
+      it(`is rejected by a new leader of ${voters.length} without contact with that majority in its term (${type})`, () => {
         const net = new Net(voters);
         net.elect('a');
         net.advance(300);
@@ -42,7 +42,7 @@ describe('a change that takes votes away', () => {
     }
   }
 
-  it('is refused though the one that is needed was heard a moment before it died', () => {
+  it('is rejected even if a required voter responded just before it died', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);
@@ -53,7 +53,7 @@ describe('a change that takes votes away', () => {
     expect(serves(net, 'a')).to.equal(true);
   });
 
-  it('is refused if one that is needed responds, and dies while the change waits for another', () => {
+  it('is rejected if a required voter responds, then dies while the change waits for another', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);
@@ -67,7 +67,7 @@ describe('a change that takes votes away', () => {
     expect(serves(net, 'a')).to.equal(true);
   });
 
-  it('goes on as soon as a majority of the next voters has answered', () => {
+  it('proceeds once a majority of the resulting voters has responded', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);
@@ -81,7 +81,7 @@ describe('a change that takes votes away', () => {
     expect(net.node('a').state.configuration.voters.map(({ id }) => id)).to.deep.equal(['a', 'b']);
   });
 
-  it('asks nobody where it is forced', () => {
+  it('skips the reachability check if forced', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);

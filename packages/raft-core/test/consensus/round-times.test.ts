@@ -5,7 +5,7 @@ import { RoundTimes } from '../../src/consensus/round-times.js';
 const options = { heartbeatInterval: 160, electionTimeoutMin: 500 };
 
 describe('the times of rounds', () => {
-  it('are those at which they were begun, or earlier, never later', () => {
+  it('are never later than the actual start', () => {
     const times = new RoundTimes();
     const begun: number[] = [];
     for (let round = 1; round <= 2_000; round++) {
@@ -20,7 +20,7 @@ describe('the times of rounds', () => {
     }
   });
 
-  it('are forgotten once no lease can rest on them', () => {
+  it('are dropped once no lease can depend on them', () => {
     const times = new RoundTimes();
     times.began(1, 0, options);
     times.began(2, 100, options);
@@ -31,7 +31,7 @@ describe('the times of rounds', () => {
     expect(times.of(7), 'not begun yet: the newest that was').to.equal(550);
   });
 
-  it('of none are unknown', () => {
+  it('are unknown before the first round', () => {
     expect(new RoundTimes().of(1)).to.equal(-Infinity);
   });
 });

@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { nodeId } from '../../src/model/ids.js';
 import { Net, storeOf } from '../support/net.js';
 
-/** Entries that have left `from` for `to` since message number `since`. */
+/** The number of entries sent to `to` since message number `since`. */
 function entriesSent(net: Net, to: string, since: number): number {
   return net.sent
     .slice(since)
@@ -20,10 +20,10 @@ function write(net: Net, id: string, count: number): void {
   }
 }
 
-describe('the search for where a follower stands', () => {
+describe("probing for a follower's match index", () => {
   for (const compacted of [false, true]) {
-    it(`begins at the log's end${compacted ? ', so that compaction costs nobody a snapshot' : ', and repeats nothing'}`, () => {
-      // A seed with which c does not stand first.
+    it(`begins at the log's end${compacted ? ', so that compaction forces no snapshot' : ', and repeats nothing'}`, () => {
+      // A seed with which c does not campaign first.
       const net = new Net(['a', 'b', 'c'], { seed: 2 });
       net.elect('a');
       write(net, 'a', 100);
@@ -43,7 +43,7 @@ describe('the search for where a follower stands', () => {
     });
   }
 
-  it('goes on where an answer to something older comes', () => {
+  it('continues after a response to an older message', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(200);
@@ -59,7 +59,7 @@ describe('the search for where a follower stands', () => {
     expect(progress).to.include({ matchIndex, state: 'probe' });
   });
 
-  it('is not begun anew at index 1 by a follower that comes and goes while the log is compacted', () => {
+  it('does not restart at index 1 if a follower reconnects while the log is compacted', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     write(net, 'a', 20);
@@ -88,7 +88,7 @@ describe('the search for where a follower stands', () => {
       net.elect('a');
       net.advance(200);
       const before = net.sent.length;
-      // Heartbeats overtake the entries, which are under way for long.
+      // Heartbeats overtake the delayed entries.
       net.hold(({ from, to, message }) => from === 'a' && to === 'c' && message.type === 'append');
       write(net, 'a', 30);
       net.advance(20_000);
@@ -99,7 +99,7 @@ describe('the search for where a follower stands', () => {
       expect(entriesSent(net, 'c', before)).to.equal(30);
     });
 
-    it(`finds out what is lost on a connection that lives (${what})`, () => {
+    it(`detects lost messages on an open connection (${what})`, () => {
       const net = new Net(['a', 'b', 'c'], { options });
       net.elect('a');
       net.advance(200);
@@ -112,7 +112,7 @@ describe('the search for where a follower stands', () => {
     });
   }
 
-  it('takes a slow disk for no loss', () => {
+  it('does not mistake a slow disk for message loss', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(200);
@@ -126,7 +126,7 @@ describe('the search for where a follower stands', () => {
 });
 
 describe('an installed snapshot', () => {
-  it('is acknowledged again until the leader knows, however long the app needs for it', () => {
+  it('is acknowledged again until the leader knows, however long the app takes to load it', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(100);
@@ -136,7 +136,7 @@ describe('an installed snapshot', () => {
     net.restart('c');
     const toLeader = ({ from, message }: (typeof net.queue)[number]): boolean =>
       from === 'c' && message.type === 'appendReply';
-    // Until the app has been given the snapshot, and c says so: that is lost.
+    // Run until c starts the installation and acknowledges it. That acknowledgement is lost.
     for (let steps = 0; net.node('c').install === undefined; steps++) {
       expect(steps).to.be.below(100);
       const wires = net.queue;

@@ -31,7 +31,7 @@ function tell(net: Net, message: ConsensusMessage): void {
   net.step('b', { type: 'message', now: net.now, from: nodeId('a'), store: net.node('a').store, message });
 }
 
-describe('a snapshot that is older than what is committed (rule 14)', () => {
+describe('a snapshot older than the commit index (rule 14)', () => {
   it('is not fetched', () => {
     const net = new Net(['a', 'b', 'c']);
     appendAll(net);
@@ -43,7 +43,7 @@ describe('a snapshot that is older than what is committed (rule 14)', () => {
     });
   });
 
-  it('is thrown away if it has become so on its way', () => {
+  it('is discarded if the commit index passed it during the fetch', () => {
     const net = new Net(['a', 'b', 'c']);
     tell(net, offer);
     expect(net.node('b').of('fetchSnapshot')).to.have.length(1);

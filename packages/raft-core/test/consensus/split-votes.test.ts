@@ -74,7 +74,7 @@ describe('simultaneous pre-candidates', () => {
 });
 
 describe('a voter that refuses a pre-vote because of an older log', () => {
-  it('asks again at once if it was refused before the other one had lost the leader', () => {
+  it('retries immediately if the requester had rejected it before losing the leader', () => {
     const net = led();
     leaveBehind(net, 'c');
     FAILURES['cut off'](net);
@@ -106,7 +106,7 @@ describe('a voter that refuses a pre-vote because of an older log', () => {
 });
 
 describe('a split vote', () => {
-  /** Makes b and c candidates of one term. Each gets the other's grant before its request, so neither gives way. */
+  /** Makes b and c candidates of one term. Each gets the other's grant before its request, so neither yields. */
   function split(net: Net): void {
     timeOutTogether(net, 'b', 'c');
     const requests = net.queue.filter(({ message, to }) => message.type === 'preVoteRequest' && to !== 'a');
@@ -156,7 +156,7 @@ describe('busy nodes whose leader fails', () => {
       net.sync(id);
       for (const wire of due) net.deliverOne(wire);
       net.step(id, { type: 'tick', now: net.now });
-      // What a turn sends leaves at its end.
+      // Messages are sent at the end of a turn.
       for (const wire of net.queue) if (!arrived.has(wire)) arrived.set(wire, turn.at);
     }
     return net.now - begun;

@@ -34,7 +34,7 @@ function busy(options: Partial<ConsensusOptions> = {}): Net {
 }
 
 describe('a follower that the majority of a busy leader does not need', () => {
-  it('gets one message for all entries of a while, and no notice of commits beside it', () => {
+  it('gets one batch per delay, and no separate commit notices', () => {
     const net = busy();
     const before = net.sent.length;
     write(net, 100);
@@ -44,13 +44,13 @@ describe('a follower that the majority of a busy leader does not need', () => {
     expect(sent('c', 'heartbeat')).to.be.at.most(2);
   });
 
-  it('gets the last ones, and hears that they are committed, though no more follow', () => {
+  it('gets the last entries and their commit after writes stop', () => {
     const net = busy();
     net.advance(DELAY);
     expect(net.node('c').state.commitIndex).to.equal(net.node('a').state.log.lastIndex);
   });
 
-  it('takes the place of one that stops answering, within the delay', () => {
+  it('replaces an unresponsive quorum member within the delay', () => {
     const net = busy();
     net.cut(['a'], ['b']);
     write(net, DELAY);
@@ -59,28 +59,28 @@ describe('a follower that the majority of a busy leader does not need', () => {
     expect([lacks(net, 'c'), uncommitted(net)]).to.deep.equal([0, 0]);
   });
 
-  it('gets them at once if they fill a message', () => {
+  it('gets its entries immediately if they fill a message', () => {
     const net = busy({ maxAppendBytes: 100_000 });
     net.propose('a', 'x'.repeat(100_000));
     net.settle();
     expect(lacks(net, 'c')).to.equal(0);
   });
 
-  it('gets them at once if somebody reads there', () => {
+  it('gets its entries immediately if it serves a read', () => {
     const net = busy();
     net.step('c', { type: 'read', now: net.now, id: 1 });
     net.settle();
     expect(net.node('c').of('readReady')[0]?.index).to.equal(net.node('c').state.commitIndex);
   });
 
-  it('gets them at once if it is to lead', () => {
+  it('gets its entries immediately if it is a transfer target', () => {
     const net = busy();
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('c') });
     net.settle();
     expect(net.node('c').log).to.include('x'.repeat(12));
   });
 
-  it('gets them at once if the members change', () => {
+  it('gets its entries immediately if the membership changes', () => {
     const net = busy();
     const changes = [{ type: 'remove', id: nodeId('b') }] as const;
     net.step('a', { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
@@ -92,7 +92,7 @@ describe('a follower that the majority of a busy leader does not need', () => {
     ['memory', {}],
     ['disk', { logCacheBytes: 0 }],
   ] as const)
-    it(`gets them from ${from} before they are compacted, and needs no snapshot`, () => {
+    it(`gets its entries from ${from} before they are compacted, and needs no snapshot`, () => {
       const net = busy(options);
       net.record('a');
       net.advance(200);

@@ -15,9 +15,9 @@ function led(...ids: string[]): Net {
   return net;
 }
 
-/** Stories tell the rest: scripts/t*. */
+/** See also scripts/t*. */
 describe('transfer of leadership (rule 12)', () => {
-  it('takes TimeoutNow from nobody but the leader of the term, and blames who else sends it', () => {
+  it('accepts TimeoutNow only from the leader of the term, and reports any other sender', () => {
     const net = led('a', 'b', 'c');
     say(net, 'b', 'c', { type: 'timeoutNow', term: 1 });
     expect(net.node('c').state).to.include({ role: 'follower', term: 1, leader: 'a' });
@@ -32,13 +32,13 @@ describe('transfer of leadership (rule 12)', () => {
     expect(net.node('c').state).to.include({ role: 'follower', term: 7 });
   });
 
-  it('TimeoutNow of a later term teaches that term first', () => {
+  it('adopts the later term of a TimeoutNow first', () => {
     const net = led('a', 'b', 'c');
     say(net, 'b', 'c', { type: 'timeoutNow', term: 4 });
     expect(net.node('c').state).to.include({ role: 'candidate', term: 5 });
   });
 
-  it('who cannot lead does not try: a learner, a node without a state, one that knows nobody', () => {
+  it('a learner, a node without state and a blank node ignore TimeoutNow', () => {
     const net = new Net(['a', 'b', 'c', 'l'], {
       configuration: { ...voters('a', 'b', 'c'), learners: voters('l').voters },
     });
@@ -52,7 +52,7 @@ describe('transfer of leadership (rule 12)', () => {
     }
   });
 
-  it('TimeoutNow leaves only when the target has acknowledged the last entry, durably', () => {
+  it('TimeoutNow is sent only after the target has durably acknowledged the last entry', () => {
     const net = led('a', 'b', 'c');
     net.propose('a', 'x');
     net.settle(['b']);
@@ -65,13 +65,13 @@ describe('transfer of leadership (rule 12)', () => {
     expect(net.messages('timeoutNow').map(({ to }) => to)).to.deep.equal(['b']);
   });
 
-  it('what was taken on is answered first, for half an election timeout at most', () => {
+  it('waits at most half an election timeout for pending proposals', () => {
     const net = led('a', 'b', 'c');
     net.propose('a', 'x');
     net.hold(({ to, message }) => to === 'a' && message.type === 'appendReply');
     net.settle();
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
-    // b has it, and a alone does not know whether it is committed: an answer of b alone is enough for both.
+    // b has the entry, but a does not know yet. One response from b both commits it and shows that b is up to date.
     const [answer] = net.queue.filter(({ from, message }) => from === 'b' && message.type === 'appendReply').slice(-1);
     if (answer === undefined) throw new Error('b has answered');
     net.deliverOne(answer);
@@ -87,7 +87,7 @@ describe('transfer of leadership (rule 12)', () => {
     expect(told()).to.equal(1);
   });
 
-  it('marks the term as given up once TimeoutNow has left, also when the transfer comes to nothing', () => {
+  it('marks the term as abdicated once TimeoutNow is sent, even if the transfer fails', () => {
     const net = led('a', 'b', 'c');
     net.hold(({ message }) => message.type === 'timeoutNow');
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
@@ -97,7 +97,7 @@ describe('transfer of leadership (rule 12)', () => {
     expect(leadership).to.include({ transfer: undefined, abdicated: true });
   });
 
-  it('the fittest is a voter that was just heard and follows: of the highest priority, then with the most of the log', () => {
+  it('chooses a responsive, replicating voter by priority, then by match index', () => {
     const net = led('a', 'b', 'c', 'd');
     net.step('a', {
       type: 'changeMembership',
@@ -117,7 +117,7 @@ describe('transfer of leadership (rule 12)', () => {
     expect(begun(), 'd is down, c has more than b').to.equal('c');
   });
 
-  it('the vote request of a transfer says so, and those of any other election do not', () => {
+  it('only the vote requests of a transfer have the transfer flag', () => {
     const net = led('a', 'b', 'c');
     expect(net.messages('voteRequest').every(({ message }) => !message.transfer)).to.equal(true);
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
@@ -128,7 +128,7 @@ describe('transfer of leadership (rule 12)', () => {
     expect(net.node('b').state.role).to.equal('leader');
   });
 
-  it('a stranger`s store does not end a promise, whatever it calls a transfer', () => {
+  it('a foreign store cannot end a promise with the transfer flag', () => {
     const net = led('a', 'b', 'c');
     say(
       net,
@@ -157,7 +157,7 @@ describe('transfer of leadership (rule 12)', () => {
       return net;
     }
 
-    it('is given leadership for its priority once it has it, not before', () => {
+    it('gets a priority transfer only after loading', () => {
       const net = loading();
       net.advance(10_000);
       expect(net.node('a').state.role).to.equal('leader');
@@ -166,7 +166,7 @@ describe('transfer of leadership (rule 12)', () => {
       expect(net.node('c').state.role).to.equal('leader');
     });
 
-    it('is no target, neither by name nor where another one is there', () => {
+    it('is rejected as a named target, and not chosen if another voter is available', () => {
       const net = loading();
       net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('c') });
       expect(net.node('a').of('transferFailed')[0]?.error).to.include({ code: 'TRANSFER_FAILED' });
@@ -175,7 +175,7 @@ describe('transfer of leadership (rule 12)', () => {
       expect(net.node('b').state.role).to.equal('leader');
     });
 
-    it('takes over from a leader that goes where nobody else is there', () => {
+    it('takes over from a leaving leader if no other voter is available', () => {
       const net = loading();
       net.crash('b');
       net.advance(600);
@@ -184,7 +184,7 @@ describe('transfer of leadership (rule 12)', () => {
       expect(net.node('c').state.role).to.equal('leader');
     });
 
-    it('hands over soon where it leads', () => {
+    it('transfers leadership soon if elected', () => {
       const net = loading();
       net.step('a', { type: 'snapshotUnreadable', now: net.now });
       net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('c') });

@@ -68,7 +68,7 @@ const arbitrary: fc.Arbitrary<Configuration> = fc
 const text = (json: string): Uint8Array => Uint8Array.from([1, ...new TextEncoder().encode(json)]);
 
 describe('configuration', () => {
-  it('comes back from its encoding as it was', () => {
+  it('round-trips through its encoding', () => {
     fc.assert(
       fc.property(arbitrary, (c) => {
         expect(decodeConfiguration(encodeConfiguration(c))).to.deep.equal(c);
@@ -84,12 +84,12 @@ describe('configuration', () => {
   });
 
   describe('decode', () => {
-    it('rule 20: takes what it cannot read of a cluster version that it does not know for what it is', () => {
+    it('rule 20: reports unreadable data of a newer cluster version as unknown, not corrupt', () => {
       const newer = `{"clusterVersion":${CLUSTER_VERSION_MAX + 1},"voters":{}}`;
       expect(() => decodeConfiguration(text(newer))).to.throw(UnknownEntryError, /newer build/);
       expect(() => decodeConfiguration(text('{"clusterVersion":1,"voters":{}}'))).to.throw(CorruptionError);
       expect(() => decodeConfiguration(text('{"clusterVersion":"2","voters":{}}'))).to.throw(CorruptionError);
-      // What it can read is for consensus to refuse.
+      // If it is readable, the consensus rejects the version instead.
       const bytes = encodeConfiguration(configuration({ clusterVersion: CLUSTER_VERSION + 1 }));
       expect(decodeConfiguration(bytes).clusterVersion).to.equal(CLUSTER_VERSION + 1);
     });
@@ -106,7 +106,7 @@ describe('configuration', () => {
       expect(() => decodeConfiguration(text(json))).to.throw(UnknownEntryError, /setting "x"/);
     });
 
-    it('takes a configuration without anybody only where a node begins with it', () => {
+    it('accepts a blank configuration only as the initial one', () => {
       const bytes = encodeConfiguration(BLANK_CONFIGURATION);
       expect(() => decodeConfiguration(bytes)).to.throw(CorruptionError);
       expect(decodeConfiguration(bytes, 'allowed')).to.deep.equal(BLANK_CONFIGURATION);
@@ -170,7 +170,7 @@ describe('configuration', () => {
   });
 
   describe('validate', () => {
-    it('takes every valid configuration, and gives it back', () => {
+    it('accepts and returns every valid configuration', () => {
       fc.assert(fc.property(arbitrary, (c) => void expect(validateConfiguration(c)).to.equal(c)));
       const most = configuration({ voters: Array.from({ length: 1024 }, (_, i) => member(`n${i}`)) });
       expect(validateConfiguration(most)).to.equal(most);
@@ -221,7 +221,7 @@ describe('configuration', () => {
     });
   });
 
-  it('settingsOf fills in what is not said', () => {
+  it('settingsOf fills in defaults', () => {
     expect(settingsOf(configuration())).to.deep.equal(DEFAULT_GROUP_SETTINGS);
     expect(settingsOf(configuration({ settings: { leases: true } }))).to.deep.equal({
       ...DEFAULT_GROUP_SETTINGS,

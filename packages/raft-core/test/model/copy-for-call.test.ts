@@ -2,9 +2,9 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { copyForCall } from '../../src/model/copy-for-call.js';
 
-describe('copies for the time of a call', () => {
-  it('are equal, and each has its bytes for itself', () => {
-    // Of sizes that do not divide a block, over the end of several blocks, and beyond what fits in one.
+describe('short-lived copies', () => {
+  it('equal their originals and do not overlap', () => {
+    // These sizes do not divide a block, fill several blocks, and exceed the pooling limit.
     const sizes = Array.from({ length: 300 }, (_, i) => i * 17);
     const copies = sizes.map((size, i) => copyForCall(new Uint8Array(size).fill(i)));
     for (const [i, copy] of copies.entries()) {
@@ -13,7 +13,7 @@ describe('copies for the time of a call', () => {
     }
   });
 
-  it('share blocks of memory where they are of the size of a command', () => {
+  it('share blocks at typical command sizes', () => {
     const blocks = new Set(Array.from({ length: 200 }, () => copyForCall(new Uint8Array(300)).buffer));
     expect(blocks.size).to.be.at.most(2);
   });

@@ -40,7 +40,7 @@ function forge(bytes: Uint8Array, change: (view: DataView) => void): Uint8Array 
 
 describe('EntryBatch', () => {
   describe('pack and decode', () => {
-    it('give back what was packed', () => {
+    it('round-trip', () => {
       const positive = safeInteger.map((n) => Math.max(1, n));
       const firstIndex = fc.oneof(
         fc.constantFrom(1, 2 ** 32 - 1, 2 ** 53 - 9),
@@ -75,7 +75,7 @@ describe('EntryBatch', () => {
       );
     });
 
-    it('copy the payloads that they are given', () => {
+    it('copy the payloads', () => {
       const payload = Uint8Array.of(1, 2, 3);
       const batch = EntryBatch.pack(1, 1, 0, [{ kind: EntryKind.Command, session: 0, sequence: 0, payload }]);
       payload.fill(9);
@@ -131,7 +131,7 @@ describe('EntryBatch', () => {
       }
     });
 
-    it('any bytes that are none of ours, with no other error', () => {
+    it('arbitrary bytes, with only the documented errors', () => {
       fc.assert(
         fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (bytes) => {
           expect(() => EntryBatch.decode(1, bytes)).to.throw(CorruptionError);
@@ -149,7 +149,7 @@ describe('EntryBatch', () => {
       expect(() => EntryBatch.decode(10, bytes)).to.throw(CorruptionError, /entry 11 carries index 12/);
     });
 
-    it('a term of 0, and one that falls', () => {
+    it('a zero or decreasing term', () => {
       const zero = forge(five().bytes, (view) => view.setUint32(20, 0, true));
       expect(() => EntryBatch.decode(10, zero)).to.throw(CorruptionError, /term 0/);
       const parts = [EntryBatch.pack(1, 5, 0, [command()]), EntryBatch.pack(2, 4, 0, [command()])];
@@ -189,7 +189,7 @@ describe('EntryBatch', () => {
   });
 
   describe('slice', () => {
-    it('has the entries asked for and shares the bytes', () => {
+    it('has the requested entries and shares the bytes', () => {
       fc.assert(
         fc.property(proposals, fc.nat(), fc.nat(), (list, a, b) => {
           const batch = EntryBatch.pack(100, 2, 5, list);
@@ -205,7 +205,7 @@ describe('EntryBatch', () => {
       );
     });
 
-    it('of a slice counts from the block', () => {
+    it('of a slice uses the offsets of the original buffer', () => {
       const inner = five().slice(11, 14).slice(12, 13).slice(13);
       expect([inner.firstIndex, inner.count]).to.deep.equal([13, 1]);
       expect(inner.payload(13)).to.deep.equal(Uint8Array.of(4, 4, 4, 4));
@@ -218,7 +218,7 @@ describe('EntryBatch', () => {
       expect([empty.firstIndex, empty.count, empty.byteLength]).to.deep.equal([12, 0, 0]);
     });
 
-    it('refuses what is not there', () => {
+    it('rejects a range outside the batch', () => {
       for (const [from, to] of [
         [9, 12],
         [10, 15],
@@ -315,7 +315,7 @@ describe('EntryBatch', () => {
     });
   });
 
-  it('verify finds memory that has changed', () => {
+  it('verify detects corruption in memory', () => {
     const bytes = five().bytes.slice();
     const batch = EntryBatch.decode(10, bytes);
     const last = bytes.length - 1;

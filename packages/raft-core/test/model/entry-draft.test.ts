@@ -21,7 +21,7 @@ const command = (bytes: number, value = 0): Proposal => ({
 });
 
 describe('EntryDraft', () => {
-  it('gives the same entries as a batch that is packed of its proposals, each time that it is filled', () => {
+  it('gives the same entries as EntryBatch.pack on every reuse', () => {
     const draft = new EntryDraft();
     fc.assert(
       fc.property(fc.array(proposal, { minLength: 1, maxLength: 8 }), fc.nat(), (list, nat) => {
@@ -49,14 +49,14 @@ describe('EntryDraft', () => {
     batch.verify();
   });
 
-  it('counts the entries that begin within so many bytes', () => {
+  it('counts the entries that begin within a byte limit', () => {
     const draft = EntryDraft.of([command(10), command(10), command(10)]);
     const size = ENTRY_HEADER_BYTES + 10;
     const counts = [-1, 0, 1, size, size + 1, 2 * size + 1, 9999].map((bytes) => draft.countWithin(bytes));
     expect(counts).to.deep.equal([0, 0, 1, 1, 2, 3, 3]);
   });
 
-  it('drops what is not to stay', () => {
+  it('drops the entries that a filter rejects', () => {
     const draft = EntryDraft.of([command(1, 1), command(2, 2), command(3, 3), command(4, 4)]);
     draft.filter((at) => at % 2 === 1);
     const batch = draft.place(draft.count, 5, 1, 0);

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { InvalidArgumentError } from '../../src/model/errors.js';
 import { clusterId, DEFAULT_GROUP, drawStoreId, groupId, nodeId, storeId } from '../../src/model/ids.js';
 
-/** Any character of Unicode. The unit 'binary' of fast-check means the same, and takes a second to make. */
+/** Any Unicode character. fast-check's equivalent unit 'binary' takes a second to build. */
 const character = fc
   .oneof(fc.nat(0xd7ff), fc.integer({ min: 0xe000, max: 0x10ffff }))
   .map((code) => String.fromCodePoint(code));
@@ -25,18 +25,18 @@ describe('ids', () => {
         );
       });
 
-      it('refuses what would not be safe in a path, a key or a URL', () => {
+      it('rejects ids that are unsafe in a path, key or URL', () => {
         const bad = ['', '-a', '_a', '.', '..', 'a/b', 'a\\b', 'a.b', 'a b', 'a\n', 'a\0', 'ä', 'ａ', 'a'.repeat(64)];
         for (const id of bad) expect(() => parse(id), JSON.stringify(id)).to.throw(InvalidArgumentError, /expected/);
       });
 
-      it('refuses what is no string', () => {
+      it('rejects non-strings', () => {
         for (const id of [undefined, null, 1, {}, ['a']]) {
           expect(() => parse(id as never)).to.throw(InvalidArgumentError);
         }
       });
 
-      it('refuses every other character, wherever it stands', () => {
+      it('rejects every other character at any position', () => {
         fc.assert(
           fc.property(fc.string({ unit: character, maxLength: 1 }), fc.boolean(), (one, atEnd) => {
             fc.pre(!/^[A-Za-z0-9_-]?$/.test(one));
@@ -62,7 +62,7 @@ describe('ids', () => {
   });
 
   describe('drawStoreId', () => {
-    it('draws a valid store id from any source, at its ends too', () => {
+    it('generates a valid store id from any random values, including the extremes', () => {
       expect(drawStoreId(() => 0)).to.equal('0'.repeat(32));
       expect(drawStoreId(() => 1 - Number.EPSILON / 2)).to.equal('f'.repeat(32));
       fc.assert(

@@ -32,7 +32,7 @@ class Store {
 }
 
 describe('the history of starts', () => {
-  it('gives an old copy away however often it is started without meeting a peer', () => {
+  it('identifies an old copy however often it starts without peer contact', () => {
     const original = new Store(1);
     for (let i = 0; i < 40; i++) original.start(true);
     const copy = new Store(2, original);
@@ -43,7 +43,7 @@ describe('the history of starts', () => {
     }
   });
 
-  it('gives away a copy that has no history yet, also if its first starts have failed', () => {
+  it('identifies a copy that has no history yet, even if its first starts failed', () => {
     const original = new Store(1);
     original.opened = 5;
     const copy = new Store(2, original);
@@ -53,7 +53,7 @@ describe('the history of starts', () => {
     expect(copy.isRefusedAfter(seen)).to.equal(true);
   });
 
-  it('never gets the original refused, whichever of its starts a peer has met', () => {
+  it('never rejects the original, whichever of its starts a peer has seen', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const random = new Random(seed);
       const store = new Store(seed);
@@ -67,7 +67,7 @@ describe('the history of starts', () => {
     }
   });
 
-  it('lets a trusted store pass, and gives its former rival away', () => {
+  it('accepts a trusted store, and identifies the other one as a copy', () => {
     const original = new Store(1);
     original.start(true);
     const copy = new Store(2, original);

@@ -59,7 +59,7 @@ const change: fc.Arbitrary<MemberChange> = fc.oneof(
   }),
 );
 
-/** Configurations that may be in effect when a change is asked for: not joint, with members that are bound and some that are not. */
+/** Starting configurations for a change: not joint, with bound and unbound members. */
 const start: fc.Arbitrary<Configuration> = fc
   .tuple(
     ...NAMES.map((id) =>
@@ -95,7 +95,7 @@ interface Modelled {
   readonly renewed: Set<NodeId>;
 }
 
-/** What the wishes mean, by themselves: a table of members. Undefined where one of them is not possible. */
+/** Reference model: the members after the operations, or undefined if one is invalid. */
 function model(from: Configuration, wishes: readonly MemberChange[]): Modelled | undefined {
   const members: Modelled['members'] = new Map();
   for (const role of ['voter', 'learner'] as const)
@@ -164,7 +164,7 @@ function decides({ voters, outgoing }: Configuration, ids: ReadonlySet<NodeId>):
   );
 }
 
-/** Whether two sets of nodes with nobody in common could decide, one by `a` and the other by `b`. */
+/** Whether `a` and `b` have disjoint quorums. */
 function mayDisagree(a: Configuration, b: Configuration): boolean {
   const ids = [...new Set([...membersOf(a), ...membersOf(b)].map(({ id }) => id))];
   for (let bits = 0; bits < 1 << ids.length; bits++) {
@@ -184,14 +184,14 @@ function goalOrRefusal(from: Configuration, wishes: readonly MemberChange[]): Me
   }
 }
 
-/** Every member that has no store is met with a new one. */
+/** Binds every unbound member to a new store. */
 function met(of: Configuration): Configuration {
   const bind = (list: readonly Member[]): Member[] =>
     list.map((m) => (m.store === undefined ? { ...m, store: findMember(of, m.id)?.store ?? NEW } : m));
   return { ...of, voters: bind(of.voters), outgoing: bind(of.outgoing), learners: bind(of.learners) };
 }
 
-/** All configurations on the way from `from` to the goal, in which everybody who is waited for gets ready in the end. */
+/** All configurations between `from` and the goal, assuming that every learner eventually catches up. */
 function walk(from: Configuration, goal: MembershipGoal): { way: Configuration[]; ready: Set<NodeId>[] } {
   const way = [from];
   const ready = new Set<NodeId>();
@@ -220,7 +220,7 @@ function walk(from: Configuration, goal: MembershipGoal): { way: Configuration[]
 }
 
 describe('membership', () => {
-  it('the goal of any wishes is what they mean, one after the other, or a refusal', () => {
+  it('goalOf applies any operations in order or rejects them, like a reference model', () => {
     fc.assert(
       fc.property(start, changes, (from, wishes) => {
         const expected = model(from, wishes);
@@ -241,7 +241,7 @@ describe('membership', () => {
     );
   });
 
-  it('any goal is reached by steps of which each two share every majority (rule 7)', () => {
+  it('any goal is reached by steps whose consecutive quorums overlap (rule 7)', () => {
     let walks = 0;
     fc.assert(
       fc.property(start, changes, (from, wishes) => {
@@ -260,7 +260,7 @@ describe('membership', () => {
           const seats = new Set(before.voters.map(({ id }) => id));
           for (const { id, store } of after.voters) {
             if (!seats.has(id)) expect(ready[i]?.has(id), `${id} votes before it is ready`).to.equal(true);
-            // A lost store has no seat from the first step on; the old half keeps what it promised until that is over.
+            // A lost store is unbound from the first step on, except in the outgoing half.
             if (store !== undefined) expect(goal.renewed.get(id)).to.not.equal(store);
           }
           const gone = membersOf(before).filter(({ id }) => findMember(after, id) === undefined);
@@ -270,11 +270,11 @@ describe('membership', () => {
       }),
       { numRuns: 4000 },
     );
-    // Most wishes at random are refused: enough must not be.
+    // Most random changes are rejected, so check that enough were not.
     expect(walks).to.be.above(200);
   });
 
-  it('nobody is left who may be renewed only by somebody else', () => {
+  it('rejects a renewal that would leave no voter with the data', () => {
     const bound = configuration({ voters: ['a', 'b', 'c'].map((id) => ({ ...member(id), store: OLD })) });
     const renew = (id: string): MemberChange => ({ type: 'renew', id: nodeId(id) });
     expect(() => goalOf(bound, [renew('a'), renew('b'), renew('c')])).to.throw(InvalidArgumentError, /every voter/);
@@ -284,7 +284,7 @@ describe('membership', () => {
     ]);
   });
 
-  it('a change that was begun goes on with the same wish', () => {
+  it('repeating an interrupted change resumes it', () => {
     const add: MemberChange = { type: 'add', id: nodeId('d'), address: 'mem:d', role: 'voter' };
     const replace: MemberChange = { type: 'replace', id: nodeId('b'), by: { id: nodeId('d'), address: 'mem:d' } };
     for (const wish of [add, replace]) {
@@ -296,7 +296,7 @@ describe('membership', () => {
     }
   });
 
-  it('refuses a change while another one is under way', () => {
+  it('rejects a change while another is in progress', () => {
     const joint = configuration({ outgoing: [member('a')] });
     expect(() => goalOf(joint, [{ type: 'remove', id: nodeId('a') }])).to.throw(InvalidArgumentError, /joint/);
   });
@@ -312,7 +312,7 @@ describe('membership', () => {
     validateConfiguration(step.configuration);
   });
 
-  it('what could not be written on the way is refused before it begins', () => {
+  it('rejects a change up front if an intermediate configuration would be invalid', () => {
     const learners = Array.from({ length: MAX_MEMBERS - 3 }, (_, i) => member(`l${String(i)}`));
     const full = configuration({ learners });
     const d = { id: nodeId('d'), address: 'mem:d' };
@@ -327,7 +327,7 @@ describe('membership', () => {
     validateConfiguration(step.configuration);
   });
 
-  it('every wish is checked for itself', () => {
+  it('validates each operation', () => {
     const from = configuration({ learners: [member('l')], removed: [nodeId('r')] });
     const refused = (wish: MemberChange): string => {
       try {

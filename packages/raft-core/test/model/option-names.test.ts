@@ -11,7 +11,7 @@ const NAMES = { listen: true, electionTimeoutMin: true, id: true };
 const check = (given: object, only = false) => checkOptionNames<Options>('a node', given, NAMES, { only });
 
 describe('the names of options', () => {
-  it('that are misspelt are refused, with the one that was meant', () => {
+  it('are rejected with a suggestion if misspelled', () => {
     for (const [slip, meant] of [
       ['lisen', 'listen'],
       ['Listen', 'listen'],
@@ -23,17 +23,17 @@ describe('the names of options', () => {
         .and.include({ code: 'INVALID_ARGUMENT' });
   });
 
-  it('that are nothing like one pass, as an object may have more than its reader needs; unless every name has to be known', () => {
+  it('are accepted if unknown and unlike any option, unless only known names are allowed', () => {
     check({ id: 'n1', colour: 'blue' });
     expect(() => check({ colour: 'blue' }, true)).to.throw('there are listen, electionTimeoutMin, id');
   });
 
-  it('are no slip beside the one that is like them, or without a value', () => {
+  it('are not typos if the similar option is set, or if they have no value', () => {
     check({ listen: '1', listens: 2, ip: undefined });
     check({ listen: '1', listens: undefined }, true);
   });
 
-  it('that are needed and not given are named; a slip among them comes first', () => {
+  it('are reported if required and missing, after any typo', () => {
     const needed = { listen: REQUIRED, id: REQUIRED, electionTimeoutMin: true } as const;
     const checkNeeded = (given?: object) =>
       checkOptionNames<Required<Pick<Options, 'listen' | 'id'>> & Options>('a node', given as never, needed);

@@ -13,7 +13,7 @@ function changed(maps: SharedMaps<string, number>, map: ReadonlyMap<string, numb
 describe('shared maps', () => {
   const change = fc.tuple(fc.constantFrom(...KEYS), fc.option(fc.nat(2), { nil: undefined }));
 
-  it('say what maps of their own would, and never change', () => {
+  it('behave like ordinary maps and are immutable', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(2), change), { maxLength: 40 }), (steps) => {
         const maps = new SharedMaps<string, number>();
@@ -32,7 +32,7 @@ describe('shared maps', () => {
     );
   });
 
-  it('are the same object for all who go through the same changes', () => {
+  it('are the same object after the same updates', () => {
     const maps = new SharedMaps<string, number>();
     const changes: readonly Change[] = [
       ['a', 1],

@@ -53,7 +53,7 @@ const arbitrary: fc.Arbitrary<SnapshotRecord> = fc
     configuration: voters(...members),
   }));
 
-/** What decoding ends in: the record, or the code of the error; anything else is thrown. */
+/** The decoded record or the error code. Other errors are rethrown. */
 function outcome(bytes: Uint8Array): SnapshotRecord | string {
   try {
     return decodeSnapshotRecord(bytes);
@@ -71,7 +71,7 @@ function patched(at: number, ...bytes: number[]): Uint8Array {
 }
 
 describe('a snapshot record as bytes', () => {
-  it('comes back as it was', () => {
+  it('round-trips', () => {
     fc.assert(
       fc.property(arbitrary, (record) => {
         expect(decodeSnapshotRecord(encodeSnapshotRecord(record))).to.deep.equal(record);
@@ -80,7 +80,7 @@ describe('a snapshot record as bytes', () => {
     );
   });
 
-  it('does not hang on to the bytes, and may lie within others', () => {
+  it('is decoded from a view without retaining it', () => {
     const encoded = encodeSnapshotRecord(RECORD);
     const larger = new Uint8Array(encoded.length + 20).fill(0xaa);
     larger.set(encoded, 7);
@@ -94,21 +94,21 @@ describe('a snapshot record as bytes', () => {
     expect(decodeSnapshotRecord(Uint8Array.from(Buffer.from(GOLDEN, 'hex')))).to.deep.equal(RECORD);
   });
 
-  it('tells an empty tag from none', () => {
+  it('distinguishes an empty tag from none', () => {
     for (const tag of [undefined, new Uint8Array(0)])
       expect(decodeSnapshotRecord(encodeSnapshotRecord({ ...RECORD, tag })).tag).to.deep.equal(tag);
   });
 
-  it('rule 16: every cut is found', () => {
+  it('rule 16: every truncation is detected', () => {
     const encoded = encodeSnapshotRecord(RECORD);
     for (let length = 0; length < encoded.length; length++) {
-      // A configuration of no bytes has no format, which is none that is known.
+      // An empty configuration has no format byte, which counts as an unknown format.
       const expected = length === 52 + 3 ? 'UNKNOWN_ENTRY' : 'CORRUPTION';
       expect(outcome(encoded.subarray(0, length)), `${String(length)} bytes`).to.equal(expected);
     }
   });
 
-  it('never takes arbitrary bytes for anything but a record, and fails with nothing but its own errors', () => {
+  it('decodes arbitrary bytes to a valid record or a documented error', () => {
     const encoded = encodeSnapshotRecord(RECORD);
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(encoded.length - 1), fc.nat(255)), { maxLength: 4 }), (changes) => {
@@ -116,7 +116,7 @@ describe('a snapshot record as bytes', () => {
         for (const [at, value] of changes) bytes[at] = value;
         const found = outcome(bytes);
         if (typeof found === 'string') return;
-        // What is taken is well-formed: it can be said again.
+        // An accepted record round-trips.
         expect(decodeSnapshotRecord(encodeSnapshotRecord(found))).to.deep.equal(found);
         expect(found.configurationIndex).to.be.at.most(found.index);
       }),

@@ -23,14 +23,14 @@ describe('a handler of calls without promises', () => {
     };
   }
 
-  it('answers at once who knows of it, and others by a promise', async () => {
+  it('responds synchronously in callback form, and otherwise by a promise', async () => {
     expect(asker({ onCall })()).to.deep.equal([RESPONSE]);
     expect(await onCall(REQUEST, CONTEXT)).to.equal(RESPONSE);
     const refusing = callHandler((_request, _context, end) => end.reject(ERROR));
     expect(await refusing(REQUEST, CONTEXT).catch((error: unknown) => ({ error }))).to.deep.equal({ error: ERROR });
   });
 
-  it('is not asked past what somebody has put in its place, before or later', async () => {
+  it('does not bypass a replaced onCall, whenever it was replaced', async () => {
     let seen = 0;
     const traced = new Proxy(onCall, {
       apply: (target, self, args) => {
@@ -46,7 +46,7 @@ describe('a handler of calls without promises', () => {
     expect([seen, ends]).to.deep.equal([2, [[RESPONSE], [RESPONSE]]]);
   });
 
-  it('hears of the failure of any other handler, also of one that throws', async () => {
+  it('reports the rejection or throw of any other handler', async () => {
     const throwing = (): never => {
       throw ERROR;
     };

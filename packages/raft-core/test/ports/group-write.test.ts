@@ -33,7 +33,7 @@ type Part = Omit<GroupWrite, 'group'>;
 const after = (part: Part, before: StoredGroup | undefined = BEFORE): StoredGroup =>
   planGroupWrite(before, { group: GROUP, ...part });
 
-describe('what a storage makes of a write', () => {
+describe('planning a storage write', () => {
   const taken: readonly (readonly [string, Part, Partial<StoredGroup>])[] = [
     ['a higher term, with and without a vote', { hardState: { term: 6, votedFor: undefined } }, {}],
     ['the same vote again', { hardState: { term: 5, votedFor: A } }, {}],
@@ -54,7 +54,7 @@ describe('what a storage makes of a write', () => {
     ],
   ];
   for (const [title, part, expected] of taken) {
-    it(`takes ${title}`, () => {
+    it(`accepts ${title}`, () => {
       const { hardState = BEFORE.hardState, snapshot: record = snapshot } = part;
       expect(after(part)).to.deep.equal({ ...BEFORE, hardState, snapshot: record, ...expected });
     });
@@ -92,7 +92,7 @@ describe('what a storage makes of a write', () => {
     });
   }
 
-  it('a new group begins with its founding record', () => {
+  it('a new group begins with its initial record', () => {
     expect(() => planGroupWrite(undefined, { group: GROUP, entries: [batch(1, 1)] })).to.throw(InvalidArgumentError);
     const founding = foundingRecord(voters('a'));
     const hardState = { term: 0, votedFor: undefined };
@@ -105,7 +105,7 @@ describe('what a storage makes of a write', () => {
     });
   });
 
-  it('terms never fall along the log', () => {
+  it('terms never decrease along the log', () => {
     const write = { group: GROUP, entries: [batch(21, 2, 3), batch(23, 1, 5)] };
     checkTermOrder(3, write);
     expect(() => {

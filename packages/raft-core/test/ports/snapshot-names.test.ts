@@ -30,7 +30,7 @@ describe('the names of snapshots', () => {
     );
   });
 
-  it('a tag is read as what it was made from', () => {
+  it('a tag round-trips', () => {
     const id = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/);
     const hex = fc.stringMatching(/^[0-9a-f]{32}$/);
     const whole = fc.oneof(fc.maxSafeNat(), fc.constant(Number.MAX_SAFE_INTEGER), fc.constant(0));
@@ -45,7 +45,7 @@ describe('the names of snapshots', () => {
     );
   });
 
-  it('nothing else is taken for a tag', () => {
+  it('no other bytes parse as a tag', () => {
     const good = text(snapshotTag(OWNER, NAME));
     const [cluster = '', group = '', node = '', store = '', file = ''] = good.split('/');
     const bad = [
@@ -86,7 +86,7 @@ describe('the names of snapshots', () => {
     );
   });
 
-  it('refuses to name what is no id, index, term or nonce', () => {
+  it('rejects an invalid id, index, term or nonce', () => {
     const bad: readonly (readonly [object, object])[] = [
       [{ cluster: '..' }, {}],
       [{ group: '../main' }, {}],
@@ -106,7 +106,7 @@ describe('the names of snapshots', () => {
     expect(parseSnapshotFileName('12-3')).to.equal(undefined);
   });
 
-  it('owners are the same where all of their parts are', () => {
+  it('owners are equal if all their parts are', () => {
     expect(sameSnapshotOwner(OWNER, { ...OWNER })).to.equal(true);
     const others = [
       { cluster: clusterId('d'.repeat(32)) },

@@ -10,26 +10,26 @@ function entries(first: number, count: number, term = 1): Uint8Array {
   return EntryBatch.pack(first, term, 9, proposals).bytes.slice();
 }
 
-describe('stored entries, sound or not', () => {
-  /** What is wrong with each of them, by index. */
+describe('inspection of stored entries', () => {
+  /** The problem of each entry, in order. */
   function judge(first: number, bytes: Uint8Array, walk = new StoredEntries(first)): (string | undefined)[] {
     return cutEntries(bytes).map((piece, i) => walk.judge(first + i, piece).problem);
   }
 
-  it('tells what a sound one is', () => {
+  it('describes a valid entry', () => {
     const [entry] = cutEntries(entries(5, 1, 2)).map((piece) => new StoredEntries(5).judge(5, piece));
     expect(entry).to.deep.include({ index: 5, problem: undefined });
     expect(entry?.header).to.deep.equal({ term: 2, kind: EntryKind.Command, time: 9, session: 7, sequence: 5 });
   });
 
-  it('goes on behind a damaged one, whose term says nothing', () => {
+  it('continues after a damaged entry and ignores its term', () => {
     const bytes = entries(1, 3);
     const second = cutEntries(bytes)[1] ?? new Uint8Array(0);
     second[20] = 99;
     expect(judge(1, bytes)).to.deep.equal([undefined, 'entry 2 fails its checksum', undefined]);
   });
 
-  it('names terms that fall, entries under another index, and what is no entry', () => {
+  it('reports decreasing terms, wrong indexes and malformed entries', () => {
     const walk = new StoredEntries(1);
     expect(judge(1, entries(1, 1, 3), walk)).to.deep.equal([undefined]);
     expect(judge(2, entries(2, 1, 2), walk)).to.deep.equal(['it has term 2 after term 3']);
@@ -40,7 +40,7 @@ describe('stored entries, sound or not', () => {
     ]);
   });
 
-  it('names what is missing, once', () => {
+  it('reports a gap once', () => {
     const walk = new StoredEntries(3);
     expect(walk.missing(3)).to.deep.equal([]);
     expect(walk.missing(5).map(({ index, problem }) => [index, problem])).to.deep.equal([

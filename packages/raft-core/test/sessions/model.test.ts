@@ -26,7 +26,7 @@ const few: fc.Arbitrary<GroupSettings> = fc
   })
   .map(settings);
 
-/** What clients do, at random; they open sessions, pipeline, ask again in any order, go silent, and tell floors that are old or nonsense. */
+/** Random client actions: open sessions, pipeline, retry in any order, go silent, and send stale or invalid floors. */
 type Act =
   | { readonly act: 'after'; readonly time: number }
   | { readonly act: 'open' | 'noop' }
@@ -69,14 +69,14 @@ const acts: fc.Arbitrary<Act[]> = fc.array(
     { weight: 1, arbitrary: fc.record({ act: fc.constant('plain' as const) }) },
     { weight: 1, arbitrary: fc.record({ act: fc.constant('configure' as const), settings: few }) },
   ),
-  // Long ones: what is evicted has to come first.
+  // Sequences must be long to reach eviction.
   { maxLength: 120, size: 'max' },
 );
 
 function logOf(all: readonly Act[]): Step[] {
   const log = new LogMaker();
   const opened: { id: number; next: number }[] = [];
-  /** Mostly one of the newest, at times one that never was. */
+  /** Usually picks a recent session, and sometimes one that never existed. */
   const pick = (which: number): { id: number; next: number } =>
     opened[opened.length - 1 - which] ?? { id: 999 + which, next: 1 };
   for (const one of all) {
@@ -113,7 +113,7 @@ function logOf(all: readonly Act[]): Step[] {
 }
 
 describe('a session table', () => {
-  it('tells of every entry what the model tells, and knows the same in the end', () => {
+  it('matches a reference model in every result and in the final state', () => {
     fc.assert(
       fc.property(few, acts, (some, all) => {
         const steps = logOf(all);
@@ -126,7 +126,7 @@ describe('a session table', () => {
     );
   });
 
-  it('is the same on every replica, however the log is cut into batches and wherever a snapshot is taken or installed', () => {
+  it('is the same on every replica, regardless of batch boundaries and snapshots', () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(few, acts, sizes, fc.nat(100), (some, all, cut, where) => {
@@ -146,7 +146,7 @@ describe('a session table', () => {
         const current = before.reduce((now, step) => step.settings ?? now, some);
         const copy = restored(bytes, current);
         expect(bytesOf(copy)).to.deep.equal(bytes);
-        // The live one goes on, and what was frozen stays as it was.
+        // The live table continues, and the frozen view is unchanged.
         expect(replay(live, after, cut)).to.deep.equal(expected.slice(at));
         expect(replay(copy, after)).to.deep.equal(expected.slice(at));
         expect(bytesOf(live)).to.deep.equal(bytesOf(plain));

@@ -4,13 +4,13 @@ import { describe, it } from 'mocha';
 import { SequenceMap } from '../../src/sessions/sequence-map.js';
 
 describe('values by sequence numbers', () => {
-  it('go in the order in which they came, which need not be that of their numbers', () => {
+  it('are ordered by insertion, not by number', () => {
     const map = new SequenceMap([3, 1, 4, 2, 5].map((n) => [n, n] as const));
     expect([...map.keys()]).to.deep.equal([3, 1, 4, 2, 5]);
     expect(Array.from({ length: 6 }, () => map.takeOldest())).to.deep.equal([3, 1, 4, 2, 5, undefined]);
   });
 
-  it('are those of a Map, whatever is added and taken', () => {
+  it('match a Map under any additions and removals', () => {
     const step = fc.tuple(fc.constantFrom('add', 'add', 'add', 'oldest', 'upTo'), fc.nat(30));
     fc.assert(
       fc.property(fc.array(step, { maxLength: 120, size: 'max' }), (steps) => {

@@ -33,13 +33,13 @@ function table(): SessionTable {
 }
 
 describe('a session table as bytes', () => {
-  it('is nothing where there are no sessions', () => {
+  it('is empty if there are no sessions', () => {
     expect(bytesOf(new SessionTable(settings()))).to.have.length(0);
     expect([...decodeSessions([])]).to.deep.equal([]);
     expect([...decodeSessions([new Uint8Array(0), new Uint8Array(0)])]).to.deep.equal([]);
   });
 
-  it('is the same from whatever pieces', () => {
+  it('decodes the same in any chunking', () => {
     const bytes = bytesOf(table());
     const whole = [...decodeSessions([bytes])];
     expect(whole).to.have.lengthOf(2);
@@ -51,7 +51,7 @@ describe('a session table as bytes', () => {
     }
   });
 
-  it('that is cut short or goes on is damaged', () => {
+  it('is corrupt if truncated or followed by extra bytes', () => {
     const bytes = bytesOf(table());
     for (let length = 1; length < bytes.length; length++)
       expect(() => [...decodeSessions([bytes.subarray(0, length)])], String(length)).to.throw(CorruptionError);

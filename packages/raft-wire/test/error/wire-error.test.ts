@@ -66,7 +66,7 @@ describe('wire errors', () => {
       (value) => typeof value === 'function' && value.prototype instanceof RaftError,
     );
     const tested = new Set<unknown>(errors.map((error) => error.constructor));
-    // What it has beside a CorruptionError is for the node itself.
+    // Its fields beyond CorruptionError are local to the node.
     tested.add(core.DamagedDirectoryError);
     expect(classes.filter((c) => !tested.has(c))).to.deep.equal([]);
     expect(classes).to.have.length.above(15);
@@ -96,7 +96,7 @@ describe('wire errors', () => {
     expect(received.message).to.equal(error.message);
   });
 
-  it("carry an app's own class as an AppError, and refuse what could not travel where it is made", () => {
+  it("carry an app's subclass as an AppError, whose constructor rejects unserializable input", () => {
     class SessionGone extends core.AppError {
       constructor() {
         super('SESSION_GONE', 'gone', { details: new Uint8Array(core.MAX_APP_DETAILS) });
@@ -116,12 +116,12 @@ describe('wire errors', () => {
       expect(() => decodeError(encodeError({ ...wire, app }))).to.throw(ProtocolError);
   });
 
-  it('of an app that does not say more are AppErrors all the same', () => {
+  it('without app fields are still AppErrors', () => {
     const { app: _app, ...wire } = toWireError(new core.AppError('GONE', 'text'));
     expect(fromWireError(wire)).to.include({ code: 'APP_ERROR', appCode: 'UNSPECIFIED', message: 'text' });
   });
 
-  it('keep what they say of a call, even if it is not usual for their class', () => {
+  it('keep an outcome and retryable flag that are unusual for their class', () => {
     const wire = { ...toWireError(new core.OverloadedError('x')), outcome: 'unknown' as const, retryable: false };
     expect(fromWireError(wire)).to.include({ outcome: 'unknown', retryable: false });
   });
@@ -140,7 +140,7 @@ describe('wire errors', () => {
     }
   });
 
-  it('of anything else are INTERNAL and tell nothing', () => {
+  it('of any other error are INTERNAL and leak nothing', () => {
     const secret = 'password=hunter2';
     const foreign = [
       new Error(secret),
@@ -167,11 +167,11 @@ describe('wire errors', () => {
     expect(text).to.not.include('.js:');
   });
 
-  it('come back as they were', () => {
+  it('round-trip', () => {
     fc.assert(fc.property(wireError, (wire) => void expect(decodeError(encodeError(wire))).to.deep.equal(wire)));
   });
 
-  it('are cut where their texts are too long', () => {
+  it('truncate long strings', () => {
     const leader = { id: 'n'.repeat(2000), address: '\ud800' };
     const wire = decodeError(encodeError({ ...toWireError(errors[2]), message: '€'.repeat(4000), leader }));
     expect(wire.message).to.equal('€'.repeat(1365));

@@ -34,7 +34,7 @@ const header: fc.Arbitrary<FrameHeader> = fc
   })
   .map(({ kind, first, last, length, more }) => ({ ...kind, first, last, length, total: length + more }));
 
-/** A frame of one piece of 5 bytes, whole, with this change. */
+/** A frame with one complete 5-byte message, modified by `change`. */
 function frame(change: (view: DataView) => void = () => undefined): DataView {
   const view = new DataView(new ArrayBuffer(FRAME_HEADER_BYTES + 5));
   writeFrameHeader(view, 0, { type: 'peer', class: 'bulk', first: true, last: true, length: 5, total: 5 });
@@ -43,7 +43,7 @@ function frame(change: (view: DataView) => void = () => undefined): DataView {
 }
 
 describe('frame header', () => {
-  it('comes back as it was, wherever it stands', () => {
+  it('round-trips at any offset', () => {
     fc.assert(
       fc.property(header, fc.nat(20), (h, offset) => {
         const view = new DataView(new ArrayBuffer(offset + FRAME_HEADER_BYTES + h.length + 3));
@@ -84,7 +84,7 @@ describe('frame header', () => {
 });
 
 describe('frame limits', () => {
-  it('refuse what is no whole number in its range', () => {
+  it('reject non-integers and values out of range', () => {
     const bad = [
       { maxFrameBytes: 1023 },
       { maxFrameBytes: 2 ** 32 },

@@ -13,7 +13,7 @@ import {
   writeFrameHeader,
 } from '../../src/index.js';
 
-/** Bytes that tell where they come from. */
+/** Bytes that depend on their position and the seed. */
 const message = (size: number, seed = 1): Uint8Array => new Uint8Array(size).map((_, i) => (i * 7 + seed) & 0xff);
 const peer = (cls: FrameClass, bytes: Uint8Array): ReceivedMessage => ({ type: 'peer', class: cls, bytes });
 
@@ -33,7 +33,7 @@ function headersOf(frame: Uint8Array): FrameHeader[] {
   return headers;
 }
 
-/** A frame of pieces made by hand, each of so many bytes as its header says. */
+/** A hand-built frame whose pieces have the lengths in their headers. */
 function frameOf(...headers: Partial<FrameHeader>[]): Uint8Array {
   const full = headers.map((h): FrameHeader => {
     const length = h.length ?? 4;
@@ -50,7 +50,7 @@ function frameOf(...headers: Partial<FrameHeader>[]): Uint8Array {
 }
 
 describe('frames', function () {
-  it('carry whatever is offered, each class in its order, however it is cut and mixed', () => {
+  it('deliver all messages in order per class, however they are split and interleaved', () => {
     const step = fc.oneof(
       fc.record({
         offer: fc.constantFrom('control' as const, 'bulk' as const, 'background' as const),
@@ -118,7 +118,7 @@ describe('frames', function () {
     ]);
   });
 
-  it('of bulk without end leave background one frame in seventeen, and control waits for neither', () => {
+  it('give background one frame in seventeen under constant bulk, and never delay control', () => {
     const writer = new FrameWriter({ maxFrameBytes: 1024 });
     const whole = 1024 - FRAME_HEADER_BYTES;
     const next = (): FrameClass | undefined => headersOf(writer.nextFrame()!)[0]?.class;
@@ -158,7 +158,7 @@ describe('frames', function () {
     );
   });
 
-  it('are one for a turn of one batch', () => {
+  it('carry a single batch in one frame', () => {
     const writer = new FrameWriter();
     writer.offer('client', 'service', message(20_000));
     expect(drain(writer).map((frame) => frame.length)).to.deep.equal([20_000 + FRAME_HEADER_BYTES]);
@@ -181,7 +181,7 @@ describe('frames', function () {
     expect(lengths).to.deep.equal([[10], [1012], [88]]);
   });
 
-  it('of no message larger than the limit exist, and 40 MiB by default pass', () => {
+  it('enforce the message size limit, 40 MiB by default', () => {
     const large = new Uint8Array(40 * 1024 * 1024);
     large[large.length - 1] = 7;
     const writer = new FrameWriter();
@@ -202,7 +202,7 @@ describe('frames', function () {
 });
 
 describe('FrameWriter', () => {
-  it('refuses and counts what is over its bounds, for each class on its own', () => {
+  it('drops and counts messages over the limits of each class', () => {
     const writer = new FrameWriter({ maxQueuedMessages: 3, maxQueuedBytes: 100 });
     expect(writer.offer('peer', 'bulk', message(60))).to.equal(true);
     expect(writer.offer('peer', 'bulk', message(41), 5)).to.equal(false);
@@ -219,7 +219,7 @@ describe('FrameWriter', () => {
     expect([writer.pendingMessages(), writer.pendingMessages('control')]).to.deep.equal([7, 3]);
   });
 
-  it('takes one message over the bound in bytes where nothing waits', () => {
+  it('accepts one message over the byte limit if the queue is empty', () => {
     const writer = new FrameWriter({ maxQueuedBytes: 100 });
     expect(writer.offer('peer', 'bulk', message(5000))).to.equal(true);
     expect(writer.offer('peer', 'bulk', message(1))).to.equal(false);
@@ -227,7 +227,7 @@ describe('FrameWriter', () => {
     expect(writer.offer('peer', 'bulk', message(1))).to.equal(true);
   });
 
-  it('counts what is half sent by what is left of it', () => {
+  it('counts only the unsent bytes of a partly sent message', () => {
     const writer = new FrameWriter({ maxFrameBytes: 1024, maxQueuedBytes: 3000 });
     writer.offer('peer', 'bulk', message(2900));
     expect(writer.offer('peer', 'bulk', message(1000))).to.equal(false);
@@ -236,7 +236,7 @@ describe('FrameWriter', () => {
     expect(writer.offer('peer', 'bulk', message(1000))).to.equal(true);
   });
 
-  it('hands out nothing where nothing waits or there is no room to speak of', () => {
+  it('returns no frame if nothing is queued or the capacity is too small', () => {
     const writer = new FrameWriter();
     expect(writer.nextFrame()).to.equal(undefined);
     writer.offer('peer', 'bulk', message(10));
@@ -245,7 +245,7 @@ describe('FrameWriter', () => {
     expect(writer.nextFrame(1024)).to.have.length(10 + FRAME_HEADER_BYTES);
   });
 
-  it('refuses what cannot be sent', () => {
+  it('rejects invalid messages', () => {
     const writer = new FrameWriter();
     expect(() => writer.offer('peer', 'bulk', new Uint8Array())).to.throw(InvalidArgumentError, /empty/);
     expect(() => writer.offer('client', 'bulk', message(1))).to.throw(InvalidArgumentError, /client/);
@@ -255,7 +255,7 @@ describe('FrameWriter', () => {
     expect(writer.dropped).to.equal(0);
   });
 
-  it('gives frames that share nothing with what was offered', () => {
+  it('returns frames that share no memory with the messages', () => {
     const writer = new FrameWriter();
     const bytes = message(10);
     writer.offer('peer', 'bulk', bytes);
@@ -279,7 +279,7 @@ describe('FrameReader', () => {
   const middle: Partial<FrameHeader> = { first: false, last: false, length: 4, total: 10 };
   const end: Partial<FrameHeader> = { first: false, length: 2, total: 10 };
 
-  it('takes pieces in one frame or in many, and classes in between', () => {
+  it('reassembles pieces from one or many frames, with interleaved classes', () => {
     for (const frames of [[frameOf(start, middle, end)], [frameOf(start), frameOf(middle), frameOf(end)]]) {
       const reader = new FrameReader(['peer']);
       expect(frames.flatMap((frame) => reader.read(frame))).to.deep.equal([peer('bulk', new Uint8Array(10))]);
@@ -319,7 +319,7 @@ describe('FrameReader', () => {
     });
   }
 
-  it('takes only a small hello before it knows who is there, then only what was agreed', () => {
+  it('accepts only a small hello before the handshake, then only the agreed types', () => {
     const hello: Partial<FrameHeader> = { type: 'hello', class: 'control' };
     const reader = new FrameReader(['hello']);
     expect(reader.read(frameOf({ ...hello, length: 8192 }))).to.have.length(1);
@@ -332,7 +332,7 @@ describe('FrameReader', () => {
     );
   });
 
-  it('spends no more memory than has arrived, whatever is announced', () => {
+  it('allocates by the received size, not the announced size', () => {
     const reader = new FrameReader(['peer']);
     reader.read(frameOf({ last: false, length: 100, total: 40 * 1024 * 1024 }));
     reader.read(frameOf({ class: 'control', last: false, length: 50, total: 40 * 1024 * 1024 }));
@@ -347,7 +347,7 @@ describe('FrameReader', () => {
     expect(readers).to.have.length(200);
   });
 
-  it('gives a whole message as a view of its frame, a cut one as memory of its own', () => {
+  it('returns an unsplit message as a view of its frame, and a split one as a copy', () => {
     const whole = frameOf({});
     expect(new FrameReader(['peer']).read(whole)[0]?.bytes.buffer).to.equal(whole.buffer);
 
@@ -368,7 +368,7 @@ describe('FrameReader', () => {
     expect(Object.getPrototypeOf(received!.bytes)).to.equal(Uint8Array.prototype);
   });
 
-  it('takes anything for a message or a ProtocolError, and holds no more than was sent', () => {
+  it('turns any input into messages or a ProtocolError, and holds no more than was sent', () => {
     const headerBytes = fc.tuple(
       fc.constantFrom(1, 1, 1, 1, 0),
       fc.constantFrom(3, 3, 3, 1, 9),

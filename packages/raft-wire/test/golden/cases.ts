@@ -54,7 +54,7 @@ import {
   toWireError,
 } from '../../src/index.js';
 
-/** A value, and how it becomes bytes and comes back. */
+/** A value with its encoder and decoder. */
 export interface GoldenCase {
   readonly value: unknown;
   readonly bytes: Uint8Array;
@@ -143,7 +143,7 @@ const peerMessages: { readonly [name: string]: PeerMessage } = {
   'store-refused': { type: 'storeRefused', term: 9 },
 };
 
-/** What the answer to a heartbeat says of its sender. */
+/** Heartbeat responses that describe their sender. */
 const standingMessages: { readonly [name: string]: PeerMessage } = {
   'heartbeat-reply-loading': {
     type: 'heartbeatReply',
@@ -154,7 +154,7 @@ const standingMessages: { readonly [name: string]: PeerMessage } = {
   },
 };
 
-/** What lets groups rest. */
+/** Quiescence messages. */
 const restMessages: { readonly [name: string]: PeerMessage } = {
   'heartbeat-rest': { type: 'heartbeat', term: 7, commit: 16_384, round: 127, rest: 0 },
   'heartbeat-reply-rests': { type: 'heartbeatReply', term: 7, round: 127, electionTimeoutMin: 1_000, rests: 300 },
@@ -260,7 +260,7 @@ const status: NodeStatus = {
   durableIndex: 301,
   snapshotIndex: 0,
   clusterVersion: 1,
-  // Not sent, as by a node that knows none yet: the status has no such field then.
+  // Omitted on the wire, as by a node without a configuration.
   membership: { index: 0, committed: true, joint: false, members: [], catchingUp: [] },
   phi: 0.5,
   failure: 'the disk is gone',
@@ -293,7 +293,7 @@ const status: NodeStatus = {
       replication: undefined,
     },
   ],
-  // As a node says it that has nothing more to tell.
+  // As from a node that reports none of the optional fields.
   build: undefined,
   uptime: undefined,
   pending: undefined,
@@ -571,7 +571,7 @@ const grownConfiguration: Configuration = {
 
 const appFailed = toWireError(new AppFailedError(300, new Error('no such account')));
 
-/** A small control batch, and a bulk message cut into pieces of 1 KiB frames, as the frames of one link after another. */
+/** The concatenated frames of a small control batch and of a bulk message split into 1 KiB frames. */
 function frames(): { value: unknown; bytes: Uint8Array } {
   const writer = new FrameWriter({ maxFrameBytes: 1024 });
   const control = text('control');
@@ -604,7 +604,7 @@ function backgroundFrames(): { value: unknown; bytes: Uint8Array } {
   return { value, bytes };
 }
 
-/** The frames of a link do not end by themselves; a reader takes them together, since each piece has its length. */
+/** Concatenated frames can be read as one, because each piece has its length. */
 const readFrames = (bytes: Uint8Array): unknown => new FrameReader(['peer']).read(bytes);
 
 const of = <T>(

@@ -6,7 +6,7 @@ import { type GoldenCase } from './cases.js';
 /** Golden files lie beside the sources, not beside the compiled tests. */
 export const goldenFolder = path.join(fileURLToPath(new URL('../../../test/golden/', import.meta.url)));
 
-/** The versions of the formats that there are files of, such as `v1`. */
+/** The format versions that have golden files, such as `v1`. */
 export function versions(folder = goldenFolder): string[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
@@ -26,8 +26,8 @@ export function readGolden(version: string, name: string, folder = goldenFolder)
 }
 
 /**
- * Writes the files of a version that are not there yet, and returns their names. Files that are there are never written:
- * what has been released stays as it is.
+ * Writes the missing files of a version and returns their names. Never overwrites a file, because released formats
+ * must not change.
  */
 export function createGolden(
   version: string,

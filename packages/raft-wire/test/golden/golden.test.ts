@@ -28,7 +28,7 @@ describe('golden files', () => {
     });
   }
 
-  it('are created where they are missing, and never replaced', () => {
+  it('are created if missing, and never replaced', () => {
     const folder = mkdtempSync(path.join(os.tmpdir(), 'lol-golden-'));
     try {
       expect(createGolden('v2', cases, folder)).to.deep.equal(Object.keys(cases));

@@ -62,11 +62,11 @@ const helloBytes = (identityPart: Record<number, number[]>, ...rest: number[]): 
   ]);
 
 describe('hello', () => {
-  it('comes back as it was', () => {
+  it('round-trips', () => {
     fc.assert(fc.property(hello, (h) => void expect(decodeHello(encodeHello(h))).to.deep.equal(h)));
   });
 
-  it('with the largest of everything is within the limit of its frame', () => {
+  it('fits its size limit with all fields at their maximum', () => {
     const node = 'n'.repeat(63);
     const largest = {
       ...identity,
@@ -112,7 +112,7 @@ describe('hello', () => {
     for (const [what, part] of Object.entries(bad)) {
       it(what, () => expect(() => encodeHello(peerHello(part))).to.throw(InvalidArgumentError));
     }
-    it('a protocol version of a reply that is none', () => {
+    it('an invalid protocol version in a reply', () => {
       expect(() => encodeHelloReply({ type: 'client', protocol: -1 })).to.throw(InvalidArgumentError);
     });
   });
@@ -150,7 +150,7 @@ describe('hello', () => {
 });
 
 describe('reply to a hello', () => {
-  it('comes back as it was', () => {
+  it('round-trips', () => {
     fc.assert(fc.property(helloReply, (r) => void expect(decodeHelloReply(encodeHelloReply(r))).to.deep.equal(r)));
   });
 
@@ -159,7 +159,7 @@ describe('reply to a hello', () => {
     expect(decodeHelloReply(bytes)).to.deep.equal({ type: 'refused', reason: 'unspecified', message: 'because' });
   });
 
-  it('cuts a long message', () => {
+  it('truncates a long message', () => {
     const reply = decodeHelloReply(
       encodeHelloReply({ type: 'refused', reason: 'wrong_node', message: 'é'.repeat(2000) }),
     );
@@ -179,7 +179,7 @@ describe('reply to a hello', () => {
 });
 
 describe('chooseProtocol', () => {
-  it('takes the highest version that both speak', () => {
+  it('chooses the highest common version', () => {
     expect(chooseProtocol({ protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX + 7 })).to.equal(PROTOCOL_MAX);
     expect(chooseProtocol({ protocolMin: PROTOCOL_MAX, protocolMax: PROTOCOL_MAX })).to.equal(PROTOCOL_MAX);
     expect(chooseProtocol({ protocolMin: PROTOCOL_MAX + 1, protocolMax: PROTOCOL_MAX + 7 })).to.equal(undefined);

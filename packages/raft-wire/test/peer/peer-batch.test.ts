@@ -41,7 +41,7 @@ const batch = (bodyField: number, body: number[]): Uint8Array =>
 const HEARTBEAT = 8;
 
 describe('peer batches', function () {
-  it('come back as they were', () => {
+  it('round-trip', () => {
     fc.assert(
       fc.property(envelopes, (list) => {
         expect(plain(decodePeerBatch(encodePeerBatch(list)))).to.deep.equal(plain(list));
@@ -82,7 +82,7 @@ describe('peer batches', function () {
     });
   });
 
-  describe('decode takes', () => {
+  describe('decode accepts', () => {
     it('fields that it does not know, of every wire type', () => {
       const unknown = [
         ...number(100, 2n ** 64n - 1n),
@@ -162,7 +162,7 @@ describe('peer batches', function () {
       it(what, () => expect(() => decodePeerBatch(bytes)).to.throw(ProtocolError, message));
     }
 
-    it('groups nested without end', () => {
+    it('excessively nested groups', () => {
       expect(() => decodePeerBatch(new Uint8Array(1_000_000).fill(0x0b))).to.throw(ProtocolError, /depth/);
     });
 
@@ -198,7 +198,7 @@ describe('peer batches', function () {
       }
     });
 
-    it('rule 20: of an unknown version are told as such to the group that they are for, and the rest arrives', () => {
+    it('rule 20: of an unknown version are reported to their group, and the other messages arrive', () => {
       const unknown = EntryBatch.pack(5, 3, 0, [
         { kind: 77 as never, session: 0, sequence: 0, payload: new Uint8Array() },
       ]);
@@ -231,7 +231,7 @@ describe('peer batches', function () {
       expect(decodePeerBatch(encodePeerBatch([append(pack(5, 4, 1), 4, 4)]))).to.have.length(1);
     });
 
-    it('cannot go on above index 2^53 - 1', () => {
+    it('cannot extend above index 2^53 - 1', () => {
       const body = [...number(1, 1), ...number(2, 2n ** 53n - 1n), ...delimited(5, [...pack(1, 1, 1).bytes])];
       expect(() => decodePeerBatch(batch(6, body))).to.throw(ProtocolError, /2\^53/);
     });
@@ -263,7 +263,7 @@ describe('peer batches', function () {
       expect(entries.payload(5)).to.deep.equal(new Uint8Array(100).fill(100));
     });
 
-    it('each run in a batch of several is judged for itself', () => {
+    it('each run in a batch is copied or kept independently', () => {
       const list = [append(pack(5, 3, 10)), append(pack(7, 3, 5000))];
       const bytes = receive(encodePeerBatch(list), 0);
       const [small, large] = decodePeerBatch(bytes).map(({ message }) =>
@@ -273,7 +273,7 @@ describe('peer batches', function () {
       expect(large?.bytes.buffer).to.equal(bytes.buffer);
     });
 
-    it('what was received as a Buffer is plain bytes afterwards', () => {
+    it('a received Buffer yields plain Uint8Arrays', () => {
       for (const size of [10, 100_000]) {
         const entries = entriesOf(Buffer.from(encodePeerBatch([append(pack(5, 3, size))])));
         expect(Object.getPrototypeOf(entries.bytes)).to.equal(Uint8Array.prototype);

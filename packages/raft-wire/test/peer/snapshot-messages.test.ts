@@ -104,7 +104,7 @@ describe('messages of snapshots', () => {
     expect(decode(batch(OFFER, [...number(1, 8), ...delimited(2, [...bytes])]))).to.deep.equal([offer]);
   });
 
-  describe('are not sent where no receiver takes them:', () => {
+  describe('are not encoded if a decoder would reject them:', () => {
     const refused: Record<string, PeerMessage> = {
       'an offer with an empty tag': { ...offer, record: { ...record, tag: new Uint8Array() } },
       'an offer with a long tag': { ...offer, record: { ...record, tag: new Uint8Array(1025) } },
@@ -166,7 +166,7 @@ describe('messages of snapshots', () => {
       it(what, () => expect(() => decode(bytes)).to.throw(ProtocolError, message));
     }
 
-    it('a record that is cut, longer, or out of its range, as damaged', () => {
+    it('a truncated, overlong or out-of-range record, as corrupt', () => {
       const whole = bytesOf({});
       for (const bytes of [whole.slice(0, 20), whole.slice(0, -1), [...whole, 0x7d]])
         expect(() => decode(offering(bytes))).to.throw(CorruptionError);
@@ -180,7 +180,7 @@ describe('messages of snapshots', () => {
     });
   });
 
-  it('carry a damaged chunk to whoever asked for it, who can tell', () => {
+  it('deliver a damaged chunk to the requester, which can detect it', () => {
     const sound = chunk(new Uint8Array(100).fill(5));
     const bytes = encode(sound);
     const at = bytes.lastIndexOf(5);

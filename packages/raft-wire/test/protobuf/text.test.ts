@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { cutText } from '../../src/protobuf/text.js';
 
-/** Any character of Unicode. The unit 'binary' of fast-check means the same, and takes a second to make. */
+/** Any Unicode character. fast-check's equivalent unit 'binary' takes a second to build. */
 const character = fc
   .oneof(fc.nat(0xd7ff), fc.integer({ min: 0xe000, max: 0x10ffff }))
   .map((code) => String.fromCodePoint(code));
@@ -24,14 +24,14 @@ describe('cutText', () => {
     );
   });
 
-  it('cuts no deeper than it must', () => {
+  it('removes no more than necessary', () => {
     expect(cutText('aé€😀', 10)).to.equal('aé€😀');
     expect(cutText('aé€😀', 9)).to.equal('aé€');
     expect(cutText('aé€😀', 5)).to.equal('aé');
     expect(cutText('aé€😀', 0)).to.equal('');
   });
 
-  it('replaces half characters', () => {
+  it('replaces lone surrogates', () => {
     expect(cutText('a\ud83d', 10)).to.equal('a\ufffd');
   });
 });

@@ -43,7 +43,7 @@ const tuned = (...settings: Setting[]): ServerMessage => ({
 });
 const sent = (message: CallMessage): unknown => decodeClientFrame(encodeClientFrame([message]))[0];
 
-/** Requests of administrators, as a stranger may write them. */
+/** An admin request, as a third party might encode it. */
 const asked = (field: number, ...content: number[]): number[] =>
   delimited(1, [...number(1, 1), ...delimited(field, [...delimited(1, 'main'), ...content])]);
 const changing = (...content: number[]): number[] => asked(11, ...delimited(2, content));
@@ -82,14 +82,14 @@ describe('requests of administrators', () => {
     expect(sent(change(highest))).to.deep.equal(change(highest));
   });
 
-  it('tell the configuration of index 0 from none at all', () => {
+  it('distinguish configuration index 0 from an absent index', () => {
     for (const expected of [0, undefined]) {
       const message = call({ type: 'changeMembership', group, changes: [], expected, force: false });
       expect(sent(message)).to.deep.equal(message);
     }
   });
 
-  it('keep numbers of settings exactly, also those without end', () => {
+  it('preserve numeric settings exactly, including Infinity', () => {
     for (const value of [0, -1, 0.1, 2 ** 60, Number.MAX_VALUE, Infinity]) {
       expect(sent(tune(['a.b', value]))).to.deep.equal(tune(['a.b', value]));
     }
@@ -186,8 +186,8 @@ describe('requests of administrators', () => {
   });
 });
 
-describe('answers to administrators', () => {
-  it('are refused by encode where no client takes them', () => {
+describe('responses to administrators', () => {
+  it('are rejected by encode if a client would reject them', () => {
     const one: Setting = { name: 'a.b', value: 1, scope: 'node' };
     const bad: ServerMessage[] = [
       tuned(one, one),

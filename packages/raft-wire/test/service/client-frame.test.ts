@@ -29,7 +29,7 @@ const write = (size: number): CallMessage =>
   });
 
 describe('client frames', function () {
-  it('are read as protobuf says where a call has two requests: the last one counts', () => {
+  it('use the last request if a call has two, as protobuf specifies', () => {
     const status = delimited(7, delimited(1, 'main'));
     const snapshot = delimited(9, delimited(1, 'main'));
     const read = (...requests: readonly number[][]): string[] =>
@@ -41,7 +41,7 @@ describe('client frames', function () {
     expect(read(status, snapshot, status)).to.deep.equal(['status']);
   });
 
-  it('come back as they were, in their order', () => {
+  it('round-trip in order', () => {
     fc.assert(
       fc.property(clientMessages, (list) => {
         expect(plain(decodeClientFrame(encodeClientFrame(list)))).to.deep.equal(plain(list));
@@ -70,7 +70,7 @@ describe('client frames', function () {
       .that.does.not.include('secret');
   });
 
-  it('cut a tracestate that is too long, entry by entry: first those that are long, each time from the end', () => {
+  it('truncate a long tracestate by entries from the end, long entries first', () => {
     const sent = (tracestate: string): unknown => {
       const [message] = decodeClientFrame(encodeClientFrame([call({ traceparent: '00-1-2-01', tracestate })]));
       return message?.type === 'call' ? message.tracestate : undefined;
@@ -166,7 +166,7 @@ describe('client frames', function () {
       return first.request.payload;
     };
 
-    it('the payload of a write stays where it is', () => {
+    it('the payload of a write is not copied', () => {
       const frame = encodeClientFrame([write(100), write(200)]);
       expect(payloadOf(frame).buffer).to.equal(frame.buffer);
     });

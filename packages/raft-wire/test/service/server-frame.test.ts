@@ -51,7 +51,7 @@ const roundTrip = (message: ServerMessage): ServerMessage | undefined =>
   decodeServerFrame(encodeServerFrame([message]))[0];
 
 describe('server frames', function () {
-  it('come back as they were, in their order', () => {
+  it('round-trip in order', () => {
     fc.assert(
       fc.property(serverMessages, (list) => {
         expect(plain(decodeServerFrame(encodeServerFrame(list)))).to.deep.equal(plain(list));
@@ -60,7 +60,7 @@ describe('server frames', function () {
     );
   });
 
-  it('carry measurements without end', () => {
+  it('carry infinite measurements', () => {
     expect(roundTrip(reply({ phi: Infinity }))).to.deep.equal(reply({ phi: Infinity }));
   });
 
@@ -77,7 +77,7 @@ describe('server frames', function () {
     }
   });
 
-  it('cut texts that are too long or half instead of sending what is refused', () => {
+  it('truncate long strings and repair lone surrogates, so that the decoder accepts them', () => {
     const peers = [
       {
         id: 'n2' as NodeId,
@@ -95,7 +95,7 @@ describe('server frames', function () {
     expect(received.response.status.peers[0]?.address).to.equal('\ufffd');
   });
 
-  it('cannot be more than a decoder takes', () => {
+  it('cannot have more messages than a decoder accepts', () => {
     const list = Array.from(
       { length: MAX_SERVICE_MESSAGES + 1 },
       (_, i): ServerMessage => ({ type: 'end', id: i + 1, error: undefined }),
@@ -115,7 +115,7 @@ describe('server frames', function () {
   });
 
   describe('decode refuses', () => {
-    /** The status above, as a reply, with one field more, which replaces that of before. */
+    /** The status above as a reply, with an appended field that overrides the earlier one. */
     const changed = (...field: number[]): number[] => {
       const [first] = decodeStatusBytes();
       return delimited(1, [...number(1, 1), ...delimited(5, delimited(1, [...first, ...field]))]);
@@ -195,14 +195,14 @@ describe('server frames', function () {
     }
   });
 
-  it('cut the reason why no snapshot could be taken', () => {
+  it('truncate the snapshot failure message', () => {
     const snapshot = { size: 0, activity: 'idle' as const, received: 0, total: 0, failure: 'é'.repeat(5000) };
     expect(roundTrip(reply({ snapshot }))).to.deep.equal(
       reply({ snapshot: { ...snapshot, failure: 'é'.repeat(2048) } }),
     );
   });
 
-  it('give parts of snapshots that own their memory, and let the large ones be', () => {
+  it('copy small snapshot parts, but not large ones', () => {
     for (const [length, shared] of [
       [50, false],
       [60_000, true],

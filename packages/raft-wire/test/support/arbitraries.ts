@@ -86,7 +86,7 @@ const append: fc.Arbitrary<GroupMessage> = fc
   });
 
 const tag = fc.uint8Array({ minLength: 1, maxLength: 1024 });
-/** The longest chunk at it ends below 2^53. */
+/** Offsets at which even the longest chunk ends below 2^53. */
 const chunkOffset = uint53.map((offset) => Math.min(offset, Number.MAX_SAFE_INTEGER - MAX_CHUNK_BYTES));
 const snapshotRecord: fc.Arbitrary<TaggedRecord> = fc
   .record({
@@ -106,7 +106,7 @@ const snapshotRecord: fc.Arbitrary<TaggedRecord> = fc
     configuration: { voters: [{ id, address: 'ws://x' }], outgoing: [], learners: [], clusterVersion: 1 },
   }));
 
-/** Every type of message; the record makes the compiler ask for one that is missing. */
+/** Every message type. The compiler checks that none is missing. */
 const messages: { readonly [K in GroupMessage['type']]: fc.Arbitrary<GroupMessage> } = {
   preVoteRequest: fc.record(
     {
@@ -258,7 +258,7 @@ export const identity: fc.Arbitrary<LocalIdentity> = fc
   }));
 
 const memberAddress = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 60 });
-/** What older builds do not send. */
+/** Fields that older builds omit. */
 const addresses = fc.record(
   { address: memberAddress, dialledAddress: memberAddress, knowsCopies: fc.constant(true as const) },
   { requiredKeys: [] },
@@ -315,7 +315,7 @@ export const helloReply: fc.Arbitrary<HelloReply> = fc.oneof(
 
 const priority = fc.integer({ min: 0, max: MAX_PRIORITY });
 
-/** Every type of change; the record makes the compiler ask for one that is missing. */
+/** Every change type. The compiler checks that none is missing. */
 const changes: { readonly [K in MemberChange['type']]: fc.Arbitrary<MemberChange> } = {
   add: fc.record({
     type: fc.constant('add'),

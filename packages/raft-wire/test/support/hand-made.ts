@@ -1,4 +1,4 @@
-/** Protobuf written by hand, so that a test can say what no encoder of ours would. */
+/** Low-level protobuf builders, for input that our encoders would never produce. */
 
 /** The varint of any integer, also of one that no decoder of ours accepts. */
 export function varint(value: bigint | number): number[] {
