@@ -20,7 +20,7 @@ function listeners(host: RaftHost): number {
 }
 
 describe('the attachment of metrics', () => {
-  it('ends by dispose: no listener and no metric is left, and another one may begin', async () => {
+  it('removes all listeners and metrics on dispose, and can be repeated', async () => {
     await using cluster = await Cluster.start({ size: 1 });
     const { host } = await cluster.leader();
     const registry = new Registry();
@@ -41,7 +41,7 @@ describe('the attachment of metrics', () => {
     again.detach();
   });
 
-  it('leaves what others have registered, and registers nothing where a name is taken', async () => {
+  it('leaves other metrics alone, and registers nothing if a name is taken', async () => {
     await using cluster = await Cluster.start({ size: 1 });
     const { host } = await cluster.leader();
     const registry = new Registry();
@@ -63,7 +63,7 @@ describe('the attachment of metrics', () => {
     expect([...(await scrapeOf(registry)).alive]).to.deep.equal([]);
   });
 
-  it('joins registries, speaks OpenMetrics, has default labels, and resets what was counted', async () => {
+  it('supports merged registries, OpenMetrics, default labels and reset', async () => {
     await using cluster = await Cluster.start({ size: 1 });
     const { host } = await cluster.leader();
     const registry = new Registry();
@@ -90,11 +90,11 @@ describe('the attachment of metrics', () => {
     expect(text.endsWith('# EOF\n')).to.equal(true);
   });
 
-  it('has a group that begins later, and loses one that ends, with all it counted', async () => {
+  it('adds the series of a new group, and drops all series of a stopped one', async () => {
     await using cluster = await Cluster.start({ size: 1 });
     const { host } = await cluster.leader();
     const main = host.group('main');
-    // As a host would be that begins and ends groups while it runs.
+    // Simulates a host that starts and stops groups at run time.
     const groups = new Map([[main.id, main]]);
     const events = new Events<HostEvents>();
     const shown = { id: host.id, clusterId: host.clusterId, groups, events, diskFull: false, traffic: () => undefined };

@@ -5,7 +5,7 @@ import { METRICS } from '../src/index.js';
 import { BucketCounts } from '../src/bucket-counts.js';
 
 describe('counts in buckets', () => {
-  it('agree with counting by hand, bounds included', () => {
+  it('match a naive count, with inclusive bounds', () => {
     const metric = METRICS.diskWriteEntries;
     const value = fc.oneof(fc.constantFrom(...metric.buckets), fc.double({ min: -1, max: 5000, noNaN: true }));
     fc.assert(

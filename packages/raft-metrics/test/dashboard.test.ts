@@ -22,14 +22,14 @@ interface Dashboard {
   readonly templating: { readonly list: readonly { readonly name: string; readonly definition?: string }[] };
 }
 
-/** Told by other metrics, or of no use in a picture. */
+/** Metrics that are redundant or not useful in a chart. */
 const NOT_SHOWN = new Set<string>(['lol_raft_groups']);
 
 describe('the dashboard', () => {
   const dashboard = JSON.parse(file('grafana/lol.json')) as Dashboard;
   const targets = dashboard.panels.flatMap(({ title, targets = [] }) => targets.map((each) => ({ title, ...each })));
 
-  it('asks for metrics and labels that there are, in PromQL', () => {
+  it('uses valid PromQL with existing metrics and labels', () => {
     for (const { title, expr } of targets) expect(examine(expr).problems, `${title}: ${expr}`).to.deep.equal([]);
   });
 
@@ -38,7 +38,7 @@ describe('the dashboard', () => {
     expect(ALL_METRICS.map(({ name }) => name).filter((name) => !shown.has(name))).to.deep.equal([]);
   });
 
-  it('names in its legends only labels that the expression leaves', () => {
+  it('uses only labels in its legends that the expression keeps', () => {
     for (const { title, expr, legendFormat } of targets) {
       const by = [...expr.matchAll(/ by \(([^)]*)\)/g)].map(([, labels]) => (labels as string).split(', '));
       for (const [, label] of legendFormat.matchAll(/\{\{(\w+)\}\}/g))
@@ -46,7 +46,7 @@ describe('the dashboard', () => {
     }
   });
 
-  it('fills its variables from metrics and labels that there are', () => {
+  it('fills its variables from existing metrics and labels', () => {
     for (const { name, definition } of dashboard.templating.list) {
       if (definition === undefined) continue;
       const [, selector, label] = /^label_values\((.*), (\w+)\)$/.exec(definition) as unknown as [
@@ -61,7 +61,7 @@ describe('the dashboard', () => {
       expect(variables, name).to.include(name);
   });
 
-  it('has rows for what operators look at, and panels that lie beside each other', () => {
+  it('has the rows that operators need, and no overlapping panels', () => {
     expect(dashboard.panels.filter(({ type }) => type === 'row').map(({ title }) => title)).to.deep.equal([
       ...['Overview', 'Elections', 'Writes', 'Reads', 'Disk and app', 'Replication', 'Snapshots', 'Shards'],
     ]);
@@ -92,12 +92,12 @@ describe('the alerts', () => {
     (g) => g.rules,
   );
 
-  it('ask for metrics and labels that there are, in PromQL', () => {
+  it('use valid PromQL with existing metrics and labels', () => {
     expect(rules.length).to.be.above(10);
     for (const { alert, expr } of rules) expect(examine(expr).problems, alert).to.deep.equal([]);
   });
 
-  it('are where the page on a first cluster tells Prometheus to look', () => {
+  it('are at the path that the first-cluster guide configures for Prometheus', () => {
     const page = readFileSync(new URL('../../../../docs/first-cluster.md', import.meta.url), 'utf8');
     const [, yaml = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
     const { scrape_configs: scraped, rule_files: files } = parse(yaml) as {
@@ -112,7 +112,7 @@ describe('the alerts', () => {
     for (const target of targets) expect(page).to.include(`KVS_HTTP_LISTEN=${target}`);
   });
 
-  it('say what is wrong, and what it is about', () => {
+  it('describe the problem and its subject', () => {
     expect(new Set(rules.map(({ alert }) => alert)).size).to.equal(rules.length);
     for (const { alert, expr, labels, annotations, for: duration = '0s' } of rules) {
       expect(alert).to.match(/^LolRaft[A-Z][A-Za-z]+$/);
@@ -143,7 +143,7 @@ describe('the check of expressions', () => {
       expect(examine(expr).problems).to.deep.equal([problem]);
     });
 
-  it('finds what is not PromQL', () => {
+  it('detects invalid PromQL', () => {
     expect(examine('sum(lol_raft_term').problems.join()).to.contain('not PromQL');
   });
 });

@@ -20,7 +20,7 @@ describe('docs/metrics.md', () => {
     expect(tableOf(document)).to.equal(metricsTable());
   });
 
-  it('names no metric that is not there', () => {
+  it('names only existing metrics', () => {
     const names = new Set(ALL_METRICS.flatMap(({ name }) => [name, `${name}_count`, `${name}_sum`, `${name}_bucket`]));
     for (const [name] of document.matchAll(/lol_raft_[a-z_]+[a-z]/g)) expect(names, name).to.include(name);
   });

@@ -23,7 +23,7 @@ function packagesOf(entry: string): Set<string> {
 }
 
 describe('the entry points', () => {
-  // Each can be loaded where the other's library is not installed, and neither brings one along.
+  // Each exporter loads without the other's library, and neither imports its own at run time.
   for (const entry of ['index.ts', 'prometheus/index.ts', 'opentelemetry/index.ts'])
     it(`${entry} needs nothing at run time but raft-core`, () => {
       expect(readdirSync(SOURCES)).to.include(entry.split('/')[0]);

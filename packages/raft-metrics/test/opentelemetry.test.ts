@@ -15,7 +15,7 @@ import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { Cluster, payload } from './support/cluster.js';
 import { parseExposition, Scrape } from './support/exposition.js';
 
-/** A reader that reads when it is asked, as one that is pulled does. */
+/** A pull-based reader, which collects on demand. */
 class PullReader extends MetricReader {
   protected override async onForceFlush(): Promise<void> {}
   protected override async onShutdown(): Promise<void> {}
@@ -45,7 +45,7 @@ describe('metrics through a meter of OpenTelemetry', function () {
     for (const metric of ALL_METRICS) expect(nameOf(metric)).to.match(/^lol\.raft\.[a-z_]+[a-z]$/);
   });
 
-  it('say the same as those of prom-client, and an exporter to Prometheus gives them the same names', async () => {
+  it('match those of prom-client, and get the same names from a Prometheus exporter', async () => {
     await using cluster = await Cluster.start();
     const reader = new PullReader();
     const provider = new MeterProvider({ readers: [reader] });
@@ -71,7 +71,7 @@ describe('metrics through a meter of OpenTelemetry', function () {
     expect(valueOf(all, 'lol.raft.read_duration_seconds', { ...main, level: 'linearizable' })).to.include({ count: 3 });
     expect(valueOf(all, 'lol.raft.snapshot_take_duration_seconds', main)).to.include({ count: 1 });
 
-    // Both ways have the same names, types and texts, where there is anything to tell.
+    // Both exporters have the same names, types and help texts for all metrics with data.
     const { resourceMetrics } = await reader.collect();
     const before = valueOf(await metricsOf(reader), 'lol.raft.last_index', main);
     const exported = parseExposition(
@@ -89,13 +89,13 @@ describe('metrics through a meter of OpenTelemetry', function () {
     metrics.detach();
     await leader.group().write(payload);
     const after = await metricsOf(reader);
-    // A cumulative reader goes on to tell what it has seen last.
+    // A cumulative reader keeps reporting the last value.
     expect(valueOf(after, 'lol.raft.last_index', main), 'observed no longer').to.equal(before);
     expect(valueOf(after, 'lol.raft.write_duration_seconds', main), 'recorded no longer').to.include({ count: 12 });
     await provider.shutdown();
   });
 
-  it('tell hosts of one process apart by an attribute', async () => {
+  it('distinguish hosts of one process by an attribute', async () => {
     await using cluster = await Cluster.start();
     const reader = new PullReader();
     const provider = new MeterProvider({ readers: [reader] });

@@ -30,7 +30,7 @@ class Watched {
 
 const group = { group: 'main' };
 
-/** What the story of a cluster, below, does not bring about; each has a test of its own. */
+/** Metrics that the cluster scenario below does not trigger. Each has its own test. */
 const DIRECTED = new Set(
   [
     METRICS.applyLag,
@@ -84,7 +84,7 @@ const failureOf = (promise: Promise<unknown>): Promise<{ code: string }> =>
     (error: unknown) => error as { code: string },
   );
 
-/** Nothing is under way: every node has applied everything. */
+/** Waits until every node has applied everything. */
 async function rest(cluster: Cluster): Promise<void> {
   const last = (await cluster.leader()).group().status().lastIndex;
   await until('everything is applied', () =>
@@ -93,7 +93,7 @@ async function rest(cluster: Cluster): Promise<void> {
 }
 
 describe('metrics in a registry of prom-client', function () {
-  it('tell the story of a cluster: writes, reads, a leader change, snapshots', async () => {
+  it('track a cluster through writes, reads, a leader change and snapshots', async () => {
     await using cluster = await Cluster.start({ compaction: { trailingEntries: 0, keep: 1 } });
     const { leader, followers, all } = await watch(cluster);
     const [first, second] = followers as [Watched, Watched];
@@ -168,7 +168,7 @@ describe('metrics in a registry of prom-client', function () {
     );
     expect(led.find('lol_raft_leader_suspicion'), 'leaders suspect nobody').to.equal(undefined);
 
-    // Leadership goes to the first follower: everybody comes to know one more leader.
+    // Transfer leadership to the first follower. Every node counts one more leader.
     const before = await Promise.all(all.map(look));
     await leader.node.group().transferLeadership(first.node.host.id);
     await rest(cluster);
@@ -181,7 +181,7 @@ describe('metrics in a registry of prom-client', function () {
       expect(rise('lol_raft_term', scrape)).to.equal(1);
     }
 
-    // The second is cut off, and comes back when what it lacks is compacted.
+    // The second follower is cut off until the entries it lacks are compacted.
     const others = cluster.addresses.filter((address) => address !== second.node.host.address);
     cluster.network.cut([second.node.host.address], others);
     await writes(first.node, 20);
@@ -233,7 +233,7 @@ describe('metrics in a registry of prom-client', function () {
     expect(await values()).to.deep.equal([1, 1]);
   });
 
-  it('show what waits, what lags and what is in flight', async () => {
+  it('show pending calls, lag and messages in flight', async () => {
     const app = new CountingApp();
     let go = (): void => undefined;
     let isSlow = false;
@@ -267,7 +267,7 @@ describe('metrics in a registry of prom-client', function () {
       expect(done.value(`lol_raft_${name}`, group), name).to.equal(0);
   });
 
-  it('show a follower whose disk hangs, and a change of membership on its way', async () => {
+  it('show a follower whose disk hangs, and a membership change in progress', async () => {
     await using cluster = await Cluster.start();
     const { leader, followers } = await watch(cluster);
     const [slow, other] = followers as [Watched, Watched];
@@ -371,7 +371,7 @@ describe('metrics in a registry of prom-client', function () {
       expect(scrape.value('lol_raft_writes_failed_total', { code, outcome: 'unknown' }), code).to.equal(1);
   });
 
-  it('count what peers and snapshots do wrong', async () => {
+  it('count peer faults and snapshot failures', async () => {
     await using cluster = await Cluster.start();
     const { leader, followers } = await watch(cluster);
     const { events } = leader.node.host;
@@ -386,7 +386,7 @@ describe('metrics in a registry of prom-client', function () {
     expect(scrape.value('lol_raft_snapshots_failed_total', { ...group, operation: 'fetch' })).to.equal(1);
     expect(scrape.value('lol_raft_snapshots_failed_total', { ...group, operation: 'take' })).to.equal(0);
 
-    // Whoever is no member leaves no series behind, however many there were.
+    // Non-members leave no series behind, however many there were.
     for (let i = 0; i < 50; i++) events.emit('messagesDropped', { peer: nodeId(`x${i}`), messages: 1 });
     events.emit('messagesDropped', { peer, messages: 7 });
     const series = (await look(leader)).families.get('lol_raft_peer_dropped_messages_total')?.series;
@@ -394,7 +394,7 @@ describe('metrics in a registry of prom-client', function () {
     expect((await look(leader)).value('lol_raft_peer_dropped_messages_total', { peer })).to.be.at.least(7);
   });
 
-  it('begin and end with groups that come and go while the host runs', async () => {
+  it('follow groups that are started and stopped at run time', async () => {
     await using cluster = await Cluster.start({ size: 1 });
     const { leader } = await watch(cluster);
     const { host } = leader.node;
@@ -409,7 +409,7 @@ describe('metrics in a registry of prom-client', function () {
     expect(text).to.include('group="main"');
   });
 
-  it('cover every metric, this suite over', function () {
+  it('are all covered by this suite', function () {
     if (this.test?.parent?.tests.some(({ state }) => state !== 'passed' && state !== undefined) === true) this.skip();
     const missing = ALL_METRICS.map(({ name }) => name).filter((name) => !alive.has(name));
     // Bytes and messages on the wire: see the test over WebSockets.

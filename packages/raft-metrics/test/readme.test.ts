@@ -12,7 +12,7 @@ const README = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
 const PROGRAM = fileURLToPath(new URL('./readme-metrics.mjs', import.meta.url));
 
 describe('the example of the README', function () {
-  it('runs as it stands, prints what it says, and ends by itself', async () => {
+  it('runs unchanged, prints the documented output, and exits', async () => {
     const source = /```ts\n(\/\/ metrics\.ts\n[\s\S]*?)```/.exec(README)?.[1] ?? '';
     const promised = /prints `([^`]+)`/.exec(README)?.[1];
     const { outputText, diagnostics } = ts.transpileModule(source, {
@@ -32,7 +32,7 @@ describe('the example of the README', function () {
     }
   });
 
-  it('names the entry points, options and files that there are', () => {
+  it('names only existing entry points, options and files', () => {
     const { exports } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
       exports: Record<string, unknown>;
     };

@@ -26,7 +26,7 @@ const HISTOGRAM = {
 const CATALOGUE: readonly MetricDescription[] = [COUNTER, GAUGE, HISTOGRAM];
 
 const whole = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
-// -0 has no text of its own in a sum, and is 0 on the way.
+// A sum of -0 is decoded as 0.
 const any = fc.double().map((value) => (value === 0 ? 0 : value));
 const text = fc.string({ unit: character, maxLength: 20 });
 const families: fc.Arbitrary<MetricFamily[]> = fc
@@ -42,7 +42,7 @@ const families: fc.Arbitrary<MetricFamily[]> = fc
   ]);
 
 describe('the codec of samples', () => {
-  it('gives what was told, in the first sample and in those after it', () => {
+  it('round-trips the first sample and later ones', () => {
     fc.assert(
       fc.property(families, families, whole, (first, second, elapsed) => {
         const decoder = new SampleDecoder();
@@ -59,7 +59,7 @@ describe('the codec of samples', () => {
     );
   });
 
-  it('refuses counts that are none, instead of telling others', () => {
+  it('refuses invalid counts instead of encoding wrong ones', () => {
     const tell = (value: number): void => {
       const series = [{ labels: { a: '', b: '' }, value }];
       encodeSample({
@@ -82,7 +82,7 @@ describe('the codec of samples', () => {
     }
   });
 
-  it('refuses samples that do not fit their catalogue, and bytes that are none', () => {
+  it('refuses samples that do not match their catalogue, and invalid bytes', () => {
     const catalogue = [
       { name: 'c_total', type: proto.Type.COUNTER, labels: ['a'] },
       { name: 'h', type: proto.Type.HISTOGRAM, bounds: [1] },
@@ -104,7 +104,7 @@ describe('the codec of samples', () => {
       );
     for (const bytes of [Uint8Array.of(0xff), Uint8Array.of(10, 9, 1)])
       expect(() => new SampleDecoder().decode(bytes)).to.throw(ProtocolError);
-    // A later sample says nothing without the first one.
+    // A later sample cannot be decoded without the first.
     const later = encodeSample({
       node: 'n1',
       elapsed: 0,
@@ -117,7 +117,7 @@ describe('the codec of samples', () => {
     expect(() => new SampleDecoder().decode(large)).to.throw(ProtocolError);
   });
 
-  it('passes over a metric of a type that this build does not know, and fields that it does not know', () => {
+  it('skips unknown metric types and unknown fields', () => {
     const catalogue = [
       { name: 'new', type: 9 as never },
       { name: 'c_total', type: proto.Type.COUNTER },
@@ -132,14 +132,14 @@ describe('the codec of samples', () => {
     expect(sample.families.map(({ metric }) => metric.name)).to.deep.equal(['c_total']);
   });
 
-  it('does not become much of little: a message of empty fields is refused', () => {
+  it('refuses a message of empty fields, which would amplify memory use', () => {
     const empty = new Uint8Array(2_000_004);
     for (let at = 0; at < empty.length; at += 2) empty[at] = 0x22;
     expect(() => new SampleDecoder().decode(empty)).to.throw(ProtocolError, 'fields');
   });
 });
 
-/** Numbers that JSON does not know, and orders of keys that do not matter. */
+/** A JSON replacer that preserves non-JSON numbers and normalizes the order of keys. */
 function spell(_key: string, value: unknown): unknown {
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value);
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;

@@ -22,7 +22,7 @@ import { MAX_SERIES, MetricsService, type MetricsServiceOptions } from '../src/s
 import { Cluster, CountingApp, payload } from './support/cluster.js';
 import { type Family, parseExposition } from './support/exposition.js';
 
-/** An app's own metrics; says how often it was asked. */
+/** An app's own metrics. Counts how often they are read. */
 class Own implements MetricSource {
   reads = 0;
   rows = 1;
@@ -101,7 +101,7 @@ describe('the service of metrics', () => {
     );
   }
 
-  /** As Prometheus shows the same. */
+  /** The sample in the form of a Prometheus scrape. */
   function exposed({ families }: MetricsSample): Map<string, Family['series']> {
     const all = new Map<string, Family['series']>();
     for (const { type, metric, series } of families) {
@@ -134,7 +134,7 @@ describe('the service of metrics', () => {
     return all;
   }
 
-  it('tells what Prometheus is told: every metric with its series and values, from the same counts', async () => {
+  it('returns the same metrics, series and values as the Prometheus exporter', async () => {
     using metrics = new CountedMetrics(host);
     const registry = new Registry();
     using _page = PrometheusMetrics.attach(metrics, { registry });
@@ -151,7 +151,7 @@ describe('the service of metrics', () => {
     expect([...page.keys()]).to.deep.equal(ALL_METRICS.map(({ name }) => name));
   });
 
-  it('leaves the counts to who gave them, and ends its own', async () => {
+  it('disposes of its own metrics, but not of shared ones', async () => {
     const metrics = new CountedMetrics(host);
     const given = serve({ metrics });
     const kept = serve();
@@ -168,7 +168,7 @@ describe('the service of metrics', () => {
     expect(await proposals(given)).to.include({ value: 1 });
   });
 
-  it('tells of the app too, behind the host, and of nothing twice', async () => {
+  it('lists the metrics of the app after those of the host, and refuses duplicates', async () => {
     const { catalogue, families } = await read(serve());
     expect(catalogue.map(({ name }) => name)).to.deep.equal([
       ...ALL_METRICS.map(({ name }) => name),
@@ -186,7 +186,7 @@ describe('the service of metrics', () => {
   const groupsOf = ({ families }: MetricsSample): Set<string | undefined> =>
     new Set(families.flatMap(({ series }) => series.map(({ labels }) => labels['group'])));
 
-  it('tells what was asked for, in the catalogue and in the series', async () => {
+  it('filters both the catalogue and the series', async () => {
     const service = serve();
     await host.group('main').write(payload);
     const disk = ALL_METRICS.map(({ name }) => name).filter((name) => name.startsWith('lol_raft_disk_'));
@@ -200,7 +200,7 @@ describe('the service of metrics', () => {
     expect((await read(service, { prefixes: ['nothing'] })).families).to.deep.equal([]);
   });
 
-  it('refuses what nobody can mean, in either method', async () => {
+  it('refuses invalid requests in both methods', async () => {
     const service = serve();
     const filters: [proto.Filter.$Properties, new (...args: never[]) => Error][] = [
       [{ prefixes: [''] }, InvalidArgumentError],
@@ -221,14 +221,14 @@ describe('the service of metrics', () => {
     const method = methodOf(service, 'Read') as UnaryMethod;
     for (const bytes of [Uint8Array.of(0xff), Uint8Array.of(0x0a, 5, 1)])
       expect(await failure(method.handle(bytes, new Caller()))).to.be.instanceOf(InvalidArgumentError);
-    // An interval that does not fit 32 bits is not cut to one that does.
+    // An interval that exceeds 32 bits is not truncated.
     const large = Uint8Array.of(0x08, 0xe8, 0x87, 0x80, 0x80, 0x10);
     const stream = (methodOf(service, 'Watch') as StreamMethod).handle(large, new Caller());
     expect(await failure(stream[Symbol.asyncIterator]().next())).to.be.instanceOf(InvalidArgumentError);
     expect([own.reads, service.watchers]).to.deep.equal([0, 0]);
   });
 
-  it('refuses a sample that is too large, until less is asked for', async () => {
+  it('refuses an oversized sample until the filter is narrowed', async () => {
     const service = serve();
     own.rows = MAX_SERIES;
     expect(await failure(read(service))).to.be.instanceOf(InvalidArgumentError);
@@ -268,14 +268,14 @@ describe('the service of metrics', () => {
       expect(catalogues).to.deep.equal([1, 0, 0]);
     });
 
-    it('makes nothing ahead: a slow reader gets one new sample for all that it has missed, and costs nothing meanwhile', async () => {
+    it('samples on demand: a slow reader gets one fresh sample, and costs nothing meanwhile', async () => {
       const stream = watch(serve(), { interval: 100, filter });
       const decoder = new SampleDecoder();
       const take = async () => decoder.decode(((await stream.next()) as { value: Uint8Array }).value);
       await take();
       await clock.advance(10_050);
       expect([own.reads, clock.pendingTimers]).to.deep.equal([1, 0]);
-      // At once, and of now.
+      // The sample is immediate and current.
       expect(await take()).to.include({ elapsed: 10_050 });
       expect(own.reads).to.equal(2);
       // No burst to catch up with: the next one is an interval later.
@@ -286,7 +286,7 @@ describe('the service of metrics', () => {
       expect(await next).to.include({ elapsed: 10_150 });
     });
 
-    it('takes a second where nothing is said', async () => {
+    it('has a default interval of one second', async () => {
       const stream = watch(serve(), { filter });
       await stream.next();
       const next = stream.next();
@@ -296,7 +296,7 @@ describe('the service of metrics', () => {
       await next;
     });
 
-    it('ends without a trace where its caller goes, while it waits and while it does not', async () => {
+    it('cleans up if its caller leaves, whether or not it is waiting', async () => {
       const service = serve();
       const caller = new Caller();
       const stream = watch(service, { filter }, caller);
@@ -316,7 +316,7 @@ describe('the service of metrics', () => {
       expect(await watch(service, { filter }, never).next()).to.have.property('done', true);
     });
 
-    it('says so where the node closes', async () => {
+    it('fails with an error if the node closes', async () => {
       const service = serve();
       const caller = new Caller();
       const stream = watch(service, { filter }, caller);
@@ -327,7 +327,7 @@ describe('the service of metrics', () => {
       expect([service.watchers, clock.pendingTimers]).to.deep.equal([0, 0]);
     });
 
-    it('is one of so many, and a place that is given back is taken', async () => {
+    it('counts towards maxWatchers, and frees its slot when it ends', async () => {
       const service = serve({ maxWatchers: 2 });
       const [one, two] = [watch(service, { filter }), watch(service, { filter })];
       await one.next();
@@ -335,7 +335,7 @@ describe('the service of metrics', () => {
       const late = await failure(watch(service, { filter }).next());
       expect(late).to.be.instanceOf(OverloadedError);
       expect(late).to.include({ outcome: 'not_applied', retryable: true });
-      // Who reads once is in nobody's way.
+      // A single read does not count towards the limit.
       await read(service, filter);
       await one.return?.();
       await watch(service, { filter }).next();

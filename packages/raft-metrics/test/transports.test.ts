@@ -63,7 +63,7 @@ interface Site extends AsyncDisposable {
   client(token?: string): RaftClient;
 }
 
-/** One node that leads itself, with the service mounted. */
+/** Starts a single-node cluster with the service mounted. */
 async function start(kind: Kind, access?: AccessPolicy): Promise<Site> {
   const [port = 0] = await freePorts(1);
   const { address, transport, client } = kind.end(port, access);
@@ -130,7 +130,7 @@ describe('metrics over any transport', function () {
       expect(valueOf(sample, 'lol_raft_proposals_total')).to.deep.equal([{ labels: { group: 'main' }, value: 3 }]);
       const [counts = []] = valueOf(sample, 'lol_raft_write_duration_seconds') as number[][];
       expect(counts.reduce((a, b) => a + b, 0)).to.equal(3);
-      // Everything, as a node has it by itself.
+      // All built-in metrics of a node.
       const all = await readMetrics(client, { node: address });
       expect(all.families.length).to.be.above(25);
       expect(all.catalogue.length).to.be.above(all.families.length);
@@ -165,7 +165,7 @@ describe('metrics over any transport', function () {
     });
 
   for (const kind of KINDS.filter(({ name }) => name !== 'memory'))
-    it(`${kind.name}: are for callers who may read`, async () => {
+    it(`${kind.name}: require the read role`, async () => {
       const reader = createToken('reader', 'read', Date.now() + 60_000);
       const access = { tokens: [reader.record], certificates: [], anonymous: undefined };
       await using site = await start(kind, access);
@@ -179,7 +179,7 @@ describe('metrics over any transport', function () {
       expect(((await watchMetrics(somebody, { node }).next()).value as MetricsSample).node).to.equal('n1');
     });
 
-  it('gRPC: a stranger finds the service by reflection, and watches it with nothing of ours but the .proto', async () => {
+  it('gRPC: a third-party client finds the service by reflection, and watches it using only the .proto', async () => {
     const kind = KINDS.find(({ name }) => name === 'gRPC');
     if (kind === undefined) throw new Error('there is no gRPC');
     await using site = await start(kind);

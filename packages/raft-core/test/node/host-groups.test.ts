@@ -19,7 +19,7 @@ const joining = (app = new ListApp()): NewGroupOptions => ({ initial: 'existing'
 
 /** Hosts, each with a group `main` that all of them share. */
 class Hosts extends SnapshotCluster {
-  /** Waits for a call while time passes; the error is its result where it fails. */
+  /** Advances time until the call settles. Returns the error if it fails. */
   async end<T>(call: Promise<T>, step = 50): Promise<T | { readonly code: string }> {
     const watched = watch(call);
     await this.clock.settle();
@@ -62,7 +62,7 @@ class Hosts extends SnapshotCluster {
     for (const id of ids) {
       for (;;) {
         const read = await this.end(this.host(id).group(X).read(new Uint8Array(0)));
-        // After a start, somebody has to be elected first.
+        // After a start, a leader must be elected first.
         if ('code' in read && read.code === 'NOT_LEADER') await this.clock.advance(100);
         else {
           answers.push('value' in read ? Buffer.from(read.value).toString().replace(/\d+:/g, '') : read.code);
@@ -96,8 +96,8 @@ const states = (cluster: Hosts, id: string): Record<string, string> =>
       .map((group) => [group.id, group.state]),
   );
 
-describe('groups that come and go on a host', () => {
-  it('are founded on some of the hosts, and the others have no part in them', async () => {
+describe('groups that are managed at run time', () => {
+  it('can be bootstrapped on a subset of the hosts', async () => {
     const cluster = await hosts('abcd');
     const missing = cluster.missing('a');
     await cluster.create('bcd');
@@ -109,7 +109,7 @@ describe('groups that come and go on a host', () => {
     await cluster.close();
   });
 
-  it('are joined by a host that a member adds; until it has the group, it hears that it lacks one', async () => {
+  it('are joined by an added host, which gets groupMissing until it has the group', async () => {
     const cluster = await hosts('ab');
     await cluster.create('a');
     await cluster.say('a', 'early');
@@ -127,7 +127,7 @@ describe('groups that come and go on a host', () => {
     await cluster.close();
   });
 
-  it('that are stopped keep their data, and go on from it; the others go on without them', async () => {
+  it('keep their data when stopped and resume from it, while the other members continue', async () => {
     const cluster = await hosts('abc');
     await cluster.create('abc');
     await cluster.say('abc', 'one');
@@ -152,7 +152,7 @@ describe('groups that come and go on a host', () => {
     await cluster.close();
   });
 
-  it('start again with their host, as the program says; a failed one starts with a new app', async () => {
+  it('restart with their host as configured, and a failed one restarts with a new app', async () => {
     const cluster = await hosts('a');
     const app = new ListApp();
     await cluster.end(cluster.host('a').createGroup(X, founding('a', app)));
@@ -187,7 +187,7 @@ describe('groups that come and go on a host', () => {
     await cluster.create('abc');
     await cluster.say('abc', 'secret');
     for (const id of 'abc') await cluster.end(cluster.host(id).group(X).takeSnapshot());
-    // One is away while the group is removed: it has everything still, and asks the others for votes for ever.
+    // One replica is stopped during the removal. It keeps its data, and requests votes forever.
     await cluster.end(cluster.host('c').stopGroup(X));
     const missing = cluster.missing('a');
     for (const id of 'ab') {
@@ -262,7 +262,7 @@ describe('groups that come and go on a host', () => {
 
       await cluster.stop('a');
       const asked: string[] = [];
-      // What keeps the rest from going is still there at first.
+      // At first, the fault that blocks the removal is still present.
       await cluster.start('a', { storedGroups: (group) => void asked.push(group) });
       await cluster.clock.advance(100);
       expect(states(cluster, 'a')).to.deep.equal({ main: 'running', x: 'removing' });
@@ -276,7 +276,7 @@ describe('groups that come and go on a host', () => {
       await cluster.close();
     });
 
-  it('rule 21: are not founded once more by hosts that have lost them, while one that has them answers', async () => {
+  it('rule 21: are not bootstrapped again by hosts that lost them, while a host that has them responds', async () => {
     const cluster = await hosts('abc');
     await cluster.create('abc');
     await cluster.say('abc', 'precious');
@@ -284,7 +284,7 @@ describe('groups that come and go on a host', () => {
     for (const id of 'bc') {
       await cluster.stop(id);
       const node = cluster.node(id);
-      // An empty directory in the place of the old one.
+      // Replace the data directory with an empty one.
       Object.assign(node, { storage: new TestStorage(storeId(id.repeat(32))) });
       await cluster.start(id);
       cluster.host(id).events.on('latecomer', ({ group, peer }) => late.push(`${group} on ${id}, says ${peer}`));
@@ -292,7 +292,7 @@ describe('groups that come and go on a host', () => {
     }
     await cluster.create('bc', 'abc');
     await cluster.clock.advance(20_000);
-    // Whether by word of a member, or of the leader that knows their former directories.
+    // Either a member stops them, or the leader, which knows their former directories.
     for (const id of 'bc')
       expect(
         late.some((said) => said.startsWith(`x on ${id}`)),
@@ -303,7 +303,7 @@ describe('groups that come and go on a host', () => {
     await cluster.close();
   });
 
-  it('may be asked for at the same time, and by calls that are given up: each has its turn', async () => {
+  it('serialize concurrent operations, including aborted ones', async () => {
     const cluster = await hosts('a');
     const host = cluster.host('a');
     const signal = AbortSignal.abort(new Error('enough'));
@@ -327,7 +327,7 @@ describe('groups that come and go on a host', () => {
     expect(await host.createGroup('z', founding('a')).catch((error: unknown) => error)).to.include({ code: 'CLOSED' });
   });
 
-  it('end with their host in the middle of whatever is done to them', async () => {
+  it('stop with their host during any operation', async () => {
     for (const act of [
       (cluster: Hosts): Promise<unknown> => cluster.host('a').createGroup('y', founding('a')),
       (cluster: Hosts) => cluster.host('a').stopGroup(X),
@@ -349,7 +349,7 @@ describe('groups that come and go on a host', () => {
       }
   });
 
-  it('are started with an app that is free: one that is still at work would mix two states', async () => {
+  it('refuse to start with an app that is still busy, which would mix two states', async () => {
     const cluster = await hosts('a');
     const app = new ListApp();
     await cluster.end(cluster.host('a').createGroup(X, founding('a', app)));
@@ -367,7 +367,7 @@ describe('groups that come and go on a host', () => {
     await cluster.close();
   });
 
-  it('are not stopped before the disk is done with them', async () => {
+  it('finish stopping only after their disk I/O has ended', async () => {
     const cluster = await hosts('a');
     await cluster.end(cluster.host('a').createGroup(X, founding('a')));
     await cluster.say('a', 'one');
@@ -395,7 +395,7 @@ describe('groups that come and go on a host', () => {
     await cluster.close();
   });
 
-  it('end the watches of their status, at once', async () => {
+  it('end their status watches as soon as they stop', async () => {
     const cluster = await hosts('a');
     await cluster.end(cluster.host('a').createGroup(X, founding('a')));
     const context = {
@@ -412,7 +412,7 @@ describe('groups that come and go on a host', () => {
     await cluster.close();
   });
 
-  it('end at the end of their scope', async () => {
+  it('stop when they are disposed', async () => {
     const cluster = await hosts('a');
     const group = (await cluster.end(cluster.host('a').createGroup(X, founding('a')))) as RaftGroup;
     await cluster.end(group[Symbol.asyncDispose]());

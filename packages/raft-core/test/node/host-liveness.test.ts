@@ -12,11 +12,11 @@ const ASK: GroupMessage = { type: 'heartbeat', term: 1, commit: 1, round: 1, res
 
 let now = 0;
 
-/** A host with its groups; what it says goes to the other one when the test lets it. */
+/** A host with its groups. The test decides when its messages are delivered. */
 class Host {
   readonly identity: PeerIdentity;
   readonly beats: HostBeat[] = [];
-  /** What its groups were told: `g1 silent`, say. */
+  /** The notifications that its groups received, such as `g1 silent`. */
   readonly ended: string[] = [];
   readonly liveness: HostLiveness;
 
@@ -37,7 +37,7 @@ class Host {
     };
   }
 
-  /** Says what lets a group of the other host rest; returns whether that takes it. */
+  /** Sends a message that lets a group of the other host rest. Returns whether that host accepts it. */
   lets(other: Host, message = this.liveness.stamp(other.identity.node, ASK)): boolean {
     return 'rest' in other.liveness.admit(this.identity, message);
   }
@@ -53,7 +53,7 @@ class Host {
 let a: Host;
 let b: Host;
 
-/** Both beat, as often as fits into the time; what they say arrives. */
+/** Advances time while both hosts send beats, which are delivered if `talk` is set. */
 function pass(milliseconds: number, talk = true): void {
   for (const end = now + milliseconds; now < end; ) {
     now += 100;
@@ -79,7 +79,7 @@ describe('hosts that vouch for their groups', () => {
     }
   });
 
-  it('say so once in an interval, however many groups there are', () => {
+  it('send one beat per interval, however many groups there are', () => {
     pass(300, false);
     expect(a.beats).to.deep.equal(Array(3).fill({ type: 'hostBeat', term: 0, named: 0, awake: [] }));
     b.hears(a);
@@ -87,19 +87,19 @@ describe('hosts that vouch for their groups', () => {
     expect([...a.ended, ...b.ended]).to.deep.equal([]);
   });
 
-  it('say nothing where no group counts on it', () => {
+  it('send no beats if no group relies on them', () => {
     for (const name of names) for (const host of [a, b]) host.liveness.set(host.group(name), []);
     pass(1_000);
     expect([a.liveness.deadline, b.liveness.deadline]).to.deep.equal([Infinity, Infinity]);
   });
 
-  it('name a group that is awake once, and it alone', () => {
+  it('announce an awake group once, and no other group', () => {
     a.liveness.set(a.group('g2'), []);
     pass(5_000);
     expect(b.ended).to.deep.equal(['g2']);
   });
 
-  it('are not believed any more when a name is lost', () => {
+  it('stop vouching for all groups if an announcement is lost', () => {
     a.liveness.set(a.group('g2'), []);
     pass(100, false);
     a.beats.length = 0;
@@ -109,7 +109,7 @@ describe('hosts that vouch for their groups', () => {
     expect(b.ended, 'once').to.have.length(3);
   });
 
-  it('nor when their last names are lost, and other messages say that they live', () => {
+  it('detect the loss of the last announcement while other messages keep arriving', () => {
     for (const name of names) a.liveness.set(a.group(name), []);
     pass(100, false);
     a.beats.length = 0;
@@ -120,7 +120,7 @@ describe('hosts that vouch for their groups', () => {
     expect(a.liveness.deadline, 'with nothing more to say').to.equal(Infinity);
   });
 
-  it('may say it late or twice', () => {
+  it('tolerate delayed and duplicated beats', () => {
     pass(100, false);
     const late = a.beats.splice(0);
     a.liveness.set(a.group('g2'), []);
@@ -130,7 +130,7 @@ describe('hosts that vouch for their groups', () => {
     expect(b.ended).to.deep.equal(['g2']);
   });
 
-  it('name too many by none: all are taken for awake', () => {
+  it('omit the names if there are too many, which wakes all groups', () => {
     const many = Array.from({ length: 1_001 }, (_, i) => a.group(`more${i}`));
     for (const group of many) a.liveness.set(group, [b.identity.node]);
     for (const group of many) a.liveness.set(group, []);
@@ -140,7 +140,7 @@ describe('hosts that vouch for their groups', () => {
     expect(b.ended).to.deep.equal(names);
   });
 
-  it('let no group rest by what was said before another name', () => {
+  it('let no group rest on a message from before an announcement', () => {
     const old = a.liveness.stamp(b.identity.node, ASK);
     a.liveness.set(a.group('g2'), []);
     pass(100);
@@ -148,7 +148,7 @@ describe('hosts that vouch for their groups', () => {
     expect(a.lets(b)).to.equal(true);
   });
 
-  it('let no group rest by the word of a former life, or of another connection', () => {
+  it('let no group rest on a message from an earlier incarnation or connection', () => {
     const old = a.liveness.stamp(b.identity.node, ASK);
     const { identity } = a;
     a.liveness.peerDown(b.identity.node);
@@ -160,7 +160,7 @@ describe('hosts that vouch for their groups', () => {
     expect('rest' in b.liveness.admit(next, { ...ASK, rest: 0 })).to.equal(true);
   });
 
-  it('are silent after an election timeout, and heard again at their first word', () => {
+  it('time out after an election timeout, and recover with the next message', () => {
     pass(400, false);
     expect(b.ended).to.deep.equal([]);
     pass(300, false);
@@ -171,7 +171,7 @@ describe('hosts that vouch for their groups', () => {
     expect(b.ended.slice(3)).to.deep.equal(names);
   });
 
-  it('are not taken for silent by one that was away itself', () => {
+  it('are not timed out by a host that was stalled itself', () => {
     now += 5_000;
     b.liveness.tick();
     expect(b.ended).to.deep.equal([]);
@@ -185,7 +185,7 @@ describe('hosts that vouch for their groups', () => {
     expect(b.ended, 'there was time to read what had come').to.have.length(3);
   });
 
-  it('take no notice of hosts whose build is older', () => {
+  it('ignore hosts with an older build', () => {
     const old = { ...peerIdentity('c') };
     a.liveness.peerUp(old);
     a.liveness.set(a.group('g1'), [old.node, b.identity.node]);

@@ -23,7 +23,7 @@ const emptyDisk: RaftStorage = {
   close: async () => undefined,
 };
 
-/** Of a host that is a follower, `more` over them. */
+/** The options of a follower host, with the overrides in `more`. */
 function options(transport: Transport, clock: ManualClock, more: object = {}): HostOptions {
   return {
     id: 'a',
@@ -38,14 +38,14 @@ function options(transport: Transport, clock: ManualClock, more: object = {}): H
   };
 }
 
-/** A transport that reaches addresses of one form. */
+/** A transport that accepts only addresses of one form. */
 class PickyTransport extends TestTransport {
   checkAddress(address: string): void {
     if (!address.startsWith('mem:')) throw new InvalidArgumentError(`did you mean mem:${address}?`);
   }
 }
 
-/** A follower of `b`, which has just been heard. */
+/** A follower that has just received a message from its leader `b`. */
 async function follower(transport = new TestTransport()) {
   const clock = new ManualClock();
   const host = await RaftHost.start(options(transport, clock));
@@ -64,7 +64,7 @@ async function follower(transport = new TestTransport()) {
 }
 
 describe('the role that a request needs', () => {
-  it('is at least that of its kind, and what the app asks for a command', async () => {
+  it('is at least that of its type, and for a command at least what the app requires', async () => {
     const transport = new TestTransport();
     const app = {
       ...{ apply: () => [], query: () => new Uint8Array(0), install: () => undefined },
@@ -91,7 +91,7 @@ describe('the role that a request needs', () => {
 });
 
 describe('a host', () => {
-  it('sets its timer anew when the connection to the leader closes, though nothing else happens', async () => {
+  it('resets its timer when the connection to the leader closes, without any other input', async () => {
     const { clock, transport, host, asked } = await follower();
     transport.handlers?.onPeerDown(leader, 'the connection broke');
     await clock.settle();
@@ -101,7 +101,7 @@ describe('a host', () => {
     expect(clock.timers, 'a closed host waits for nothing').to.equal(0);
   });
 
-  it('tells the host that it counted on that a group has stopped, though the group cannot say so itself', async () => {
+  it('notifies a companion host that a group has stopped', async () => {
     const transport = new TestTransport();
     const clock = new ManualClock();
     const host = await RaftHost.start(options(transport, clock, { consensus: { rest: true } }));
@@ -120,10 +120,10 @@ describe('a host', () => {
     await host.close();
   });
 
-  it('J3: takes what has arrived before it judges a timeout', async () => {
+  it('J3: processes received messages before it checks a timeout', async () => {
     const { clock, host, group, hear, asked } = await follower();
     const { deadline } = group;
-    // Lies there when the timer fires, and is taken in the same turn.
+    // The message is pending when the timer fires, and is processed in the same turn.
     setImmediate(hear);
     await clock.advance(deadline - clock.now());
     expect(clock.now()).to.equal(deadline);
@@ -133,7 +133,7 @@ describe('a host', () => {
     await host.close();
   });
 
-  it('refuses a misspelt option, with the one that was meant, and closes what it was given', async () => {
+  it('refuses a misspelt option with a suggestion, and closes its resources', async () => {
     const start = async (more: object): Promise<unknown> =>
       RaftHost.start(options(new TestTransport(), new ManualClock(), more)).catch((error: unknown) => String(error));
     expect(await start({ storage: undefined, initial: undefined })).to.include('a node needs initial, storage');
@@ -144,7 +144,7 @@ describe('a host', () => {
     expect(await start({ groups: { main: { app: { apply: () => [] } } } })).to.include('has no method query');
   });
 
-  it('refuses to found a cluster with a member that nobody can dial; its own address nobody here dials', async () => {
+  it('refuses to bootstrap with an invalid peer address, but does not check its own', async () => {
     const start = (own: string, other: string): Promise<unknown> => {
       const members = [
         { id: 'a', address: own },
@@ -159,7 +159,7 @@ describe('a host', () => {
     expect(await start('a', 'mem:b')).to.equal(undefined);
   });
 
-  it('takes no member at an address that nobody can dial: its id would be spent', async () => {
+  it('refuses to add a member with an invalid address, which would use up its id', async () => {
     const { clock, host, group } = await follower(new PickyTransport());
     const by = { id: nodeId('d'), address: 'd' };
     for (const change of [

@@ -25,8 +25,8 @@ function configuration(settings: Partial<GroupSettings>): Proposal {
   return of(EntryKind.Configuration, encodeConfiguration(made));
 }
 
-describe('a batch that is judged', () => {
-  it('shows the app its commands alone, each of a session once', () => {
+describe('classifying a batch', () => {
+  it('passes only commands to the app, and each session command once', () => {
     const table = new SessionTable(DEFAULT_GROUP_SETTINGS);
     const noop = of(EntryKind.Noop, new Uint8Array(0));
     const batch = EntryBatch.pack(1, 3, 9, [noop, open, command(2, 1), command(0, 0), command(2, 1), command(5, 1)]);
@@ -35,7 +35,7 @@ describe('a batch that is judged', () => {
     expect(verdicts.map(({ type }) => type)).to.deep.equal(['done', 'done', 'apply', 'apply', 'duplicate', 'refused']);
   });
 
-  it('rule 15: limits change where the log says so, and nowhere else', () => {
+  it('rule 15: changes the limits exactly at their configuration entry', () => {
     const entries = [open, configuration({ maxSessions: 2 }), open, open, configuration({}), open];
     const table = new SessionTable(DEFAULT_GROUP_SETTINGS);
     const { verdicts } = judgeBatch(table, EntryBatch.pack(1, 1, 0, entries));

@@ -10,7 +10,7 @@ import { TestTransport } from '../support/test-transport.js';
 
 const ENTRY_BYTES = 1_000;
 
-/** A group whose entries are numbers of bytes; `kept` of them it cannot do without. */
+/** A group with a simulated cache size, of which `kept` bytes cannot be evicted. */
 class Owner implements LogOwner {
   cachedLogBytes = 0;
   asked = 0;
@@ -37,8 +37,8 @@ function countingApp(counts: Map<string, number>, name: string): RaftApp {
   };
 }
 
-describe('the memory of logs', () => {
-  it('is taken from those that have written nothing for the longest time', () => {
+describe('the log cache', () => {
+  it('evicts the groups that wrote least recently', () => {
     const memory = new LogMemory(() => 100);
     const [first, second, third] = [new Owner(), new Owner(), new Owner()] as const;
     for (const owner of [first, second, third]) {
@@ -50,7 +50,7 @@ describe('the memory of logs', () => {
     expect([first, second, third].map(({ cachedLogBytes }) => cachedLogBytes)).to.deep.equal([60, 0, 30]);
   });
 
-  it('leaves a group that is alone to its own bound', () => {
+  it('leaves a single group to its own limit', () => {
     const memory = new LogMemory(() => 100);
     const owner = new Owner();
     owner.cachedLogBytes = 1_000;
@@ -58,7 +58,7 @@ describe('the memory of logs', () => {
     expect(owner).to.include({ cachedLogBytes: 1_000, asked: 0 });
   });
 
-  it('counts what an ended group had no longer', () => {
+  it('no longer counts a stopped group', () => {
     const memory = new LogMemory(() => 100);
     const [ended, other, last] = [new Owner(), new Owner(), new Owner()] as const;
     for (const owner of [ended, other]) {
@@ -71,7 +71,7 @@ describe('the memory of logs', () => {
     expect([ended, other].map(({ asked }) => asked)).to.deep.equal([0, 0]);
   });
 
-  it('costs a write the same however many groups cannot give anything', () => {
+  it('has a constant cost per write, however many groups cannot evict', () => {
     const memory = new LogMemory(() => 0);
     const owners = Array.from({ length: 1_000 }, () => new Owner(10));
     for (const owner of owners) {
@@ -82,7 +82,7 @@ describe('the memory of logs', () => {
     expect(asked).to.be.within(1, 2 * owners.length);
   });
 
-  it('has nothing of a group at rest, which goes on all the same', async () => {
+  it('holds nothing of a resting group, which still works', async () => {
     const clock = new ManualClock();
     const counts = new Map<string, number>();
     const host = await RaftHost.start({
@@ -111,7 +111,7 @@ describe('the memory of logs', () => {
     await host.close();
   });
 
-  it('is bounded for all groups of a host together, also while they start again', async () => {
+  it('is bounded over all groups of a host, also during a restart', async () => {
     const names = Array.from({ length: 40 }, (_, i) => `g${i}`);
     const stored = new TestStorage(storeId('a'.repeat(32)));
     const limit = 10 * ENTRY_BYTES;

@@ -53,7 +53,7 @@ async function rejection(promise: Promise<unknown>): Promise<unknown> {
   throw new Error('it was not rejected');
 }
 
-/** A method that ends by its signal alone. */
+/** A method that ends only when its signal aborts. */
 function waiting(contexts: MethodContext[]): MountedMethod {
   return unary((_request, given) => {
     contexts.push(given);
@@ -71,7 +71,7 @@ function iterate(mounts: Mounts, method: string, given = context()): AsyncIterat
 }
 
 describe('services of the app', () => {
-  it('are called by name, with what the transport knows of the caller', async () => {
+  it('are called by name, with the call context of the transport', async () => {
     let seen: MethodContext | undefined;
     const echo = unary(async (request, given) => {
       seen = given;
@@ -88,7 +88,7 @@ describe('services of the app', () => {
     ]);
   });
 
-  it('are asked for at the leader, where they say so and the host passes calls on', async () => {
+  it('are forwarded to the leader if both the method and the host allow it', async () => {
     const asked: unknown[] = [];
     const refuse = unary(async () => {
       throw new NotLeaderError({ id: 'n2', address: 'there' });
@@ -113,7 +113,7 @@ describe('services of the app', () => {
     expect(asked).to.have.length(1);
   });
 
-  it('are forwarded up to a limit for each method, above which the caller is told who leads', async () => {
+  it('are forwarded up to a limit per method, and redirected beyond it', async () => {
     const refuse = () => ({ ...unary(() => Promise.reject(new NotLeaderError(undefined))), passedOn: true });
     const waiting: (() => void)[] = [];
     const target = () => () => new Promise<never>((resolve) => waiting.push(resolve as () => void));
@@ -129,7 +129,7 @@ describe('services of the app', () => {
     expect(waiting).to.have.length(1);
   });
 
-  it('are not found under another name, nor a method of the other kind, nor what every object has', async () => {
+  it('are not found by a wrong name, a wrong kind of method, or a member of Object.prototype', async () => {
     const mounts = new Mounts([
       service({
         Acquire: unary(async () => payload),
@@ -150,7 +150,7 @@ describe('services of the app', () => {
       expect(() => mounts.stream(watch(method), context())).to.throw(MethodNotFoundError);
   });
 
-  it('are refused with a name that cannot travel, is ours, or is there twice', () => {
+  it('are refused with an invalid, reserved or duplicate name', () => {
     const handle = { A: unary(async () => payload) };
     const named = (...names: string[]): MountedService[] => names.map((name) => ({ name, methods: handle }));
     for (const names of [['a b'], [''], ['.a'], ['lol.v1.Raft'], ['lol.v2.New'], ['grpc.health.v1.Health'], ['a', 'a']])
@@ -162,7 +162,7 @@ describe('services of the app', () => {
       expect(() => new Mounts([service(handle, maxCalls)]), String(maxCalls)).to.throw(InvalidArgumentError);
   });
 
-  it('have a bound of calls and streams under way, each service for itself, and room again when one ends', async () => {
+  it('each limit their concurrent calls and streams, and free a slot when one ends', async () => {
     const contexts: MethodContext[] = [];
     const ticks = stream(async function* () {
       for (;;) yield payload;
@@ -182,7 +182,7 @@ describe('services of the app', () => {
     expect(contexts).to.have.length(1);
     await mounts.call(invoke('Echo', other.name), context());
     await open.return?.();
-    // One that fails at once, and again: it takes its room and gives it back.
+    // A call that fails at once must release its slot each time.
     for (let i = 0; i < 3; i++)
       expect(await rejection(mounts.call(invoke('Fail'), context()))).to.be.instanceOf(AppError);
     controller.abort();
@@ -191,7 +191,7 @@ describe('services of the app', () => {
     for (const each of again) expect((await each.next()).value).to.deep.equal({ type: 'invokeItem', bytes: payload });
   });
 
-  it('have room again after a stream that ended, failed, or could not begin', async () => {
+  it('free the slot of a stream that ended, failed, or could not start', async () => {
     const mounts = new Mounts([
       service(
         {
@@ -217,7 +217,7 @@ describe('services of the app', () => {
     }
   });
 
-  it('end with the node: the signals fire, and nothing more begins', async () => {
+  it('abort their calls when the node closes, and accept no more', async () => {
     const contexts: MethodContext[] = [];
     let putAway = 0;
     const hanging = stream(() => ({
@@ -244,10 +244,10 @@ describe('services of the app', () => {
     expect(contexts).to.have.length(1);
   });
 
-  describe('with methods that stream both ways', () => {
+  describe('with duplex methods', () => {
     const talk = { type: 'invokeDuplex', service: NAME, method: 'Talk' } as const;
     const ends: unknown[] = [];
-    /** Echoes, and writes down what its messages ended with. */
+    /** Echoes the messages, and records how their stream ended. */
     const echo: DuplexMethod = {
       role: 'write',
       handle: async function* (messages) {
@@ -267,7 +267,7 @@ describe('services of the app', () => {
     };
     beforeEach(() => ends.splice(0));
 
-    it('bring them the messages of their caller, to the end', async () => {
+    it('deliver all messages of the caller', async () => {
       const answers: InvokeItem[] = [];
       const given = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
         for (const byte of [1, 2, 3]) yield Uint8Array.of(byte);
@@ -277,7 +277,7 @@ describe('services of the app', () => {
       expect(ends).to.deep.equal(['the end']);
     });
 
-    it('find them only among their own kind, and refuse a name that is there twice', async () => {
+    it('find them only for duplex calls, and refuse a duplicate name', async () => {
       const mounts = new Mounts([{ ...service({ Acquire: unary(async () => payload) }), duplex: { Talk: echo } }]);
       expect(await rejection(mounts.call(invoke('Talk'), context()))).to.be.instanceOf(MethodNotFoundError);
       expect(() => mounts.stream(watch('Talk'), context())).to.throw(MethodNotFoundError);
@@ -288,7 +288,7 @@ describe('services of the app', () => {
       expect(() => new Mounts([{ ...service({}), duplex: { 'a b': echo } }])).to.throw(InvalidArgumentError);
     });
 
-    it('end what waits for its caller, when the node closes and when the caller has gone', async () => {
+    it('end the wait for a message when the node closes or the caller leaves', async () => {
       const mounts = talking();
       const closed = mounts.duplex(talk, silence(), context())[Symbol.asyncIterator]();
       await closed.next();
@@ -306,7 +306,7 @@ describe('services of the app', () => {
       expect(await gone).to.equal(reason);
     });
 
-    it('count among the calls under way', async () => {
+    it('count them towards the call limit', async () => {
       const mounts = talking(1);
       const open = mounts.duplex(talk, silence(), context())[Symbol.asyncIterator]();
       await open.next();
@@ -316,7 +316,7 @@ describe('services of the app', () => {
     });
   });
 
-  it('see a signal that has fired before they looked', async () => {
+  it('see an abort from before they first read the signal', async () => {
     const contexts: MethodContext[] = [];
     const mounts = new Mounts([service({ Acquire: waiting(contexts) })]);
     const controller = new AbortController();

@@ -2,10 +2,10 @@ import { afterEach, describe, it } from 'mocha';
 import { DEFAULT_GROUP } from '../../src/model/ids.js';
 import { cluster, endAll, NEVER } from '../support/snapshot-trial.js';
 
-describe('what is committed (rule 6)', () => {
+describe('the commit index (rule 6)', () => {
   afterEach(endAll);
 
-  it('is told to the storage of every node, which has it by then', async () => {
+  it('is reported to the storage of every node, once the entries are durable there', async () => {
     const all = cluster(['a', 'b', 'c'], { compaction: NEVER });
     const leader = await all.up();
     await all.write(leader, 'x', 'y');

@@ -31,8 +31,8 @@ function write(disk: Disk, part: Pick<GroupWrite, 'hardState' | 'truncateFrom' |
   }
 }
 
-describe('joined writes', () => {
-  it('leave the disk as their parts in order would, whatever is cut and appended again', () => {
+describe('merged writes', () => {
+  it('have the same result as their parts in order, for any truncations and appends', () => {
     const steps = fc.array(fc.record({ back: fc.nat(5), count: fc.integer({ min: 0, max: 3 }), term: fc.boolean() }), {
       minLength: 1,
       maxLength: 12,
@@ -75,7 +75,7 @@ describe('joined writes', () => {
   });
 });
 
-/** A group on a disk, by the arithmetic that every storage shares, with the texts of its entries. */
+/** A stored group with the texts of its entries, using the index arithmetic that all storages share. */
 class Store {
   group: StoredGroup;
   texts = new Map<number, string>();
@@ -141,15 +141,15 @@ const change: fc.Arbitrary<Change> = fc.oneof(
 );
 
 /**
- * What the core and its driver ask for, in any order that they may, to a disk that is full now and then: as it comes, and through a
- * `DiskWriter`.
+ * Issues the writes of consensus and its driver in any legal order, both directly and through a `DiskWriter` whose
+ * disk is sometimes full.
  */
 class Pair {
   readonly direct = new Store();
   readonly disk = new Store();
   readonly clock = new ManualClock();
   readonly writer: DiskWriter;
-  /** Up to where everything is committed, on the disk, and recorded. */
+  /** The committed, durable and snapshot indexes. */
   #committed = 0;
   #durable = 0;
   #recorded = 0;
@@ -236,7 +236,7 @@ class Pair {
     this.#add({ hardState, truncateFrom, entries, snapshot: undefined });
   }
 
-  /** A snapshot from elsewhere: only when no own one is on its way. */
+  /** Installs a fetched snapshot, unless a local one is being recorded. */
   #replace(ahead: number, cut: boolean): void {
     if (this.#recording) return;
     const index = this.#committed + 1 + ahead;
@@ -274,7 +274,7 @@ class Pair {
 
   #compact(share: number): void {
     if (this.#recording) return;
-    // It follows a record that is there already.
+    // Compaction stays within a snapshot that is already recorded.
     const compactTo = Math.floor((this.disk.group.snapshot.index * share) / 100);
     if (compactTo < this.#compacted) return;
     this.#compacted = compactTo;
@@ -308,7 +308,7 @@ class Pair {
 }
 
 describe('writes, snapshots and compaction through the disk writer', () => {
-  it('leave the disk as they would in order, also where it is full now and then', async function () {
+  it('have the same result as in order, even if the disk is sometimes full', async function () {
     let overtaken = 0;
     let hardStatesFirst = 0;
     await fc.assert(

@@ -11,7 +11,7 @@ interface Call {
   ending: Ending;
 }
 
-/** Queues a write, and tells how it ends. */
+/** Queues a write, and tracks its result. */
 function queue(proposals: Proposals, text: string, acknowledge: 'apply' | 'commit' = 'apply'): Call {
   const call: Call = { ending: 'open' };
   const resolve = (): void => {
@@ -24,13 +24,13 @@ function queue(proposals: Proposals, text: string, acknowledge: 'apply' | 'commi
   return call;
 }
 
-/** What is queued is in the log from `firstIndex` on. */
+/** Marks the queued writes as appended from `firstIndex` on. */
 function append(proposals: Proposals, firstIndex: number): void {
   proposals.appended(firstIndex, proposals.takeQueued());
   proposals.draft.clear();
 }
 
-/** Answers what waits for entries up to `index`; returns which those were. */
+/** Resolves the writes up to `index`, and returns their indexes. */
 function answer(proposals: Proposals, index: number): number[] {
   const answered: number[] = [];
   proposals.takeUpTo(index, (caller, at) => {
@@ -57,8 +57,8 @@ function read(deadline: number): { readonly it: PendingRead; ending: Ending } {
   return record;
 }
 
-describe('open proposals', () => {
-  it('a place that was lost, and is taken again, is answered as its new command asks', () => {
+describe('pending proposals', () => {
+  it('at a reused index are acknowledged as the new command requests', () => {
     const proposals = new Proposals();
     const lost = queue(proposals, 'lost', 'commit');
     append(proposals, 5);
@@ -87,7 +87,7 @@ describe('open proposals', () => {
     expect([proposals.count, proposals.bytes]).to.deep.equal([0, 0]);
   });
 
-  it('what is committed stays open when leadership ends: it will be applied here', () => {
+  it('that are committed survive a loss of leadership, because they will be applied here', () => {
     const proposals = new Proposals();
     const committed = queue(proposals, 'a');
     const lost = ['b', 'c'].map((text) => queue(proposals, text));
@@ -98,7 +98,7 @@ describe('open proposals', () => {
       'LEADERSHIP_LOST',
       'LEADERSHIP_LOST',
     ]);
-    // Leader again, it appends where the lost ones were.
+    // The node leads again, and appends at the indexes of the lost writes.
     const next = queue(proposals, 'd');
     append(proposals, 6);
     expect(answer(proposals, 6)).to.deep.equal([5, 6]);
@@ -106,8 +106,8 @@ describe('open proposals', () => {
   });
 });
 
-describe('writes that are answered on commit', () => {
-  it('are answered once they are committed, in their order, and not again when they are applied', () => {
+describe('writes that are acknowledged on commit', () => {
+  it('resolve in order on commit, and not again when they are applied', () => {
     const proposals = new Proposals();
     const kinds = ['commit', 'apply', 'commit', 'apply'] as const;
     const all = kinds.map((acknowledge, i) => queue(proposals, String(i), acknowledge));
@@ -120,14 +120,14 @@ describe('writes that are answered on commit', () => {
     expect(proposals.count).to.equal(1);
   });
 
-  it('fail like others where leadership is lost, and nothing is answered that another leader has put there', () => {
+  it('fail if leadership is lost, and are not resolved by the entries of another leader', () => {
     const proposals = new Proposals();
     const lost = queue(proposals, 'a', 'commit');
     append(proposals, 5);
     proposals.failAppendedAbove(4, () => new LeadershipLostError());
     proposals.committed(5);
     expect(lost.ending).to.equal('LEADERSHIP_LOST');
-    // Leader again, another write takes the same place, and waits for the app.
+    // The node leads again, and another write at the same index waits for the app.
     const other = queue(proposals, 'c');
     append(proposals, 5);
     proposals.committed(5);
@@ -141,7 +141,7 @@ describe('writes that are answered on commit', () => {
   });
 });
 
-describe('open reads', () => {
+describe('pending reads', () => {
   it('go from queue to confirmation to waiting for their index', () => {
     const reads = new ReadQueue();
     const a = read(100);
@@ -154,7 +154,7 @@ describe('open reads', () => {
     expect(reads.count).to.equal(0);
   });
 
-  it('go their own way for each level', () => {
+  it('form separate rounds for each level', () => {
     const reads = new ReadQueue();
     const [a, b, c] = [read(100), read(100), read(100)];
     reads.queue(a.it, 'lease');
@@ -168,7 +168,7 @@ describe('open reads', () => {
     expect(reads.count).to.equal(1);
   });
 
-  it('expire in every room, and only when their time is up', () => {
+  it('expire in every stage, and only at their deadline', () => {
     const reads = new ReadQueue();
     const [queued, confirming, waiting, patient] = [read(10), read(10), read(10), read(99)];
     reads.queue(confirming.it, 'linearizable');
@@ -187,7 +187,7 @@ describe('open reads', () => {
     expect(reads.deadline).to.equal(Infinity);
   });
 
-  it('are kept while the app answers, and settled once', () => {
+  it('are tracked while their query runs, and settled once', () => {
     const reads = new ReadQueue();
     const [quick, late, last] = [read(10), read(10), read(99)];
     for (const { it: one } of [quick, late, last]) reads.answering(one);

@@ -14,7 +14,7 @@ import { command, voters } from '../support/net.js';
 const GROUP = groupId('g');
 const LOG = EntryBatch.pack(1, 3, 0, Array.from('abcdef', command));
 
-/** Recovers six entries of term 3 from a store that says `stored` of them, and reads as `read` does. */
+/** Recovers six entries of term 3 from a store with the metadata `stored` and the method `read`. */
 async function recover(
   stored: Partial<StoredGroup>,
   read: RaftStorage['read'] = async (_group, from, to, maxBytes) => LOG.take(from, to, maxBytes),
@@ -39,7 +39,7 @@ async function refusal(recovering: Promise<unknown>): Promise<unknown> {
 }
 
 describe('recovery', () => {
-  it('takes the whole log, page by page', async () => {
+  it('loads the entire log in pages', async () => {
     const { log } = (await recover({})).state;
     expect([log.lastIndex, log.lastTerm, log.durableIndex]).to.deep.equal([6, 3, 6]);
   });
@@ -61,7 +61,7 @@ describe('recovery', () => {
   describe('of a log that begins before its snapshot', () => {
     const snapshot = { ...foundingRecord(voters('a', 'b')), tag: Uint8Array.of(1), index: 4, term: 3, time: 0 };
 
-    it('takes the entries that were kept for slow followers', async () => {
+    it('loads the entries that were retained for slow followers', async () => {
       for (const firstIndex of [1, 2, 4]) {
         const { log, commitIndex, appliedIndex } = (await recover({ snapshot, firstIndex })).state;
         expect([log.baseIndex, log.termAt(firstIndex), log.lastIndex, log.durableIndex]).to.deep.equal([
@@ -75,7 +75,7 @@ describe('recovery', () => {
       }
     });
 
-    it('takes a log that ends with its snapshot, and an empty one', async () => {
+    it('accepts a log that ends at its snapshot, and an empty log', async () => {
       const ending = (await recover({ snapshot: { ...snapshot, index: 6 }, firstIndex: 3 })).state.log;
       expect([ending.baseIndex, ending.lastIndex, ending.lastTerm]).to.deep.equal([3, 6, 3]);
       const empty = (await recover({ snapshot: { ...snapshot, index: 6 }, firstIndex: 7 })).state.log;
@@ -116,7 +116,7 @@ describe('recovery', () => {
       }
     });
 
-    it('rule 16: passes on what the storage finds', async () => {
+    it('rule 16: propagates errors of the storage', async () => {
       for (const damaged of [2, 4, 6]) {
         const reading = recover({ snapshot, firstIndex: 2 }, async (_group, from, to, max) => {
           if (from === damaged) throw new CorruptionError('an entry fails its checksum');

@@ -250,7 +250,7 @@ describe('a group that returns to a host', () => {
     await cluster.close();
   });
 
-  it('takes no message of or for a former replica for its own', async () => {
+  it('ignores messages from or to a former replica', async () => {
     const cluster = await hosts();
     await cluster.comeBack('c', 2);
     await cluster.say('second');
@@ -278,7 +278,7 @@ describe('a group that returns to a host', () => {
     await cluster.close();
   });
 
-  it('tells a replica that has missed its removal', async () => {
+  it('notifies a replica that has missed its removal', async () => {
     const cluster = await hosts();
     await cluster.comeBack('c', 2);
     expect(await cluster.change({ type: 'demote', id: id('c') })).to.equal('done');
@@ -337,7 +337,7 @@ describe('a group that is recovered while its host runs', () => {
     await cluster.until('a leads', () => cluster.x('a').status().role === 'leader');
   }
 
-  it('gives no session the id that a lost entry has given out', async () => {
+  it('does not reuse a session id from a lost entry', async () => {
     const cluster = await hosts();
     await cluster.lead('b');
     cluster.cut('a');

@@ -26,7 +26,7 @@ const OWNER = {
 };
 const FOUNDED = voters('n1', 'n2');
 
-describe('a snapshot to found a group from', () => {
+describe('a snapshot to bootstrap a group from', () => {
   let snapshots: TestSnapshots;
   /** Sources that were opened and have not been closed. */
   let open = 0;
@@ -64,13 +64,13 @@ describe('a snapshot to found a group from', () => {
     return found === error;
   }
 
-  it('becomes one of the own store, with the configuration that is founded', async () => {
+  it('is imported into the local store with the initial configuration', async () => {
     const record = await bring();
     expect(record).to.deep.include({ index: 7, term: 3, time: 1234, configurationIndex: 0, configuration: FOUNDED });
     expect([...snapshots.whole.values()].map(({ length }) => length)).to.deep.equal([record.size]);
   });
 
-  it('C2: brings the sessions along', async () => {
+  it('C2: includes the sessions', async () => {
     await importSnapshot(snapshots.open(), new ManualClock(), OWNER, FOUNDED, () =>
       encodeResource(HEADER, [Uint8Array.of(1, 2), Uint8Array.of(3)], [Uint8Array.of(9)]),
     );
@@ -84,18 +84,18 @@ describe('a snapshot to found a group from', () => {
   });
 
   for (const call of ['create', 'write', 'commit'] as const) {
-    it(`is closed where ${call} of the store fails`, async () => {
+    it(`is closed if ${call} of the store fails`, async () => {
       expect(await failing(call)).to.equal(true);
       expect([...snapshots.whole.keys(), ...snapshots.partial.keys()]).to.have.lengthOf(call === 'commit' ? 1 : 0);
     });
   }
 
-  it('is closed, and leaves nothing, where it is damaged', async () => {
+  it('is closed, and leaves nothing behind, if it is damaged', async () => {
     expect(await bring(true).catch((thrown: unknown) => thrown)).to.be.instanceOf(CorruptionError);
     expect([...snapshots.whole.keys(), ...snapshots.partial.keys()]).to.deep.equal([]);
   });
 
-  it('begins at another index, and with another state, where that is wanted', async () => {
+  it('can be rewritten with another index and state', async () => {
     async function* twice(state: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
       for await (const piece of state) {
         yield piece;
@@ -110,7 +110,7 @@ describe('a snapshot to found a group from', () => {
     expect(size).to.equal(2 * 200_010);
   });
 
-  it('does not begin before the snapshot, or at no index', async () => {
+  it('cannot be rewritten to a lower or invalid index', async () => {
     for (const index of [6, 7.5, 2 ** 53, Number.NaN]) {
       const changed = changeSnapshot(source(false), { index: () => index });
       const error: unknown = await changed.next().catch((thrown: unknown) => thrown);
@@ -118,7 +118,7 @@ describe('a snapshot to found a group from', () => {
     }
   });
 
-  it('rule 19: another beginning makes another digest, and the same one the same', async () => {
+  it('rule 19: has the same digest only for the same starting point', async () => {
     const digest = (change: RestoreChange): Promise<string> =>
       restoreDigest(new ManualClock(), new Map([[OWNER.group, () => changeSnapshot(source(false), change)]]));
     const plain = await digest({});
@@ -128,7 +128,7 @@ describe('a snapshot to found a group from', () => {
     expect(await digest({ state: empty })).to.not.equal(plain);
   });
 
-  it('is closed where nobody goes on with a changed one, or it is damaged', async () => {
+  it('is closed if a rewrite is abandoned or finds damage', async () => {
     for await (const _ of changeSnapshot(source(false), {})) break;
     const reading = (async () => {
       for await (const _ of changeSnapshot(source(true), {}));

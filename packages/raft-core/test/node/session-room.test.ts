@@ -19,7 +19,7 @@ function room(first: Partial<SessionUse>) {
   return { use, clock, room: new SessionRoom(clock, () => use) };
 }
 
-/** A client that counts as a real one does. Answers may be lost: then it asks again. */
+/** A client that numbers commands like a real one, and retries if a response is lost. */
 class Client {
   readonly session: number;
   readonly #open = new Set<number>();
@@ -33,7 +33,7 @@ class Client {
     return Math.min(this.#next, ...this.#open) - 1;
   }
 
-  /** The next command, or one that was not answered yet. */
+  /** The next command, or a retry of one without a response. */
   command(again: boolean): { readonly sequence: number; readonly window: number } | undefined {
     const [oldest] = this.#open;
     if (again && oldest !== undefined) return { sequence: oldest, window: oldest - this.#floor };
@@ -55,10 +55,10 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ type: fc.constant('lower' as const), limit: fc.integer({ min: 2, max: 40 }) }) },
 );
 
-describe('the room for commands of sessions', () => {
+describe('the capacity for session commands', () => {
   afterEach(endAll);
 
-  it('always takes the oldest command of a session, and others while each session has a place left', () => {
+  it('always admits the oldest command of a session, and others while one slot per session remains', () => {
     const { use, room: made } = room({ sessions: 3, sequences: 5, coming: 1 });
     expect(made.refuseCommand(2)).to.equal(undefined);
     expect(made.refuseSession()).to.equal(undefined);
@@ -69,7 +69,7 @@ describe('the room for commands of sessions', () => {
     expect(made.refuseCommand(1)).to.equal(undefined);
   });
 
-  it('keeps the table from ever being full, whatever is asked for', () => {
+  it('keeps the table from filling up under any workload', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 400 }), (steps) => {
         let newest = { ...settings, maxSessionSequences: 40 };
@@ -123,7 +123,7 @@ describe('the room for commands of sessions', () => {
     );
   });
 
-  it('lowers the limit once no more are in use, and takes no more than it allows until then', async () => {
+  it('lowers the limit once the usage fits, and enforces the lower limit meanwhile', async () => {
     const { use, clock, room: made } = room({ sequences: 6 });
     let changed: number | undefined;
     const change = async ({ timeout }: { readonly timeout?: number | undefined }): Promise<string> => {
@@ -146,7 +146,7 @@ describe('the room for commands of sessions', () => {
     expect(made.refuseCommand(2), 'the log has the limit from here on').to.equal(undefined);
   });
 
-  it('every wait for it ends: with its time, its signal, its leader, or because it can never be', async () => {
+  it('ends the wait for a lower limit on timeout, abort or loss of leadership, or if it is unattainable', async () => {
     const { use, clock, room: made } = room({ sequences: 6 });
     const never = (): Promise<never> => expect.fail('it was changed');
     const late = watch(made.lower(4, { timeout: 100 }, never));
@@ -165,7 +165,7 @@ describe('the room for commands of sessions', () => {
     expect(clock.timers).to.equal(0);
   });
 
-  it('rule 18: a group whose limit is lowered below what is in use goes on, and gets there', async () => {
+  it('rule 18: a group whose limit is lowered below its usage keeps working, and reaches the limit', async () => {
     const { cluster: only, node } = await alone();
     const ended = async <T>(call: Promise<T>): Promise<T> => {
       const watched = watch(call);
@@ -182,7 +182,7 @@ describe('the room for commands of sessions', () => {
     expect(refused).to.include({ code: 'OVERLOADED', outcome: 'not_applied' });
     await ended(write(1, 1));
     expect(tuned.ending).to.equal('open');
-    // Now it acknowledges all that is answered.
+    // Now the client acknowledges all its responses.
     await ended(write(10, 1));
     await only.until('the limit is lower', () => tuned.ending !== 'open');
     expect(tuned.ending).to.equal('done');

@@ -12,7 +12,9 @@ import { bytesOf } from '../support/session-model.js';
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** Answers with the number of commands that it has seen: to apply one twice shows. `big` answers with more than is kept. */
+/**
+ * Responds with the number of commands so far, which exposes duplicates. The response to `big` is too large to cache.
+ */
 const counting = <A extends ListApp>(app: A): A => {
   const apply = app.apply.bind(app);
   app.apply = async (commands: readonly AppliedCommand[]) => {
@@ -57,7 +59,7 @@ async function open(all: SnapshotCluster, node: SnapshotNode): Promise<number> {
 
 const texts = ({ app }: SnapshotNode): string[] => app.state.map((line) => line.slice(line.indexOf(':') + 1));
 
-/** Everybody has everything, and the same of it: the app's state and the table. */
+/** Checks that all nodes catch up and have the same app state and session table. */
 async function agreed(all: SnapshotCluster): Promise<void> {
   const nodes = [...all.nodes.values()].filter(({ host }) => host !== undefined);
   const applied = (): number[] => nodes.map(({ group }) => group.status().appliedIndex);
@@ -76,7 +78,7 @@ async function three(settings: Parameters<typeof cluster>[1] = {}, fold = false)
 describe('a session', () => {
   afterEach(endAll);
 
-  it('C1: a command that is sent again is applied once, and answered as it was at first', async () => {
+  it('C1: applies a retried command once, and returns its original response', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
     const first = await write(all, leader, 'one', { session, sequence: 1 });
@@ -90,10 +92,10 @@ describe('a session', () => {
     await agreed(all);
   });
 
-  it('C1: the answer is lost with the leader, and the next leader gives it', async () => {
+  it('C1: gets a response that was lost with the leader from the next leader', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
-    // It commits, and before anybody hears of that the leader is cut off.
+    // The command commits, and the leader is cut off before it responds.
     leader.app.beforeApply = () => new Promise(() => undefined);
     const lost = leader.group.write(encoder.encode('one'), { session, sequence: 1 });
     lost.catch(() => undefined);
@@ -110,10 +112,10 @@ describe('a session', () => {
     expect(texts(leader)).to.deep.equal(['one']);
   });
 
-  it('C1: copies that two leaders have appended are one command', async () => {
+  it('C1: deduplicates copies that two leaders have appended', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
-    // The entry reaches the others, their answers are lost, and it is committed by the next leader, who is given it again.
+    // The followers get the entry, but their replies are lost. The next leader commits it and receives the retry.
     all.lose = (_, to, message) => to === leader.id && message.type === 'appendReply';
     const lost = leader.group.write(encoder.encode('one'), { session, sequence: 1 });
     lost.catch(() => undefined);
@@ -177,7 +179,7 @@ describe('a session', () => {
     expect(texts(node)).to.deep.equal(['one', 'x2']);
   });
 
-  it('C2: ends by log time: one that was quiet for too long is gone, on every node, and nothing is applied for it', async () => {
+  it('C2: expires by log time on every node, after which its commands are not applied', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
     const kept = await open(all, leader);
@@ -186,7 +188,7 @@ describe('a session', () => {
     expect(await ended(all, leader.group.session('keep', kept))).to.include({ session: kept });
     await all.clock.advance(30_000);
     const again = await write(all, leader, 'one', { session, sequence: 1 });
-    // The leader still has the answer, since nothing has moved the log's time.
+    // The leader still has the response, because the log time has not advanced.
     expect(again).to.deep.include({ value: '1' });
     const late = await write(all, leader, 'two', { session, sequence: 2 });
     expect(late).to.include({ code: 'SESSION_EXPIRED', outcome: 'unknown', retryable: false });
@@ -197,7 +199,7 @@ describe('a session', () => {
     await agreed(all);
   });
 
-  it('does not end while there is no leader', async () => {
+  it('does not expire while there is no leader', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
     const first = await write(all, leader, 'one', { session, sequence: 1 });
@@ -210,7 +212,7 @@ describe('a session', () => {
     await agreed(all);
   });
 
-  it('rule 15: a response that is not kept is said to be gone, with its index, and is never made again', async () => {
+  it('rule 15: reports an evicted response with its index, and never reapplies the command', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
     const first = await write(all, leader, 'big', { session, sequence: 1 });
@@ -222,7 +224,7 @@ describe('a session', () => {
     expect(texts(leader)).to.deep.equal(['big']);
   });
 
-  it('refuses what its client has given up, and what is too far ahead', async () => {
+  it('refuses abandoned sequence numbers, and those beyond the window', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
     await write(all, leader, 'two', { session, sequence: 2, window: 1 });
@@ -237,7 +239,7 @@ describe('a session', () => {
     expect(leader.group.sessionTable.bytes).to.equal(0);
   });
 
-  it('is over once it is closed; to close it again is no error', async () => {
+  it('ends when it is closed, and can be closed again', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
     for (let i = 0; i < 2; i++)
@@ -246,7 +248,7 @@ describe('a session', () => {
     await agreed(all);
   });
 
-  it('gives each caller bytes of its own', async () => {
+  it('gives each caller its own copy of a response', async () => {
     const { all, leader } = await three();
     const session = await open(all, leader);
     const first = await ended(all, leader.group.write(encoder.encode('one'), { session, sequence: 1 }));
@@ -259,12 +261,12 @@ describe('a session', () => {
     expect(await write(all, leader, 'one', { session, sequence: 1 })).to.deep.include({ value: '1' });
   });
 
-  it('C3: nothing is applied again after a crash, wherever it comes', async () => {
+  it('C3: applies no command twice after a crash at any point', async () => {
     const { cluster: all, node } = await alone({}, { app: counting(new ListApp()) });
     const session = await open(all, node);
     const answers: Ending[] = [];
     for (let sequence = 1; sequence <= 20; sequence++) {
-      // The process dies while the app is at work: the command is in the log, and its client asks again.
+      // The process dies during `apply`. The command is in the log, and the client retries.
       node.app.beforeApply = () => new Promise(() => undefined);
       const lost = node.group.write(encoder.encode(String(sequence)), { session, sequence });
       lost.catch(() => undefined);
@@ -279,7 +281,7 @@ describe('a session', () => {
     expect(answers.map((answer) => ('value' in answer ? answer.value : answer.code))).to.deep.equal(texts(node));
   });
 
-  it('ends for a client as soon as the leader has noted it: those who go one after the other share a write', async () => {
+  it('acknowledges the close of a client on append, so that successive closes share a disk write', async () => {
     const { cluster: all, node } = await alone();
     const sessions: number[] = [];
     for (let i = 0; i < 50; i++) sessions.push(await open(all, node));
@@ -292,7 +294,7 @@ describe('a session', () => {
         expect(await ended(all, node.group.session('close', session, {}, client))).to.include({ session });
       expect(writes).to.have.length(1);
 
-      // Whoever asks in this process, or through another node, may build on the end.
+      // Local and forwarded callers may rely on the session being closed.
       const waiting = [undefined, { ...client, forwarded: true }].map((origin) =>
         watch(node.group.session('close', first, {}, origin)),
       );
@@ -312,7 +314,7 @@ describe('a session', () => {
       expect(await write(all, node, 'late', { session, sequence: 1 })).to.include({ code: 'SESSION_EXPIRED' });
   });
 
-  it('refuses arguments that cannot be meant', async () => {
+  it('refuses invalid arguments', async () => {
     const { cluster: all, node } = await alone();
     for (const options of [
       { session: -1, sequence: 1 },

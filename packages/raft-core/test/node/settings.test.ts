@@ -51,13 +51,13 @@ describe('settings', () => {
     expect(list.find(({ name }) => name === 'compaction.method')).to.deep.include({ choices: ['copy', 'fold'] });
   });
 
-  it('has none of compaction where there is no place for snapshots', () => {
+  it('has no compaction settings without a snapshot store', () => {
     const without = { ...settings, compaction: undefined };
     expect(listSettings(without).some(({ name }) => name.startsWith('compaction.'))).to.equal(false);
     expect(() => settingChanges(without, wanted({ 'compaction.keep': 2 }))).to.throw(/no setting/);
   });
 
-  it('sorts what is asked for by its part', () => {
+  it('groups requested changes by section', () => {
     const changes = settingChanges(
       settings,
       wanted({ 'consensus.heartbeatInterval': 50, 'compaction.keep': 3, 'compaction.method': 'fold' }),
@@ -80,14 +80,14 @@ describe('settings', () => {
     });
   });
 
-  it('refuses settings of the node and of the group in one, since they could not change as one', () => {
+  it('refuses a mix of node and group settings, which could not change atomically', () => {
     for (const name of ['compaction.keep', 'consensus.heartbeatInterval', 'limits.maxFetches'])
       expect(() => settingChanges(settings, wanted({ [name]: 3, 'group.leases': true })), name).to.throw(
         /calls of their own/,
       );
   });
 
-  it('tells what differs from the defaults', () => {
+  it('lists the settings that differ from their defaults', () => {
     expect(changedSettings(settings)).to.deep.equal([]);
     const others = {
       ...settings,
@@ -119,7 +119,7 @@ describe('settings', () => {
       expect(() => settingChanges(settings, wanted({ [name]: value }))).to.throw(message);
     });
 
-  it('takes all or nothing, at a running node, and what it takes is in effect', async () => {
+  it('applies all changes or none at a running node', async () => {
     const cluster = new SnapshotCluster(['a'], { rest: false });
     const { group } = await cluster.up();
     const refusal = (values: Record<string, SettingValue>): Promise<unknown> =>
@@ -155,7 +155,7 @@ describe('settings', () => {
     expect(await refusal({ 'compaction.keep': 6 })).to.include({ code: 'CLOSED' });
   });
 
-  it('has every limit count from the moment on at which it is changed', async () => {
+  it('applies every changed limit immediately', async () => {
     const cluster = new SnapshotCluster(['a']);
     const { group } = await cluster.up();
     const code = (call: Promise<unknown>): Promise<unknown> =>

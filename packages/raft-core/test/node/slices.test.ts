@@ -42,7 +42,7 @@ const clock = {
   defer: () => undefined,
 };
 
-describe('reads go in slices', () => {
+describe('time-sliced reads', () => {
   let awake: boolean;
   const applier = { applied: 0, busy: false };
 
@@ -62,7 +62,7 @@ describe('reads go in slices', () => {
     return new GroupReads(site as unknown as ReadSite);
   }
 
-  /** What has ended, in its order. */
+  /** Starts reads. Returns the list of their results, in order of completion. */
   function ask(reads: GroupReads, names: readonly string[], options: ReadOptions = {}): string[] {
     const ended: string[] = [];
     for (const name of names) {
@@ -76,7 +76,7 @@ describe('reads go in slices', () => {
     return ended;
   }
 
-  /** One turn of the host; says how long the reads took in it. */
+  /** Runs one turn of the host, and returns the time that the reads took. */
   async function turn(reads: GroupReads): Promise<number> {
     const begun = now;
     awake = false;
@@ -88,7 +88,7 @@ describe('reads go in slices', () => {
 
   const nameOf = (request: Uint8Array): string => new TextDecoder().decode(request);
 
-  it('where many are ready at once: those that do not fit have the next turns, in their order', async () => {
+  it('continue in order in later turns if too many are ready at once', async () => {
     const reads = readsOf({
       query: () => {
         now += 4;
@@ -107,20 +107,20 @@ describe('reads go in slices', () => {
     expect(turns).to.equal(Math.ceil(20 / 3));
   });
 
-  it('where one takes long: in its steps, while quick ones are answered', async () => {
+  it('run a slow query in steps while quick ones are served', async () => {
     const reads = readsOf({ queryInSteps: (request) => work(nameOf(request) === 'long' ? 100 : 1, payload) });
     const ended = ask(reads, ['long', 'quick']);
     applier.applied = 1;
     expect(await turn(reads)).to.be.at.most(2 * SLICE);
     expect(ended).to.deep.equal(['quick']);
-    // What is applied between its steps does not hold it up.
+    // Applying between its steps does not block the query.
     applier.busy = true;
     for (let turns = 0; awake && turns < 20; turns++) expect(await turn(reads)).to.be.at.most(SLICE);
     expect(ended).to.deep.equal(['quick', 'long']);
     expect(steps).to.equal(101);
   });
 
-  it('and nothing more is done for a read whose time is over', async () => {
+  it('stop working on a read that has timed out', async () => {
     const reads = readsOf({ queryInSteps: () => work(100, payload) });
     const ended = ask(reads, ['long'], { timeout: 20 });
     ask(reads, ['patient'], { level: { type: 'local', minIndex: 99 } });
@@ -135,7 +135,7 @@ describe('reads go in slices', () => {
     expect([steps, reads.count]).to.deep.equal([done, 1]);
   });
 
-  it('and the app is asked only when the answer has a place to go', async () => {
+  it('query the app only once there is no backpressure', async () => {
     let makeRoom: (() => void) | undefined;
     let asked = 0;
     const reads = readsOf({ query: () => (asked++, payload) });
@@ -154,7 +154,7 @@ describe('reads go in slices', () => {
   });
 });
 
-describe('applying goes in slices', () => {
+describe('time-sliced applying', () => {
   const command = { kind: EntryKind.Command, session: 0, sequence: 0, payload };
   const batch = EntryBatch.pack(5, 1, 0, [command, command]);
 
@@ -186,7 +186,7 @@ describe('applying goes in slices', () => {
     return { applier, told };
   }
 
-  it('where a batch takes long: nobody looks at the app before its last step', async () => {
+  it('keeps the app busy until the last step of a long batch', async () => {
     const { applier, told } = applierOf(() => work(35, [payload, payload]));
     let isAtRest = false;
     for (let turn = 1; turn <= 4; turn++) {
@@ -202,7 +202,7 @@ describe('applying goes in slices', () => {
     expect([applier.applied, steps]).to.deep.equal([6, 35]);
   });
 
-  it('and an app that fails on the way stops its group, by the first command of the batch', () => {
+  it('stops the group with the first command of the batch if a step fails', () => {
     const { applier, told } = applierOf(function* () {
       yield* work(15, undefined);
       throw new Error('broken');

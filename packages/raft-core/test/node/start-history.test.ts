@@ -45,7 +45,7 @@ describe('the history of a store (rule 22)', () => {
     expect((await cluster.start('a')).host?.note).to.equal('of the map');
   });
 
-  it('gives away a copy from before the first start, however often it was opened', async () => {
+  it('exposes a copy from before the first start, however often it was opened', async () => {
     const first = await run();
     expect(isRefused(await run(), first), 'the original').to.equal(false);
     storage.groups.clear();
@@ -62,7 +62,7 @@ describe('the history of a store (rule 22)', () => {
       .and.to.have.length(2);
   });
 
-  it('lets the original pass after a start on a full disk, and still gives a copy away', async () => {
+  it('accepts the original after a start on a full disk, and still exposes a copy', async () => {
     const fill = (): void => {
       throw new StorageFullError('no room');
     };
@@ -79,7 +79,7 @@ describe('the history of a store (rule 22)', () => {
     expect(isRefused(await run(), full), 'the copy on a full disk').to.equal(true);
   });
 
-  it('lets a trusted store pass, and gives away a copy from before its next start', async () => {
+  it('accepts a trusted store, and exposes a copy from before its next start', async () => {
     const rival = await run();
     await trustStore(storage.open(), () => 0.5);
     const copy = storage.notes;

@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { systemClock } from '../../src/node/system-clock.js';
 
 describe('systemClock', () => {
-  it('runs what a turn has deferred in order, at its end and not before', async () => {
+  it('runs deferred callbacks in order at the end of the turn', async () => {
     const clock = systemClock();
     const events: string[] = [];
     await new Promise<void>((resolve) => {
@@ -17,7 +17,7 @@ describe('systemClock', () => {
     expect(events).to.deep.equal(['turn', 'microtask', 'first', 'second']);
   });
 
-  it('leaves what a deferred callback defers to the next turn', async () => {
+  it('runs a callback deferred by a deferred callback in the next turn', async () => {
     const clock = systemClock();
     const events: string[] = [];
     await new Promise<void>((resolve) => {
@@ -32,8 +32,8 @@ describe('systemClock', () => {
     expect(events).to.deep.equal(['this turn', 'next turn']);
   });
 
-  it('delivers input that is ready before what is deferred by a timer', async () => {
-    // A blocked loop finds its timer due and its input waiting: no timeout may be judged before that input.
+  it('delivers pending input before a callback that a timer deferred', async () => {
+    // After a blocked loop, both the timer and the input are pending. The input must come before any timeout check.
     const clock = systemClock();
     const { port1, port2 } = new MessageChannel();
     port1.start();

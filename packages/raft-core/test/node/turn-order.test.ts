@@ -4,8 +4,8 @@ import { systemClock } from '../../src/node/system-clock.js';
 import { Turns } from '../../src/node/turns.js';
 import { ManualClock } from '../support/manual-clock.js';
 
-describe('a deadline that has come nearer', () => {
-  it('is kept though nothing else happens, as when the last node of a new cluster has connected', async () => {
+describe('a deadline that has moved earlier', () => {
+  it('fires without any other input, as when the last node of a new cluster has connected', async () => {
     const clock = new ManualClock();
     const turns = new Turns(clock, () => undefined);
     const group = {
@@ -25,8 +25,8 @@ describe('a deadline that has come nearer', () => {
   });
 });
 
-describe('a turn on the clock of the machine', () => {
-  it('lets network and disk begin before an app works, though they begin behind ticks and promises', async () => {
+describe('a turn on the system clock', () => {
+  it('starts network and disk I/O before an app runs, even if they start after ticks and microtasks', async () => {
     const order: string[] = [];
     const write = async (): Promise<void> => {
       for (let i = 0; i < 10; i++) await Promise.resolve();

@@ -25,7 +25,7 @@ describe('typed apps', () => {
   const bytes = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
   const text = (value: Uint8Array): string => new TextDecoder().decode(value);
 
-  it('see values where the node sees bytes', async () => {
+  it('work with values while the node works with bytes', async () => {
     await app.install(undefined);
     const responses = await app.apply([
       { index: 4, term: 1, time: 0, payload: bytes({ add: 2 }) },
@@ -36,12 +36,12 @@ describe('typed apps', () => {
     expect(text(await app.query(bytes({ total: true })))).to.equal('5');
   });
 
-  it('refuse, before it is appended, what they could not decode', () => {
+  it('refuse an undecodable command before it is appended', () => {
     expect(() => app.validate?.(new TextEncoder().encode('{'), { clusterVersion: 1 })).to.throw(SyntaxError);
     expect(() => app.validate?.(bytes({ add: 1 }), { clusterVersion: 1 })).to.not.throw();
   });
 
-  it('refuse a command, before it is appended, for reasons of their own: such as a cluster that is too old for it', () => {
+  it('can refuse a command before it is appended, such as for a cluster version that is too low', () => {
     const codec = jsonCodec<{ add: number; since?: number }, number>();
     const careful = typedApp(
       {
@@ -68,8 +68,8 @@ describe('typed apps', () => {
       .with.property('index', 9);
   });
 
-  describe('that make a natural mistake', () => {
-    /** What the writer of one command gets of an app that answers so. */
+  describe('that make a common mistake', () => {
+    /** The result that the writer of a command gets from an app with this `apply`. */
     async function answer(apply: () => unknown): Promise<unknown> {
       const careless = typedApp(
         { apply, query: () => undefined, install: () => undefined },
@@ -86,7 +86,7 @@ describe('typed apps', () => {
       return (error as AppError).appCode;
     };
 
-    it('answer nothing with nothing, be it a command or a query', async () => {
+    it('may return undefined from a command or a query', async () => {
       expect(await answer(() => undefined)).to.equal(undefined);
       const silent = typedApp(
         { apply: () => 0, query: (): unknown => undefined, install: () => undefined },
@@ -97,17 +97,17 @@ describe('typed apps', () => {
       expect([said.length, read.decode(said)]).to.deep.equal([0, undefined]);
     });
 
-    it('answer what cannot be encoded with an error for that caller, and go on', async () => {
+    it('return an error to the caller if a response cannot be encoded, and continue', async () => {
       const circle: { self?: unknown } = {};
       circle.self = circle;
       for (const value of [1n, circle, () => 0]) expect(await failure(() => value)).to.equal('BAD_ANSWER');
     });
 
-    it('answer a promise with an error, and its failure does not end the process', async () => {
+    it('return an error if apply returns a promise, whose rejection does not end the process', async () => {
       expect(await failure(() => Promise.reject(new Error('later')))).to.equal('ASYNC_APPLY');
     });
 
-    it('answer the AppError that apply throws; what else it throws stops the group', async () => {
+    it('return an AppError that apply throws, and stop the group on any other error', async () => {
       expect(
         await failure(() => {
           throw new AppError('TOO_POOR', 'there are\n3 left');
@@ -120,7 +120,7 @@ describe('typed apps', () => {
       expect(await broken().catch((error: unknown) => error)).to.be.an.instanceOf(AppFailedError);
     });
 
-    it('are refused at the start where a method is missing, or must not be asynchronous', () => {
+    it('are refused at startup if a method is missing or wrongly async', () => {
       const whole = { apply: () => 0, query: () => 0, install: () => undefined };
       const start = (change: object) => () => typedApp({ ...whole, ...change }, jsonCodec());
       expect(start({ apply: undefined })).to.throw('the app has no method apply');

@@ -10,7 +10,7 @@ function watched(waiting: Promise<void>): { isOver: boolean } {
 }
 
 describe('a wait', () => {
-  it('lasts as long as it is to', async () => {
+  it('lasts for the requested time', async () => {
     const clock = new ManualClock();
     const seen = watched(waitFor(clock, 100));
     await clock.advance(99);
@@ -19,7 +19,7 @@ describe('a wait', () => {
     expect([seen.isOver, clock.timers]).to.deep.equal([true, 0]);
   });
 
-  it('ends with its signal, and leaves no timer', async () => {
+  it('ends on abort, and leaves no timer', async () => {
     const clock = new ManualClock();
     const stop = new AbortController();
     const seen = watched(waitFor(clock, 100, stop.signal));

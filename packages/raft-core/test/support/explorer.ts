@@ -9,7 +9,7 @@ import { MembershipProperties } from './membership-properties.js';
 import { Net, voters, type NetNode, type Wire } from './net.js';
 import { Violation } from './violation.js';
 
-/** Of a payload, for comparing: each byte is a letter. */
+/** A payload as text for comparison, with one character per byte. */
 const textOf = (payload: Uint8Array | undefined): string =>
   payload === undefined ? '' : Buffer.from(payload.buffer, payload.byteOffset, payload.length).toString('latin1');
 
@@ -18,8 +18,9 @@ function fail(property: string, detail: string): never {
 }
 
 /**
- * A random walk over bare cores: proposals, deliveries in any order a transport may choose, losses, syncs of single writes, crashes that keep
- * only what is synced, cuts, time. After each step the properties of figure 3 are checked, and what is sent against what is durable.
+ * A random walk over bare cores: proposals, deliveries in any legal order, message loss, syncs of single writes,
+ * crashes that keep only synced data, partitions, and time. After each step it checks the properties of figure 3, and
+ * that sent messages are backed by durable state.
  */
 export class Explorer {
   readonly net: Net;
@@ -34,13 +35,13 @@ export class Explorer {
   readonly #asked = new Map<number, number>();
   readonly #snapshots: boolean;
   readonly #membership: boolean;
-  /** What each node's configuration was when last looked at: an entry may have been committed by its majority. */
+  /** Each node's configuration at the last check. An entry may have been committed by a majority of it. */
   readonly #configurations = new Map<string, Configuration>();
-  /** The node that has lost its disk, until it is renewed or removed; one at a time, as much as three voters stand. */
+  /** The node that has lost its disk, until it is renewed or removed. Only one at a time, as three voters tolerate. */
   #wiped: { id: string; generation: number } | undefined;
   #generations = 0;
   #forced = false;
-  /** What was on the disks that were lost: it had been acknowledged. */
+  /** The contents of lost disks, which had been acknowledged. */
   readonly #lost: Pick<NetNode, 'id' | 'disk' | 'snapshot'>[] = [];
   #calls = 0;
   readonly #membershipWalk: MembershipProperties;
@@ -51,14 +52,14 @@ export class Explorer {
     this.#random = new Random(seed);
     const size = 1 + Math.floor(this.#random.unit() * 5);
     const all = ['a', 'b', 'c', 'd', 'e'].slice(0, size);
-    // Learners and joint halves now and then.
+    // Occasionally add learners or a joint configuration.
     const learners = size > 3 && this.#chance(0.2) ? [all.pop() as string] : [];
     const outgoing = size > 2 && this.#chance(0.15) ? all.slice(1) : [];
     const configuration: Configuration = {
       ...voters(...(outgoing.length > 0 ? all.slice(0, -1) : all)),
       learners: voters(...learners).voters,
       outgoing: voters(...outgoing).voters,
-      // All clocks are one here.
+      // All nodes share one clock here.
       ...(this.#chance(0.5) ? { settings: { leases: true, maxClockDrift: this.#chance(0.5) ? 0 : 100 } } : undefined),
     };
     this.#ids = [...all, ...learners];
@@ -100,11 +101,11 @@ export class Explorer {
     }
   }
 
-  /** Everything is mended: soon one leads, all logs are equal, and a new command is committed everywhere. */
+  /** Heals all faults. Soon there must be a leader, equal logs, and a new command committed everywhere. */
   heal(): void {
     for (const [id, node] of this.net.nodes) if (!node.up) this.net.restart(id);
     this.net.heal();
-    // A half that has lost a majority of its disks for good decides nothing any more.
+    // A voter set that has permanently lost a majority of its disks cannot commit any more.
     const isDead = (): boolean => this.#up.some((n) => !this.#isAlive(n.state.configuration));
     if (isDead()) return;
     for (let i = 0; i < 100 && !this.#atRest(); i++) {
@@ -113,7 +114,7 @@ export class Explorer {
       const [leader] = this.net.leaders();
       if (leader !== undefined && i % 10 === 5) this.net.propose(leader.id, `h${String(i)}`);
     }
-    // Whoever forces a change may give the majority to a disk that is lost.
+    // A forced change may make the majority depend on a lost disk.
     if (this.#forced && isDead()) return;
     if (!this.#atRest())
       fail(
@@ -125,7 +126,7 @@ export class Explorer {
           )
           .join('; '),
       );
-    // Who is gone hears of it by its own election timeout, or is given up.
+    // A removed node learns of its removal after its election timeout, or the leader gives up on it.
     for (let i = 0; i < 100 && this.#membershipWalk.open(this.#up) !== undefined; i++) {
       this.net.advance(300);
       this.check();
@@ -139,7 +140,7 @@ export class Explorer {
     return [incoming, outgoing].every((half) => {
       const intact = half.filter(({ id, store }) => {
         const { state, store: has } = this.net.node(id);
-        // Who has nothing yet of a cluster that was founded without it waits for a leader.
+        // An empty node of a cluster that was bootstrapped without it waits for a leader.
         const isWaiting = store === undefined && isFounded && state.log.lastIndex <= 1;
         return !state.stopped && !state.blank && !isWaiting && (store === undefined || store === has);
       });
@@ -197,7 +198,7 @@ export class Explorer {
     }
   }
 
-  /** The oldest message of one link and class; classes overtake each other, links do as well. */
+  /** Delivers the oldest message of one link and class. There is no order between classes or links. */
   #deliver(): void {
     const wire = this.#pick(this.net.queue);
     if (wire === undefined) return;
@@ -227,7 +228,7 @@ export class Explorer {
     this.net.propose(leader.id, ...Array.from({ length: count }, () => `${String(this.#counter++)};`));
   }
 
-  /** Somebody takes a snapshot, or gets on with one that it is given. */
+  /** A random node takes a snapshot, or makes progress with an offered one. */
   #snapshot(): void {
     const node = this.#pick(this.#up);
     if (node === undefined || !this.#snapshots) return;
@@ -294,7 +295,7 @@ export class Explorer {
     this.net.wipe(victim.id, generation, 'joins');
   }
 
-  /** The wiped node is what the cluster knows under its id now. */
+  /** Whether the configuration binds the id to the wiped node's new store. */
   #isBound(id: string, configuration: Configuration): boolean {
     const member = configuration.voters.find((m) => m.id === id);
     const { store, state } = this.net.node(id);
@@ -329,7 +330,7 @@ export class Explorer {
   #crash(): void {
     const node = this.#pick(this.#up);
     if (node === undefined || !this.#chance(0.5)) return;
-    // Some of what was under way reaches the disk after all.
+    // Some pending writes reach the disk before the crash.
     if (this.#chance(0.3)) {
       const before = this.net.queue.length;
       this.net.sync(node.id, 1);
@@ -388,7 +389,7 @@ export class Explorer {
     this.#votes.set(key, to);
   }
 
-  /** Rule 13: while a leader holds a lease, nobody has been elected after it. */
+  /** Rule 13: while a leader holds a lease, no later leader has been elected. */
   #checkLease({ id, state }: NetNode): void {
     const l = state.leadership;
     if (l === undefined || !holdsLease(state, l, this.net.now)) return;
@@ -404,7 +405,7 @@ export class Explorer {
       node.disk[index - 1] ??
       fail('log', `${node.id} has lost entry ${String(index)}`);
     const text = (index: number): string => {
-      // What a snapshot stands for is compared by its own index and term, below.
+      // Compacted entries are checked below, by the snapshot's index and term.
       if (index <= state.log.baseIndex) return this.#committed[index - 1] ?? 'nothing';
       const entry = entryAt(index);
       return `${String(entry.term)}:${textOf(entry.payload)}`;
@@ -471,7 +472,7 @@ export class Explorer {
     }
   }
 
-  /** Log matching (§5.3): where two logs have an entry of the same index and term, all before it are equal. */
+  /** Log matching (§5.3): if two logs have an entry with the same index and term, all earlier entries are equal. */
   checkLogMatching(): void {
     const nodes = [...this.net.nodes.values()];
     for (const [i, a] of nodes.entries()) {

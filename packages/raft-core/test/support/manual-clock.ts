@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../../src/ports/clock.js';
 
-/** Time that passes, and turns that end, only when a test says so. */
+/** A clock whose time and turns advance only under the test's control. */
 export class ManualClock implements Clock {
   #now = 1000;
   readonly #timers = new Map<object, { at: number; callback: () => void }>();
@@ -32,7 +32,7 @@ export class ManualClock implements Clock {
   /** Ends turns until nothing is left to do without time passing. */
   async settle(): Promise<void> {
     for (;;) {
-      // What promises have to do: a few rounds of microtasks for each storage call.
+      // Drain the microtasks: each storage call takes a few rounds.
       await new Promise((resolve) => setImmediate(resolve));
       const deferred = this.#deferred;
       if (deferred.length === 0) return;

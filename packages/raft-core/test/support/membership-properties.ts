@@ -16,15 +16,15 @@ function show({ voters, outgoing, learners }: Configuration): string {
   return [voters, outgoing, learners].map((list) => list.map((m) => m.id).join('')).join('/');
 }
 
-/** What a random walk has to keep where it changes members and hands leadership over (rules 7, 11, 12). */
+/** The invariants of membership changes and leadership transfers in a random walk (rules 7, 11, 12). */
 export class MembershipProperties {
   /** The newest committed configuration. */
   #last: { readonly index: number; readonly configuration: Configuration };
   /** Members that a committed configuration has left out. */
   readonly #gone = new Set<string>();
-  /** Who was told of its removal, by whom. */
+  /** The removal notices that were sent. */
   #told: Wire[] = [];
-  /** Calls that are not settled: of each, its node, and its term where it is a transfer. */
+  /** The pending calls, each with its node and, for a transfer, its term. */
   readonly #changes = new Map<number, NetNode>();
   readonly #transfers = new Map<number, { readonly node: NetNode; readonly term: number }>();
 
@@ -40,7 +40,7 @@ export class MembershipProperties {
     this.#transfers.set(id, { node, term: node.state.term });
   }
 
-  /** Its callers went with it. */
+  /** Forgets the pending calls of a crashed node. */
   crashed(node: NetNode): void {
     for (const [id, of] of this.#changes) if (of === node) this.#changes.delete(id);
     for (const [id, of] of this.#transfers) if (of.node === node) this.#transfers.delete(id);
@@ -58,7 +58,7 @@ export class MembershipProperties {
     }
   }
 
-  /** A message in the moment that it leaves. */
+  /** Checks a message as it is sent. */
   sent(wire: Wire, from: NetNode, to: NetNode): void {
     if (wire.message.type === 'memberRemoved') this.#told.push(wire);
     if (wire.message.type !== 'timeoutNow') return;
@@ -67,17 +67,17 @@ export class MembershipProperties {
     if (wire.message.term !== state.term) fail('rule 12', `${from.id} hands over term ${String(wire.message.term)}`);
     const target = state.configuration.voters.find((m) => m.id === to.id);
     if (target === undefined) fail('rule 12', `${from.id} hands over to ${to.id}, which is no voter`);
-    // What a disk held that is lost is nobody's to know.
+    // The contents of a lost disk cannot be checked.
     if (target.store !== undefined && target.store !== to.store) return;
     const has = to.snapshot.index >= lastIndex || to.disk[lastIndex - 1]?.term === lastTerm;
     if (!has) fail('rule 12', `${from.id} hands over to ${to.id}, which lacks entry ${String(lastIndex)}`);
   }
 
-  /** Some node has committed this configuration, as the first one. */
+  /** Called when the first node commits this configuration. */
   committed(index: number, configuration: Configuration): void {
     const before = this.#last.configuration;
     const change = `${show(before)} -> ${show(configuration)}`;
-    // The first leader only names the stores of the founders.
+    // The first leader only records the stores of the initial members.
     const names = sameIds(before.voters, configuration.voters) && sameIds(before.outgoing, configuration.outgoing);
     if (this.#last.index === 0 && names) {
       this.#last = { index, configuration };
@@ -106,13 +106,13 @@ export class MembershipProperties {
     }
   }
 
-  /** What is not at rest yet, once everything is mended. */
+  /** Describes what is still pending after all faults are healed. */
   open(up: readonly NetNode[]): string | undefined {
     const [change] = this.#changes;
     if (change !== undefined) return `change ${String(change[0])} at ${change[1].id} is not settled`;
     for (const [id, { node, term }] of this.#transfers) {
       const { stopped, leadership, term: now } = node.state;
-      // Where another leads, that decides what has become of it.
+      // If there is a new leader, that determines the result of the transfer.
       if (!stopped && leadership !== undefined && now === term)
         return `transfer ${String(id)} at ${node.id} is not settled`;
     }

@@ -24,11 +24,11 @@ type Write = Extract<Effect, { type: 'write' }>;
 
 export interface NetOptions {
   readonly options?: Partial<ConsensusOptions>;
-  /** What single nodes are set to otherwise, by their names. */
+  /** Option overrides by node name. */
   readonly own?: Readonly<Record<string, Partial<ConsensusOptions>>>;
   readonly configuration?: Configuration;
   readonly seed?: number;
-  /** Whether their builds know groups at rest; by default they are older. */
+  /** Whether the builds support resting groups. By default they do not. */
   readonly rests?: boolean;
   /** Whether the nodes know their initial members, as the groups in the options of a host do. */
   readonly knowsInitialMembers?: boolean;
@@ -67,21 +67,21 @@ function copied(message: ConsensusMessage): ConsensusMessage {
   return { ...message, entries: EntryBatch.decode(message.entries.firstIndex, message.entries.bytes.slice()) };
 }
 
-/** One node of a `Net`: a core, what its disk holds, and what the disk has not finished. */
+/** One node of a `Net`: a core, its durable state, and its pending writes. */
 export class NetNode {
   core: Consensus;
   readonly id: NodeId;
   store: StoreId;
   hardState: HardState = { term: 0, votedFor: undefined };
   snapshot: SnapshotRecord;
-  /** Synced entries, by position; undefined where a snapshot has taken their place. */
+  /** Synced entries by position. Undefined for compacted entries. */
   disk: (Entry | undefined)[] = [];
   writes: Write[] = [];
   committed = 0;
-  /** What the disk knows of the commit index, and what the core remembers beside its promises. */
+  /** The stored commit index and notes. */
   noted = 0;
   notes: Uint8Array | undefined;
-  /** On its way to this node, and what the app is being given. */
+  /** The snapshots being fetched and installed. */
   fetch: { from: NodeId; record: SnapshotRecord } | undefined;
   install: SnapshotRecord | undefined;
   up = true;
@@ -134,7 +134,7 @@ function texts(entries: readonly (Entry | undefined)[]): string {
     .join('');
 }
 
-/** Removes the entries up to `to` from the disk; the log restarts behind it where it lies beyond the end. */
+/** Removes the entries up to `to` from the disk. If `to` is beyond the end, the log restarts after it. */
 function forget(node: NetNode, to: number): void {
   for (let i = 0; i < Math.min(to, node.disk.length); i++) node.disk[i] = undefined;
   while (node.disk.length < to) node.disk.push(undefined);
@@ -158,7 +158,7 @@ export class Net {
   readonly #commandAfterRestore: RaftApp['commandAfterRestore'];
   readonly #initialMembers: NodeId[] | undefined;
   #seed: number;
-  /** Sees every message in the moment that it leaves. */
+  /** Called for every message as it is sent. */
   onSend: ((wire: Wire, from: NetNode) => void) | undefined;
   /** Sees every effect as it happens. */
   trace: ((node: NetNode, effect: Effect) => void) | undefined;
@@ -211,7 +211,7 @@ export class Net {
       for (const b of this.nodes.keys()) if (a !== b && this.#linked(a, b) && this.#linked(b, a)) this.up(a, b);
   }
 
-  /** Tells `a` that a connection to `b` is there. */
+  /** Notifies `a` that it is connected to `b`. */
   up(a: string, b: string): void {
     this.step(a, {
       type: 'peerUp',
@@ -222,7 +222,7 @@ export class Net {
     });
   }
 
-  /** Tells `a` that its connection to `b` has closed. */
+  /** Notifies `a` that its connection to `b` has closed. */
   down(a: string, b: string): void {
     this.step(a, { type: 'peerDown', now: this.now, peer: this.node(b).id });
   }
@@ -240,7 +240,7 @@ export class Net {
     return effects;
   }
 
-  /** What a newer build wrote ends a group, as the driver has it; any other throw is a test's to see. */
+  /** Stops the group on data from a newer build, as the driver does. Rethrows other errors. */
   #tooOld(node: NetNode, error: unknown): Effect[] {
     if (!(error instanceof UnknownEntryError)) throw error;
     node.crashed = error;
@@ -304,7 +304,7 @@ export class Net {
     }
   }
 
-  /** The disk refuses entries for want of room, and takes the newest hard state all the same, ahead of them. */
+  /** Simulates a full disk, which refuses entries but writes the newest hard state ahead of them. */
   refuse(id: string): void {
     const node = this.node(id);
     this.step(id, { type: 'diskFull', now: this.now, full: true });
@@ -318,7 +318,7 @@ export class Net {
     this.step(id, { type: 'hardStateWritten', now: this.now, write: newest.write });
   }
 
-  /** A snapshot of everything that is committed, as the driver would make and record it, with `trailing` entries kept behind it. */
+  /** Records a snapshot of the committed state as the driver would, and retains `trailing` entries before it. */
   record(id: string, trailing = 0): void {
     const node = this.node(id);
     const index = Math.min(node.committed, node.state.log.durableIndex);
@@ -333,7 +333,7 @@ export class Net {
     this.step(id, { type: 'snapshotRecorded', now: this.now, record, trailing: keep });
   }
 
-  /** What is on its way arrives whole, or fails. */
+  /** Completes or fails the running snapshot fetch. */
   endFetch(id: string, how: 'arrives' | 'fails' = 'arrives'): void {
     const node = this.node(id);
     const { fetch } = node;
@@ -347,7 +347,7 @@ export class Net {
     this.step(id, { type: 'snapshotFetched', now: this.now, record: { ...fetch.record, tag } });
   }
 
-  /** The app has taken over the snapshot that it was given. */
+  /** Completes the running snapshot install. */
   endInstall(id: string): void {
     const node = this.node(id);
     if (node.install === undefined) return;
@@ -355,7 +355,7 @@ export class Net {
     this.step(id, { type: 'snapshotInstalled', now: this.now });
   }
 
-  /** The app takes what is committed. */
+  /** Applies the committed entries. */
   #apply(id: string, node: NetNode): boolean {
     const { appliedIndex, unreadable, installing } = node.state;
     if (node.state.stopped || unreadable || installing !== undefined || node.committed <= appliedIndex) return false;
@@ -367,7 +367,7 @@ export class Net {
     return !this.#cuts.has(`${from}>${to}`);
   }
 
-  /** Loses everything between the two sides, both ways. */
+  /** Partitions the two sides in both directions. */
   cut(a: readonly string[], b: readonly string[]): void {
     for (const x of a) for (const y of b) this.#cuts.add(`${x}>${y}`).add(`${y}>${x}`);
   }
@@ -394,7 +394,7 @@ export class Net {
     this.holds.push(match);
   }
 
-  /** Delivers one message as the network would: lost where a cut is. */
+  /** Delivers one message, unless its link is cut. */
   deliverOne(wire: Wire): void {
     if (!this.#linked(wire.from, wire.to) || !this.nodes.has(wire.to)) return;
     this.step(wire.to, {
@@ -436,7 +436,7 @@ export class Net {
     }
   }
 
-  /** As `settle`, up to the moment at which such a message is on its way: that one is not delivered. */
+  /** Like `settle`, but stops before delivering the first matching message. */
   settleUntil(match: (wire: Wire) => boolean): void {
     const mine = (wire: Wire): boolean => match(wire);
     this.holds.push(mine);
@@ -469,7 +469,7 @@ export class Net {
     const node = this.node(id);
     this.advance(1); // connections and first deadlines
     for (let tries = 0; tries < 50 && node.state.role !== 'leader'; tries++) {
-      // Nobody keeps faith with a former leader any more.
+      // Let all promises to a former leader expire.
       this.now += 5_000;
       this.step(id, { type: 'tick', now: this.now });
       this.settle();
@@ -478,7 +478,7 @@ export class Net {
     return node;
   }
 
-  /** A node that knows nobody, waiting to be added. */
+  /** Adds a node with an empty configuration, which waits to become a member. */
   join(name: string): NetNode {
     const id = nodeId(name);
     const snapshot = foundingRecord(BLANK_CONFIGURATION);
@@ -508,7 +508,7 @@ export class Net {
     for (const other of this.nodes.keys()) if (other !== id) this.down(other, id);
   }
 
-  /** Starts the process again on what its disk holds. With `loading`, its app needs until `snapshotInstalled` for the recorded state. */
+  /** Restarts a node from its disk. With `loading`, its app has no state until `snapshotInstalled`. */
   restart(id: string, how?: 'loading'): NetNode {
     const node = this.node(id);
     const entries = node.disk.filter((e) => e !== undefined);
@@ -536,7 +536,7 @@ export class Net {
     return node;
   }
 
-  /** A new, empty disk under the same node id, to be founded again or to join. */
+  /** Gives a node an empty disk under the same id, with which it bootstraps again or joins. */
   wipe(id: string, generation = 1, begins: 'founds' | 'joins' = 'founds'): void {
     const node = this.node(id);
     node.store = storeOf(id, generation);

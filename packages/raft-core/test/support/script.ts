@@ -7,14 +7,17 @@ import type { ConfigurationChange } from '../../src/model/membership.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
 import { Net, voters, type NetNode, type Wire } from './net.js';
 
-/** One step of a story: commands, and what they print. */
+/** One step of a script: commands and their expected output. */
 export interface Block {
   readonly line: number;
   readonly commands: readonly string[];
   readonly expected: string;
 }
 
-/** Blocks are commands, a line `----`, the output, and an empty line. Text before the first block and `#` lines are for readers. */
+/**
+ * A block is commands, a line `----`, the output, and an empty line. Text before the first block and `#` lines are
+ * comments.
+ */
 export function parseScript(text: string): Block[] {
   const blocks: Block[] = [];
   let commands: string[] = [];
@@ -40,7 +43,7 @@ export function parseScript(text: string): Block[] {
   return blocks;
 }
 
-/** The script again with other outputs: how a new story gets its first expectation, for a person to judge. */
+/** The script with its outputs replaced. This generates the first expectations of a new script, for review. */
 export function withOutputs(text: string, outputs: readonly string[]): string {
   const result: string[] = [];
   let inOutput = false;
@@ -171,7 +174,7 @@ function describeEffect(id: string, e: Effect): string | undefined {
   }
 }
 
-/** Voters; then, where it is joint, the outgoing ones; then learners. */
+/** Lists the voters, the outgoing voters of a joint configuration, and the learners. */
 function describeConfiguration(configuration: Configuration): string {
   const { voters: incoming, outgoing, learners, clusterVersion, settings = {} } = configuration;
   const list = (members: Configuration['voters']): string =>
@@ -184,7 +187,10 @@ function describeConfiguration(configuration: Configuration): string {
   return parts.join(', ');
 }
 
-/** `add:d`, `learn:d`, `remove:b`, `promote:d`, `demote:b`, `replace:b=d`, `renew:b`, `move:b=there`, `prioritize:b=3`, `set:leases=true`, `raise:2`. */
+/**
+ * Parses `add:d`, `learn:d`, `remove:b`, `promote:d`, `demote:b`, `replace:b=d`, `renew:b`, `move:b=there`,
+ * `prioritize:b=3`, `set:leases=true` or `raise:2`.
+ */
 function parseChange(word: string): ConfigurationChange {
   const [type = '', rest = ''] = word.split(':');
   if (type === 'raise') return { type: 'clusterVersion', version: Number(rest) };
@@ -231,7 +237,7 @@ function matcher(kind: string | undefined, link: string | undefined): Match {
     (to === '*' || w.to === to);
 }
 
-/** Runs a story against bare cores. See README.md beside the scripts for the commands. */
+/** Runs a script against bare cores. See README.md beside the scripts for the commands. */
 export class ScriptRunner {
   #net: Net | undefined;
   #out: string[] = [];
@@ -297,7 +303,7 @@ export class ScriptRunner {
         this.#n.elect(a);
         return;
       case 'timeout': {
-        // The node's own deadline comes, long after anybody's promise.
+        // Advance past the node's deadline, and past all promises to a leader.
         this.#n.now += 5_000;
         this.#n.step(a, { type: 'tick', now: this.#n.now });
         return;
@@ -428,7 +434,7 @@ export class ScriptRunner {
     for (const wire of batch) this.#n.deliverOne(wire);
   }
 
-  /** Sets what a crashed node's disk holds: `disk a 3 1:x 1:y 2:z` is hard state term 3 and entries as term:text. */
+  /** Sets a crashed node's disk. `disk a 3 1:x 1:y 2:z` means hard state term 3, and entries as term:text. */
   #disk(node: NetNode, term: number, entries: readonly string[]): void {
     node.hardState = { term, votedFor: undefined };
     node.disk = entries.map((entry, i) => {

@@ -8,15 +8,15 @@ import { SessionTable, type Applied } from '../../src/sessions/session-table.js'
 import { decodeSessions, encodeSessions } from '../../src/sessions/table-codec.js';
 
 export interface Step extends SessionEntry {
-  /** What the app would answer; of this many bytes. */
+  /** The size of the app's response in bytes. */
   readonly answer: number;
-  /** With a configuration entry. */
+  /** Set for a configuration entry. */
   readonly settings?: GroupSettings;
 }
 
 export const settings = (some: Partial<GroupSettings> = {}): GroupSettings => ({ ...DEFAULT_GROUP_SETTINGS, ...some });
 
-/** A log in the making: each call adds an entry. */
+/** Builds a log. Each call adds an entry. */
 export class LogMaker {
   readonly steps: Step[] = [];
   time = 0;
@@ -63,10 +63,10 @@ export class LogMaker {
   }
 }
 
-/** The bytes that the app answers at `index`. */
+/** The app's response at `index`. */
 export const answerOf = ({ index, answer }: Step): Uint8Array => new Uint8Array(answer).fill(index % 251);
 
-/** What was told of an entry: comparable. */
+/** The result of an entry as comparable text. */
 export function told(verdict: Verdict, applied: Applied | undefined): string {
   const end =
     applied === undefined
@@ -79,7 +79,7 @@ export function told(verdict: Verdict, applied: Applied | undefined): string {
   return `${verdict.type}: ${end}`;
 }
 
-/** Has a table go through entries in batches of these sizes, over and over; returns what was told of each. */
+/** Runs entries through a table in batches, cycling through `sizes`. Returns the result of each entry. */
 export function replay(table: SessionTable, steps: readonly Step[], sizes: readonly number[] = [1]): string[] {
   const all: string[] = [];
   for (let at = 0, turn = 0; at < steps.length; turn++) {
@@ -102,7 +102,7 @@ export function bytesOf(table: SessionTable): Uint8Array {
   return Uint8Array.from([...encodeSessions(table.freeze())].flatMap((piece) => [...piece]));
 }
 
-/** What a node has that installs a snapshot of the table. */
+/** The table of a node that has installed this snapshot. */
 export function restored(bytes: Uint8Array, some: GroupSettings): SessionTable {
   const table = new SessionTable(some);
   for (const session of decodeSessions([bytes])) table.restore(session);
@@ -118,8 +118,8 @@ interface ModelSession {
 }
 
 /**
- * What a session table does, told again as plainly as can be: one list, gone through for every question, one entry after the other. It knows the answer
- * of the app at once, so it has no batches.
+ * A naive reference model of the session table: one list, searched linearly, one entry at a time. It knows the app's
+ * response at once, so it needs no batches.
  */
 export class SessionModel {
   #sessions: ModelSession[] = [];
@@ -187,7 +187,7 @@ export class SessionModel {
       drop(this.#sessions.find(({ applied }) => kept(applied).length > 0)?.applied ?? []);
   }
 
-  /** As comparable as the bytes of a table. */
+  /** The state, for comparison with an encoded table. */
   describe(): unknown {
     return this.#sessions.map(({ id, active, floor, applied }) => ({
       id,

@@ -17,7 +17,7 @@ const encoder = new TextEncoder();
 const NAME = { name: 'test', token: '' };
 const decoder = new TextDecoder();
 
-/** A manual clock whose randomness is some, and always the same. */
+/** A manual clock with seeded random numbers. */
 class SeededClock extends ManualClock {
   #state = 12345;
 
@@ -27,12 +27,12 @@ class SeededClock extends ManualClock {
   }
 }
 
-/** Keeps every command that it has seen, in order, with its index. Notes whatever a node must not do with an app. */
+/** Keeps all commands in order with their indexes. Records violations of the app contract by the node. */
 export class ListApp implements RaftApp {
   state: string[] = [];
   readonly violations: string[] = [];
   readonly installs: (number | undefined)[] = [];
-  /** Called in the middle of each, before it has its effect. */
+  /** Hooks that run within each call, before it takes effect. */
   beforeInstall: (snapshot: StoredSnapshot | undefined) => MaybePromise<void> = () => undefined;
   beforeApply: () => MaybePromise<void> = () => undefined;
   /** Called for each piece of a copy that is read. */
@@ -100,7 +100,7 @@ export class ListApp implements RaftApp {
   }
 }
 
-/** The same, with a fold beside the copy. */
+/** A `ListApp` that also has `fold`. */
 export class FoldingApp extends ListApp {
   readonly folded: string[][] = [];
   readonly commands: string[] = [];
@@ -149,17 +149,17 @@ export interface NodeSettings {
   readonly cluster?: ClusterOption;
   /** The cluster versions that the build of the node knows. */
   readonly build?: VersionRange;
-  /** What its transport carries; by default 1,000,000. */
+  /** The message size limit of its transport. Default: 1,000,000. */
   readonly maxMessageBytes?: number;
   readonly storedGroups?: HostOptions['storedGroups'];
 }
 
-/** One node, with what outlives its process. */
+/** One node, with the state that survives its restarts. */
 export class SnapshotNode {
   readonly id: NodeId;
   readonly storage: TestStorage;
   snapshots = new TestSnapshots();
-  /** What the host has told, as text. */
+  /** The host's events, as text. */
   events: string[] = [];
   app = new ListApp();
   host: RaftHost | undefined;
@@ -195,7 +195,7 @@ export class SnapshotCluster {
   readonly #settings: NodeSettings;
   /** Links that lose everything, as `a>b`. */
   readonly cuts = new Set<string>();
-  /** What is lost, of what is sent. */
+  /** Selects the messages to drop. */
   lose: (from: string, to: string, message: PeerMessage) => boolean = () => false;
   readonly sent: { from: string; to: string; group: GroupId; message: PeerMessage }[] = [];
 
@@ -258,7 +258,7 @@ export class SnapshotCluster {
       },
       build,
     );
-    // Whatever becomes of it is looked at below.
+    // The result is checked below.
     starting.catch(() => undefined);
     await this.clock.settle();
     const host = await starting;
@@ -320,7 +320,7 @@ export class SnapshotCluster {
     }
   }
 
-  /** One place for the snapshots of all nodes, whose tags each of them can read. To be called before any starts. */
+  /** Makes all nodes share one snapshot store. Call it before any node starts. */
   share(): TestSnapshots {
     const shared = new TestSnapshots();
     shared.realm = 'shared';
@@ -402,7 +402,7 @@ export class SnapshotCluster {
   }
 }
 
-/** How a call has ended by now. */
+/** Tracks a call's result. */
 export function watch<T>(call: Promise<T>): { ending: string; value: T | undefined } {
   const watched: { ending: string; value: T | undefined } = { ending: 'open', value: undefined };
   call.then(

@@ -11,7 +11,7 @@ export const LARGE = ['x', 'y', 'z'].map((letter) => letter.repeat(200_000));
 export interface Story {
   readonly all: SnapshotCluster;
   readonly leader: SnapshotNode;
-  /** Cut off, and without what the others have compacted. */
+  /** A partitioned node that lacks entries which the others have compacted. */
   readonly late: SnapshotNode;
   readonly other: SnapshotNode;
   readonly shared: TestSnapshots | undefined;
@@ -33,7 +33,7 @@ export async function behind(
   return { all, leader, late, other, shared };
 }
 
-/** The late one has everything that the leader has. */
+/** Waits until the lagging node has caught up with the leader. */
 export async function caughtUp({ all, leader, late }: Pick<Story, 'all' | 'leader' | 'late'>): Promise<void> {
   await all.until(
     'it has caught up',
@@ -56,7 +56,7 @@ export function damage(node: SnapshotNode, places: TestSnapshots = node.snapshot
     if (path.includes(`/${node.id}/`)) bytes[300_000] = (bytes[300_000] ?? 0) ^ 1;
 }
 
-/** Holds the calls of a store for one node, of several that share it. */
+/** Holds one node's calls to a shared store. */
 export function holdOwn(
   node: SnapshotNode,
   call: StoreCall,

@@ -4,7 +4,7 @@ import type { CompactionOptions } from '../../src/node/snapshots/compaction-opti
 import { SnapshotCluster, watch, type NodeSettings, type SnapshotNode } from './snapshot-cluster.js';
 import type { StoreCall } from './test-snapshots.js';
 
-/** Thresholds that nothing reaches, so that a test sets the one that it means. */
+/** Unreachable thresholds, so that a test sets only the one that it is about. */
 export const NEVER: Partial<CompactionOptions> = {
   entries: 1e9,
   bytes: 1e9,
@@ -23,7 +23,7 @@ export function cluster(ids: readonly string[], settings: NodeSettings = {}): Sn
   return made;
 }
 
-/** Ends what a test has begun: nobody broke the ports' contracts, and nothing stays open. */
+/** Closes all clusters of a test, and checks that no port contract was violated and nothing is left open. */
 export async function endAll(): Promise<void> {
   for (const each of running.splice(0)) {
     const nodes = [...each.nodes.values()];
@@ -50,7 +50,7 @@ export function fail(
   node.snapshots.before = (each) => (each === call ? Promise.reject(error) : undefined);
 }
 
-/** Holds calls of the store until they are let go. */
+/** Holds calls to the store until they are released. */
 export function hold(node: SnapshotNode, call: StoreCall): { waiting: number; release: () => void } {
   const ends: (() => void)[] = [];
   node.snapshots.before = (each) => (each === call ? new Promise((resolve) => ends.push(resolve)) : undefined);

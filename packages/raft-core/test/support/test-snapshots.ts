@@ -31,8 +31,8 @@ export type StoreCall =
 export const pathOf = (tag: SnapshotTag): string => new TextDecoder().decode(tag);
 
 /**
- * Snapshots in memory that outlive the host that uses them. Strict: whatever breaks the port's contract is noted in
- * `violations`, and what is begun and not ended is counted.
+ * An in-memory snapshot store that outlives its host. Records breaches of the port's contract in `violations`, and
+ * counts unfinished operations.
  */
 export class TestSnapshots {
   readonly whole = new Map<string, Uint8Array>();

@@ -14,7 +14,7 @@ export class TestStorage {
   readonly #store: StoreId;
   readonly groups = new Map<GroupId, Group>();
   readonly removed = new Set<GroupId>();
-  /** What the core said was committed, by group. */
+  /** The commit index that each group has reported. */
   readonly noted = new Map<GroupId, number>();
   #identity: StoreIdentity | undefined;
   /** If a test sets it, the storage counts its openings, and keeps notes of its own. */
@@ -24,7 +24,7 @@ export class TestStorage {
   /** Called before a call has its effect; may delay it, or throw instead of it. */
   before: (what: 'write' | 'read' | 'remove', writes: readonly GroupWrite[]) => Promise<void> | undefined = () =>
     undefined;
-  /** Entries that were read while a write took them away: what the port forbids. */
+  /** Reads of entries that a write was removing, which the port forbids. */
   readonly violations: string[] = [];
   readonly #reading = new Map<number, number>();
   #reads = 0;
@@ -33,7 +33,7 @@ export class TestStorage {
     this.#store = store;
   }
 
-  /** What a host is given; as often as it is started again. */
+  /** Opens the storage for a host, once for each start. */
   open(): RaftStorage {
     return {
       capabilities: { durable: true },

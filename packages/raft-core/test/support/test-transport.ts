@@ -12,7 +12,7 @@ export function peerIdentity(id: string): PeerIdentity {
   };
 }
 
-/** Takes what the host hands to it, so that a test can be the network. */
+/** Captures the host's handlers and messages, so that a test can act as the network. */
 export class TestTransport implements Transport {
   readonly capabilities = { maxMessageBytes: 1_000_000 };
   readonly address = 'mem:a';
@@ -24,7 +24,7 @@ export class TestTransport implements Transport {
   };
 
   setPeers(): void {
-    // The test knows them.
+    // The test already knows the peers.
   }
 
   send: Transport['send'] = (to, envelopes) => {

@@ -13,7 +13,7 @@ import { FaultyStorage, MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } fr
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from './wait.js';
 
-/** Fast elections, and patience enough for a machine that is busy. */
+/** Fast elections, with timeouts long enough for a busy machine. */
 const CONSENSUS: Partial<ConsensusOptions> = {
   heartbeatInterval: 50,
   electionTimeoutMin: 400,
@@ -22,7 +22,7 @@ const CONSENSUS: Partial<ConsensusOptions> = {
   checkInterval: Infinity,
 };
 
-/** Answers a command and a query with the number of commands so far. */
+/** Responds to commands and queries with the number of commands so far. */
 export class CountingApp implements RaftApp {
   count = 0;
 
@@ -119,7 +119,7 @@ export class Cluster implements AsyncDisposable {
     );
   }
 
-  /** The leader that everybody agrees on. */
+  /** The leader that all nodes agree on. */
   async leader(): Promise<Node> {
     return until('there is one leader', () => {
       const [leader, ...others] = this.nodes.filter((node) => node.isLeader);

@@ -34,7 +34,7 @@ export function parseExposition(text: string): Map<string, Family> {
   return families;
 }
 
-/** What one node tells, and questions about it. */
+/** One node's scraped metrics, with lookup helpers. */
 export class Scrape {
   readonly families: ReadonlyMap<string, Family>;
 
@@ -42,7 +42,7 @@ export class Scrape {
     this.families = parseExposition(text);
   }
 
-  /** The value of the one series with these labels, which may be some of its labels; undefined where there is none. */
+  /** The value of the single series that has at least these labels. Undefined if there is none. */
   find(name: string, labels: Record<string, string> = {}, suffix = ''): number | undefined {
     const found = (this.families.get(name)?.series ?? []).filter(
       (each) => each.name === name + suffix && Object.entries(labels).every(([k, v]) => each.labels[k] === v),
@@ -57,7 +57,7 @@ export class Scrape {
     return value;
   }
 
-  /** Metrics of which something has been counted, measured or read, other than 0. */
+  /** The metrics that have a non-zero value. */
   get alive(): Set<string> {
     const names = [...this.families].filter(([, { series }]) => series.some(({ value }) => value !== 0));
     return new Set(names.map(([name]) => name));

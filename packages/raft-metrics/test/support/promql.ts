@@ -13,7 +13,7 @@ import {
 import type { LabelName, MetricDefinition } from '../../src/index.js';
 import { ALL_METRICS } from '../../src/index.js';
 
-/** Given by whoever scrapes. */
+/** Labels that the scraper adds. */
 const SCRAPE_LABELS = ['instance', 'job'];
 
 const VALUES: Partial<Record<LabelName, readonly string[]>> = {
@@ -30,7 +30,7 @@ interface Series {
   readonly labels: readonly string[];
 }
 
-/** Every name that may be asked for. */
+/** All series names that a query may use. */
 const SERIES = new Map<string, Series>();
 for (const metric of ALL_METRICS) {
   const labels = [...SCRAPE_LABELS, ...metric.labels];
@@ -47,18 +47,18 @@ for (const [name] of PAGE.matchAll(/(?<=^\| `)lol_(?:kvs|shards)_\w+/gm))
   SERIES.set(name, { metric: { name, type: 'gauge' }, labels: SCRAPE_LABELS });
 
 export interface Examined {
-  /** Names of the metrics that it asks for. */
+  /** The names of the metrics that the expression uses. */
   readonly metrics: ReadonlySet<string>;
-  /** What is wrong with it, for people. */
+  /** Descriptions of its errors. */
   readonly problems: readonly string[];
 }
 
-/** Parses an expression, Grafana's variables included, and holds it against the definition of the metrics. */
+/** Parses an expression, including Grafana variables, and checks it against the metric definitions. */
 export function examine(expression: string): Examined {
   const text = expression.replaceAll('$__rate_interval', '5m').replaceAll('$__range', '1h');
   const problems: string[] = [];
   const metrics = new Set<string>();
-  /** Labels that everything in a range of the text has: what a grouping may name. */
+  /** The selectors and their positions. A grouping may name only labels that all selectors in its range have. */
   const selectors: { readonly from: number; readonly to: number; readonly series: Series }[] = [];
   const textOf = ({ from, to }: { from: number; to: number }): string => text.slice(from, to);
   const groupings: SyntaxNode[] = [];

@@ -1,4 +1,4 @@
-/** Asks again and again until there is something. */
+/** Polls until `condition` returns a value. */
 export async function until<T>(what: string, condition: () => T | undefined | Promise<T | undefined>): Promise<T> {
   for (const end = Date.now() + 20_000; Date.now() < end; ) {
     const found = await condition();

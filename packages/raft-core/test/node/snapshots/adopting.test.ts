@@ -7,7 +7,7 @@ import { endAll, watchDone } from '../../support/snapshot-trial.js';
 describe('snapshots that a store copies by itself', () => {
   afterEach(endAll);
 
-  it('are waited for as long as it takes, though nothing is heard of the copy', async () => {
+  it('do not time out although the copy reports no progress', async () => {
     const story = await behind({}, { isShared: true, snapshotPatience: 3_000 });
     const { all, leader, late, shared } = story;
     if (shared === undefined) throw new Error('they share a place');
@@ -24,12 +24,12 @@ describe('snapshots that a store copies by itself', () => {
     await watchDone(all.clock, leader.group.takeSnapshot());
     await all.clock.advance(25_000);
     await caughtUp(story);
-    // One that a leader gives up on is offered the newer one, and begins anew.
+    // A follower that had timed out would be offered the newer snapshot, and start over.
     expect(late.events.filter((event) => event.startsWith('installed'))).to.deep.equal([`installed ${String(first)}`]);
     expect(shared.calls.filter((call) => call.startsWith('adopt'))).to.have.length(1);
   });
 
-  it('are pulled from the leader if it cannot', async () => {
+  it('are pulled from the leader if the store cannot copy them', async () => {
     const story = await behind({}, { isShared: true });
     const { all, shared } = story;
     if (shared === undefined) throw new Error('they share a place');

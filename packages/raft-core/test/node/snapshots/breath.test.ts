@@ -4,7 +4,7 @@ import type { Clock } from '../../../src/ports/clock.js';
 import { Breath } from '../../../src/node/snapshots/breath.js';
 
 describe('long work', () => {
-  it('leaves the loop to others after each slice: for a turn if somebody waits for it, else for a while', async () => {
+  it('yields after each slice: for one turn if it is urgent, and otherwise for a pause', async () => {
     let now = 0;
     let isUrgent = true;
     const left: string[] = [];

@@ -6,10 +6,10 @@ import { behind, caughtUp, count, damage, holdOwn, isOfLate, messages } from '..
 import { cluster, endAll, NEVER, watchDone } from '../../support/snapshot-trial.js';
 import { type StoreCall } from '../../support/test-snapshots.js';
 
-describe('snapshots from elsewhere', () => {
+describe('fetched snapshots', () => {
   afterEach(endAll);
 
-  it('bring a node up to date that has missed what is compacted, which then follows the log again', async () => {
+  it('catch up a node that missed compacted entries, which then follows the log again', async () => {
     const story = await behind();
     const { all, leader, late } = story;
     all.heal();
@@ -22,7 +22,7 @@ describe('snapshots from elsewhere', () => {
     expect(late.app.installs, 'one snapshot was enough').to.have.length(2);
   });
 
-  it('travel as a tag alone where all read the same place', async () => {
+  it('are transferred by tag alone with a shared store', async () => {
     const story = await behind({}, { isShared: true });
     const { all, shared } = story;
     all.heal();
@@ -31,7 +31,7 @@ describe('snapshots from elsewhere', () => {
     expect(shared?.paths.filter((path) => isOfLate(story, path))).to.have.length(1);
   });
 
-  it('are recorded, so that a restart needs nobody', async () => {
+  it('are recorded, so that a restart needs no peer', async () => {
     const story = await behind();
     const { all, late } = story;
     all.heal();
@@ -46,15 +46,15 @@ describe('snapshots from elsewhere', () => {
 
   for (const isShared of [false, true]) {
     describe(isShared ? 'by their tag' : 'by pulling', () => {
-      it('that are damaged are deleted, exactly once each, and offered more and more seldom', async () => {
-        // Slow enough that its progress is told: that is no reason to offer it at once again.
+      it('that are damaged are each deleted once, and offered again with backoff', async () => {
+        // Slow enough to report progress, which must not reset the backoff of offers.
         const story = await behind({ fetchRate: 1e6 }, { isShared });
         const { all, leader, late, shared } = story;
         damage(leader, shared);
         const { state } = late.app;
         const place = shared ?? late.snapshots;
         place.calls.length = 0;
-        // Nor can another one take its place.
+        // The source cannot replace the snapshot either.
         const source = shared ?? leader.snapshots;
         source.before = (call) =>
           call === 'create' ? Promise.reject(new SnapshotStoreError('no room', { retryable: true })) : undefined;
@@ -69,7 +69,7 @@ describe('snapshots from elsewhere', () => {
         if (isShared) expect(place.paths.filter((path) => path.includes(`/${leader.id}/`))).to.have.length(1);
       });
 
-      it('that are damaged at their source are found out there, and replaced though nothing be new', async () => {
+      it('that are damaged at their source are detected and replaced there, even without new entries', async () => {
         const story = await behind({}, { isShared, checkInterval: Infinity });
         const { all, leader, shared } = story;
         const { snapshotIndex, lastIndex } = leader.group.status();
@@ -82,7 +82,7 @@ describe('snapshots from elsewhere', () => {
         expect(count(leader, 'read CORRUPTION'), 'it is looked at once').to.equal(1);
       });
 
-      it('that are gone at their source are asked for no more, and a newer one is', async () => {
+      it('that are gone at their source are abandoned for a newer one', async () => {
         const story = await behind({}, { isShared });
         const { all, leader, late, shared } = story;
         const place = shared ?? leader.snapshots;
@@ -97,7 +97,7 @@ describe('snapshots from elsewhere', () => {
         ? ['adopt', 'open', 'read', 'list']
         : ['create', 'write', 'commit', 'open', 'read', 'list'];
       for (const call of calls) {
-        it(`survive an end of the node in the middle of ${call}, and leave nothing behind`, async () => {
+        it(`survive a stop of the node during ${call}, and leave nothing behind`, async () => {
           const story = await behind({}, { isShared });
           const { all, leader, late, shared } = story;
           const held = holdOwn(late, call, shared);
@@ -119,7 +119,7 @@ describe('snapshots from elsewhere', () => {
         });
       }
 
-      it('wait for the disk of the follower, and are not lost where it fails', async () => {
+      it('wait for the disk of the follower, and are not lost if it fails', async () => {
         const story = await behind({}, { isShared });
         const { all, late } = story;
         late.storage.before = (what, writes) =>
@@ -140,7 +140,7 @@ describe('snapshots from elsewhere', () => {
     });
   }
 
-  it('are fetched from the new leader where it changes, one at a time', async () => {
+  it('come from the new leader after a leader change, one at a time', async () => {
     const story = await behind();
     const { all, leader, late, other } = story;
     await watchDone(all.clock, other.group.takeSnapshot());
@@ -159,7 +159,7 @@ describe('snapshots from elsewhere', () => {
     expect(late.app.installs).to.have.length(2);
   });
 
-  it('go on where the source restarts in the middle', async () => {
+  it('resume if the source restarts', async () => {
     const story = await behind();
     const { all, leader, late, other } = story;
     let chunks = 0;
@@ -175,7 +175,7 @@ describe('snapshots from elsewhere', () => {
     expect(asked.length, 'what was here is not fetched again').to.be.at.most(2);
   });
 
-  it('leave no more than one behind that was begun, however many are offered and not ended', async () => {
+  it('leave at most one partial resource, however many fetches are abandoned', async () => {
     const story = await behind({}, { snapshotPatience: 3_000 });
     const { all, leader, late } = story;
     let chunks = 0;
@@ -202,7 +202,7 @@ describe('snapshots from elsewhere', () => {
     expect([late.snapshots.partial.size, late.snapshots.whole.size]).to.deep.equal([0, 1]);
   });
 
-  it('that get on are not given up for a newer one; those that do not are', async () => {
+  it('are abandoned for a newer one only if they make no progress', async () => {
     for (const stuck of [false, true]) {
       const story = await behind({ fetchRate: 100_000, fetchingBytes: 1e9 }, { snapshotPatience: 3_000 });
       const { all, leader, late } = story;
@@ -223,7 +223,7 @@ describe('snapshots from elsewhere', () => {
     }
   });
 
-  it('S10: of many groups are fetched a bounded number at a time, and a silent source does not keep a place', async () => {
+  it('S10: are limited in concurrency over all groups, and a silent source does not hold a slot', async () => {
     const others = () => ({ second: new ListApp(), third: new ListApp() });
     const all = cluster(['a', 'b', 'c'], { compaction: NEVER, limits: { maxFetches: 1 }, snapshotPatience: 3_000 });
     const apps = new Map<string, ReturnType<typeof others>>();
@@ -237,7 +237,7 @@ describe('snapshots from elsewhere', () => {
     const names = ['main', 'second', 'third'];
     await all.until('leaders', () => names.every((name) => leads(name) !== undefined));
     await all.clock.advance(200);
-    // Who leads nothing is cut off.
+    // Cut off the node that leads no group.
     const late = [...all.nodes.values()].find((node) => names.every((name) => leads(name) !== node)) ?? all.node('c');
     all.cut(late.id);
     await all.until('others lead', () =>

@@ -4,7 +4,7 @@ import { ListApp, watch } from '../../support/snapshot-cluster.js';
 import { behind, caughtUp, LARGE, messages, type Story } from '../../support/snapshot-story.js';
 import { cluster, endAll, NEVER, watchDone } from '../../support/snapshot-trial.js';
 
-describe('snapshots from elsewhere', () => {
+describe('fetched snapshots', () => {
   afterEach(endAll);
 
   it('rule 14: are installed when their record is durable, and not before', async () => {
@@ -32,7 +32,7 @@ describe('snapshots from elsewhere', () => {
     expect(late.app.installs).to.have.length(2);
   });
 
-  it('end the calls of a former leader that they cover, and whose responses nobody has', async () => {
+  it('fail the writes of a former leader that they cover, whose responses are unavailable', async () => {
     const all = cluster(['a', 'b', 'c'], { compaction: NEVER, limits: { maxApplyBytes: 1 } });
     const former = await all.up();
     let go: (() => void) | undefined;
@@ -76,10 +76,10 @@ describe('snapshots from elsewhere', () => {
     expect(messages(all, 'snapshotPull'), 'it is here already').to.have.length(pulls);
   });
 
-  it('S3: are not given to an app that was let go meanwhile, before it is at rest again', async () => {
+  it('S3: wait until an app that has resumed meanwhile is idle again', async () => {
     const story = await early();
     const { all, leader, late, gate } = story;
-    // The log has brought it commands to apply, once the first install has ended.
+    // The node has log entries to apply once the first install has ended.
     all.cut(late.id);
     await all.write(leader, ...LARGE);
     await watchDone(all.clock, leader.group.takeSnapshot());
@@ -99,14 +99,14 @@ describe('snapshots from elsewhere', () => {
     expect(late.app.violations).to.deep.equal([]);
   });
 
-  it('rule 14: are given up where the log brings what is in them', async () => {
+  it('rule 14: are abandoned if the log catches up first', async () => {
     const story = await behind();
     const { all, leader, late, other } = story;
     all.lose = (_from, _to, message) => message.type === 'snapshotChunk';
     all.heal();
     await all.until('it fetches', () => late.group.status().snapshot.activity === 'fetching');
     await all.stop(leader.id);
-    // Its log begins at the beginning.
+    // This node's log is not compacted.
     expect(await all.leader()).to.equal(other);
     await all.write(other, 'by the log');
     await caughtUp({ all, leader: other, late });
@@ -117,7 +117,7 @@ describe('snapshots from elsewhere', () => {
     expect([late.snapshots.whole.size, late.snapshots.making.size]).to.deep.equal([0, 0]);
   });
 
-  it('rule 14: are dropped where the log brings what is in them while the app comes to rest', async () => {
+  it('rule 14: are dropped if the log catches up while the app is becoming idle', async () => {
     const all = cluster(['a', 'b', 'c'], { compaction: NEVER });
     const leader = await all.up();
     const [late, other] = [...all.nodes.values()].filter((node) => node !== leader);
@@ -146,7 +146,7 @@ describe('snapshots from elsewhere', () => {
     expect(late.snapshots.whole.size).to.equal(0);
   });
 
-  it('are not kept waiting by an app that hangs in the middle of a snapshot of its own', async () => {
+  it('are not blocked by an app that hangs while taking a snapshot', async () => {
     const story = await behind();
     const { all, leader, late } = story;
     all.heal();
@@ -168,7 +168,7 @@ describe('snapshots from elsewhere', () => {
   });
 });
 
-/** A node that has installed its own snapshot but not told so, with commands of the log to apply after that. */
+/** A node whose install of its own snapshot has not returned yet, with log entries to apply afterwards. */
 async function early(): Promise<Story & { readonly gate: () => void }> {
   const story = await behind({ trailingEntries: 2 });
   const { all, leader, late } = story;

@@ -25,15 +25,15 @@ function chunkFor({ offset, length }: SnapshotPull): SnapshotChunk {
   return { type: 'snapshotChunk', tag: TAG, offset, bytes, checksum: crc32c(bytes) };
 }
 
-/** A pull from a holder that is the test. */
+/** A pull whose peer is played by the test. */
 class Rig {
   readonly clock = new ManualClock();
   readonly place = new TestSnapshots();
   readonly asked: (SnapshotPull & { at: number })[] = [];
   readonly progress: number[] = [];
-  /** Pulls that were not looked at yet. */
+  /** Requests that the test has not handled yet. */
   inbox: SnapshotPull[] = [];
-  /** Chunks that were asked for and are not written. */
+  /** The peak number of chunks that were requested but not written. */
   most = 0;
   ending = 'open';
   pull: Pull | undefined;
@@ -93,7 +93,7 @@ class Rig {
     await this.clock.settle();
   }
 
-  /** Answers by `answer` until the pull has ended; where nothing is asked, time passes. */
+  /** Responds with `answer` until the pull ends. Advances time while there are no requests. */
   async run(answer: (pull: SnapshotPull, time: number) => readonly SnapshotChunk[], rounds = 200): Promise<void> {
     const times = new Map<number, number>();
     for (let round = 0; this.ending === 'open' && round < rounds; round++) {
@@ -120,7 +120,7 @@ class Rig {
 }
 
 describe('pulling a resource', () => {
-  it('asks for each chunk once where nothing is lost', async () => {
+  it('requests each chunk once if none is lost', async () => {
     const rig = new Rig();
     await rig.start();
     await rig.run((pull) => [chunkFor(pull)]);
@@ -154,7 +154,7 @@ describe('pulling a resource', () => {
         await rig.run((pull, time) => {
           const chunk = chunkFor(pull);
           if (pull.offset === k * MAX_CHUNK_BYTES && time === 1) return fault(chunk, held);
-          // What was late comes twice then: once late, once asked for again.
+          // The delayed chunk then arrives twice: late, and as the response to the repeated request.
           return [...held.splice(0), chunk];
         });
         rig.expectWhole();
@@ -163,7 +163,7 @@ describe('pulling a resource', () => {
     });
   }
 
-  it('S4: takes chunks in any order, and writes them in theirs', async () => {
+  it('S4: accepts chunks in any order, and writes them in offset order', async () => {
     const rig = new Rig();
     await rig.start();
     while (rig.ending === 'open') {
@@ -175,7 +175,7 @@ describe('pulling a resource', () => {
     expect(rig.asked).to.have.length(CHUNKS);
   });
 
-  it('S4: takes nothing after its end, and nothing that was not asked for', async () => {
+  it('S4: ignores unrequested chunks, and chunks after it has ended', async () => {
     const rig = new Rig();
     await rig.start();
     const far = chunkFor({ type: 'snapshotPull', tag: TAG, offset: 9 * MAX_CHUNK_BYTES, length: MAX_CHUNK_BYTES });
@@ -205,13 +205,13 @@ describe('pulling a resource', () => {
     rig.expectWhole();
   });
 
-  it('S10: a link that is slower than its patience carries its window three times too often at most, at the beginning', async () => {
+  it('S10: retransmits at most three windows, at the start, on a link slower than its timeout', async () => {
     for (const perChunk of [600, 1_500, 2_500, 4_000]) {
       const rig = new Rig();
       await rig.start();
       let carried = 0;
       for (; rig.ending === 'open' && carried < 100; carried++) {
-        // The holder answers in order, one chunk after the other.
+        // The peer responds in order, one chunk at a time.
         await rig.clock.advance(perChunk);
         const next = rig.inbox.shift();
         if (next !== undefined) await rig.deliver(chunkFor(next));
@@ -221,7 +221,7 @@ describe('pulling a resource', () => {
     }
   });
 
-  it('keeps to its rate, with a second of it in one go at most', async () => {
+  it('keeps to its rate, with bursts of at most one second', async () => {
     const rate = 2 * MAX_CHUNK_BYTES;
     const rig = new Rig({ rate });
     await rig.start();
@@ -238,7 +238,7 @@ describe('pulling a resource', () => {
     expect(rig.clock.now() - begun).to.be.within(3_000, 6_000);
   });
 
-  it('asks again, and does not spin, while nobody answers', async () => {
+  it('repeats its requests without spinning while the peer is silent', async () => {
     const rig = new Rig();
     await rig.start();
     await rig.clock.advance(60_000);
@@ -249,7 +249,7 @@ describe('pulling a resource', () => {
     rig.expectWhole();
   });
 
-  it('S7: ends where its holder has been silent for too long, so that others have its place', async () => {
+  it('S7: times out if the peer is silent for too long, which frees its slot', async () => {
     const rig = new Rig({ silenceLimit: 30_000 });
     await rig.start();
     await rig.clock.advance(20_000);
@@ -263,7 +263,7 @@ describe('pulling a resource', () => {
     expect(rig.clock.timers, 'timers left').to.equal(0);
   });
 
-  it('S7: is not silent that nothing is asked of: a slow disk, or a low rate, is no fault of the holder', async () => {
+  it('S7: does not time out without outstanding requests, as with a slow disk or a low rate', async () => {
     const rig = new Rig({ silenceLimit: 2_000, rate: MAX_CHUNK_BYTES / 10 });
     await rig.start();
     await rig.run((pull) => [chunkFor(pull)], 2_000);
@@ -280,7 +280,7 @@ describe('pulling a resource', () => {
     slow.expectWhole();
   });
 
-  it('S4: goes on where it was suspended, and not from 0', async () => {
+  it('S4: resumes at the offset at which it was suspended', async () => {
     const rig = new Rig();
     await rig.start();
     for (const pull of rig.inbox.splice(0, 3)) await rig.deliver(chunkFor(pull));
@@ -295,7 +295,7 @@ describe('pulling a resource', () => {
     again.expectWhole();
   });
 
-  it('ends at once where all is there already', async () => {
+  it('ends at once if all bytes are already there', async () => {
     const rig = new Rig();
     await rig.start();
     await rig.run((pull) => [chunkFor(pull)]);
@@ -310,7 +310,7 @@ describe('pulling a resource', () => {
     ['is given up', (rig: Rig) => rig.stop.abort(), 'ABORTED'],
     ['is gone at its holder', (rig: Rig) => rig.pull?.gone(new SnapshotNotFoundError('gone')), 'SNAPSHOT_NOT_FOUND'],
   ] as const) {
-    it(`ends where it ${what}, after the write that is under way`, async () => {
+    it(`ends if it ${what}, after the write in flight`, async () => {
       const rig = new Rig();
       let finish: (() => void) | undefined;
       rig.place.before = (call) =>
@@ -333,7 +333,7 @@ describe('pulling a resource', () => {
     });
   }
 
-  it('fails with the writer', async () => {
+  it('fails if the writer fails', async () => {
     const rig = new Rig();
     rig.place.before = (call) =>
       call === 'write' ? Promise.reject(new SnapshotStoreError('full', { retryable: true })) : undefined;
@@ -342,7 +342,7 @@ describe('pulling a resource', () => {
     expect([rig.ending, rig.clock.timers, rig.place.violations]).to.deep.equal(['SNAPSHOT_STORE', 0, []]);
   });
 
-  it('S4: a resource that is shorter than was said is damaged: nobody asks for its end for ever', async () => {
+  it('S4: treats a resource that is shorter than announced as corrupt, instead of retrying forever', async () => {
     for (const more of [1, MAX_CHUNK_BYTES, 5 * MAX_CHUNK_BYTES]) {
       const rig = new Rig({ size: RESOURCE.length + more });
       await rig.start();

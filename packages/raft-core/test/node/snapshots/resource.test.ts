@@ -44,7 +44,7 @@ async function collected(pieces: AsyncIterable<Uint8Array>): Promise<Uint8Array>
 
 const encoded = (state: Iterable<Uint8Array>): Promise<Uint8Array> => collected(encodeResource(HEADER, [], state));
 
-/** Cuts bytes into pieces of the given sizes, again and again; what is 0 makes an empty piece. */
+/** Splits bytes into pieces, cycling through `sizes`. A size of 0 makes an empty piece. */
 async function* pieces(bytes: Uint8Array, sizes: readonly number[]): AsyncGenerator<Uint8Array, void, undefined> {
   let at = 0;
   for (let i = 0; at < bytes.length; i++) {
@@ -54,7 +54,7 @@ async function* pieces(bytes: Uint8Array, sizes: readonly number[]): AsyncGenera
   }
 }
 
-/** What reading a resource whole ends in: its state as hexadecimal digits, or the code of the error. */
+/** Reads an entire resource. Returns its state in hexadecimal, or the error code. */
 async function read(bytes: Uint8Array, sizes: readonly number[] = [bytes.length + 1]): Promise<string> {
   try {
     const { header, state } = await openResource(pieces(bytes, sizes));
@@ -80,7 +80,7 @@ function watched(bytes: Uint8Array): { source: AsyncIterable<Uint8Array>; closed
 
 const bytesOf = (length: number, seed = 1): Uint8Array => new Uint8Array(length).map((_, i) => (i * 31 + seed) & 0xff);
 
-/** The whole of version 1, for the state "hello": every later build reads it. */
+/** A complete version 1 resource with the state "hello". Every later build must read it. */
 const GOLDEN = [
   '6c6f6c736e617001',
   'f9000000d095e09101',
@@ -93,7 +93,7 @@ const GOLDEN = [
 ].join('');
 
 describe('a snapshot resource', () => {
-  it('comes back as it was, whatever the pieces of the app and of the store', async () => {
+  it('round-trips however the app and the store split it', async () => {
     const size = fc.oneof(
       fc.integer({ min: 0, max: 40 }),
       fc.integer({ min: 65_500, max: 65_600 }),
@@ -114,7 +114,7 @@ describe('a snapshot resource', () => {
     );
   });
 
-  it('does not depend on the pieces in which the app gives a state of some ten thousand bytes', async () => {
+  it('does not depend on how the app splits a state of tens of kilobytes', async () => {
     const state = bytesOf(50_000);
     const whole = await encoded([state]);
     for (const size of [1, 7, 1000, 49_999]) {
@@ -123,7 +123,7 @@ describe('a snapshot resource', () => {
     }
   });
 
-  it('tells the app the checksum of what it has given, and everybody that of each part', async () => {
+  it('reports the checksum of the state so far to the app, and the checksum of each piece', async () => {
     const given = new GivenState();
     const sizes = [0, 1, 60_000, 5_000, 65_536, 70_000, 1_500_000, 7];
     const expected: number[] = [];
@@ -158,7 +158,7 @@ describe('a snapshot resource', () => {
     );
   });
 
-  it('rule 16: every byte that is changed is found', async () => {
+  it('rule 16: detects any changed byte', async () => {
     const whole = await encoded([bytesOf(40)]);
     for (let at = 0; at < whole.length; at++) {
       for (const mask of [0x01, 0x80, 0xff]) {
@@ -170,14 +170,14 @@ describe('a snapshot resource', () => {
     }
   });
 
-  it('rule 16: every cut is found, and so is what follows the end', async () => {
+  it('rule 16: detects any truncation, and trailing bytes', async () => {
     const whole = await encoded([bytesOf(40)]);
     for (let length = 0; length < whole.length; length++)
       expect(await read(whole.subarray(0, length)), `${String(length)} bytes`).to.equal('CORRUPTION');
     expect(await read(joined([whole, Uint8Array.of(0)]))).to.equal('CORRUPTION');
   });
 
-  it('rule 16: a block that is missing, repeated or out of its order is found', async () => {
+  it('rule 16: detects a missing, repeated or misplaced block', async () => {
     const parts: Uint8Array[] = [];
     for await (const part of encodeResource(HEADER, [], [bytesOf(70_000), bytesOf(70_000)])) parts.push(part);
     for (let i = 0; i < parts.length; i++) {
@@ -188,7 +188,7 @@ describe('a snapshot resource', () => {
     }
   });
 
-  it('rule 20: a newer version, and a kind of block that is not known, stop it', async () => {
+  it('rule 20: is refused with a newer version or an unknown kind of block', async () => {
     const newer = await encoded([]);
     newer[7] = 2;
     expect(await read(newer)).to.equal('UNKNOWN_ENTRY');
@@ -200,7 +200,7 @@ describe('a snapshot resource', () => {
     expect(await read(joined(parts))).to.equal('UNKNOWN_ENTRY');
   });
 
-  it('a header that has passed its checksum and is none is refused', async () => {
+  it('is refused with an invalid header that has a correct checksum', async () => {
     for (const text of ['', 'null', '[]', '{}', '{"cluster":1}', '\u0000']) {
       const header = encodeBlock(BlockKind.Header, new TextEncoder().encode(text));
       expect(await read(joined([encodeMagic(), header])), text).to.equal('CORRUPTION');
@@ -209,7 +209,7 @@ describe('a snapshot resource', () => {
     expect(await read(joined([encodeMagic(), bad]))).to.equal('CORRUPTION');
   });
 
-  it('takes no length on trust: a claim of gigabytes reads nothing and holds nothing', async () => {
+  it('refuses a block length of gigabytes without reading or allocating it', async () => {
     for (const claim of [MAX_BLOCK_BYTES + 1, 0x7fff_ffff, 0xffff_ffff]) {
       const header = new Uint8Array(9);
       new DataView(header.buffer).setUint32(0, claim, true);
@@ -243,7 +243,7 @@ describe('a snapshot resource', () => {
     expect(damaged.closed(), 'damaged').to.equal(true);
   });
 
-  it('is closed by somebody who has seen enough of its header', async () => {
+  it('can be closed after reading only its header', async () => {
     const { source, closed } = watched(await encoded([bytesOf(1000)]));
     const opened = await openResource(source);
     expect(closed()).to.equal(false);
@@ -251,7 +251,7 @@ describe('a snapshot resource', () => {
     expect(closed()).to.equal(true);
   });
 
-  it('passes on what its source throws', async () => {
+  it('propagates errors of its source', async () => {
     const whole = await encoded([bytesOf(200_000)]);
     async function* broken(): AsyncGenerator<Uint8Array, void, undefined> {
       yield whole.subarray(0, 100_000);
@@ -269,7 +269,7 @@ describe('a snapshot resource', () => {
     setFlagsFromString('--expose-gc');
     const collect = runInNewContext('gc') as () => void;
     const memory = (): number => {
-      // The second one waits for what the first has found to be freed.
+      // The second collection waits until the garbage that the first one found is freed.
       collect();
       collect();
       return process.memoryUsage().arrayBuffers;

@@ -59,7 +59,7 @@ function setUp() {
 }
 
 describe('serving a resource', () => {
-  it('answers a pull with those bytes and their checksum', async () => {
+  it('responds to a pull with the requested bytes and their checksum', async () => {
     const { place, pull, clock, sent } = setUp();
     place.pieceBytes = 1000;
     for (const [offset, length] of [
@@ -78,13 +78,13 @@ describe('serving a resource', () => {
     expect(place.reading, 'streams left open').to.equal(0);
   });
 
-  it('gives no more than a chunk at once', async () => {
+  it('sends at most one chunk per pull', async () => {
     const { pull, said } = setUp();
     pull(0, 2 ** 40);
     expect(await said()).to.deep.equal([`b 0+${String(MAX_CHUNK_BYTES)}`]);
   });
 
-  it('S4: says where a resource ends, so that nobody asks for what is behind it for ever', async () => {
+  it('S4: signals the end of a resource, so that a peer does not pull beyond it forever', async () => {
     const { pull, said, failures } = setUp();
     pull(RESOURCE.length, 100);
     pull(RESOURCE.length + 1, 100);
@@ -102,7 +102,7 @@ describe('serving a resource', () => {
     expect(place.calls).to.deep.equal([]);
   });
 
-  it('says that what was its own is gone', async () => {
+  it('reports one of its own resources as gone', async () => {
     const { place, pull, said, failures } = setUp();
     place.whole.delete('own');
     pull(0, 100);
@@ -110,7 +110,7 @@ describe('serving a resource', () => {
     expect(failures).to.deep.equal(['serve SNAPSHOT_NOT_FOUND']);
   });
 
-  it('says nothing where it cannot be read for the moment, and serves on', async () => {
+  it('does not respond on a transient read error, and keeps serving', async () => {
     const { place, pull, said, failures } = setUp();
     place.before = () => Promise.reject(new SnapshotStoreError('busy', { retryable: true }));
     pull(0, 100);
@@ -137,7 +137,7 @@ describe('serving a resource', () => {
     expect(served).to.be.within(200, 300);
   });
 
-  it('S10: one peer that asks for much does not take the place of the others', async () => {
+  it('S10: does not let one peer crowd out the others', async () => {
     const { place, pull, said, clock } = setUp();
     let go: (() => void) | undefined;
     place.before = (call) =>
@@ -156,7 +156,7 @@ describe('serving a resource', () => {
     expect(answers, 'its own window is served').to.have.length.within(9, 20);
   });
 
-  it('S10: what is asked for again while it waits is read once', async () => {
+  it('S10: reads once for a pull that is repeated while it is queued', async () => {
     const { place, pull, said, clock } = setUp();
     let go: (() => void) | undefined;
     place.before = (call) =>
@@ -174,7 +174,7 @@ describe('serving a resource', () => {
     expect(await said()).to.deep.equal(['b 0+10', 'b 10+10', 'b 20+10', 'c 10+10']);
   });
 
-  it('says nothing more once it has stopped, also of what it is reading', async () => {
+  it('sends nothing after it has stopped, even for a read in flight', async () => {
     const { place, serving, pull, said, failures } = setUp();
     place.before = () => new Promise(() => undefined);
     pull(0, 100);

@@ -4,7 +4,7 @@ import { Slots } from '../../../src/node/snapshots/slots.js';
 
 const never = new AbortController().signal;
 
-/** Takes slots, and tells which of them were given. */
+/** Acquires slots, and tracks which were granted. */
 function line(slots: Slots): { readonly given: (() => void)[]; readonly take: () => Promise<void> } {
   const given: (() => void)[] = [];
   return {
@@ -21,8 +21,8 @@ const settled = async (): Promise<void> => {
   for (let i = 0; i < 5; i++) await Promise.resolve();
 };
 
-describe('slots', () => {
-  it('are given in order, so many at once', async () => {
+describe('semaphore slots', () => {
+  it('are granted in order, up to the limit', async () => {
     const { given, take } = line(new Slots(1));
     await take();
     await take();
@@ -33,7 +33,7 @@ describe('slots', () => {
     expect(given).to.have.length(2);
   });
 
-  it('that become more serve those who wait', async () => {
+  it('go to waiters when the limit is raised', async () => {
     const slots = new Slots(1);
     const { given, take } = line(slots);
     for (let i = 0; i < 4; i++) await take();
@@ -45,7 +45,7 @@ describe('slots', () => {
     expect(given).to.have.length(4);
   });
 
-  it('that become fewer are given back before others are taken', async () => {
+  it('must be released first when the limit is lowered', async () => {
     const slots = new Slots(3);
     const { given, take } = line(slots);
     for (let i = 0; i < 5; i++) await take();

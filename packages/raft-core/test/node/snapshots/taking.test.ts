@@ -14,7 +14,7 @@ import { alone, cluster, endAll, fail, hold, NEVER, taken, watchDone } from '../
 describe('taking snapshots', () => {
   afterEach(endAll);
 
-  it('when the log has grown by so many entries, and what it covers goes', async () => {
+  it('after the configured number of entries, and compacts the log', async () => {
     const { node, write, applied } = await alone({ entries: 5 });
     await write('a', 'b');
     expect(taken(node)).to.deep.equal([]);
@@ -23,7 +23,7 @@ describe('taking snapshots', () => {
     expect(node.log).to.equal(`11-${String(applied + 10)}`);
   });
 
-  it('when the log has grown by so many bytes', async () => {
+  it('after the configured number of bytes', async () => {
     const { node, write } = await alone({ bytes: 200_000 });
     await write('x'.repeat(90_000));
     expect(taken(node)).to.have.length(0);
@@ -31,7 +31,7 @@ describe('taking snapshots', () => {
     expect(taken(node)).to.have.length(1);
   });
 
-  it('but not before it has grown by a share of the last one', async () => {
+  it('only once the log has grown in proportion to the last snapshot', async () => {
     const { node, write } = await alone({ entries: 1, growth: 1 });
     await write('x'.repeat(300_000));
     const before = taken(node).length;
@@ -41,7 +41,7 @@ describe('taking snapshots', () => {
     expect(taken(node)).to.have.length(before + 1);
   });
 
-  it('after a time, where anything was applied since', async () => {
+  it('after the interval, if anything was applied', async () => {
     const { node, clock, write } = await alone({ interval: 10_000 });
     await write('a');
     await clock.advance(9_000);
@@ -55,7 +55,7 @@ describe('taking snapshots', () => {
     expect(taken(node), 'it is overdue').to.have.length(2);
   });
 
-  it('when the app wishes', async () => {
+  it('when the app requests one', async () => {
     const { node, write } = await alone();
     await write('a');
     node.app.wishes = true;
@@ -65,7 +65,7 @@ describe('taking snapshots', () => {
     expect(taken(node)).to.have.length(1);
   });
 
-  it('by hand, of everything that is applied; and once where all of it is there', async () => {
+  it('on request, of the applied state, unless that is already covered', async () => {
     const { node, clock, write, applied } = await alone();
     await write('a', 'b');
     const calls = [watch(node.group.takeSnapshot()), watch(node.group.takeSnapshot())];
@@ -78,7 +78,7 @@ describe('taking snapshots', () => {
     expect(node.app.released).to.equal(1);
   });
 
-  it('by hand while one is taken of less: waits for one of all', async () => {
+  it('on request during an older snapshot: waits for one that covers everything', async () => {
     const { node, clock, write, applied } = await alone();
     await write('a');
     const held = hold(node, 'commit');
@@ -94,7 +94,7 @@ describe('taking snapshots', () => {
     expect([first.value?.index, second.value?.index]).to.deep.equal([applied + 1, applied + 2]);
   });
 
-  /** Has one follower apply what is not on its disk, whose writes `hinder` sees from then on. */
+  /** Makes a follower apply entries that are not on its disk. `hinder` intercepts its writes from then on. */
   async function aheadOfItsDisk(
     hinder: SnapshotNode['storage']['before'],
   ): Promise<{ all: SnapshotCluster; behind: SnapshotNode; appliedIndex: number }> {
@@ -110,7 +110,7 @@ describe('taking snapshots', () => {
     return { all, behind, appliedIndex };
   }
 
-  it('of entries that are not on the own disk yet: their record comes after them', async () => {
+  it('of entries that are not durable locally: the record is written after them', async () => {
     const begun: string[] = [];
     let resume = (): void => undefined;
     const hanging = new Promise<void>((resolve) => (resume = resolve));
@@ -131,7 +131,7 @@ describe('taking snapshots', () => {
     expect(begun.slice(0, record + 1).join(' ')).to.match(new RegExp(`\\b${appliedIndex}\\b.*record ${appliedIndex}`));
   });
 
-  it('of entries that the own disk has no room for: their record waits too, though it needs none', async () => {
+  it('of entries that wait for disk space: the record waits too, although it needs none', async () => {
     const records: number[] = [];
     let isFull = true;
     const { all, behind, appliedIndex } = await aheadOfItsDisk((what, writes) => {
@@ -141,7 +141,7 @@ describe('taking snapshots', () => {
       return undefined;
     });
     const call = watch(behind.group.takeSnapshot());
-    // Several tries of the disk, each of which writes what makes room.
+    // Several retries, each of which writes the housekeeping.
     await all.clock.advance(2_000);
     expect([call.ending, records]).to.deep.equal(['open', []]);
     isFull = false;
@@ -150,7 +150,7 @@ describe('taking snapshots', () => {
     expect(behind.group.failure).to.equal(undefined);
   });
 
-  it('removes nothing from the log that is still read', async () => {
+  it('does not compact entries that are being read', async () => {
     // Reads of the log hang here, so a check entry could not be applied.
     const all = cluster(['a', 'b', 'c'], { compaction: NEVER, logCacheBytes: 1, checkInterval: Infinity });
     const leader = await all.up();
@@ -170,7 +170,7 @@ describe('taking snapshots', () => {
     await all.until('it is removed', () => !leader.log.startsWith(`${begin}-`));
   });
 
-  it('with other thresholds, from the moment when they are set', async () => {
+  it('with changed thresholds, which apply at once', async () => {
     const { node, clock, write } = await alone();
     await write('a', 'b', 'c', 'd');
     expect(() => {
@@ -185,7 +185,7 @@ describe('taking snapshots', () => {
     expect(taken(node)).to.have.length(2);
   });
 
-  it('starts again from the newest, with what came after it', async () => {
+  it('restarts from the newest snapshot and the entries after it', async () => {
     const { cluster, node, write } = await alone({ entries: 4, trailingEntries: 2, trailingBytes: 1e9 });
     await write(...'a b c d e f g'.split(' '));
     const { state } = node.app;
@@ -202,7 +202,7 @@ describe('taking snapshots', () => {
 
   describe('that fails', () => {
     for (const call of ['create', 'write', 'commit'] as const) {
-      it(`at ${call} tries again after longer and longer, and leaves nothing behind`, async () => {
+      it(`at ${call} is retried with backoff, and leaves nothing behind`, async () => {
         const { node, clock, write } = await alone({ entries: 3, retryMin: 1_000, retryMax: 4_000 });
         fail(node, call);
         await write('a', 'b', 'c');
@@ -233,7 +233,7 @@ describe('taking snapshots', () => {
       });
     }
 
-    it('fails who waits for it by hand, and tries at once when it is asked again', async () => {
+    it('rejects waiting callers, and is retried at once on a new request', async () => {
       const { node, clock, write } = await alone();
       await write('a');
       fail(node, 'create');
@@ -309,8 +309,8 @@ describe('taking snapshots', () => {
     }
   });
 
-  describe('what is kept', () => {
-    it('is the newest, and as many before it as are asked for', async () => {
+  describe('retention', () => {
+    it('keeps the configured number of newest snapshots', async () => {
       for (const keep of [1, 3]) {
         const { node, write } = await alone({ entries: 1, keep });
         await write(...'a b c d e f'.split(' '));
@@ -319,7 +319,7 @@ describe('taking snapshots', () => {
       }
     });
 
-    it('is fewer at once when that is set', async () => {
+    it('prunes at once when that number is lowered', async () => {
       const { node, clock, write } = await alone({ entries: 1, keep: 4 });
       await write(...'a b c d e f'.split(' '));
       node.group.tuneCompaction({ keep: 2 });
@@ -327,7 +327,7 @@ describe('taking snapshots', () => {
       expect(node.snapshots.whole.size).to.equal(2);
     });
 
-    it('is counted over restarts, by what the names say of their age', async () => {
+    it('works across restarts, ordering snapshots by their names', async () => {
       const { cluster, clock, node, write } = await alone({ entries: 1, keep: 3 });
       await write(...'a b c d e'.split(' '));
       const before = node.snapshots.paths;
@@ -348,7 +348,7 @@ describe('taking snapshots', () => {
       expect(node.snapshots.paths).to.have.length(2).and.include(before[2]);
     });
 
-    it('at a start is nothing that is newer than what is recorded, nor as new: that was never recorded', async () => {
+    it('deletes unrecorded snapshots at startup that are at least as new as the recorded one', async () => {
       const { cluster, node, write } = await alone({ entries: 1, keep: 5 });
       await write('a');
       await cluster.stop('a');
@@ -364,7 +364,7 @@ describe('taking snapshots', () => {
       expect(node.snapshots.paths).to.deep.equal(before);
     });
 
-    it('at a start is what is recorded: whole orphans go at once, half ones with the next snapshot', async () => {
+    it('deletes complete orphans at startup, and partial ones with the next snapshot', async () => {
       const { cluster, clock, node, write } = await alone({ entries: 1 });
       await write('a', 'b');
       await cluster.stop('a');
@@ -388,7 +388,7 @@ describe('taking snapshots', () => {
       expect(node.snapshots.paths.filter((path) => path !== foreign)).to.have.length(1);
     });
 
-    it('is what a reader reads, for as long as it reads and no longer', async () => {
+    it('keeps a snapshot only as long as it is being read', async () => {
       const { node, clock, write } = await alone({ pinLimit: 5_000 });
       await write('x'.repeat(500_000));
       await watchDone(clock, node.group.takeSnapshot());
@@ -450,7 +450,7 @@ describe('taking snapshots', () => {
         expect(taken(node), 'and no more than that').to.have.length(3);
       });
 
-      it(`and turns out to be ${what} answers no call for a snapshot any more`, async () => {
+      it(`and turns out to be ${what} no longer satisfies a snapshot request`, async () => {
         const { cluster: only, node, clock, write } = await alone();
         await write('x');
         await watchDone(clock, node.group.takeSnapshot());
@@ -477,7 +477,7 @@ describe('taking snapshots', () => {
   });
 
   describe('by fold', () => {
-    it('gives the bytes that a copy gives, from the commands that apply saw', async () => {
+    it('produces the same bytes as a copy, from the commands that apply saw', async () => {
       const texts = Array.from({ length: 30 }, (_, i) => `command ${String(i)}`);
       const found: Buffer[] = [];
       for (const method of ['copy', 'fold'] as const) {
@@ -503,7 +503,7 @@ describe('taking snapshots', () => {
       expect(found[0]?.equals(found[1] ?? Buffer.alloc(0)), 'digest(fold) = digest(copy)').to.equal(true);
     });
 
-    it('goes on beside apply, and sees nothing of what comes meanwhile', async () => {
+    it('runs concurrently with apply, and does not see later commands', async () => {
       const app = new FoldingApp();
       const { node, clock, write, applied } = await alone({ method: 'fold' }, { app });
       await write('a', 'b');
@@ -523,7 +523,7 @@ describe('taking snapshots', () => {
       expect(app.state).to.have.length(4);
     });
 
-    it('that cannot read the last one fails, and is tried again', async () => {
+    it('fails and is retried if the previous snapshot cannot be read', async () => {
       const app = new FoldingApp();
       const { node, clock, write } = await alone({ method: 'fold' }, { app });
       await write('a');
@@ -538,7 +538,7 @@ describe('taking snapshots', () => {
       expect(taken(node)).to.have.length(2);
     });
 
-    it('builds on nothing that is damaged: a copy takes its place', async () => {
+    it('falls back to a copy if the previous snapshot is damaged', async () => {
       for (const lose of [true, false]) {
         const app = new FoldingApp();
         const { node, clock, write } = await alone({ method: 'fold' }, { app });
@@ -560,7 +560,7 @@ describe('taking snapshots', () => {
       }
     });
 
-    it('is used where there is no copy', async () => {
+    it('is used if the app has no snapshot method', async () => {
       const app = new FoldingApp();
       Object.defineProperty(app, 'snapshot', { value: undefined });
       const { node, clock, write } = await alone({}, { app });
@@ -570,9 +570,9 @@ describe('taking snapshots', () => {
     });
   });
 
-  describe('on a node that ends', () => {
+  describe('on a node that stops', () => {
     for (const call of ['create', 'write', 'commit'] as const) {
-      it(`in the middle of ${call}: who waits is told, and nothing is left open`, async () => {
+      it(`during ${call}: waiting callers are rejected, and nothing is left open`, async () => {
         const { cluster, node, clock, write } = await alone();
         await write('a');
         const held = hold(node, call);
@@ -626,7 +626,7 @@ describe('taking snapshots', () => {
     expect(call.ending).to.equal('CLOSED');
   });
 
-  it('rule 18: keeps a bounded number of callers waiting', async () => {
+  it('rule 18: limits the number of waiting callers', async () => {
     const { node, clock, write } = await alone();
     await write('a');
     const held = hold(node, 'create');

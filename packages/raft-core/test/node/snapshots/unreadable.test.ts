@@ -5,10 +5,10 @@ import { type SnapshotNode, watch } from '../../support/snapshot-cluster.js';
 import { behind, caughtUp, count, damage, messages, type Story } from '../../support/snapshot-story.js';
 import { endAll, fail, watchDone } from '../../support/snapshot-trial.js';
 
-describe('snapshots from elsewhere', () => {
+describe('fetched snapshots', () => {
   afterEach(endAll);
 
-  describe('a node whose own cannot be read', () => {
+  describe('a node whose own snapshot is unreadable', () => {
     async function unreadable(breakIt: (late: SnapshotNode) => void): Promise<Story> {
       const story = await behind();
       const { all, late } = story;
@@ -19,7 +19,7 @@ describe('snapshots from elsewhere', () => {
       return story;
     }
 
-    it('has no state, asks for another, and goes on from that', async () => {
+    it('has no state, requests another snapshot, and continues from that', async () => {
       const story = await unreadable(damage);
       const { all, late } = story;
       all.cut(late.id);
@@ -33,7 +33,7 @@ describe('snapshots from elsewhere', () => {
       await caughtUp(story);
     });
 
-    it('asks more and more seldom where what it is offered cannot be had', async () => {
+    it('backs off if the offered snapshot cannot be fetched', async () => {
       const story = await unreadable(damage);
       const { all, late } = story;
       fail(late, 'create');
@@ -47,7 +47,7 @@ describe('snapshots from elsewhere', () => {
       await caughtUp(story);
     });
 
-    it('S4: goes on with what it has of the other, though the damaged one has the same name', async () => {
+    it('S4: resumes a partial fetch although the damaged snapshot has the same name', async () => {
       const story = await unreadable(damage);
       const { all, late } = story;
       let chunks = 0;
@@ -71,7 +71,7 @@ describe('snapshots from elsewhere', () => {
       expect(pulls.length, 'at first, and in place of the damaged one').to.equal(2);
     });
 
-    it('tries its own again, which may be readable soon', async () => {
+    it('retries its own snapshot, which may become readable', async () => {
       const story = await unreadable(() => undefined);
       const { all, late } = story;
       fail(late, 'open', new SnapshotStoreError('unreachable', { retryable: true }));
@@ -84,7 +84,7 @@ describe('snapshots from elsewhere', () => {
       await all.until('it is installed', () => late.app.installs.length > 0);
     });
 
-    it('gives up what it fetches where its own can be read again, and touches nothing that is still written', async () => {
+    it('cancels the fetch if its own snapshot becomes readable, and deletes nothing that is being written', async () => {
       const story = await unreadable(() => undefined);
       const { all, leader, late } = story;
       const { state } = leader.app;
@@ -114,7 +114,7 @@ describe('snapshots from elsewhere', () => {
       expect([late.snapshots.making.size, late.snapshots.whole.size]).to.deep.equal([0, 1]);
     });
 
-    it('rule 20: stops where a newer build has written it', async () => {
+    it('rule 20: stops if a newer build wrote the snapshot', async () => {
       const story = await unreadable(({ snapshots }) => {
         for (const bytes of snapshots.whole.values()) bytes[7] = 99;
       });
