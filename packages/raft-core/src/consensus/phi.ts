@@ -76,7 +76,7 @@ export class PhiDetector {
     return { mean, deviation: Math.sqrt(squares / this.#count) };
   }
 
-  /** Milliseconds after the last heartbeat at which suspicion reaches `phi`; undefined while there are too few samples. */
+  /** Milliseconds after the last heartbeat at which suspicion reaches `phi`. Undefined with too few samples. */
   timeout(phi: number): number | undefined {
     const m = this.#meanAndDeviation();
     return m === undefined ? undefined : m.mean + quantile(phi) * m.deviation;

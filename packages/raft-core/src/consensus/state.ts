@@ -310,7 +310,7 @@ export class ConsensusState {
   /** Consecutive candidacies that timed out although a majority had granted the pre-vote. */
   silentCandidacies = 0;
 
-  /** Number of the last write that was emitted, of the last that is durable, and of the last that changed the hard state. */
+  /** The numbers of the last emitted write, the last durable write, and the last hard-state write. */
   lastWrite = 0;
   durableWrite = 0;
   hardStateWrite = 0;

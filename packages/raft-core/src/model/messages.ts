@@ -327,8 +327,8 @@ export interface ReceivedEnvelope {
 }
 
 /**
- * Priority classes of a connection, each in order within itself: `control` overtakes `bulk` (entries), and both overtake
- * `background` (snapshot bytes).
+ * The priority classes of a connection, each delivered in order. `control` overtakes `bulk` (entries), and both
+ * overtake `background` (snapshot data).
  */
 export type MessageClass = 'control' | 'bulk' | 'background';
 

@@ -97,11 +97,12 @@ export interface AppComparison {
 export interface RaftApp {
   /**
    * Applies committed commands in order and returns one response for each. Must be deterministic: the same commands
-   * give the same state and responses on every replica; no clock, randomness or I/O may influence them (`time` may).
+   * give the same state and responses on every replica. They may depend on `time`, but not on clocks, randomness or
+   * I/O.
    *
    * The app reports its own failures as responses. If it throws or rejects, its group stops on this node with
-   * `AppFailedError`: never retried on the spot, never skipped. The error names the first command of the batch, unless the
-   * app itself throws an `AppFailedError` that names another.
+   * `AppFailedError`, and the batch is neither retried immediately nor skipped. The error names the first command of
+   * the batch, unless the app throws an `AppFailedError` that names another.
    */
   apply(commands: readonly AppliedCommand[]): MaybePromise<readonly Uint8Array[]>;
 

@@ -9,7 +9,7 @@ export interface Timer {
  * deterministic function of its seed.
  */
 export interface Clock {
-  /** Monotonic milliseconds, with fractions, from an arbitrary origin. Never goes back, whatever the wall clock does. */
+  /** Monotonic, fractional milliseconds from an arbitrary origin. Unaffected by changes to the wall clock. */
   now(): number;
   /** A number in [0, 1). Not for secrets. */
   random(): number;

@@ -13,7 +13,7 @@ import { InvalidArgumentError, type MessageClass, ProtocolError } from '@lolraft
  * | 8 | 4 | bytes of the whole message, the same in each of its pieces |
  * | 12 | | the piece |
  *
- * The pieces of one message follow each other in order; pieces of another class may come between them, pieces of another
+ * The pieces of one message are in order. Pieces of another class may come between them, pieces of another
  * message of the same class may not.
  */
 export const FRAME_VERSION = 1;
