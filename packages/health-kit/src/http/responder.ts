@@ -127,7 +127,7 @@ export class Responder {
       const refusal = await route.admit?.(request);
       if (refusal !== undefined) return refusal;
       if (this.#bodyBytes > 0 && this.#bodyBytes + large > MAX_BODIES_BYTES)
-        throw new HttpError(503, 'too many large bodies are on their way', { 'retry-after': '1' });
+        throw new HttpError(503, 'too many large request bodies are in progress', { 'retry-after': '1' });
     }
     this.#bodyBytes += large;
     try {
@@ -160,7 +160,7 @@ export class Responder {
 function targetOf(url: string): URL {
   // Accept only paths: an absolute URL is meant for a proxy.
   if (!url.startsWith('/') || !URL.canParse(url, 'http://localhost'))
-    throw new HttpError(400, 'no path of this server');
+    throw new HttpError(400, 'the request target must be a path');
   return new URL(`http://localhost${url}`);
 }
 

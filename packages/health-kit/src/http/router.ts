@@ -67,7 +67,7 @@ function decoded(path: string): string[] {
   try {
     return path.split('/').map(decodeURIComponent);
   } catch {
-    throw new HttpError(400, 'the path is not encoded as a path is');
+    throw new HttpError(400, 'the path has invalid percent-encoding');
   }
 }
 

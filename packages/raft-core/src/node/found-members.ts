@@ -92,8 +92,9 @@ export class FoundMembers {
   }
 
   /**
-   * A node that is being started may miss a dial at its address, and respond to the next one elsewhere: it has not moved.
-   * Any other process at its address proves nothing. An address at which another member was found needs no check.
+   * Forgets members that respond at their configured address after all. A starting node may miss a dial there, and
+   * respond to the next one elsewhere without having moved. Any other process at that address proves nothing. An
+   * address at which another member was found needs no check.
    */
   async #forgetReachable(id: GroupId): Promise<void> {
     const found = this.#found.get(id) ?? new Map<NodeId, Found>();

@@ -40,7 +40,7 @@ export interface InitOptions {
   readonly name?: string | undefined;
   /** It stays open, for the host. */
   readonly storage: RaftStorage;
-  /** Makes a transport that listens at the node's address while it waits. It is closed before the host needs its own. */
+  /** Creates the transport that listens at the node's address during the wait. It is closed before the host starts. */
   readonly transport: () => Transport | Promise<Transport>;
   /** Calls the other members, which must grant this node the role `read`. */
   readonly clients: ClientTransport;
@@ -116,7 +116,9 @@ class Waiting {
   readonly #callers = new Map<string, { readonly address: string | undefined; readonly at: number }>();
   /** The nodes whose cluster this one has refused to join, and the reason that was reported. */
   readonly #conflicts = new Map<string, { readonly peer: MemberOption; readonly message: string }>();
-  /** Connected nodes that have the wanted cluster id, and whether they were reported. Only a node with a backup waits. */
+  /**
+   * Connected nodes with the wanted cluster id, and whether each was reported. Used only if this node has a backup.
+   */
   readonly #connected = new Map<string, boolean>();
   /** By then, the nodes of a cluster that knows this address have dialled it. */
   #listenUntil = Infinity;

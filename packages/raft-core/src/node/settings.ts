@@ -148,7 +148,7 @@ export function settingChanges(settings: Settings, wanted: ReadonlyMap<string, S
   if (some(group)) {
     if (some(compaction) || some(consensus) || some(limits))
       throw new InvalidArgumentError(
-        'settings of the node and settings of the group are changed by calls of their own',
+        'settings of the node and settings of the group must be changed in separate calls',
       );
     return { scope: 'group', settings: checkGroupSettings(group) };
   }

@@ -292,7 +292,7 @@ describe('groups that are managed at run time', () => {
     }
     await cluster.create('bc', 'abc');
     await cluster.clock.advance(20_000);
-    // Either a member stops them, or the leader, which knows their former directories.
+    // They learn that the group exists from a member, or from the leader, which knows their former directories.
     for (const id of 'bc')
       expect(
         late.some((said) => said.startsWith(`x on ${id}`)),

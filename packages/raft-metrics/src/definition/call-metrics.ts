@@ -13,7 +13,7 @@ export const CALL_METRICS = {
   writeDuration: histogram({
     name: 'lol_raft_write_duration_seconds',
     unit: 'seconds',
-    help: 'Time of successful writes, from the call to the answer.',
+    help: 'Time of successful writes, from the call to the response.',
     labels,
     buckets: CALL_SECONDS,
   }),
@@ -25,7 +25,7 @@ export const CALL_METRICS = {
   readDuration: histogram({
     name: 'lol_raft_read_duration_seconds',
     unit: 'seconds',
-    help: 'Time of successful reads, from the call to the answer, by level of consistency.',
+    help: 'Time of successful reads, from the call to the response, by level of consistency.',
     labels: ['group', 'level'],
     buckets: CALL_SECONDS,
   }),

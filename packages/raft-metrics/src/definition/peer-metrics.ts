@@ -36,7 +36,7 @@ export const PEER_METRICS = {
   lastContact: gauge({
     name: 'lol_raft_peer_last_contact_seconds',
     unit: 'seconds',
-    help: 'Time since the leader last heard the peer in this term. Leader only.',
+    help: 'Time since the last message from the peer in this term. Leader only.',
     labels: ofGroup,
   }),
   peerFaults: counter({

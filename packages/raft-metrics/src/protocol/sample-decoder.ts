@@ -79,12 +79,12 @@ function valueOf(metric: ValueDescription, series: Series): ValueSeries {
 function histogramOf(metric: HistogramDescription, series: Series): HistogramSeries {
   const { sum, buckets } = series.histogram ?? {};
   if (buckets?.length !== metric.buckets.length + 1)
-    throw new ProtocolError(`a series of ${metric.name} has not its ${metric.buckets.length + 1} buckets`);
+    throw new ProtocolError(`a series of ${metric.name} does not have its ${metric.buckets.length + 1} buckets`);
   return { labels: labelsOf(metric, series), sum: sum ?? 0, counts: buckets };
 }
 
 function labelsOf({ name, labels }: MetricDescription, { labels: values = [] }: Series): Labels {
   if (values?.length !== labels.length)
-    throw new ProtocolError(`a series of ${name} has not its ${labels.length} labels`);
+    throw new ProtocolError(`a series of ${name} does not have its ${labels.length} labels`);
   return Object.fromEntries(labels.map((label, at) => [label, values[at] ?? '']));
 }

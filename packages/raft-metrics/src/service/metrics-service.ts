@@ -88,7 +88,7 @@ export class MetricsService implements Disposable {
     const interval = checkedInterval(request.interval);
     const selection = new Selection(this.#host, request.filter);
     if (this.#watchers >= this.#maxWatchers)
-      throw new OverloadedError(`${this.#maxWatchers} watch the metrics of this node`);
+      throw new OverloadedError(`${this.#maxWatchers} streams already watch the metrics of this node`);
     this.#watchers++;
     try {
       for (let isFirst = true, due = 0; ; isFirst = false) {

@@ -122,7 +122,7 @@ export class Fetching {
     const writer = await this.#writer();
     let committing = false;
     try {
-      if (writer.offset > record.size) throw new CorruptionError('more of a snapshot is here than it has');
+      if (writer.offset > record.size) throw new CorruptionError('a partial snapshot exceeds the offered size');
       this.#pull = new Pull({ from, tag: record.tag, size: record.size }, writer, this.#hooks.rate, {
         clock,
         silenceLimit: consensus.state.options.snapshotPatience,

@@ -117,7 +117,7 @@ export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGener
     for (;;) {
       const block = await readBlock(pieces);
       if (block.kind === BlockKind.End && (await pieces.take(1)).length > 0)
-        throw new CorruptionError('a snapshot goes on behind its end');
+        throw new CorruptionError('a snapshot has bytes after its end');
       yield block;
       if (block.kind === BlockKind.End) return;
     }
