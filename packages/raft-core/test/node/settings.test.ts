@@ -83,7 +83,7 @@ describe('settings', () => {
   it('refuses a mix of node and group settings, which could not change atomically', () => {
     for (const name of ['compaction.keep', 'consensus.heartbeatInterval', 'limits.maxFetches'])
       expect(() => settingChanges(settings, wanted({ [name]: 3, 'group.leases': true })), name).to.throw(
-        /calls of their own/,
+        /in separate calls/,
       );
   });
 
