@@ -65,7 +65,9 @@ class TcpListener implements CarrierListener {
 const create = ({ address, maxQueuedMessages, maxQueuedBytes }: TransportSettings = {}) =>
   new FrameTransport(
     ({ maxFrameBytes }) => ({
-      ...{ plain: 'tcp', secure: 'tcps', reload: () => undefined },
+      plain: 'tcp',
+      secure: 'tcps',
+      reload: () => undefined,
       checkAddress: (each) => void parse(each),
       open: (each, _dialler, events) => open(each, maxFrameBytes, events),
       listener: (context) => new TcpListener(context),

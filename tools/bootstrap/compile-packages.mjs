@@ -14,8 +14,16 @@ function optionsFor(paths) {
   const { options } = ts.parseJsonConfigFileContent(ts.readConfigFile(file, ts.sys.readFile).config, ts.sys, root);
   return {
     ...options,
-    ...{ paths, rootDir: root, outDir: path.join(root, 'dist'), noCheck: true, types: ['node'] },
-    ...{ composite: false, incremental: false, tsBuildInfoFile: undefined, sourceMap: false, declarationMap: false },
+    paths,
+    rootDir: root,
+    outDir: path.join(root, 'dist'),
+    noCheck: true,
+    types: ['node'],
+    composite: false,
+    incremental: false,
+    tsBuildInfoFile: undefined,
+    sourceMap: false,
+    declarationMap: false,
   };
 }
 

@@ -37,8 +37,15 @@ function recordBefore(
   { configuration, version }: Pick<SnapshotRecord, 'configuration' | 'version'>,
 ): SnapshotRecord {
   return {
-    ...{ tag: undefined, index: firstIndex - 1, term: 0, time: 0, configuration, configurationIndex: 0 },
-    ...{ size: 0, checksum: 0, version },
+    tag: undefined,
+    index: firstIndex - 1,
+    term: 0,
+    time: 0,
+    configuration,
+    configurationIndex: 0,
+    size: 0,
+    checksum: 0,
+    version,
   };
 }
 

@@ -44,7 +44,8 @@ export function openClient(addresses: string | readonly string[], options: Conne
   const endpoints: readonly string[] = typeof addresses === 'string' ? [addresses] : addresses;
   for (const endpoint of endpoints) transport.checkAddress?.(endpoint);
   return new RaftClient({
-    ...{ transport, endpoints },
+    transport,
+    endpoints,
     ...(timeout === undefined ? undefined : { timeout }),
     ...(credential === undefined ? undefined : { credential }),
   });

@@ -110,7 +110,9 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, given: Give
   const bootstrap = choice(given, 'bootstrap', 'auto', ['auto', 'manual']);
   const initial = choice(given, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);
   if (cluster !== undefined && initial === 'new' && bootstrap === 'auto')
-    throw new InvalidArgumentError('clusterId is for nodes that join: a new cluster gets its id from name, token and members');
+    throw new InvalidArgumentError(
+      'clusterId is for nodes that join: a new cluster gets its id from name, token and members',
+    );
   const dataDir = pathOf(given, 'dataDir') ?? `data/${id}`;
   const storage =
     given['storage'] === undefined ? undefined : choice(given, 'storage', 'memory', [...STORAGE_NAMES, 'memory']);

@@ -26,7 +26,11 @@ export async function initialize<Own extends object>(
 ): Promise<Settings & Own> {
   const { id, members, groups, clusterId } = settings;
   const found = await waitForInit({
-    ...{ id, members, storage, clusterId, signal },
+    id,
+    members,
+    storage,
+    clusterId,
+    signal,
     name: settings.clusterName.trim(),
     group: groups[0],
     // The transport of the host gives the same warnings.

@@ -76,16 +76,22 @@ export interface CheckedOptions {
 }
 
 const NAMES: OptionNames<RaftClientOptions> = {
-  ...{
-    transport: REQUIRED,
-    endpoints: REQUIRED,
-    group: true,
-    timeout: true,
-    attemptTimeout: true,
-    connectTimeout: true,
-  },
-  ...{ silence: true, backoff: true, maxDials: true, maxInFlight: true, maxWaiting: true, maxPending: true },
-  ...{ maxPendingBytes: true, session: true, credential: true, clock: true },
+  transport: REQUIRED,
+  endpoints: REQUIRED,
+  group: true,
+  timeout: true,
+  attemptTimeout: true,
+  connectTimeout: true,
+  silence: true,
+  backoff: true,
+  maxDials: true,
+  maxInFlight: true,
+  maxWaiting: true,
+  maxPending: true,
+  maxPendingBytes: true,
+  session: true,
+  credential: true,
+  clock: true,
 };
 
 /** @throws {InvalidArgumentError} that says which option is wrong. */

@@ -158,7 +158,12 @@ export class FsSnapshots implements SnapshotStore {
     const check = (): void => this.#check(signal);
     return this.#take(owner, files, async () => {
       const writer: FsWriter = await FsWriter.open({
-        ...{ fs: this.#fs, files, tag, reserve: this.#reserve, checkpointBytes: this.#checkpointBytes, check },
+        fs: this.#fs,
+        files,
+        tag,
+        reserve: this.#reserve,
+        checkpointBytes: this.#checkpointBytes,
+        check,
         ended: () => {
           this.#making.delete(files.whole);
           this.#writers.delete(writer);
@@ -178,8 +183,7 @@ export class FsSnapshots implements SnapshotStore {
     this.#making.add(whole);
     try {
       await this.#layout.make(owner);
-      if ((await this.#sizeOf(whole)) !== undefined)
-        throw new SnapshotExistsError(`snapshot ${whole} already exists`);
+      if ((await this.#sizeOf(whole)) !== undefined) throw new SnapshotExistsError(`snapshot ${whole} already exists`);
       return await body();
     } catch (error) {
       this.#making.delete(whole);

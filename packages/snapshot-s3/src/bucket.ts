@@ -158,8 +158,13 @@ export class Bucket {
     asker: Asker,
   ): Promise<CompletedPart> {
     const command = new UploadPartCommand({
-      ...{ Bucket: this.settings.bucket, Key: key, UploadId: id, PartNumber: number },
-      ...{ Body: bytes, ContentLength: bytes.length, ContentMD5: md5 },
+      Bucket: this.settings.bucket,
+      Key: key,
+      UploadId: id,
+      PartNumber: number,
+      Body: bytes,
+      ContentLength: bytes.length,
+      ContentMD5: md5,
       ...((await this.#sendsChecksums()) ? { ChecksumAlgorithm: CHECKSUM } : {}),
     });
     command.middlewareStack.add(contentSha256(sha256), BUILD);
@@ -173,7 +178,10 @@ export class Bucket {
   async complete({ key, id }: Upload, parts: readonly CompletedPart[], asker: Asker): Promise<void> {
     await this.#conditionally((condition) => {
       const command = new CompleteMultipartUploadCommand({
-        ...{ Bucket: this.settings.bucket, Key: key, UploadId: id, MultipartUpload: { Parts: [...parts] } },
+        Bucket: this.settings.bucket,
+        Key: key,
+        UploadId: id,
+        MultipartUpload: { Parts: [...parts] },
         ...condition,
       });
       const send = (options: SendOptions) => this.#client.send(command, options);
@@ -212,7 +220,8 @@ export class Bucket {
     await this.#copy('CopyObject', to, etag, (condition) => {
       const command = new CopyObjectCommand({
         ...this.#target(to, undefined),
-        ...{ CopySource: this.#source(from), ...condition },
+        CopySource: this.#source(from),
+        ...condition,
       });
       const send = (options: SendOptions) => this.#client.send(command, options);
       return this.#send('CopyObject', to, asker, send, this.settings.finishTimeoutMs);
@@ -228,8 +237,12 @@ export class Bucket {
   ): Promise<CompletedPart> {
     const answer = await this.#copy('UploadPartCopy', key, source.etag, (condition) => {
       const command = new UploadPartCopyCommand({
-        ...{ Bucket: this.settings.bucket, Key: key, UploadId: id, PartNumber: number },
-        ...{ CopySource: this.#source(source.key), ...condition },
+        Bucket: this.settings.bucket,
+        Key: key,
+        UploadId: id,
+        PartNumber: number,
+        CopySource: this.#source(source.key),
+        ...condition,
         CopySourceRange: `bytes=${source.from}-${source.end - 1}`,
       });
       const send = (options: SendOptions) => this.#client.send(command, options);
@@ -278,7 +291,8 @@ export class Bucket {
     let token: string | undefined;
     do {
       const command = new ListObjectsV2Command({
-        ...{ Bucket: this.settings.bucket, Prefix: prefix },
+        Bucket: this.settings.bucket,
+        Prefix: prefix,
         ContinuationToken: token,
       });
       const page = await this.#ask('ListObjectsV2', prefix, {}, (options) => this.#client.send(command, options));
@@ -295,8 +309,10 @@ export class Bucket {
     let marker: { readonly key: string | undefined; readonly id: string | undefined } | undefined;
     for (;;) {
       const command = new ListMultipartUploadsCommand({
-        ...{ Bucket: this.settings.bucket, Prefix: prefix },
-        ...{ KeyMarker: marker?.key, UploadIdMarker: marker?.id },
+        Bucket: this.settings.bucket,
+        Prefix: prefix,
+        KeyMarker: marker?.key,
+        UploadIdMarker: marker?.id,
       });
       const page = await this.#send(action, prefix, {}, (options) => this.#client.send(command, options)).catch(
         (error: unknown) => {
@@ -314,7 +330,8 @@ export class Bucket {
   #target(key: string, writer: string | undefined) {
     const { bucket, storageClass, encryption } = this.settings;
     return {
-      ...{ Bucket: bucket, Key: key },
+      Bucket: bucket,
+      Key: key,
       ...(writer === undefined ? {} : { Metadata: { [WRITER]: writer } }),
       ...(storageClass === undefined ? {} : { StorageClass: storageClass }),
       ...(encryption === undefined ? {} : { ServerSideEncryption: encryption.type }),

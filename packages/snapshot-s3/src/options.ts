@@ -50,17 +50,21 @@ export interface S3SnapshotsOptions {
 }
 
 const NAMES: OptionNames<S3SnapshotsOptions> = {
-  ...{
-    bucket: REQUIRED,
-    prefix: true,
-    client: REQUIRED,
-    private: true,
-    realm: true,
-    storageClass: true,
-    encryption: true,
-  },
-  ...{ contentMd5: true, partBytes: true, parallelParts: true, copyPartBytes: true, timeoutMs: true },
-  ...{ finishTimeoutMs: true, idleTimeoutMs: true, maxResumes: true },
+  bucket: REQUIRED,
+  prefix: true,
+  client: REQUIRED,
+  private: true,
+  realm: true,
+  storageClass: true,
+  encryption: true,
+  contentMd5: true,
+  partBytes: true,
+  parallelParts: true,
+  copyPartBytes: true,
+  timeoutMs: true,
+  finishTimeoutMs: true,
+  idleTimeoutMs: true,
+  maxResumes: true,
 };
 
 /** The options, validated and with defaults applied. */

@@ -149,7 +149,9 @@ function bodyOf({ Body }: GetObjectCommandOutput, place: string): Download['body
       },
     };
   }
-  throw new SnapshotStoreError(`GetObject of ${place}: the response has no body that can be read`, { retryable: false });
+  throw new SnapshotStoreError(`GetObject of ${place}: the response has no body that can be read`, {
+    retryable: false,
+  });
 }
 
 /** The part of Node's `Readable` that is used here. */

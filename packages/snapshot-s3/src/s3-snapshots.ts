@@ -69,7 +69,10 @@ export class S3Snapshots implements SnapshotStore {
       const key = this.#key(tag);
       await this.#take(key, signal);
       const writer: S3Writer = new S3Writer({
-        ...{ bucket: this.#bucket, key, tag, signal },
+        bucket: this.#bucket,
+        key,
+        tag,
+        signal,
         check: () => this.#check(signal),
         ended: () => {
           this.#making.delete(key);

@@ -7,7 +7,10 @@ export interface GrpcTransportOptions extends FrameTransportOptions, GrpcOptions
 
 const OPTIONS: OptionNames<GrpcTransportOptions> = {
   ...FRAME_OPTIONS,
-  ...{ maxStreams: true, compression: true, windowBytes: true, reflection: true },
+  maxStreams: true,
+  compression: true,
+  windowBytes: true,
+  reflection: true,
 };
 
 /**

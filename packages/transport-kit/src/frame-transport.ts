@@ -73,7 +73,13 @@ export interface FrameTransportOptions {
 
 /** The option names, for transports that extend these options. */
 export const FRAME_OPTIONS: OptionNames<FrameTransportOptions> = {
-  ...{ listen: true, advertise: true, tls: true, access: true, onWarning: true, limits: true, timings: true },
+  listen: true,
+  advertise: true,
+  tls: true,
+  access: true,
+  onWarning: true,
+  limits: true,
+  timings: true,
   clientMemory: true,
 };
 

@@ -31,13 +31,24 @@ const PREAMBLE = `const bundleUrl = require('node:url').pathToFileURL(__filename
 const onDemand = (name) => new Proxy({}, { get: (_, key) => (key === 'default' ? require(name) : require(name)[key]) });`;
 const COMMON = {
   // Node starts CommonJS faster. Dynamic imports still run lazily.
-  ...{ bundle: true, platform: 'node', format: 'cjs', target: 'node20', external: EXTERNAL },
-  ...{ supported: { 'dynamic-import': false }, define: { 'import.meta.url': 'bundleUrl' }, banner: { js: PREAMBLE } },
-  ...{ absWorkingDir: root, metafile: true, write: true, logLevel: 'error', legalComments: 'none' },
+  bundle: true,
+  platform: 'node',
+  format: 'cjs',
+  target: 'node20',
+  external: EXTERNAL,
+  supported: { 'dynamic-import': false },
+  define: { 'import.meta.url': 'bundleUrl' },
+  banner: { js: PREAMBLE },
+  absWorkingDir: root,
+  metafile: true,
+  write: true,
+  logLevel: 'error',
+  legalComments: 'none',
   // Keep line breaks, so that error locations are readable.
   minifySyntax: true,
   // For --enable-source-maps. The maps refer to the modules in their packages.
-  ...{ sourcemap: 'linked', sourcesContent: false },
+  sourcemap: 'linked',
+  sourcesContent: false,
 };
 
 /** Copies a file or folder of another package into `folder`, and returns its relative path. */

@@ -178,16 +178,16 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
     await checkComparisons(cluster, RECOVERY, baseline);
     say('the replicas are compared');
     return {
-      ...{
-        seed,
-        seconds,
-        faults,
-        checked: epochs.checked,
-        watched: following.reduce((sum, { count }) => sum + count, told.count),
-      },
+      seed,
+      seconds,
+      faults,
+      checked: epochs.checked,
+      watched: following.reduce((sum, { count }) => sum + count, told.count),
       counted: counting.reduce((sum, { count }) => sum + count, 0),
       leases: holding.reduce((sum, { count }) => sum + count, 0),
-      ...{ ...tally, moved, looks: store?.looks ?? 0 },
+      ...tally,
+      moved,
+      looks: store?.looks ?? 0,
       comparisons: cluster.comparisons,
       ran: cluster.ran,
     };

@@ -339,9 +339,14 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite):
         return {
           revision,
           answer: {
-            ...{ version: ETCD_VERSION, dbSize: size, dbSizeInUse: size, errors },
+            version: ETCD_VERSION,
+            dbSize: size,
+            dbSizeInUse: size,
+            errors,
             leader: leader === undefined ? 0 : numberOf(leader),
-            ...{ raftIndex: commitIndex, raftTerm: term, raftAppliedIndex: appliedIndex },
+            raftIndex: commitIndex,
+            raftTerm: term,
+            raftAppliedIndex: appliedIndex,
             isLearner: membership.members.find((member) => member.id === id)?.role === 'learner',
           },
         };

@@ -54,7 +54,8 @@ export class EtcdMetrics implements Disposable {
           [IS_LEADER, role === 'leader'],
         ] as const;
         return values.map(([metric, holds]) => ({
-          ...{ type: 'gauge', metric },
+          type: 'gauge',
+          metric,
           series: [{ labels: {}, value: holds ? 1 : 0 }],
         }));
       },

@@ -33,9 +33,13 @@ export class EtcdWebSockets {
   readonly #calls = new Set<WebSocketCall>();
   readonly #checks: NodeJS.Timeout;
   readonly #server = new WebSocketServer({
-    ...{ noServer: true, clientTracking: false, maxPayload: MAX_STREAM_REQUEST, ...FRAGMENT_LIMITS },
+    noServer: true,
+    clientTracking: false,
+    maxPayload: MAX_STREAM_REQUEST,
+    ...FRAGMENT_LIMITS,
     // One message in each turn of the event loop, and no pongs for a client that does not read.
-    ...{ allowSynchronousEvents: false, autoPong: false },
+    allowSynchronousEvents: false,
+    autoPong: false,
   });
 
   /** @param checkInterval Milliseconds between checks of the timeouts, which are multiples of it. */
@@ -59,8 +63,11 @@ export class EtcdWebSockets {
     this.#server.handleUpgrade(request, socket, head, (webSocket) => {
       const gone = new AbortController();
       const caller: Caller = {
-        ...{ authorization: bearer(token ?? headers.authorization), certificate: new Peer(socket).certificate },
-        ...{ isCertified: false, needsLeader: false, gone: gone.signal },
+        authorization: bearer(token ?? headers.authorization),
+        certificate: new Peer(socket).certificate,
+        isCertified: false,
+        needsLeader: false,
+        gone: gone.signal,
       };
       const json = new JsonStream(this.#service, stream, caller);
       const call = new WebSocketCall({ webSocket, socket, json, stream, memory: this.#memory });

@@ -160,8 +160,7 @@ function groupOf({ calls }: KvsClient, writes: OwnWrites, home?: string): KvsGro
   });
   return {
     async write(payload, { session = 0, sequence = 0, ...options } = {}) {
-      if (home === undefined && sequence !== 0)
-        throw new InvalidArgumentError('a sequence number needs a session');
+      if (home === undefined && sequence !== 0) throw new InvalidArgumentError('a sequence number needs a session');
       const place = { session, sequence };
       const { group, ...result } =
         home === undefined

@@ -91,7 +91,9 @@ export class Http2Connection implements StreamCarrier {
       else if (!socket.writableNeedDrain) this.backpressure.resume();
     });
     this.backpressure = new Backpressure({
-      ...{ memory, evict: () => this.destroy(), writer: this.writer },
+      memory,
+      evict: () => this.destroy(),
+      writer: this.writer,
       drained: ({ id }) => this.#drained(id),
       resumeInput: () => this.#deliverDeferred(),
     });

@@ -92,7 +92,8 @@ export class FrameDecoder {
 
   #onMoreHeaders({ flags, payload }: Frame): void {
     const unfinished = this.#unfinished;
-    if (unfinished === undefined) throw new Http2Error(ErrorCode.Protocol, 'a CONTINUATION frame has no preceding HEADERS');
+    if (unfinished === undefined)
+      throw new Http2Error(ErrorCode.Protocol, 'a CONTINUATION frame has no preceding HEADERS');
     unfinished.parts.push(payload);
     // Empty frames count too, which bounds their number.
     unfinished.bytes += payload.length + 1;

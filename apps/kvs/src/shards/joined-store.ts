@@ -83,7 +83,13 @@ export class JoinedStore implements Disposable {
     const { live, retention, guards, leases } = whole;
     const revision = this.#revision;
     const store = Store.of({
-      ...{ live, history: History.of(live), bytes: 0, revision, retention, guards, leases },
+      live,
+      history: History.of(live),
+      bytes: 0,
+      revision,
+      retention,
+      guards,
+      leases,
       compactRevision: revision,
       users: this.#users,
     });

@@ -43,6 +43,8 @@ function joinedHeader(headers: readonly ResourceHeader[]): ResourceHeader {
   return {
     ...first,
     group: groupId(DEFAULT_GROUP),
-    ...{ index: greatest('index'), term: greatest('term'), time: greatest('time') },
+    index: greatest('index'),
+    term: greatest('term'),
+    time: greatest('time'),
   };
 }

@@ -134,7 +134,8 @@ export function composeSharded(
     const sight: Seer = (range, position) => app.sight(range, position);
     const told = watches.addShard(groupId(group), () => app.store, { sight, probe: STANDING });
     const app: ShardedKvsApp = new ShardedKvsApp({
-      ...{ maxValueBytes, quotaBytes },
+      maxValueBytes,
+      quotaBytes,
       knowsMap: () => (duties.directory?.known.epoch ?? 0) > 0,
       othersBytes: () => memory.othersThan(group),
       // The node warns once for all its shards.
@@ -161,7 +162,9 @@ export function composeSharded(
     return apps.get(DEFAULT_GROUP)?.store;
   };
   const duties: ShardDuties = new ShardDuties({
-    ...{ initial, members, app: newApp },
+    initial,
+    members,
+    app: newApp,
     endpoints,
     ...(zone !== undefined && { zone }),
     quota: () => ({ limit: quotaBytes, used: neededBytes(quotaUse()) }),

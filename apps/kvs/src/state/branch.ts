@@ -95,7 +95,10 @@ export class Branch {
 
   /** Appends the children of the right sibling. @param bound The separator of that sibling. */
   join(right: Branch, bound: Uint8Array): void {
-    invariant(this.#ownBounds.insert(this.children.length - 1, encodeKey(bound)), 'joined branches do not fit into one');
+    invariant(
+      this.#ownBounds.insert(this.children.length - 1, encodeKey(bound)),
+      'joined branches do not fit into one',
+    );
     this.#ownBounds.join(right.#bounds);
     this.children.push(...right.children);
     this.sizes.push(...right.sizes);

@@ -101,7 +101,15 @@ export class LockService implements Disposable {
       },
       withdraw: (session, request) => acquiring.withdraw(session, request),
     });
-    const acquiringSite: AcquiringSite = { clock, app, commands, leadership, keeper: this.#keeper, room: this.#room, tally };
+    const acquiringSite: AcquiringSite = {
+      clock,
+      app,
+      commands,
+      leadership,
+      keeper: this.#keeper,
+      room: this.#room,
+      tally,
+    };
     const acquiring = new Acquiring(acquiringSite);
     const { maxWatches, maxWatchEvents: maxEvents } = options;
     this.#watches = new Watches({ group, app, feed, tally, maxWatches, maxEvents });

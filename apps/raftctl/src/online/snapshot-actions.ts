@@ -67,7 +67,8 @@ async function saveShards(call: SaveCall, file: string): Promise<number> {
   await using shards = new ShardClient(connection);
   using interruption = new Interruption();
   const parts = saveBackup(shards, {
-    ...{ timeout, signal: interruption.signal },
+    timeout,
+    signal: interruption.signal,
     onProgress: (done, all) => terminal.progress(`${done} of ${all} shards`),
     onDivergence: (text) => terminal.note(`raftctl: warning: this backup may have a wrong state: ${text}`),
   });

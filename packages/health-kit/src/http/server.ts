@@ -231,7 +231,11 @@ export class HttpServer implements AsyncDisposable {
       ended.abort();
     });
     const raw = await this.respond({
-      ...{ method, target, headers, socket, ended },
+      method,
+      target,
+      headers,
+      socket,
+      ended,
       bodyBytes: bodyBytesOf(message),
       readBody: (maxBytes) => readBody(message, maxBytes),
     });

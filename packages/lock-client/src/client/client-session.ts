@@ -115,7 +115,10 @@ export class ClientSession implements Session, KeptLease {
   check(): boolean {
     if (this.#ended.isOver) return false;
     if (!this.#lease.isOver(this.#parts.clock.now())) return true;
-    this.#end(new SessionExpiredError('no keep-alive was acknowledged within the time to live', this.#trouble), 'expired');
+    this.#end(
+      new SessionExpiredError('no keep-alive was acknowledged within the time to live', this.#trouble),
+      'expired',
+    );
     // The session may still exist in the cluster and block other clients.
     this.#parts.background(this.#tellEnd().catch(() => undefined));
     return false;

@@ -36,7 +36,14 @@ export async function waitForCluster(
   const endpoint = members.some((member) => member.id === id) ? address : members[0]?.address;
   const command = `raftctl init --endpoints ${endpoint}`;
   const found = await waitForInit({
-    ...{ id, name, members, storage, clients, credential, restore, signal },
+    id,
+    name,
+    members,
+    storage,
+    clients,
+    credential,
+    restore,
+    signal,
     transport: network.newTransport,
     onConflict: ({ message }) => log(message),
     onWaiting: () =>

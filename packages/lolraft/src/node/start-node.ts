@@ -157,7 +157,14 @@ async function startRaft<C, R, Q, A>(
   const { cluster, initial, members } = known ?? (await waitUntilSignal(options, parts, restore));
   if (isNew) await recordFolderName(stores, options.cluster);
   return await RaftNode.start({
-    ...{ id, cluster, initial, members, app, storage, snapshots, transport },
+    id,
+    cluster,
+    initial,
+    members,
+    app,
+    storage,
+    snapshots,
+    transport,
     forward: { transport: clientTransport },
     services: (node) => [
       clusterNameService(options.cluster),

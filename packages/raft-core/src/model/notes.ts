@@ -50,7 +50,9 @@ export function encodeNotes(notes: Notes): Uint8Array {
     .map((start) => (withHistory?.has(start[0]) ? [...start, WITH_HISTORY] : start));
   const text = new TextEncoder().encode(
     JSON.stringify({
-      ...{ seated, late, starts: newest },
+      seated,
+      late,
+      starts: newest,
       ...(outdated === true && { outdated, refusal }),
       ...(removing === true && { removing }),
       ...(diverged !== undefined && { diverged: [diverged.index, diverged.needed, diverged.mark, diverged.expected] }),

@@ -45,7 +45,9 @@ export function recoveryWrite(
   removed.delete(node);
   const configuration = validateConfiguration({
     ...former,
-    ...{ voters: [{ id: node, address, store }], outgoing: [], learners: [] },
+    voters: [{ id: node, address, store }],
+    outgoing: [],
+    learners: [],
     removed: [...removed].slice(-MAX_REMOVED),
     clusterVersion: Math.max(former.clusterVersion, recovery.clusterVersion),
   });

@@ -307,7 +307,9 @@ export class Forwarder {
         continue;
       }
       call.patience ??= this.#clock.setTimer(patience, () => {
-        call.late((outcome) => new UnavailableError('the call was forwarded to a node that is no longer the leader', outcome));
+        call.late(
+          (outcome) => new UnavailableError('the call was forwarded to a node that is no longer the leader', outcome),
+        );
       });
     }
   }

@@ -339,9 +339,7 @@ export class HostGroups {
   async #run(id: GroupId, options: GroupOptions, call: GroupCallOptions): Promise<RaftGroup> {
     if (!this.#stopped.has(id)) throw new GroupNotFoundError(id);
     if (this.#abandoned.has(options.app))
-      throw new InvalidArgumentError(
-        `the app of group ${id} was still busy when it was stopped: give it a new one`,
-      );
+      throw new InvalidArgumentError(`the app of group ${id} was still busy when it was stopped: give it a new one`);
     const stored = this.#stopped.get(id) ?? (await this.#look(id));
     const driver = await this.#load(id, options, stored, call);
     this.#stopped.delete(id);

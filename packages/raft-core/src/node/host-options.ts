@@ -118,9 +118,20 @@ const ANY_GROUP_OPTIONS: OptionNames<GroupOptions & Partial<NewGroupOptions>> = 
 
 /** Includes `services`, which `RaftHost` and `RaftNode` add, so that one object can serve as the options of either. */
 const HOST_OPTIONS: OptionNames<HostOptions & { readonly services?: unknown }> = {
-  ...{ id: REQUIRED, cluster: REQUIRED, initial: REQUIRED, members: true },
-  ...{ groups: REQUIRED, transport: REQUIRED, storage: REQUIRED },
-  ...{ snapshots: true, compaction: true, settings: true, forward: true, clock: true, consensus: true, limits: true },
+  id: REQUIRED,
+  cluster: REQUIRED,
+  initial: REQUIRED,
+  members: true,
+  groups: REQUIRED,
+  transport: REQUIRED,
+  storage: REQUIRED,
+  snapshots: true,
+  compaction: true,
+  settings: true,
+  forward: true,
+  clock: true,
+  consensus: true,
+  limits: true,
   storedGroups: true,
   services: true,
 };

@@ -63,9 +63,20 @@ export interface InitOptions {
 }
 
 const INIT_OPTIONS: OptionNames<InitOptions> = {
-  ...{ id: REQUIRED, members: REQUIRED, storage: REQUIRED, transport: REQUIRED, clients: REQUIRED },
-  ...{ name: true, onConflict: true },
-  ...{ credential: true, group: true, clusterId: true, restore: true, onWaiting: true, signal: true, clock: true },
+  id: REQUIRED,
+  members: REQUIRED,
+  storage: REQUIRED,
+  transport: REQUIRED,
+  clients: REQUIRED,
+  name: true,
+  onConflict: true,
+  credential: true,
+  group: true,
+  clusterId: true,
+  restore: true,
+  onWaiting: true,
+  signal: true,
+  clock: true,
 };
 
 /** The options of `RaftHost.start` or `RaftNode.start` that say which cluster the node is in. */
@@ -208,7 +219,9 @@ class Waiting {
       },
       {
         services: mounts.services,
-        ...{ onMessages: ignore, onDropped: ignore, onRefused: ignore },
+        onMessages: ignore,
+        onDropped: ignore,
+        onRefused: ignore,
         // Only a node of the cluster with the wanted id passes the handshake. Waiting nodes dial no peer.
         onPeerUp: ({ node }) => {
           // An earlier attempt to restore has the wanted id too. The search tells the two apart.

@@ -57,7 +57,9 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
   const { command, response, query, answer } = codec;
   return {
     codec: {
-      ...{ command, query, answer },
+      command,
+      query,
+      answer,
       response: {
         encode: (value) => response.encode(value),
         decode: (bytes) => response.decode(readAnswer(bytes)),

@@ -46,7 +46,10 @@ export class DirectoryClient implements AsyncDisposable {
   constructor({ transport, endpoints, directory = DIRECTORY, timeout, credential, clock }: DirectoryClientOptions) {
     this.#clock = clock ?? systemClock();
     const options = {
-      ...{ transport, endpoints, group: directory, clock: this.#clock },
+      transport,
+      endpoints,
+      group: directory,
+      clock: this.#clock,
       ...(timeout === undefined ? undefined : { timeout }),
       ...(credential === undefined ? undefined : { credential }),
     };

@@ -32,8 +32,11 @@ const isTexts = listOf(isText);
 const isRange = objectOf({ from: isText, to: optional(isText) });
 const HOST: Fields = { id: isText, address: isText, zone: optional(isText) };
 const FOUND: Fields = {
-  ...{ group: isText, directory: optional(isText), hosts: listOf(objectOf(HOST)) },
-  ...{ replicas: isWhole, cuts: optional(isTexts) },
+  group: isText,
+  directory: optional(isText),
+  hosts: listOf(objectOf(HOST)),
+  replicas: isWhole,
+  cuts: optional(isTexts),
 };
 const recordOf =
   (check: Check): Check =>
@@ -43,8 +46,13 @@ const isHostRecord = objectOf({ address: isText });
 const isGroup = objectOf({ founders: listOf(objectOf(HOST)), hosts: isTexts, left: isTexts });
 const isMoves = listOf(objectOf({ id: isWhole, range: isRange, source: isText, target: isText, phase: isText }));
 const isMap = objectOf({
-  ...{ epoch: isWhole, first: isText, replicas: isWhole, hosts: recordOf(isHostRecord), groups: recordOf(isGroup) },
-  ...{ shards: listOf(objectOf({ from: isText, group: isText })), moves: isMoves },
+  epoch: isWhole,
+  first: isText,
+  replicas: isWhole,
+  hosts: recordOf(isHostRecord),
+  groups: recordOf(isGroup),
+  shards: listOf(objectOf({ from: isText, group: isText })),
+  moves: isMoves,
   generation: optional(isWhole),
 });
 const ROWS: Fields = { hosts: isHostRecord, groups: isGroup, lostMembers: isTexts, shards: isText };
@@ -77,7 +85,9 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   keepSplit: { at: isText },
   recover: { map: isMap, expected },
   amend: {
-    ...{ expected: isWhole, epoch: isWhole, edits: listOf(isEdit) },
+    expected: isWhole,
+    epoch: isWhole,
+    edits: listOf(isEdit),
     fields: objectOf({
       id: optional(isText),
       first: isText,

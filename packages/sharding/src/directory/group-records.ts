@@ -48,7 +48,9 @@ function rewritten(
   const left = [...group.left, ...hostsOf(group)].filter((id) => !isUsed(id));
   const all = Object.entries({ ...group.replicaNumbers, ...numbers }).filter(([, number]) => number > 0);
   return {
-    ...{ founders: group.founders, hosts, left },
+    founders: group.founders,
+    hosts,
+    left,
     ...(wanted !== undefined && { wanted }),
     ...(all.length > 0 && { replicaNumbers: Object.fromEntries(all) }),
   };

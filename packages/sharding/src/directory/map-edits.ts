@@ -15,8 +15,15 @@ export function amended(map: ShardMap, { epoch, fields, edits }: Amendment): Sha
     else tables[table].set(key, value);
   const { id = map.id, first, directory = map.directory, replicas, moves } = fields;
   return {
-    ...{ ...map, id, first, directory, replicas, moves, epoch: Math.max(map.epoch + 1, epoch) },
-    ...{ hosts: Object.fromEntries(hosts), groups: Object.fromEntries(groups) },
+    ...map,
+    id,
+    first,
+    directory,
+    replicas,
+    moves,
+    epoch: Math.max(map.epoch + 1, epoch),
+    hosts: Object.fromEntries(hosts),
+    groups: Object.fromEntries(groups),
     lostMembers: Object.fromEntries(lostMembers),
     shards: [...shards].map(([from, group]) => ({ from, group })).sort((a, b) => (a.from < b.from ? -1 : 1)),
   };

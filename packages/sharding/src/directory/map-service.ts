@@ -42,7 +42,8 @@ export interface MapServiceSite {
 
 export function mapService(site: MapServiceSite): MountedService {
   const reading = (respond: (request: Uint8Array) => unknown): UnaryMethod => ({
-    ...{ kind: 'unary', role: 'read' },
+    kind: 'unary',
+    role: 'read',
     handle: async (request) => encode(await respond(request)),
   });
   return {
@@ -53,7 +54,8 @@ export function mapService(site: MapServiceSite): MountedService {
       Report: reading(() => site.report()),
       Survey: reading(() => site.survey()),
       SplitKey: {
-        ...{ kind: 'unary', role: 'admin' },
+        kind: 'unary',
+        role: 'admin',
         async handle(request, { signal }) {
           const [by, group = ''] = new TextDecoder().decode(request).split(' ');
           return encode({ key: await site.splitKey(group, by === 'calls' ? by : 'size', signal) });

@@ -107,7 +107,13 @@ export interface ShardMap {
 export const UNKNOWN_GROUP = 'unknown';
 
 export const EMPTY_MAP: ShardMap = {
-  ...{ epoch: 0, hosts: {}, groups: {}, first: '', shards: [], moves: [], replicas: 3 },
+  epoch: 0,
+  hosts: {},
+  groups: {},
+  first: '',
+  shards: [],
+  moves: [],
+  replicas: 3,
 };
 
 /** A service on one host is not meant to have redundancy, whatever the default number of replicas says. */

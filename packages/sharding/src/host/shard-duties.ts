@@ -90,18 +90,25 @@ export class ShardDuties implements AsyncDisposable {
       return { app };
     };
     this.#reports = new HostReports({
-      ...{ running: () => this.#running, begun: () => this.#begun },
-      ...{ appOf: (group) => this.#apps.get(group), quota: options.quota, onTrouble: options.onTrouble },
+      running: () => this.#running,
+      begun: () => this.#begun,
+      appOf: (group) => this.#apps.get(group),
+      quota: options.quota,
+      onTrouble: options.onTrouble,
     });
     this.services = [
       mapService(this.#reports),
       recoveryService({
-        ...{ running: () => this.#begun, groupOptions: this.storedGroups, zone: options.zone },
-        ...{ shardApp: (group) => this.#apps.get(group), directoryApp: () => this.#directoryApp },
+        running: () => this.#begun,
+        groupOptions: this.storedGroups,
+        zone: options.zone,
+        shardApp: (group) => this.#apps.get(group),
+        directoryApp: () => this.#directoryApp,
         onClaim: (claim) => this.#begun.onClaim(claim),
       }),
       relayService({
-        ...{ map: () => this.#reports.routes(), caller: () => this.#begun.caller },
+        map: () => this.#reports.routes(),
+        caller: () => this.#begun.caller,
         roleOf: (request) => relayedRole(request, this.#begun.host.services, this.#apps.values()),
       }),
       ...(options.app.services ?? []),
@@ -209,7 +216,9 @@ export class ShardDuties implements AsyncDisposable {
       isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
     });
     const localReplicas = new LocalReplicas({
-      ...{ host, onTrouble, groupOptions: this.storedGroups },
+      host,
+      onTrouble,
+      groupOptions: this.storedGroups,
       ownStanding: (group) => this.#apps.get(group)?.holdings.standing(),
       standing: (map, group) => new GroupOrders(groups, map).standing(group),
       members: async (map, group) =>
@@ -219,17 +228,19 @@ export class ShardDuties implements AsyncDisposable {
           .members,
     });
     const steward = new Steward({
-      ...{ ...common, host, note, policy, replicas: localReplicas },
+      ...common,
+      host,
+      note,
+      policy,
+      replicas: localReplicas,
       onMap: (map) => groups.retain(map),
       askRegistered: (map) => surveyHost(host.id, map, groups),
       askCluster: async (map) => (await groups.call(DIRECTORY, map, (client) => client.status())).clusterId,
       warn,
       founding: {
-        ...{
-          group: first,
-          directory: DIRECTORY,
-          replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
-        },
+        group: first,
+        directory: DIRECTORY,
+        replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
         ...(cuts === undefined ? undefined : { cuts: () => cuts(host) }),
       },
       ...(zone === undefined ? undefined : { zone }),

@@ -24,8 +24,14 @@ export interface Conditions {
 }
 
 export const NOTHING_KNOWN: Conditions = {
-  ...{ down: new Set(), dead: new Set(), avoided: new Set(), unavailable: new Set() },
-  ...{ free: new Map(), bytes: new Map(), failed: new Map(), lost: new Map() },
+  down: new Set(),
+  dead: new Set(),
+  avoided: new Set(),
+  unavailable: new Set(),
+  free: new Map(),
+  bytes: new Map(),
+  failed: new Map(),
+  lost: new Map(),
 };
 
 export function conditionsOf(view: ServiceView): Conditions {
@@ -56,6 +62,8 @@ export function conditionsOf(view: ServiceView): Conditions {
     ...NOTHING_KNOWN,
     down: new Set(Object.keys(hosts).filter((id) => view.host(id) === undefined)),
     unavailable: new Set(ids.filter((id) => !view.isAvailable(id))),
-    ...{ free, bytes, failed: new Map(ids.map((id) => [id, failedOf(id)])) },
+    free,
+    bytes,
+    failed: new Map(ids.map((id) => [id, failedOf(id)])),
   };
 }

@@ -46,8 +46,12 @@ export class Placement {
       const { zone, isLeaving } = map.hosts[id] ?? { zone: undefined };
       // A host without a zone is one of its own; no zone has an empty name.
       return {
-        ...{ id, zone: zone ?? `\0${id}`, load: 0, free: conditions.free.get(id) ?? Infinity },
-        ...{ isUsable: isLeaving !== true && !conditions.dead.has(id), isUp: !conditions.down.has(id) },
+        id,
+        zone: zone ?? `\0${id}`,
+        load: 0,
+        free: conditions.free.get(id) ?? Infinity,
+        isUsable: isLeaving !== true && !conditions.dead.has(id),
+        isUp: !conditions.down.has(id),
         isAvoided: conditions.avoided.has(id),
       };
     });

@@ -41,7 +41,10 @@ function forkMap(map: ShardMap, host: ForkedHost, id: string): ShardMap {
   const epoch = map.epoch + EPOCH_GAP;
   return {
     ...map,
-    ...{ id, epoch, forked: epoch, lostMembers: undefined },
+    id,
+    epoch,
+    forked: epoch,
+    lostMembers: undefined,
     // Without its target, a move cannot go on, and its source would wait for it.
     moves: map.moves.filter(({ target }) => host.groups.has(target)),
     hosts: { [host.id]: { address, store, zone: map.hosts[host.id]?.zone } },

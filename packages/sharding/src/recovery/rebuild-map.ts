@@ -56,7 +56,9 @@ export function recordOf(
   const hosts = [...new Set(members.map((member) => hostOfReplica(member) as string))].sort();
   const used = Object.entries(numbers).filter(([, number]) => number > 0);
   return {
-    ...{ founders, hosts, left: [...new Set([...left, ...everyHost])].filter((host) => !hosts.includes(host)) },
+    founders,
+    hosts,
+    left: [...new Set([...left, ...everyHost])].filter((host) => !hosts.includes(host)),
     ...(used.length > 0 && { replicaNumbers: Object.fromEntries(used) }),
   };
 }

@@ -102,7 +102,8 @@ const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().deco
 /** The host side of a recovery, which `recover` drives. */
 export function recoveryService(site: RecoverySite): MountedService {
   const method = <T>(respond: (request: T) => unknown): UnaryMethod => ({
-    ...{ kind: 'unary', role: 'admin' },
+    kind: 'unary',
+    role: 'admin',
     handle: async (request) => encode(await respond(decode(request) as T)),
   });
   return {

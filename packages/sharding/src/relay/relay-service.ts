@@ -72,7 +72,8 @@ export function relayService(options: RelayOptions): MountedService {
         handle: (bytes, context) => relay.stream(bytes, context),
       },
       DuplexMethod: {
-        ...{ kind: 'unary', role: 'read' },
+        kind: 'unary',
+        role: 'read',
         handle: async (bytes) => new TextEncoder().encode(DUPLEX_METHODS[roleOfRequest(bytes)]),
       },
     },

@@ -65,8 +65,10 @@ export function healthOf(view: ServiceView): ServiceHealth {
   const groups = Object.keys(map.groups).map((id) => groupHealth(view, id, replicas));
   const learners = groups.flatMap(({ id }) => view.learners(id).map((host) => ({ group: id, host })));
   const hosts = Object.keys(map.hosts).map((id) => ({
-    ...{ id, problem: view.hostProblem(id) },
-    ...{ isDiskFull: view.host(id)?.isDiskFull ?? false, quota: view.host(id)?.quota },
+    id,
+    problem: view.hostProblem(id),
+    isDiskFull: view.host(id)?.isDiskFull ?? false,
+    quota: view.host(id)?.quota,
     replicas: groups.filter(({ live }) => live.includes(id)).length,
     leaders: groups.filter(({ leader }) => leader === id).length,
     learnerOf: learners.filter(({ host }) => host === id).map(({ group }) => group),

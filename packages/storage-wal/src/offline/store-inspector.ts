@@ -57,7 +57,8 @@ export class StoreInspector implements StoreInspection {
       const { mark, problems } = await readMark(markFile, file.store);
       const found = await surveyLog(folder, mark);
       return new StoreInspector(root, file, lock, folder, {
-        ...{ groups: found.groups, lostWrites: found.lostWrites },
+        groups: found.groups,
+        lostWrites: found.lostWrites,
         problems: [...problems, ...found.problems],
       });
     });

@@ -28,6 +28,9 @@ export class RefusalLog {
     this.#room--;
     const untold = this.#untold;
     this.#untold = 0;
-    this.#tell(untold === 0 ? reason : `${reason} (and ${String(untold)} earlier refusals that were not logged)`, remote);
+    this.#tell(
+      untold === 0 ? reason : `${reason} (and ${String(untold)} earlier refusals that were not logged)`,
+      remote,
+    );
   }
 }

@@ -49,7 +49,9 @@ export async function runExpensive(options: ExpensiveOptions, log: (line: string
   const httpAddress = (node: number): string => `127.0.0.1:${String(ports[nodes + node])}`;
   const httpMembers = Array.from({ length: nodes }, (_, i) => `n${i + 1}=http://${httpAddress(i)}`).join();
   await using cluster = await ChaosCluster.start({
-    ...{ nodes, scheme, heapMib: HEAP_MIB },
+    nodes,
+    scheme,
+    heapMib: HEAP_MIB,
     serve: [...serve, '--http-api', 'true', '--http-members', httpMembers],
     serveAt: (node) => ['--etcd-listen', etcdAddress(node), '--http-listen', httpAddress(node)],
   });

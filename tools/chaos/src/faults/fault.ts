@@ -75,7 +75,9 @@ const oneWay: Kind = (cluster, random, target) => {
   const some = others.slice(0, random.between(1, others.length));
   const outwards = random.below(2) === 0;
   const pairs = some.map((id) => (outwards ? ([target, id] as const) : ([id, target] as const)));
-  const what = outwards ? `${some.join(', ')} receive nothing from ${target}` : `${target} receives nothing from ${some.join(', ')}`;
+  const what = outwards
+    ? `${some.join(', ')} receive nothing from ${target}`
+    : `${target} receives nothing from ${some.join(', ')}`;
   return setLinks(cluster, pairs, what, 'held');
 };
 

@@ -233,7 +233,8 @@ export function abuseScenarios(site: Site): void {
         expect(grown).to.be.below(80);
         // The number of reported refusals is bounded too.
         if (isKept) expect(a.refused).to.deep.equal([]);
-        else expect(a.refused.some((reason) => reason.includes('earlier refusals that were not logged'))).to.equal(true);
+        else
+          expect(a.refused.some((reason) => reason.includes('earlier refusals that were not logged'))).to.equal(true);
         expect(a.refused.length).to.be.below(IDLE);
         const tls = ca === undefined ? undefined : { ...authority.issue('c'), ...ca };
         const stranger = await Witness.start(site, 'c', tls === undefined ? {} : { tls });

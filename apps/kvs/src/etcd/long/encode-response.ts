@@ -34,7 +34,9 @@ export function jsonResponse(service: EtcdService, method: EtcdMethod, response:
   if (viewOf(response) === undefined && !isLong(response)) return jsonAnswer(toJson(type, response));
   const reservation = reserve(service.memory, response, call);
   return {
-    ...{ status: 200, type: 'application/json', body: '' },
+    status: 200,
+    type: 'application/json',
+    body: '',
     stream: (to) => void writeChunks(jsonChunks(type, response), reservation, to, (error) => service.failureOf(error)),
   };
 }
