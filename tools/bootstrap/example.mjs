@@ -11,7 +11,7 @@ import { root } from './projects.mjs';
 const CLUSTERS = new Set(['counter', 'parts', 'job-queue', 'config-store', 'chat']);
 const folder = path.join(root, 'examples');
 
-const [name, ...given] = process.argv.slice(2);
+const [name, ...exampleArgs] = process.argv.slice(2);
 if (name === undefined || !existsSync(path.join(folder, `${name}.ts`))) {
   const names = readdirSync(folder).flatMap((file) => /^(.*)\.ts$/.exec(file)?.[1] ?? []);
   console.error(`usage: npm run example NAME, where NAME is one of ${names.join(', ')}`);
@@ -21,7 +21,7 @@ installIfNeeded();
 const status = build([folder]);
 if (status !== 0) process.exit(status);
 
-const runs = given.length === 0 && CLUSTERS.has(name) ? [['n1'], ['n2'], ['n3']] : [given];
+const runs = exampleArgs.length === 0 && CLUSTERS.has(name) ? [['n1'], ['n2'], ['n3']] : [exampleArgs];
 const program = path.join(folder, 'dist', `${name}.js`);
 const children = runs.map((args) =>
   spawn(process.execPath, ['--enable-source-maps', program, ...args], { stdio: 'inherit' }),

@@ -128,22 +128,22 @@ function encodeField(field, exact) {
 /** @param {protobuf.Field} field @param {ExactFields} exact */
 function decodeField(field, exact) {
   const { wireType, method, message } = formOf(field);
-  const place = `m.${field.name}`;
+  const target = `m.${field.name}`;
   const when = `case ${tagOf(field, wireType)}:`;
   // If a message field occurs again, it is merged into the earlier value.
   const read =
     message === undefined
       ? readScalar(field, exact)
-      : `${message}.decode(r, r.size(), depth + 1${field.repeated ? '' : `, ${place}`})`;
+      : `${message}.decode(r, r.size(), depth + 1${field.repeated ? '' : `, ${target}`})`;
   if (field.repeated) {
-    const packed = `case ${tagOf(field, LENGTH_DELIMITED)}: r.${method}s(${place}); break;`;
-    return [`${when} ${place}.push(${read}); break;`, ...(wireType === LENGTH_DELIMITED ? [] : [packed])];
+    const packed = `case ${tagOf(field, LENGTH_DELIMITED)}: r.${method}s(${target}); break;`;
+    return [`${when} ${target}.push(${read}); break;`, ...(wireType === LENGTH_DELIMITED ? [] : [packed])];
   }
-  if (field.partOf === null || !isChoice(field.partOf)) return [`${when} ${place} = ${read}; break;`];
+  if (field.partOf === null || !isChoice(field.partOf)) return [`${when} ${target} = ${read}; break;`];
   // In a oneof, the last field received wins.
   const chosen = `m.${field.partOf.name}`;
   const choose = `if (${chosen} !== undefined) m[${chosen}] = null; ${chosen} = "${field.name}";`;
-  return [`${when} { const v = ${read}; ${choose} ${place} = v; break; }`];
+  return [`${when} { const v = ${read}; ${choose} ${target} = v; break; }`];
 }
 
 /** @param {protobuf.Type} type @param {ExactFields} exact */

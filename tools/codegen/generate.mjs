@@ -122,7 +122,7 @@ export declare const shapes: Shape;
  * Patches the output of pbjs for use in this repository.
  * @param {string} text
  */
-function fitted(text) {
+function patchPbjsModule(text) {
   // A root of its own: two versions of the package in one process must not replace each other's classes.
   const ownRoot = replaceOnce(text, '$protobuf.roots["default"] || ($protobuf.roots["default"] = {})', '{}');
   // The defaults of 64-bit fields too: --force-number changes only their types.
@@ -181,13 +181,13 @@ export function generate(protoFolder, namespace, options = {}) {
     makeModule([...flags, '--path', '.', '--out', out('commented.js'), ...sources], protoFolder);
     makeTypes(['--out', out('wire.d.ts'), out('commented.js')], protoFolder);
     /** @param {string[]} args */
-    const made = (args) => {
+    const runPbjs = (args) => {
       makeModule([...args, '--path', '.', '--out', out('made'), ...sources], protoFolder);
       return readFileSync(out('made'), 'utf8');
     };
-    const json = made(['--target', 'json', ...casing]);
+    const json = runPbjs(['--target', 'json', ...casing]);
     const code = isPublic
-      ? fitted(made([...flags, '--no-comments']))
+      ? patchPbjsModule(runPbjs([...flags, '--no-comments']))
       : codecModule(JSON.parse(json), RUNTIME, exactFields);
     const long = replaceOnce(readFileSync(out('wire.d.ts'), 'utf8'), 'import Long = require("long");\n', '');
     const types = replaceOnce(long, '* as $protobuf from "protobufjs"', `$protobuf from "${RUNTIME}"`);

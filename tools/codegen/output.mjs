@@ -18,14 +18,14 @@ function namesIn(folder) {
  * @param {Map<string, string>} files
  */
 export function differences(folder, files) {
-  const there = new Set(namesIn(folder));
+  const existing = new Set(namesIn(folder));
   const lines = [];
   for (const [name, text] of files) {
-    if (!there.has(name)) lines.push(`${name}: missing`);
+    if (!existing.has(name)) lines.push(`${name}: missing`);
     else if (readFileSync(path.join(folder, name), 'utf8').replaceAll('\r\n', '\n') !== text)
       lines.push(`${name}: stale`);
   }
-  for (const name of there) if (!files.has(name)) lines.push(`${name}: not generated`);
+  for (const name of existing) if (!files.has(name)) lines.push(`${name}: not generated`);
   return lines.sort();
 }
 

@@ -84,20 +84,20 @@ function needed(names) {
 
 /** Copies a third-party package without its nested packages, which are copied separately if needed. */
 function copyInstalled(folder, into) {
-  const left = [path.join(folder, 'node_modules')];
+  const excluded = [path.join(folder, 'node_modules')];
   // Locally compiled binaries fit only this machine. The prebuilt ones cover all platforms.
-  if (existsSync(path.join(folder, 'prebuilds'))) left.push(path.join(folder, 'build'));
-  cpSync(folder, into, { recursive: true, filter: (file) => !left.includes(file) });
+  if (existsSync(path.join(folder, 'prebuilds'))) excluded.push(path.join(folder, 'build'));
+  cpSync(folder, into, { recursive: true, filter: (file) => !excluded.includes(file) });
 }
 
 /** Copies these built packages, and only their dependencies, into the `node_modules` of a folder. */
 export function copyPackages(names, target) {
   const own = new Map([...packages.values()].map(({ name, folder }) => [folder, name]));
-  const placeOf = (name) => path.join(target, 'node_modules', name);
+  const destinationOf = (name) => path.join(target, 'node_modules', name);
   for (const folder of needed(names)) {
     const name = own.get(folder);
     if (name !== undefined) {
-      copyPublished(name, placeOf(name));
+      copyPublished(name, destinationOf(name));
       continue;
     }
     // Keep the package's location: hoisted, or nested in a package that needs a different version.
@@ -106,7 +106,7 @@ export function copyPackages(names, target) {
       folder,
       owner === undefined
         ? path.join(target, path.relative(root, folder))
-        : path.join(placeOf(ownerName), path.relative(owner, folder)),
+        : path.join(destinationOf(ownerName), path.relative(owner, folder)),
     );
   }
 }

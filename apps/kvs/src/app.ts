@@ -1,4 +1,4 @@
-import { complete, Effort, ended, type Stepwise } from '@lolraft/app-kit';
+import { complete, WorkBudget, ended, type Stepwise } from '@lolraft/app-kit';
 import {
   type Command,
   DEFAULT_MAX_VALUE_BYTES,
@@ -11,7 +11,7 @@ import {
   type AppComparison,
   type AppliedCommand,
   ClosedError,
-  type CommandTerms,
+  type ValidationInfo,
   InvalidArgumentError,
   type RaftApp,
   RaftError,
@@ -32,12 +32,12 @@ import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state
 import { STATS_QUERY } from './state/stats-query.js';
 import { Store } from './state/store.js';
 import {
-  answeringAsked,
-  answerKeyAsked,
-  type Asked,
-  checkOpen,
-  executePutAsked,
-  executingAsked,
+  serveQuery,
+  servePlainGet,
+  type DecodedRequest,
+  checkHasUser,
+  applyPlainPut,
+  applyRequest,
   ownCommand,
   readCommand,
   readQuery,
@@ -126,8 +126,8 @@ export class KvsApp implements RaftApp {
     this.#onChange = options.onChange ?? (() => undefined);
     this.#onCompaction = options.onCompaction ?? (() => undefined);
     this.#whenReady = options.whenReady;
-    const needed = heapWarning(quotaBytes);
-    if (needed !== undefined) warn(needed);
+    const warning = heapWarning(quotaBytes);
+    if (warning !== undefined) warn(warning);
   }
 
   /** Without an attached node, leases never expire, and the app does not raise the cluster version. */
@@ -179,28 +179,28 @@ export class KvsApp implements RaftApp {
 
   /** @throws {UnknownEntryError} as `apply`. */
   *applyInSteps(commands: readonly AppliedCommand[]): Stepwise<Uint8Array[]> {
-    const effort = new Effort();
+    const budget = new WorkBudget();
     const responses: Uint8Array[] = [];
     for (const { index, term, payload } of commands) {
       const time = readNewRevisions(payload);
       if (time !== undefined) {
-        yield* this.#store.advanceTo(firstNewRevision(this.#store.revision, time), effort);
+        yield* this.#store.advanceTo(firstNewRevision(this.#store.revision, time), budget);
         responses.push(new Uint8Array());
         continue;
       }
-      const asked = readEntry(payload, index);
-      const { request: command } = asked;
+      const decoded = readEntry(payload, index);
+      const { request: command } = decoded;
       if (command?.type === 'compact' || command?.type === 'setRetention') this.#onCompaction();
       responses.push(
-        executePutAsked(this.#store, asked) ?? (yield* executingAsked(this.#store, asked, { index, term }, effort)),
+        applyPlainPut(this.#store, decoded) ?? (yield* applyRequest(this.#store, decoded, { index, term }, budget)),
       );
       if (command !== undefined) {
         this.#quota.applied(command);
-        this.#tellLeases(command, index);
+        this.#notifyLeaseListener(command, index);
       }
-      if (effort.spend(payload.length)) yield;
+      if (budget.spend(payload.length)) yield;
     }
-    yield* this.#store.tidy(effort);
+    yield* this.#store.tidy(budget);
     this.changed();
     return responses;
   }
@@ -209,7 +209,7 @@ export class KvsApp implements RaftApp {
     return this.#store.memoryBytes + this.#othersBytes();
   }
 
-  #tellLeases(command: Command, index: number): void {
+  #notifyLeaseListener(command: Command, index: number): void {
     const { leases } = this.#store;
     if (command.type === 'leaseGrant' && leases.get(command.id)?.epoch === index)
       this.#node?.leases.granted(command.id);
@@ -230,20 +230,20 @@ export class KvsApp implements RaftApp {
    * @throws {PermissionDeniedError} if etcd's users are enabled, and a query for keys names no user.
    */
   query(request: Uint8Array): Uint8Array {
-    const asked = readQuery(request);
-    return answerKeyAsked(this.#store, asked) ?? complete(answeringAsked(this.#store, asked, new Effort()));
+    const decoded = readQuery(request);
+    return servePlainGet(this.#store, decoded) ?? complete(serveQuery(this.#store, decoded, new WorkBudget()));
   }
 
   /** @throws {ProtocolError | UnknownEntryError | PermissionDeniedError} as `query`. */
   queryInSteps(request: Uint8Array): Stepwise<Uint8Array> {
-    const asked = readQuery(request);
-    const answer = answerKeyAsked(this.#store, asked);
-    return answer === undefined ? this.#answering(asked) : ended(answer);
+    const decoded = readQuery(request);
+    const response = servePlainGet(this.#store, decoded);
+    return response === undefined ? this.#runQuery(decoded) : ended(response);
   }
 
-  *#answering(asked: Asked<Query>): Stepwise<Uint8Array> {
+  *#runQuery(decoded: DecodedRequest<Query>): Stepwise<Uint8Array> {
     const store = this.#store;
-    const work = answeringAsked(store, asked, new Effort());
+    const work = serveQuery(store, decoded, new WorkBudget());
     for (;;) {
       const step = work.next();
       if (step.done === true) return step.value;
@@ -257,9 +257,9 @@ export class KvsApp implements RaftApp {
   snapshot(): SnapshotSource {
     let view: Store | undefined = this.#store.clone();
     return {
-      read: (given) => {
+      read: (options) => {
         if (view === undefined) throw new ClosedError('the view of the state');
-        return encodeState(view, given);
+        return encodeState(view, options);
       },
       release: () => {
         view = undefined;
@@ -281,10 +281,10 @@ export class KvsApp implements RaftApp {
    * @throws {RaftError} if this node or a member with an older build cannot decode the command, or if the state
    * machine would reject it anyway.
    */
-  validate(payload: Uint8Array, terms: CommandTerms): void {
-    const clusterVersion = Math.max(terms.clusterVersion, versionOfState(this.#store));
-    const asked = readCommand(payload);
-    const { voucher, request: command, change: userChange } = asked;
+  validate(payload: Uint8Array, context: ValidationInfo): void {
+    const clusterVersion = Math.max(context.clusterVersion, versionOfState(this.#store));
+    const decoded = readCommand(payload);
+    const { voucher, request: command, change: userChange } = decoded;
     const since = Math.max(
       command === undefined ? USERS_SINCE : sinceOf(command),
       voucher === undefined ? 1 : USERS_SINCE,
@@ -292,7 +292,7 @@ export class KvsApp implements RaftApp {
     const raises = since <= RAISED_BY_USE && command?.type !== 'leaseCheckpoint';
     if (since > clusterVersion && raises && this.#node !== undefined) throw this.#node.refusal(since);
     requireClusterVersion(since, clusterVersion, `a command of kind ${command?.type ?? userChange?.type ?? ''}`);
-    checkOpen(this.#store, asked);
+    checkHasUser(this.#store, decoded);
     if (command === undefined) return;
     if (command.type === 'leaseCheckpoint' && !this.isOwn(payload))
       throw new InvalidArgumentError('only the leader writes checkpoints of leases');
@@ -301,8 +301,8 @@ export class KvsApp implements RaftApp {
     const change = command.type === 'guarded' ? command.change : command;
     if (change.type === 'put' || change.type === 'txn') this.#checkValues(change);
     if (change.type === 'deleteRange' || change.type === 'txn') checkReturnedKeys(change, this.#store);
-    if (command.type === 'leaseGrant') this.#quota.letInLease(this.#store.leases.size);
-    this.#quota.letIn(command, this.#usedBytes);
+    if (command.type === 'leaseGrant') this.#quota.admitLease(this.#store.leases.size);
+    this.#quota.admit(command, this.#usedBytes);
   }
 
   /** Until users are enabled, only an administrator may manage them. After that, the users' own permissions apply. */
@@ -320,11 +320,11 @@ export class KvsApp implements RaftApp {
   }
 }
 
-function readEntry(payload: Uint8Array, index: number): Asked<Command> {
+function readEntry(payload: Uint8Array, index: number): DecodedRequest<Command> {
   try {
     return readCommand(payload);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new UnknownEntryError(`the command at index ${index} is not one of this build: ${why}`);
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new UnknownEntryError(`the command at index ${index} is not one of this build: ${reason}`);
   }
 }

@@ -3,7 +3,7 @@ import { DEFAULT_MAX_VALUE_BYTES, LESSOR_SERVICE, MAX_VALUE_BYTES, REQUEST_OVERH
 import {
   type AppBackup,
   choice,
-  type Given,
+  type RawSettings,
   HTTP_MEMBERS,
   httpMembersOf,
   type ImportedBackup,
@@ -12,7 +12,7 @@ import {
   type NodeApp,
   restoreSource,
   text,
-  whole,
+  integer,
 } from '@lolraft/node-kit';
 import {
   DEFAULT_GROUP,
@@ -87,32 +87,32 @@ export const KVS_BACKUP: AppBackup = {
   import: (file) => importEtcd(file, false),
   importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
   async gathering(connection) {
-    const { gatheringOf } = await import('./shards/gathering.js');
-    return gatheringOf(connection);
+    const { shardedBackupSource } = await import('./shards/gathering.js');
+    return shardedBackupSource(connection);
   },
 };
 
 /** The HTTP API is opt-in: a client that may read health and metrics is not always allowed to read the data. */
-function httpApiOf(given: Given): boolean {
-  const isWanted = choice(given, 'httpApi', 'false', ['true', 'false']) === 'true';
-  if (isWanted && given['httpListen'] === undefined)
+function httpApiOf(input: RawSettings): boolean {
+  const isWanted = choice(input, 'httpApi', 'false', ['true', 'false']) === 'true';
+  if (isWanted && input['httpListen'] === undefined)
     throw new InvalidArgumentError('httpApi needs httpListen, which says where to serve it');
   return isWanted;
 }
 
 /** Settings that do not work with shards are rejected at startup, not on first use. */
-function shardsOf(given: Given): number | undefined {
-  if (given['shards'] === undefined) return undefined;
-  const shards = whole(given, 'shards', 1, MAX_SHARDS);
-  if (given['etcdListen'] !== undefined)
+function shardsOf(input: RawSettings): number | undefined {
+  if (input['shards'] === undefined) return undefined;
+  const shards = integer(input, 'shards', 1, MAX_SHARDS);
+  if (input['etcdListen'] !== undefined)
     throw new InvalidArgumentError("etcdListen does not go with shards: etcd's API needs one revision for all keys");
   return shards;
 }
 
-function placementOf(given: Given): { readonly replicas: number | undefined; readonly zone: string | undefined } {
-  const replicas = given['replicas'] === undefined ? undefined : whole(given, 'replicas', 1, MAX_REPLICAS);
-  const zone = text(given, 'zone');
-  if (given['shards'] === undefined && (replicas !== undefined || zone !== undefined))
+function placementOf(input: RawSettings): { readonly replicas: number | undefined; readonly zone: string | undefined } {
+  const replicas = input['replicas'] === undefined ? undefined : integer(input, 'replicas', 1, MAX_REPLICAS);
+  const zone = text(input, 'zone');
+  if (input['shards'] === undefined && (replicas !== undefined || zone !== undefined))
     throw new InvalidArgumentError('replicas and zone go only with shards: without them, each member has all keys');
   if (zone !== undefined && (zone.length === 0 || zone.length > MAX_ZONE))
     throw new InvalidArgumentError(`zone must have 1 to ${MAX_ZONE} characters`);
@@ -120,13 +120,13 @@ function placementOf(given: Given): { readonly replicas: number | undefined; rea
 }
 
 /** Also accepts a URL, as etcd does. Its scheme must match whether the node has a TLS certificate. */
-function etcdListenOf(given: Given): string | undefined {
-  const value = text(given, 'etcdListen');
+function etcdListenOf(input: RawSettings): string | undefined {
+  const value = text(input, 'etcdListen');
   if (value === undefined || !/^https?:/.test(value)) return value;
   if (!URL.canParse(value) || value.includes(','))
     throw new InvalidArgumentError(`etcdListen takes one address, like 127.0.0.1:2379, not ${JSON.stringify(value)}`);
   const { protocol, host } = new URL(value);
-  const scheme = given['tlsCert'] === undefined ? 'http:' : 'https:';
+  const scheme = input['tlsCert'] === undefined ? 'http:' : 'https:';
   if (protocol !== scheme)
     throw new InvalidArgumentError(
       `etcdListen begins with ${protocol}, but ${scheme === 'http:' ? 'without' : 'with'} tlsCert it is ${scheme}`,
@@ -134,9 +134,9 @@ function etcdListenOf(given: Given): string | undefined {
   return host;
 }
 
-function corsOf(given: Given): readonly string[] | undefined {
-  const origins = text(given, 'cors')?.split(',');
-  if (origins !== undefined && given['etcdListen'] === undefined)
+function corsOf(input: RawSettings): readonly string[] | undefined {
+  const origins = text(input, 'cors')?.split(',');
+  if (origins !== undefined && input['etcdListen'] === undefined)
     throw new InvalidArgumentError('cors needs etcdListen: it is only for that port');
   return origins?.map((each) => {
     const origin = each.trim().replace(/\/$/, '');
@@ -145,8 +145,8 @@ function corsOf(given: Given): readonly string[] | undefined {
   });
 }
 
-function historyTimeOf(given: Given): number | undefined {
-  const value = text(given, 'historyTime');
+function historyTimeOf(input: RawSettings): number | undefined {
+  const value = text(input, 'historyTime');
   return value === undefined ? undefined : milliseconds(value, 'historyTime');
 }
 
@@ -226,18 +226,18 @@ export const KVS: NodeApp<KvsSettings> = {
     { flag: '--listen-client-urls <url>', key: 'etcdListen' },
     { flag: '--quota-backend-bytes <bytes>', key: 'quotaBytes' },
   ],
-  check: (given) => ({
-    maxValueBytes: whole(given, 'maxValueBytes', DEFAULT_MAX_VALUE_BYTES, MAX_VALUE_BYTES),
-    quotaBytes: whole(given, 'quotaBytes', defaultQuotaBytes(), Number.MAX_SAFE_INTEGER),
-    historyTime: historyTimeOf(given),
-    httpApi: httpApiOf(given),
-    httpMembers: httpMembersOf(given),
-    etcdListen: etcdListenOf(given),
-    etcdMembers: memberUrlsOf(given, 'etcdMembers'),
-    cors: corsOf(given),
-    shards: shardsOf(given),
-    ...placementOf(given),
-    shardTokenFile: text(given, 'shardTokenFile'),
+  check: (input) => ({
+    maxValueBytes: integer(input, 'maxValueBytes', DEFAULT_MAX_VALUE_BYTES, MAX_VALUE_BYTES),
+    quotaBytes: integer(input, 'quotaBytes', defaultQuotaBytes(), Number.MAX_SAFE_INTEGER),
+    historyTime: historyTimeOf(input),
+    httpApi: httpApiOf(input),
+    httpMembers: httpMembersOf(input),
+    etcdListen: etcdListenOf(input),
+    etcdMembers: memberUrlsOf(input, 'etcdMembers'),
+    cors: corsOf(input),
+    shards: shardsOf(input),
+    ...placementOf(input),
+    shardTokenFile: text(input, 'shardTokenFile'),
   }),
   directory: ({ shards }) => (shards === undefined ? undefined : DIRECTORY),
   backup: KVS_BACKUP,

@@ -19,7 +19,7 @@ const HEAP_PART = 1 / 2;
 /** The part of the heap that leases may use. They are entirely on the heap. */
 const LEASES_PART = 1 / 4;
 /** An admitted command that is not applied keeps its reservation for one to two such periods. */
-const PROMISE_MS = 10_000;
+const RESERVATION_PERIOD_MS = 10_000;
 
 /** What Node.js and the program take with an empty store. */
 const PROCESS_BYTES = 128 * 2 ** 20;
@@ -106,20 +106,20 @@ function sumOf(operations: readonly Operation[]): number {
 export class Quota {
   /** The quota. The payloads of commands in flight do not count: other limits keep them small. */
   readonly bytes: number;
-  readonly #makeRoom: (missing: number) => boolean;
+  readonly #freeSpace: (missing: number) => boolean;
   /** The growth of commands that are admitted but not applied, in the current period and in the previous one. */
-  #promised = 0;
-  #promisedBefore = 0;
-  #turnAt = 0;
+  #reserved = 0;
+  #reservedBefore = 0;
+  #periodStart = 0;
 
-  /** @param makeRoom Tries to free so many bytes, and returns whether it could. */
-  constructor(bytes: number, makeRoom: (missing: number) => boolean) {
+  /** @param freeSpace Tries to free so many bytes, and returns whether it could. */
+  constructor(bytes: number, freeSpace: (missing: number) => boolean) {
     this.bytes = bytes;
-    this.#makeRoom = makeRoom;
+    this.#freeSpace = freeSpace;
   }
 
   /** @throws {AppError} with the code `QUOTA_EXCEEDED` if the heap cannot hold another lease. */
-  letInLease(leases: number): void {
+  admitLease(leases: number): void {
     const limit = getHeapStatistics().heap_size_limit * LEASES_PART;
     if ((leases + 1) * LEASE_BYTES <= limit) return;
     throw new AppError(
@@ -132,36 +132,36 @@ export class Quota {
    * @param used The current size of the state, in bytes.
    * @throws {AppError} with the code `QUOTA_EXCEEDED` if the growth of the command does not fit the quota.
    */
-  letIn(command: Command, used: number): void {
+  admit(command: Command, used: number): void {
     const growth = growthOf(command);
     if (growth === 0) return;
-    this.#turn();
-    const missing = used + this.#promised + this.#promisedBefore + growth - this.bytes;
-    if (missing > 0 && !this.#makeRoom(missing)) {
+    this.#advancePeriod();
+    const missing = used + this.#reserved + this.#reservedBefore + growth - this.bytes;
+    if (missing > 0 && !this.#freeSpace(missing)) {
       throw new AppError(
         QUOTA_EXCEEDED,
         `the keys, their values and their history take ${mebibytes(used)} MiB of the leader's memory, and may take ${mebibytes(this.bytes)}: ` +
           'delete keys and compact, or give all nodes more memory and a larger --quota-bytes',
       );
     }
-    this.#promised += growth;
+    this.#reserved += growth;
   }
 
   /** Expires old reservations: a write may fail after it is admitted, and is then never applied. */
-  #turn(): void {
+  #advancePeriod(): void {
     const now = performance.now();
-    if (now - this.#turnAt < PROMISE_MS) return;
-    this.#promisedBefore = now - this.#turnAt < 2 * PROMISE_MS ? this.#promised : 0;
-    this.#promised = 0;
-    this.#turnAt = now;
+    if (now - this.#periodStart < RESERVATION_PERIOD_MS) return;
+    this.#reservedBefore = now - this.#periodStart < 2 * RESERVATION_PERIOD_MS ? this.#reserved : 0;
+    this.#reserved = 0;
+    this.#periodStart = now;
   }
 
   /** Releases the reservation for an applied command, whichever leader admitted it. */
   applied(command: Command): void {
-    if (this.#promised + this.#promisedBefore === 0) return;
+    if (this.#reserved + this.#reservedBefore === 0) return;
     const growth = growthOf(command);
-    const before = Math.min(growth, this.#promisedBefore);
-    this.#promisedBefore -= before;
-    this.#promised = Math.max(0, this.#promised - (growth - before));
+    const before = Math.min(growth, this.#reservedBefore);
+    this.#reservedBefore -= before;
+    this.#reserved = Math.max(0, this.#reserved - (growth - before));
   }
 }

@@ -1,4 +1,4 @@
-import { addCommands, completionCommand, endWithReader, print } from '@lolraft/cli-kit';
+import { addCommands, completionCommand, exitOnOutputError, print } from '@lolraft/cli-kit';
 import { serveCommand, snapshotCommand } from '@lolraft/node-kit';
 import type { Command } from 'commander';
 import { serveWithoutSettings } from './cli/development.js';
@@ -17,6 +17,6 @@ export function wholeProgram(): Command {
 
 /** Runs the command line of this process, with all commands available. */
 export async function runWhole(): Promise<void> {
-  endWithReader();
+  exitOnOutputError();
   await wholeProgram().parseAsync();
 }

@@ -1,17 +1,17 @@
 import { type Composition, leaderAccess, type Settings } from '@lolraft/node-kit';
 import { InvalidArgumentError, invariant } from '@lolraft/raft-core';
-import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
+import type { HttpResponse, HttpRequest } from '@lolraft/service-kit';
 import type { LockSettings } from './lock-settings.js';
 import { encodeQuery, LockApp } from './machine/index.js';
-import { LockFeed, type LockHttpAnswer, lockMetricSource, lockRoutes, LockService } from './service/index.js';
+import { LockFeed, type LockHttpResponse, lockMetricSource, lockRoutes, LockService } from './service/index.js';
 
 /**
  * A cheap query that succeeds in any state, used as a read barrier. Neither the namespace nor the lock has to exist.
  */
-const NOTHING = encodeQuery({ type: 'object', namespace: 'default', name: 'nothing', limit: 1 });
+const BARRIER_QUERY = encodeQuery({ type: 'object', namespace: 'default', name: 'nothing', limit: 1 });
 
 /** Converts the leader's response to a forwarded request. */
-function jsonOf({ status, body, headers = {} }: HttpAnswer): LockHttpAnswer {
+function jsonOf({ status, body, headers = {} }: HttpResponse): LockHttpResponse {
   return {
     status,
     type: 'application/json',
@@ -30,7 +30,7 @@ export function compose({ groups, httpMembers }: Settings & LockSettings): Compo
   let service: LockService | undefined;
   return {
     group: () => ({ app }),
-    barrier: (own, options) => own.read(NOTHING, options),
+    barrier: (own, options) => own.read(BARRIER_QUERY, options),
     services(host) {
       service = new LockService({ group: host.group(group), events: host.events, app, feed });
       return [service.mounted];
@@ -44,9 +44,9 @@ export function compose({ groups, httpMembers }: Settings & LockSettings): Compo
       const own = service;
       if (http !== undefined) {
         const access = leaderAccess(http, httpMembers);
-        const passOn = (url: string, request: HttpRequest): Promise<LockHttpAnswer> | undefined =>
+        const forward = (url: string, request: HttpRequest): Promise<LockHttpResponse> | undefined =>
           access.passOn(url, request)?.then(jsonOf);
-        http.mount(lockRoutes<HttpRequest>(own, { ...access, passOn }));
+        http.mount(lockRoutes<HttpRequest>(own, { ...access, passOn: forward }));
       }
       return () => {
         own.close();

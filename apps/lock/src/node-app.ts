@@ -26,7 +26,7 @@ export const LOCK: NodeApp<LockSettings> = {
   variables: 'LOCK',
   what: 'a replicated lock service',
   settings: [HTTP_MEMBERS],
-  check: (given) => ({ httpMembers: httpMembersOf(given) }),
+  check: (input) => ({ httpMembers: httpMembersOf(input) }),
   backup: LOCK_BACKUP,
   async compose(settings) {
     const { compose } = await import('./compose.js');

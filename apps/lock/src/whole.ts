@@ -1,4 +1,4 @@
-import { addCommands, completionCommand, endWithReader, print } from '@lolraft/cli-kit';
+import { addCommands, completionCommand, exitOnOutputError, print } from '@lolraft/cli-kit';
 import { serveCommand, snapshotCommand } from '@lolraft/node-kit';
 import type { Command } from 'commander';
 import { LOCK, LOCK_BACKUP } from './node-app.js';
@@ -16,6 +16,6 @@ export function wholeProgram(): Command {
 
 /** Runs this process's command line, which may name any command. */
 export async function runWhole(): Promise<void> {
-  endWithReader();
+  exitOnOutputError();
   await wholeProgram().parseAsync();
 }

@@ -1,11 +1,11 @@
 import process from 'node:process';
-import { connectionOf, endWithReader, processTerminal } from '@lolraft/cli-kit';
+import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli-kit';
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
 
 /** Runs the command line if it names an online command, and returns whether it did. `whole.ts` runs the others. */
 export async function runClient(): Promise<boolean> {
-  endWithReader();
+  exitOnOutputError();
   const context = { terminal: processTerminal, connect: connectionOf };
   const code = await runProgram(process.argv.slice(2), context, onlineCommands, false);
   if (code === undefined) return false;

@@ -1,4 +1,4 @@
-import { type Connection, type ConnectionOptions, runToExit, tellingWaits, type Terminal } from '@lolraft/cli-kit';
+import { type Connection, type ConnectionOptions, runToExit, withWaitReports, type Terminal } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { RaftClient } from '@lolraft/raft-client';
 import { withRelay } from '@lolraft/sharding';
@@ -37,7 +37,7 @@ export interface OnlineCall<Options = object> extends Call<Options> {
 type Run<Options, Args extends readonly unknown[]> = (call: Call<Options>, ...args: Args) => Promise<number>;
 
 /** Loads a command's action on first use, so that other commands do not load its dependencies. */
-export function late<C, Args extends readonly unknown[]>(
+export function lazy<C, Args extends readonly unknown[]>(
   load: () => Promise<(call: C, ...args: Args) => Promise<number>>,
 ): (call: C, ...args: Args) => Promise<number> {
   return async (call, ...args) => (await load())(call, ...args);
@@ -53,11 +53,13 @@ export class Calls {
   }
 
   /** Wraps the action of a command that needs no cluster. */
-  offline<Options, Args extends readonly unknown[]>(run: Run<Options, Args>): (...given: unknown[]) => Promise<void> {
-    return async (...given) => {
-      const call = this.#call<Options>(given.at(-1) as Command);
+  offline<Options, Args extends readonly unknown[]>(
+    run: Run<Options, Args>,
+  ): (...actionArgs: unknown[]) => Promise<void> {
+    return async (...actionArgs) => {
+      const call = this.#call<Options>(actionArgs.at(-1) as Command);
       // Commander gives the arguments, then the options and the command.
-      const args = given.slice(0, -2) as unknown as Args;
+      const args = actionArgs.slice(0, -2) as unknown as Args;
       this.code = await runToExit(
         'raftctl',
         call.json,
@@ -74,9 +76,9 @@ export class Calls {
   online<Options, Args extends readonly unknown[]>(
     run: (call: OnlineCall<Options>, ...args: Args) => Promise<number>,
     { showsNodes = false, anyGroup = false }: { readonly showsNodes?: boolean; readonly anyGroup?: boolean } = {},
-  ): (...given: unknown[]) => Promise<void> {
-    return (...given) => {
-      const command = given.at(-1) as Command;
+  ): (...actionArgs: unknown[]) => Promise<void> {
+    return (...actionArgs) => {
+      const command = actionArgs.at(-1) as Command;
       const isNamed = command.getOptionValueSourceWithGlobals('timeout') !== 'default';
       const action = this.offline<Options, Args>((call, ...args) =>
         atGroupHosts(
@@ -87,12 +89,12 @@ export class Calls {
             const runs = (): Promise<number> =>
               run({ ...call, client, connection, endpoints, namedTimeout: isNamed ? timeout : undefined }, ...args);
             if (showsNodes || call.json) return await runs();
-            return await tellingWaits(client, endpoints, (line) => call.terminal.note(`raftctl: ${line}`), runs);
+            return await withWaitReports(client, endpoints, (line) => call.terminal.note(`raftctl: ${line}`), runs);
           },
           anyGroup && call.namedGroup === undefined,
         ),
       );
-      return action(...given);
+      return action(...actionArgs);
     };
   }
 
@@ -113,8 +115,8 @@ export class Calls {
       async confirm(question, flag, expected) {
         if (json || !terminal.canAsk)
           throw new InvalidArgumentError(`this has to be confirmed: on a terminal, or by ${flag}`);
-        const answer = (await terminal.ask(question)).trim();
-        return expected === undefined ? /^y(es)?$/i.test(answer) : answer === expected;
+        const reply = (await terminal.ask(question)).trim();
+        return expected === undefined ? /^y(es)?$/i.test(reply) : reply === expected;
       },
     };
   }

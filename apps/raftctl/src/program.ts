@@ -54,20 +54,20 @@ function prepare(command: Command, program: Command, terminal: Terminal): void {
 
 /**
  * Runs one command line with the given commands, and returns the exit code.
- * @param isWhole Whether these are all commands. If not, returns undefined for a command that is not among them.
+ * @param hasAllCommands Whether these are all commands. If not, returns undefined for a command that is not among them.
  */
 export async function runProgram(
   args: readonly string[],
   context: Context,
   commandsOf: (calls: Calls) => readonly Command[],
-  isWhole: boolean,
+  hasAllCommands: boolean,
 ): Promise<number | undefined> {
   const calls = new Calls(context);
   const program = newProgram();
   for (const command of commandsOf(calls)) program.addCommand(command);
   prepare(program, program, context.terminal);
   try {
-    if (!isWhole && !isCalled(program, args)) return undefined;
+    if (!hasAllCommands && !isCalled(program, args)) return undefined;
     await program.parseAsync(args, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;

@@ -1,9 +1,9 @@
 import process from 'node:process';
-import { connectionOf, endWithReader, processTerminal } from '@lolraft/cli-kit';
+import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli-kit';
 import { run } from './run.js';
 
 /** Runs the command line with all commands loaded. */
 export async function runWhole(): Promise<void> {
-  endWithReader();
+  exitOnOutputError();
   process.exitCode = await run(process.argv.slice(2), { terminal: processTerminal, connect: connectionOf });
 }

@@ -5,7 +5,7 @@ import { UnauthenticatedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { OnlineCall } from '../src/command.js';
-import { look } from '../src/online/nodes.js';
+import { surveyNodes } from '../src/online/nodes.js';
 import { TestCluster } from './support/cluster.js';
 
 describe('the output of raftctl about a cluster', function () {
@@ -44,7 +44,7 @@ describe('the output of raftctl about a cluster', function () {
   it('says that a token is needed, if nothing else is wrong', async () => {
     const status = (): Promise<never> => Promise.reject(new UnauthenticatedError('no token'));
     const call = { client: { status }, endpoints: ['ws://n1:1'] } as unknown as OnlineCall;
-    const error = await look(call).catch((thrown: unknown) => thrown);
+    const error = await surveyNodes(call).catch((thrown: unknown) => thrown);
     expect(error).to.include({
       code: 'UNAUTHENTICATED',
       message: 'ws://n1:1 requires authentication (--token-file): no token',

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { bytes, text } from './support/list-app.js';
 import { DAMAGES } from './support/damage.js';
-import { type Said, TestCluster, testTerminal, until } from './support/cluster.js';
+import { type CommandResult, TestCluster, testTerminal, until } from './support/cluster.js';
 
 interface Verified {
   readonly sound: boolean;
@@ -63,7 +63,7 @@ for (const storage of STORAGE_NAMES)
       until('all have it', () =>
         [...cluster.nodes.values()].every((node) => node.group('main').status().appliedIndex >= index),
       );
-    const ctl = (...args: string[]): Promise<Said> => cluster.ctl(args);
+    const ctl = (...args: string[]): Promise<CommandResult> => cluster.ctl(args);
     const verify = async (id: string): Promise<Verified> =>
       JSON.parse((await ctl('log', 'verify', cluster.directory(id), '--json')).out) as Verified;
     const dump = async (id: string, ...args: string[]): Promise<Dumped[]> =>
@@ -276,7 +276,8 @@ for (const storage of STORAGE_NAMES)
 
       it('skip: keeps the command if it is interrupted, and finishes if it is repeated', async () => {
         const { clusterId, leader, index } = await stopWithReport();
-        const skip = (id: string): Promise<Said> => ctl('log', 'skip', cluster.directory(id), String(index), '--yes');
+        const skip = (id: string): Promise<CommandResult> =>
+          ctl('log', 'skip', cluster.directory(id), String(index), '--yes');
         await writeFile(path.join(cluster.directory(leader), `skipped-main-${index}.entry`), '');
 
         // Each call fails at its first write after one that has changed an entry.

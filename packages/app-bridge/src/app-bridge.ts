@@ -11,8 +11,8 @@ import {
 import { AppProcess, type AppCommand } from './app-process.js';
 import { bridgedApp, type BridgedApp } from './bridged-app.js';
 import type { AppConnection } from './connection.js';
-import { drawToken, openEndpoint, type Endpoint, type ListenOption } from './endpoint.js';
-import { Entrance } from './entrance.js';
+import { randomToken, openEndpoint, type Endpoint, type ListenOption } from './endpoint.js';
+import { HandshakeAcceptor } from './entrance.js';
 import { AppLostError } from './errors.js';
 import { bridgeLimits, bridgeTimings, type BridgeLimits, type BridgeTimings } from './options.js';
 
@@ -58,14 +58,14 @@ export class AppBridge {
   readonly #options: AppBridgeOptions;
   readonly #timings: BridgeTimings;
   readonly #server: net.Server;
-  readonly #entrance: Entrance;
+  readonly #acceptor: HandshakeAcceptor;
   #endpoint: Endpoint | undefined;
   #process: AppProcess | undefined;
   #connection: AppConnection | undefined;
   /** Whether `attach` has returned an app for the current connection. */
-  #isGiven = false;
+  #isAttached = false;
   /** Callbacks that wake a pending `attach`. */
-  #changed: (() => void)[] = [];
+  #waiters: (() => void)[] = [];
   #attaching = false;
   #closing: Promise<void> | undefined;
 
@@ -75,17 +75,17 @@ export class AppBridge {
     this.#timings = bridgeTimings(options.timings);
     if (options.token === undefined && options.command === undefined && listen.type === 'tcp')
       throw new InvalidArgumentError('everybody on this machine can reach TCP on loopback: give a token, or a command');
-    this.token = options.token ?? (options.command === undefined ? '' : drawToken());
+    this.token = options.token ?? (options.command === undefined ? '' : randomToken());
     if (Buffer.byteLength(this.token) > 256) throw new InvalidArgumentError('a token has 256 bytes at most');
     if (Buffer.byteLength(options.name ?? '') > 256) throw new InvalidArgumentError('a name has 256 bytes at most');
-    this.#entrance = new Entrance({
+    this.#acceptor = new HandshakeAcceptor({
       name: options.name ?? '',
       token: this.token,
       limits,
       timings: this.#timings,
       isBusy: () => this.#connection !== undefined,
       admitted: (connection) => {
-        this.#admitted(connection);
+        this.#onAdmitted(connection);
       },
       refused: (reason) => {
         this.events.emit('refused', { reason });
@@ -93,7 +93,7 @@ export class AppBridge {
     });
     this.#server = net.createServer((socket) => {
       if (this.#closing !== undefined) socket.destroy();
-      else this.#entrance.accept(socket);
+      else this.#acceptor.accept(socket);
     });
   }
 
@@ -110,19 +110,19 @@ export class AppBridge {
     return this.#endpoint?.address ?? '';
   }
 
-  #admitted(connection: AppConnection): void {
+  #onAdmitted(connection: AppConnection): void {
     this.#connection = connection;
-    this.#isGiven = false;
+    this.#isAttached = false;
     void connection.ended.then((error) => {
       if (this.#connection === connection) this.#connection = undefined;
       this.events.emit('lost', { error });
     });
     this.events.emit('connected', { pid: this.#process?.pid });
-    this.#tell();
+    this.#notifyWaiters();
   }
 
-  #tell(): void {
-    for (const changed of this.#changed.splice(0)) changed();
+  #notifyWaiters(): void {
+    for (const changed of this.#waiters.splice(0)) changed();
   }
 
   /**
@@ -138,15 +138,15 @@ export class AppBridge {
     if (this.#attaching) throw new InvalidArgumentError('an app is being attached already');
     this.#attaching = true;
     try {
-      return bridgedApp(await this.#fresh(signal), codec);
+      return bridgedApp(await this.#connectFreshApp(signal), codec);
     } finally {
       this.#attaching = false;
     }
   }
 
-  async #fresh(signal: AbortSignal | undefined): Promise<AppConnection> {
+  async #connectFreshApp(signal: AbortSignal | undefined): Promise<AppConnection> {
     await this.detach();
-    this.#check();
+    this.#throwIfClosed();
     const { command } = this.#options;
     if (command !== undefined) {
       this.#connection?.lose('closed', 'the node starts its app itself');
@@ -155,7 +155,7 @@ export class AppBridge {
     }
     const process = this.#process;
     const abort = (): void => {
-      this.#tell();
+      this.#notifyWaiters();
     };
     signal?.addEventListener('abort', abort);
     let timer: NodeJS.Timeout | undefined;
@@ -163,27 +163,27 @@ export class AppBridge {
       let failed: Error | undefined;
       const stop = (error: Error): void => {
         failed ??= error;
-        this.#tell();
+        this.#notifyWaiters();
       };
-      void process?.ended.then((how) => {
-        stop(new AppLostError('ended', `the app ${how} before it connected`));
+      void process?.ended.then((exitReason) => {
+        stop(new AppLostError('ended', `the app ${exitReason} before it connected`));
       });
       const { connectTimeout } = this.#timings;
       timer = setTimeout(() => {
         stop(new UnavailableError(`no app has connected within ${connectTimeout} ms`, 'not_applied'));
       }, connectTimeout);
       for (;;) {
-        this.#check();
+        this.#throwIfClosed();
         if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
         const connection = this.#connection;
         if (connection !== undefined && connection.lost === undefined) {
-          this.#isGiven = true;
+          this.#isAttached = true;
           if (process !== undefined) this.#watch(process, connection);
           return connection;
         }
         if (failed !== undefined) throw failed;
         await new Promise<void>((resolve) => {
-          this.#changed.push(resolve);
+          this.#waiters.push(resolve);
         });
       }
     } catch (error) {
@@ -197,7 +197,7 @@ export class AppBridge {
 
   /** Disconnects the attached app, if any, and stops its program. */
   async detach(): Promise<void> {
-    if (this.#isGiven) this.#connection?.lose('closed', 'the node has detached the app');
+    if (this.#isAttached) this.#connection?.lose('closed', 'the node has detached the app');
     await this.#endProcess();
   }
 
@@ -206,8 +206,8 @@ export class AppBridge {
     void connection.ended.then(({ reason }) => {
       if (reason !== 'closed') process.kill();
     });
-    void process.ended.then((how) => {
-      connection.lose('ended', `the app ${how}`);
+    void process.ended.then((exitReason) => {
+      connection.lose('ended', `the app ${exitReason}`);
     });
   }
 
@@ -217,7 +217,7 @@ export class AppBridge {
     await process?.end(this.#timings.closeTimeout);
   }
 
-  #check(): void {
+  #throwIfClosed(): void {
     if (this.#closing !== undefined) throw new ClosedError('the bridge');
   }
 
@@ -229,11 +229,11 @@ export class AppBridge {
 
   async #close(): Promise<void> {
     this.#connection?.lose('closed', 'the bridge is closed');
-    this.#entrance.close();
+    this.#acceptor.close();
     const closed = this.#endpoint?.close();
     await this.#endProcess();
     await closed;
-    this.#tell();
+    this.#notifyWaiters();
   }
 
   /** As `close`. */

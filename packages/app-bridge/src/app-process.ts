@@ -34,11 +34,11 @@ export class AppProcess {
     });
   }
 
-  /** Sends SIGTERM, then SIGKILL after `patience` milliseconds, and waits for the exit. */
-  async end(patience: number): Promise<void> {
+  /** Sends SIGTERM, then SIGKILL after `gracePeriod` milliseconds, and waits for the exit. */
+  async end(gracePeriod: number): Promise<void> {
     const timer = setTimeout(() => {
       this.kill();
-    }, patience);
+    }, gracePeriod);
     if (this.#child.pid !== undefined) this.#child.kill('SIGTERM');
     await this.ended;
     clearTimeout(timer);

@@ -9,7 +9,7 @@ import {
 import type { AppConnection } from './connection.js';
 import type { AppLostError } from './errors.js';
 import { apply } from './exchanges/apply.js';
-import { ask } from './exchanges/ask.js';
+import { sendQuery } from './exchanges/ask.js';
 import { fold } from './exchanges/fold.js';
 import { install } from './exchanges/install.js';
 import { snapshot } from './exchanges/snapshot.js';
@@ -36,15 +36,16 @@ function asRaftError(error: unknown): RaftError {
   });
 }
 
-const givenUp = (): RaftError => new ClosedError('the snapshot');
+const abandonedError = (): RaftError => new ClosedError('the snapshot');
 
 /** Includes only the optional methods that the app supports, because the node checks for their presence. */
 function optionalParts(connection: AppConnection): Pick<BridgedApp, 'snapshot' | 'fold' | 'digest'> {
-  const can = (capability: number): boolean => (connection.capabilities & capability) !== 0;
+  const supports = (capability: number): boolean => (connection.capabilities & capability) !== 0;
   const parts: Pick<BridgedApp, 'snapshot' | 'fold' | 'digest'> = {};
-  if (can(Capability.snapshot)) parts.snapshot = () => snapshot(connection, givenUp);
-  if (can(Capability.fold)) parts.fold = (old, commands) => fold(connection, old, commands, asRaftError, givenUp);
-  if (can(Capability.digest)) parts.digest = () => ask(connection, FrameType.digest, new Uint8Array(0));
+  if (supports(Capability.snapshot)) parts.snapshot = () => snapshot(connection, abandonedError);
+  if (supports(Capability.fold))
+    parts.fold = (old, commands) => fold(connection, old, commands, asRaftError, abandonedError);
+  if (supports(Capability.digest)) parts.digest = () => sendQuery(connection, FrameType.digest, new Uint8Array(0));
   return parts;
 }
 
@@ -52,9 +53,9 @@ function optionalParts(connection: AppConnection): Pick<BridgedApp, 'snapshot' |
 export function bridgedApp<C, R, Q, A>(connection: AppConnection, codec: AppCodec<C, R, Q, A>): BridgedApp<C, R, Q, A> {
   const required: RaftApp = {
     apply: (commands) => apply(connection, commands),
-    query: (request) => ask(connection, FrameType.query, request),
+    query: (request) => sendQuery(connection, FrameType.query, request),
     install: (stored) => install(connection, stored),
-    wantsSnapshot: () => connection.takeWish(),
+    wantsSnapshot: () => connection.takeSnapshotRequest(),
     validate: (payload) => {
       const limit = maxCommandBytes(connection.limits.maxFrameBytes);
       if (payload.length > limit) throw new EntryTooLargeError(payload.length, limit);

@@ -22,7 +22,7 @@ export interface Exchange {
   isDue?(): boolean;
 }
 
-interface Open {
+interface OpenExchange {
   readonly exchange: Exchange;
   since: number | undefined;
 }
@@ -41,7 +41,7 @@ export class AppConnection {
   readonly #socket: Socket;
   readonly #timings: BridgeTimings;
   readonly #clock: AwakeClock;
-  readonly #open = new Map<number, Open>();
+  readonly #open = new Map<number, OpenExchange>();
   readonly #end: (error: AppLostError) => void;
   #nextId = 1;
   #lost: AppLostError | undefined;
@@ -80,14 +80,14 @@ export class AppConnection {
   }
 
   /** Whether the app has requested a snapshot since the last call. */
-  takeWish(): boolean {
-    const wish = this.#wantsSnapshot;
+  takeSnapshotRequest(): boolean {
+    const requested = this.#wantsSnapshot;
     this.#wantsSnapshot = false;
-    return wish;
+    return requested;
   }
 
   /** @throws {AppLostError} */
-  check(): void {
+  throwIfLost(): void {
     if (this.#lost !== undefined) throw this.#lost;
   }
 
@@ -95,11 +95,11 @@ export class AppConnection {
 
   /** Registers an exchange and returns its id. Sends nothing. @throws {AppLostError} */
   begin(exchange: Exchange): number {
-    this.check();
+    this.throwIfLost();
     const id = this.#nextId++;
     if (id >= 2 ** 32) {
       this.lose('closed', 'the connection has used up its ids');
-      this.check();
+      this.throwIfLost();
     }
     this.#open.set(id, { exchange, since: undefined });
     return id;
@@ -152,7 +152,7 @@ export class AppConnection {
         this.#socket.on('drain', done);
         this.#socket.on('close', done);
       });
-    this.check();
+    this.throwIfLost();
   }
 
   // ---- from the app ----

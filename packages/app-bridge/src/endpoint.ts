@@ -26,7 +26,7 @@ function codeOf(error: unknown): string | undefined {
   return (error as NodeJS.ErrnoException).code;
 }
 
-function listening(server: net.Server, options: net.ListenOptions): Promise<void> {
+function listen(server: net.Server, options: net.ListenOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(options, () => {
@@ -36,7 +36,7 @@ function listening(server: net.Server, options: net.ListenOptions): Promise<void
   });
 }
 
-function closed(server: net.Server): Promise<void> {
+function closeServer(server: net.Server): Promise<void> {
   return new Promise((resolve) => {
     server.close(() => {
       resolve();
@@ -45,7 +45,7 @@ function closed(server: net.Server): Promise<void> {
 }
 
 /** Whether a process listens on the socket. */
-function answers(socketPath: string): Promise<boolean> {
+function isListening(socketPath: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = net.connect(socketPath);
     socket.once('connect', () => {
@@ -59,7 +59,7 @@ function answers(socketPath: string): Promise<boolean> {
 }
 
 /** @throws {InvalidArgumentError} if other users have access to the folder. */
-async function ownFolder(folder: string): Promise<void> {
+async function ensurePrivateFolder(folder: string): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const { mode, uid } = await lstat(folder);
   const user = process.getuid?.();
@@ -72,7 +72,7 @@ async function ownFolder(folder: string): Promise<void> {
 }
 
 /** Removes the socket file of a killed node. @throws {StorageLockedError} if another node listens on it. */
-async function makeWay(socketPath: string): Promise<void> {
+async function removeStaleSocket(socketPath: string): Promise<void> {
   try {
     if (!(await lstat(socketPath)).isSocket())
       throw new InvalidArgumentError(`${socketPath} is there already, and is no socket`);
@@ -80,12 +80,12 @@ async function makeWay(socketPath: string): Promise<void> {
     if (codeOf(error) === 'ENOENT') return;
     throw error;
   }
-  if (await answers(socketPath)) throw new StorageLockedError(`another node listens at ${socketPath}`);
+  if (await isListening(socketPath)) throw new StorageLockedError(`another node listens at ${socketPath}`);
   await unlink(socketPath);
 }
 
-async function listenUnix(server: net.Server, wanted: string | undefined): Promise<Endpoint> {
-  if (wanted !== undefined) return listenAt(server, wanted);
+async function listenUnix(server: net.Server, requestedPath: string | undefined): Promise<Endpoint> {
+  if (requestedPath !== undefined) return listenAt(server, requestedPath);
   const folder = await mkdtemp(path.join(tmpdir(), 'lol-app-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
@@ -97,25 +97,25 @@ async function listenUnix(server: net.Server, wanted: string | undefined): Promi
   }
 }
 
-async function listenAt(server: net.Server, wanted: string): Promise<Endpoint> {
-  const socketPath = path.resolve(wanted);
+async function listenAt(server: net.Server, requestedPath: string): Promise<Endpoint> {
+  const socketPath = path.resolve(requestedPath);
   if (Buffer.byteLength(socketPath) > MAX_PATH_BYTES)
     throw new InvalidArgumentError(`the path ${socketPath} is over ${MAX_PATH_BYTES} bytes, too long for a socket`);
-  await ownFolder(path.dirname(socketPath));
-  await makeWay(socketPath);
-  await listening(server, { path: socketPath });
+  await ensurePrivateFolder(path.dirname(socketPath));
+  await removeStaleSocket(socketPath);
+  await listen(server, { path: socketPath });
   // Until this call, the folder's mode protects the socket.
   await chmod(socketPath, 0o600);
   return {
     address: `unix:${socketPath}`,
-    close: () => closed(server),
+    close: () => closeServer(server),
   };
 }
 
 async function listenTcp(server: net.Server, port: number): Promise<Endpoint> {
-  await listening(server, { host: '127.0.0.1', port });
-  const { port: given } = server.address() as net.AddressInfo;
-  return { address: `tcp:127.0.0.1:${given}`, close: () => closed(server) };
+  await listen(server, { host: '127.0.0.1', port });
+  const { port: boundPort } = server.address() as net.AddressInfo;
+  return { address: `tcp:127.0.0.1:${boundPort}`, close: () => closeServer(server) };
 }
 
 /** @throws {RaftError} that says what to do. */
@@ -130,6 +130,6 @@ export async function openEndpoint(server: net.Server, option: ListenOption): Pr
 }
 
 /** 128 random bits as hexadecimal digits. */
-export function drawToken(): string {
+export function randomToken(): string {
   return randomBytes(16).toString('hex');
 }

@@ -11,9 +11,9 @@ import type { BridgeLimits, BridgeTimings } from './options.js';
 /** The frame size limit before authentication. */
 const MAX_HELLO_BYTES = 1024;
 /** Limit on connections that have not completed the handshake. Further ones are dropped. */
-const MAX_STRANGERS = 16;
+const MAX_UNAUTHENTICATED = 16;
 
-export interface EntranceSite {
+export interface HandshakeAcceptorDeps {
   readonly name: string;
   readonly token: string;
   readonly limits: BridgeLimits;
@@ -37,40 +37,40 @@ function digest(bytes: Uint8Array): Buffer {
 }
 
 /** Accepts one app at a time, if it has a supported protocol version and the right token. */
-export class Entrance {
-  readonly #site: EntranceSite;
-  readonly #strangers = new Set<Socket>();
+export class HandshakeAcceptor {
+  readonly #deps: HandshakeAcceptorDeps;
+  readonly #unauthenticated = new Set<Socket>();
 
-  constructor(site: EntranceSite) {
-    this.#site = site;
+  constructor(deps: HandshakeAcceptorDeps) {
+    this.#deps = deps;
   }
 
   accept(socket: Socket): void {
-    if (this.#strangers.size >= MAX_STRANGERS) {
+    if (this.#unauthenticated.size >= MAX_UNAUTHENTICATED) {
       socket.destroy();
-      this.#site.refused('too many connections that have not said hello');
+      this.#deps.refused('too many connections that have not said hello');
       return;
     }
-    this.#strangers.add(socket);
-    const site = this.#site;
+    this.#unauthenticated.add(socket);
+    const deps = this.#deps;
     const reader = new FrameReader(MAX_HELLO_BYTES);
     const timer = setTimeout(() => {
-      leave();
+      cleanUp();
       socket.destroy();
-      site.refused('a connection has not said hello in time');
-    }, site.timings.helloTimeout);
-    const gone = (): void => {
-      leave();
-      site.refused('a connection ended before its hello');
+      deps.refused('a connection has not said hello in time');
+    }, deps.timings.helloTimeout);
+    const onClose = (): void => {
+      cleanUp();
+      deps.refused('a connection ended before its hello');
     };
-    const failed = (): void => {
+    const onError = (): void => {
       socket.destroy();
     };
-    const leave = (): void => {
+    const cleanUp = (): void => {
       clearTimeout(timer);
-      this.#strangers.delete(socket);
+      this.#unauthenticated.delete(socket);
       socket.off('data', read);
-      socket.off('close', gone);
+      socket.off('close', onClose);
     };
     const read = (chunk: Buffer): void => {
       try {
@@ -78,47 +78,47 @@ export class Entrance {
         if (first === undefined) return;
         if (first.type !== FrameType.hello || first.id !== 0 || more.length > 0 || !reader.isEmpty)
           throw new ProtocolError('a connection begins with something other than one hello');
-        leave();
+        cleanUp();
         const hello = decodeHello(first.body);
-        this.#judge(hello);
-        socket.off('error', failed);
-        const connection = new AppConnection(socket, hello.capabilities, site.limits, site.timings);
-        const { maxFrameBytes, windowBytes } = site.limits;
-        connection.send(FrameType.welcome, 0, encodeWelcome(VERSION_MAX, maxFrameBytes, windowBytes, site.name));
-        site.admitted(connection);
+        this.#checkHello(hello);
+        socket.off('error', onError);
+        const connection = new AppConnection(socket, hello.capabilities, deps.limits, deps.timings);
+        const { maxFrameBytes, windowBytes } = deps.limits;
+        connection.send(FrameType.welcome, 0, encodeWelcome(VERSION_MAX, maxFrameBytes, windowBytes, deps.name));
+        deps.admitted(connection);
       } catch (error) {
-        leave();
+        cleanUp();
         if (error instanceof Refusal) this.#refuse(socket, error.code, error.message);
         else if (error instanceof ProtocolError) this.#refuse(socket, RefusalCode.protocol, error.message);
         else throw error;
       }
     };
     socket.on('data', read);
-    socket.on('close', gone);
-    socket.on('error', failed);
+    socket.on('close', onClose);
+    socket.on('error', onError);
   }
 
-  #judge({ versionMin, versionMax, token }: Hello): void {
+  #checkHello({ versionMin, versionMax, token }: Hello): void {
     if (versionMin > VERSION_MAX || versionMax < VERSION_MIN)
       throw new Refusal(
         RefusalCode.version,
         `the app speaks versions ${versionMin} to ${versionMax} of the protocol, this node ${VERSION_MIN} to ${VERSION_MAX}`,
       );
-    if (!timingSafeEqual(digest(token), digest(Buffer.from(this.#site.token))))
+    if (!timingSafeEqual(digest(token), digest(Buffer.from(this.#deps.token))))
       throw new Refusal(RefusalCode.token, 'the app does not know the token');
-    if (this.#site.isBusy()) throw new Refusal(RefusalCode.busy, 'another app is connected');
+    if (this.#deps.isBusy()) throw new Refusal(RefusalCode.busy, 'another app is connected');
   }
 
   #refuse(socket: Socket, code: RefusalCode, message: string): void {
-    this.#site.refused(message);
+    this.#deps.refused(message);
     refuse(socket, code, message);
-    this.#strangers.add(socket);
+    this.#unauthenticated.add(socket);
     socket.once('close', () => {
-      this.#strangers.delete(socket);
+      this.#unauthenticated.delete(socket);
     });
   }
 
   close(): void {
-    for (const socket of this.#strangers) socket.destroy();
+    for (const socket of this.#unauthenticated) socket.destroy();
   }
 }

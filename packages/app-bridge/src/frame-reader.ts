@@ -20,33 +20,33 @@ export class FrameReader {
 
   /** Frame bodies are copies, never views of `chunk`. @throws {ProtocolError} on an invalid length. */
   *read(chunk: Uint8Array): Generator<Frame, void, undefined> {
-    let at = 0;
-    while (at < chunk.length) {
+    let offset = 0;
+    while (offset < chunk.length) {
       if (this.#frame === undefined) {
-        const taken = Math.min(LENGTH_BYTES - this.#lengthRead, chunk.length - at);
-        this.#length.set(chunk.subarray(at, at + taken), this.#lengthRead);
-        this.#lengthRead += taken;
-        at += taken;
+        const count = Math.min(LENGTH_BYTES - this.#lengthRead, chunk.length - offset);
+        this.#length.set(chunk.subarray(offset, offset + count), this.#lengthRead);
+        this.#lengthRead += count;
+        offset += count;
         if (this.#lengthRead < LENGTH_BYTES) return;
-        this.#frame = this.#begin(new DataView(this.#length.buffer).getUint32(0));
+        this.#frame = this.#allocate(new DataView(this.#length.buffer).getUint32(0));
       }
-      const taken = Math.min(this.#frame.length - this.#frameRead, chunk.length - at);
-      this.#frame.set(chunk.subarray(at, at + taken), this.#frameRead);
+      const taken = Math.min(this.#frame.length - this.#frameRead, chunk.length - offset);
+      this.#frame.set(chunk.subarray(offset, offset + taken), this.#frameRead);
       this.#frameRead += taken;
-      at += taken;
+      offset += taken;
       if (this.#frameRead < this.#frame.length) return;
-      const whole = this.#frame;
+      const frame = this.#frame;
       this.#frame = undefined;
       this.#lengthRead = 0;
       yield {
-        type: whole[0] ?? 0,
-        id: new DataView(whole.buffer).getUint32(1),
-        body: whole.subarray(HEAD_BYTES),
+        type: frame[0] ?? 0,
+        id: new DataView(frame.buffer).getUint32(1),
+        body: frame.subarray(HEAD_BYTES),
       };
     }
   }
 
-  #begin(length: number): Uint8Array {
+  #allocate(length: number): Uint8Array {
     if (length < HEAD_BYTES) throw new ProtocolError(`a frame of ${length} bytes is too short for a type and an id`);
     if (length > this.#maxFrameBytes)
       throw new ProtocolError(`a frame of ${length} bytes is over the limit of ${this.#maxFrameBytes} bytes`);

@@ -6,8 +6,8 @@ export class Inflow {
   readonly #window: number;
   /** Bytes that the app may still send. Its last frame may make this negative. */
   #credit: number;
-  #taken = 0;
-  #pieces: Uint8Array[] = [];
+  #consumed = 0;
+  #chunks: Uint8Array[] = [];
   #ended = false;
   #error: RaftError | undefined;
   #waiting: { readonly wake: () => void } | undefined;
@@ -24,10 +24,10 @@ export class Inflow {
   }
 
   /** @throws {ProtocolError} if the app had no credit left. */
-  push(piece: Uint8Array): void {
+  push(chunk: Uint8Array): void {
     if (this.#credit <= 0) throw new ProtocolError('more bytes of a stream than there was credit for');
-    this.#credit -= piece.length;
-    this.#pieces.push(piece);
+    this.#credit -= chunk.length;
+    this.#chunks.push(chunk);
     this.#wake();
   }
 
@@ -39,7 +39,7 @@ export class Inflow {
   /** Fails the stream and drops the buffered chunks, which are useless without the rest. */
   fail(error: RaftError): void {
     this.#error ??= error;
-    this.#pieces = [];
+    this.#chunks = [];
     this.#wake();
   }
 
@@ -51,21 +51,21 @@ export class Inflow {
 
   /** The next chunk; undefined at the end. Calls must not overlap. */
   async next(): Promise<Uint8Array | undefined> {
-    while (this.#pieces.length === 0 && this.#error === undefined && !this.#ended)
+    while (this.#chunks.length === 0 && this.#error === undefined && !this.#ended)
       await new Promise<void>((wake) => {
         this.#waiting = { wake };
       });
     if (this.#error !== undefined) throw this.#error;
-    const piece = this.#pieces.shift();
-    if (piece !== undefined) this.#count(piece.length);
-    return piece;
+    const chunk = this.#chunks.shift();
+    if (chunk !== undefined) this.#count(chunk.length);
+    return chunk;
   }
 
   #count(bytes: number): void {
-    this.#taken += bytes;
-    if (this.#ended || this.#taken < this.#window / 2) return;
-    this.#credit += this.#taken;
-    this.#grant(this.#taken);
-    this.#taken = 0;
+    this.#consumed += bytes;
+    if (this.#ended || this.#consumed < this.#window / 2) return;
+    this.#credit += this.#consumed;
+    this.#grant(this.#consumed);
+    this.#consumed = 0;
   }
 }

@@ -39,7 +39,7 @@ interface Started<N extends Restartable, C, R, Q, A> {
 }
 
 /** Attaches an app and starts a node with it. Detaches the app if the start fails. */
-async function begin<N extends Restartable, C, R, Q, A>(
+async function startWithApp<N extends Restartable, C, R, Q, A>(
   { bridge, codec, start }: KeepOptions<N, C, R, Q, A>,
   signal?: AbortSignal,
 ): Promise<Started<N, C, R, Q, A>> {
@@ -62,7 +62,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   readonly #options: KeepOptions<N, C, R, Q, A>;
   readonly #running: Promise<void>;
   readonly #stop = new AbortController();
-  readonly #stopAsked: Promise<'stop'>;
+  readonly #stopRequested: Promise<'stop'>;
   #current: Started<N, C, R, Q, A> | undefined;
   #starts = 1;
   /** The delay before the next start, in milliseconds. */
@@ -76,19 +76,19 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     this.#options = options;
     this.#current = started;
     this.#delay = this.#delayMin;
-    this.#stopAsked = new Promise((resolve) => {
+    this.#stopRequested = new Promise((resolve) => {
       this.#stop.signal.addEventListener('abort', () => {
         resolve('stop');
       });
     });
-    this.#running = this.#keep(started);
+    this.#running = this.#supervise(started);
   }
 
   /** As `keepNode`. */
   static async start<N extends Restartable, C, R, Q, A>(
     options: KeepOptions<N, C, R, Q, A>,
   ): Promise<KeptNode<N, C, R, Q, A>> {
-    return new KeptNode(options, await begin(options));
+    return new KeptNode(options, await startWithApp(options));
   }
 
   /** The node; undefined while it is being started again. */
@@ -112,13 +112,13 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     });
   }
 
-  async #keep(started: Started<N, C, R, Q, A>): Promise<void> {
+  async #supervise(started: Started<N, C, R, Q, A>): Promise<void> {
     let current: Started<N, C, R, Q, A> | undefined = started;
     while (current !== undefined) {
-      const begun = performance.now();
-      const lost: AppLostError | 'stop' = await Promise.race([current.app.ended, this.#stopAsked]);
+      const startedAt = performance.now();
+      const lost: AppLostError | 'stop' = await Promise.race([current.app.ended, this.#stopRequested]);
       if (lost === 'stop') return;
-      if (performance.now() - begun >= this.#delayMax) this.#delay = this.#delayMin;
+      if (performance.now() - startedAt >= this.#delayMax) this.#delay = this.#delayMin;
       this.#current = undefined;
       this.events.emit('restarting', { error: lost });
       current = await this.#restart(current.node);
@@ -126,8 +126,8 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   }
 
   /** Retries until the node starts. Returns undefined if a stop is requested first. */
-  async #restart(former: N): Promise<Started<N, C, R, Q, A> | undefined> {
-    let open: N | undefined = former;
+  async #restart(previous: N): Promise<Started<N, C, R, Q, A> | undefined> {
+    let open: N | undefined = previous;
     for (;;) {
       try {
         // `shutdown` transfers the leadership of groups that still run, so they continue without an election timeout.
@@ -152,7 +152,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   }
 
   async #startAgain(): Promise<Started<N, C, R, Q, A>> {
-    const started = await begin(this.#options, this.#stop.signal);
+    const started = await startWithApp(this.#options, this.#stop.signal);
     this.#current = started;
     this.#starts++;
     this.events.emit('restarted', { starts: this.#starts });
@@ -167,9 +167,9 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
       timer = setTimeout(resolve, this.#delay, 'passed');
     });
     this.#delay = Math.min(2 * this.#delay, this.#delayMax);
-    const how = await Promise.race([passed, this.#stopAsked]);
+    const outcome = await Promise.race([passed, this.#stopRequested]);
     clearTimeout(timer);
-    return how === 'passed';
+    return outcome === 'passed';
   }
 
   /** Transfers the node's leaderships, and closes it permanently. */
@@ -182,19 +182,19 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     return this.#end((node) => node.close());
   }
 
-  #end(how: (node: N) => Promise<void>): Promise<void> {
-    this.#ending ??= this.#endBy(how);
+  #end(stopNode: (node: N) => Promise<void>): Promise<void> {
+    this.#ending ??= this.#endBy(stopNode);
     return this.#ending;
   }
 
-  async #endBy(how: (node: N) => Promise<void>): Promise<void> {
+  async #endBy(stopNode: (node: N) => Promise<void>): Promise<void> {
     this.#failure = new ClosedError('the node');
     this.#stop.abort();
     await this.#running;
     for (const { reject } of this.#waiting.splice(0)) reject(this.#failure);
     const node = this.#current?.node;
     this.#current = undefined;
-    if (node !== undefined) await how(node);
+    if (node !== undefined) await stopNode(node);
   }
 
   /** As `shutdown`. */

@@ -11,55 +11,55 @@ const COMMAND_HEAD = 28;
 const BATCH_BYTES = 256 * 1024;
 
 /** Reads fields in sequence. @throws {ProtocolError} if bytes are missing or left over. */
-class Fields {
+class FieldReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
-  #at = 0;
+  #offset = 0;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
-  #take(bytes: number): number {
-    const at = this.#at;
-    if (at + bytes > this.#bytes.length) throw new ProtocolError('a frame ends before its last field');
-    this.#at += bytes;
-    return at;
+  #advance(bytes: number): number {
+    const offset = this.#offset;
+    if (offset + bytes > this.#bytes.length) throw new ProtocolError('a frame ends before its last field');
+    this.#offset += bytes;
+    return offset;
   }
 
   u16(): number {
-    return this.#view.getUint16(this.#take(2));
+    return this.#view.getUint16(this.#advance(2));
   }
 
   u32(): number {
-    return this.#view.getUint32(this.#take(4));
+    return this.#view.getUint32(this.#advance(4));
   }
 
   u64(): number {
-    const at = this.#take(8);
-    const value = this.#view.getUint32(at) * 2 ** 32 + this.#view.getUint32(at + 4);
+    const offset = this.#advance(8);
+    const value = this.#view.getUint32(offset) * 2 ** 32 + this.#view.getUint32(offset + 4);
     if (!Number.isSafeInteger(value)) throw new ProtocolError('a number is above 2^53 - 1');
     return value;
   }
 
   bytes(count: number): Uint8Array {
-    const at = this.#take(count);
-    return this.#bytes.subarray(at, at + count);
+    const offset = this.#advance(count);
+    return this.#bytes.subarray(offset, offset + count);
   }
 
   rest(): Uint8Array {
-    return this.bytes(this.#bytes.length - this.#at);
+    return this.bytes(this.#bytes.length - this.#offset);
   }
 
   end(): void {
-    if (this.#at !== this.#bytes.length) throw new ProtocolError('a frame goes on after its last field');
+    if (this.#offset !== this.#bytes.length) throw new ProtocolError('a frame goes on after its last field');
   }
 }
 
-function setU64(view: DataView, at: number, value: number): void {
-  view.setUint32(at, Math.floor(value / 2 ** 32));
-  view.setUint32(at + 4, value >>> 0);
+function setU64(view: DataView, offset: number, value: number): void {
+  view.setUint32(offset, Math.floor(value / 2 ** 32));
+  view.setUint32(offset + 4, value >>> 0);
 }
 
 /** The first message from an app. */
@@ -72,7 +72,7 @@ export interface Hello {
 
 /** @throws {ProtocolError} */
 export function decodeHello(body: Uint8Array): Hello {
-  const fields = new Fields(body);
+  const fields = new FieldReader(body);
   if (decoder.decode(fields.bytes(MAGIC.length)) !== MAGIC)
     throw new ProtocolError('a connection begins with something other than a hello');
   const hello = {
@@ -151,21 +151,21 @@ function encodeBatch(commands: readonly AppliedCommand[], bytes: number): Uint8A
   const body = new Uint8Array(bytes);
   const view = new DataView(body.buffer);
   view.setUint32(0, commands.length);
-  let at = 4;
+  let offset = 4;
   for (const { index, term, time, payload } of commands) {
-    setU64(view, at, index);
-    setU64(view, at + 8, term);
-    setU64(view, at + 16, time);
-    view.setUint32(at + 24, payload.length);
-    body.set(payload, at + COMMAND_HEAD);
-    at += COMMAND_HEAD + payload.length;
+    setU64(view, offset, index);
+    setU64(view, offset + 8, term);
+    setU64(view, offset + 16, time);
+    view.setUint32(offset + 24, payload.length);
+    body.set(payload, offset + COMMAND_HEAD);
+    offset += COMMAND_HEAD + payload.length;
   }
   return body;
 }
 
 /** Views of `body`, one for each response. @throws {ProtocolError} */
 export function decodeResponses(body: Uint8Array): Uint8Array[] {
-  const fields = new Fields(body);
+  const fields = new FieldReader(body);
   const count = fields.u32();
   const responses: Uint8Array[] = [];
   for (let i = 0; i < count; i++) responses.push(fields.bytes(fields.u32()));
@@ -175,7 +175,7 @@ export function decodeResponses(body: Uint8Array): Uint8Array[] {
 
 /** @throws {ProtocolError} */
 export function decodeFailed(body: Uint8Array): { readonly index: number; readonly text: string } {
-  const fields = new Fields(body);
+  const fields = new FieldReader(body);
   return { index: fields.u64(), text: decoder.decode(fields.rest()) };
 }
 
@@ -187,7 +187,7 @@ export function encodeCredit(bytes: number): Uint8Array {
 
 /** @throws {ProtocolError} */
 export function decodeCredit(body: Uint8Array): number {
-  const fields = new Fields(body);
+  const fields = new FieldReader(body);
   const bytes = fields.u32();
   fields.end();
   return bytes;

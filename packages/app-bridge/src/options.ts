@@ -42,24 +42,24 @@ export const DEFAULT_BRIDGE_TIMINGS: BridgeTimings = {
 const MIN_FRAME = 1024;
 const MAX_FRAME = 64 * 1024 * 1024;
 
-function whole(name: string, value: number, min: number, max: number): void {
+function checkInteger(name: string, value: number, min: number, max: number): void {
   if (!Number.isSafeInteger(value) || value < min || value > max)
     throw new InvalidArgumentError(`${name} ${value} is not a whole number from ${min} to ${max}`);
 }
 
 /** @throws {InvalidArgumentError} */
-export function bridgeLimits(given: Partial<BridgeLimits> = {}): BridgeLimits {
-  const limits = { ...DEFAULT_BRIDGE_LIMITS, ...given };
-  whole('maxFrameBytes', limits.maxFrameBytes, MIN_FRAME, MAX_FRAME);
-  whole('windowBytes', limits.windowBytes, 1, MAX_FRAME);
-  whole('maxQueuedBytes', limits.maxQueuedBytes, 1, Number.MAX_SAFE_INTEGER);
-  whole('maxQueries', limits.maxQueries, 1, 1_000_000);
+export function bridgeLimits(overrides: Partial<BridgeLimits> = {}): BridgeLimits {
+  const limits = { ...DEFAULT_BRIDGE_LIMITS, ...overrides };
+  checkInteger('maxFrameBytes', limits.maxFrameBytes, MIN_FRAME, MAX_FRAME);
+  checkInteger('windowBytes', limits.windowBytes, 1, MAX_FRAME);
+  checkInteger('maxQueuedBytes', limits.maxQueuedBytes, 1, Number.MAX_SAFE_INTEGER);
+  checkInteger('maxQueries', limits.maxQueries, 1, 1_000_000);
   return limits;
 }
 
 /** @throws {InvalidArgumentError} */
-export function bridgeTimings(given: Partial<BridgeTimings> = {}): BridgeTimings {
-  const timings = { ...DEFAULT_BRIDGE_TIMINGS, ...given };
-  for (const [name, value] of Object.entries(timings)) whole(name, value, 1, 2 ** 31 - 1);
+export function bridgeTimings(overrides: Partial<BridgeTimings> = {}): BridgeTimings {
+  const timings = { ...DEFAULT_BRIDGE_TIMINGS, ...overrides };
+  for (const [name, value] of Object.entries(timings)) checkInteger(name, value, 1, 2 ** 31 - 1);
   return timings;
 }

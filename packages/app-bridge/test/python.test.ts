@@ -40,7 +40,7 @@ class Member {
   app: BridgedApp<Add, number, Ask, number> | undefined;
   kept: KeptNode<Counters, Add, number, Ask, number> | undefined;
   /** The member's events, for failure messages. */
-  readonly story: string[] = [];
+  readonly history: string[] = [];
 
   constructor(id: string, bridge: AppBridge) {
     this.id = id;
@@ -69,14 +69,14 @@ class Member {
   }
 
   tell(what: string): void {
-    this.story.push(`${Math.round(performance.now())} ${what}`);
+    this.history.push(`${Math.round(performance.now())} ${what}`);
   }
 
   describe(): string {
     const status = this.node?.status();
     const now =
       status === undefined ? 'no node' : `${status.role} in term ${status.term}, failure ${String(status.failure)}`;
-    return [`${this.id}: ${now}`, ...this.story].join('\n  ');
+    return [`${this.id}: ${now}`, ...this.history].join('\n  ');
   }
 }
 
@@ -143,15 +143,15 @@ describe('an app in Python', function () {
     expect(last).to.include('["later", 1]');
 
     // Abandoning each of them halfway does no harm.
-    for (const given of [
+    for (const source of [
       app.snapshot!(),
       app.fold!(
         stored(() => pieces(copied)),
         pieces() as never,
       ),
     ]) {
-      for await (const _ of given.read()) break;
-      given.release!();
+      for await (const _ of source.read()) break;
+      source.release!();
     }
     await refusal(
       app.install(

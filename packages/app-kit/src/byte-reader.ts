@@ -7,7 +7,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 export class ByteReader {
   #bytes: Uint8Array;
   readonly #malformed: (why: string) => Error;
-  #at = 0;
+  #offset = 0;
   #end: number;
 
   /** @param malformed Creates the error to throw for invalid bytes. */
@@ -20,13 +20,13 @@ export class ByteReader {
   /** Switches to `bytes[start, end)`. For millions of items, this is much faster than a view and a reader per item. */
   moveTo(bytes: Uint8Array, start: number, end: number): void {
     this.#bytes = bytes;
-    this.#at = start;
+    this.#offset = start;
     this.#end = end;
   }
 
   /** The offset of the next field in the underlying array. */
   get position(): number {
-    return this.#at;
+    return this.#offset;
   }
 
   fail(why: string): never {
@@ -34,8 +34,8 @@ export class ByteReader {
   }
 
   byte(): number {
-    if (this.#at >= this.#end) this.fail('it is cut short');
-    return this.#bytes[this.#at++] as number;
+    if (this.#offset >= this.#end) this.fail('it is cut short');
+    return this.#bytes[this.#offset++] as number;
   }
 
   /** 32 bits, little endian. */
@@ -68,19 +68,19 @@ export class ByteReader {
 
   /** Returns a view, not a copy. */
   raw(length: number): Uint8Array {
-    const start = this.#at;
+    const start = this.#offset;
     return this.#bytes.subarray(start, start + this.skip(length));
   }
 
   /** Returns a view of all remaining bytes. */
   rest(): Uint8Array {
-    return this.raw(this.#end - this.#at);
+    return this.raw(this.#end - this.#offset);
   }
 
   /** Skips `length` bytes, by default all that remain. @returns the number of bytes skipped. */
-  skip(length = this.#end - this.#at): number {
-    if (this.#at + length > this.#end) this.fail('it is cut short');
-    this.#at += length;
+  skip(length = this.#end - this.#offset): number {
+    if (this.#offset + length > this.#end) this.fail('it is cut short');
+    this.#offset += length;
     return length;
   }
 
@@ -106,6 +106,6 @@ export class ByteReader {
 
   /** Throws if bytes remain. */
   end(): void {
-    if (this.#at !== this.#end) this.fail('it goes on behind its end');
+    if (this.#offset !== this.#end) this.fail('it goes on behind its end');
   }
 }

@@ -1,13 +1,47 @@
 export { ByteReader } from './byte-reader.js';
 export { itemPieces, PIECE_BYTES } from './item-pieces.js';
 export { ItemSplitter, LENGTH_BYTES } from './item-splitter.js';
-export type { AttentionOptions } from './leases/attentive-time.js';
-export { type Dated, Deadlines } from './leases/deadlines.js';
-export type { CheckpointSite, LeaseCheckpoints } from './leases/checkpointer.js';
+export type { StallDetectionOptions } from './leases/attentive-time.js';
+export { type DeadlineItem, DeadlineHeap } from './leases/deadlines.js';
+export type { CheckpointDeps, LeaseCheckpoints } from './leases/checkpointer.js';
 export { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './leases/keeper-options.js';
-export { Leadership, type LedGroup } from './leases/leadership.js';
-export { type Expiry, type KeeperSite, LeaseKeeper, type LeaseTerms } from './leases/lease-keeper.js';
-export { NOT_PASSED_ON } from './leases/not-passed-on.js';
-export { Slices } from './slices.js';
-export { complete, Effort, ended, type Stepwise } from './stepwise.js';
+export { Leadership, type LeadershipGroup } from './leases/leadership.js';
+export { type Expiry, type KeeperDeps, LeaseKeeper, type LeaseInfo } from './leases/lease-keeper.js';
+export { NO_FORWARDING } from './leases/not-passed-on.js';
+export { TimeSlicer } from './slices.js';
+export { complete, WorkBudget, ended, type Stepwise } from './stepwise.js';
 export { keyAt, lowerBound, newTree, rank, type Tree } from './tree.js';
+
+// Former names.
+export type {
+  /** @deprecated Use `StallDetectionOptions`. */
+  StallDetectionOptions as AttentionOptions,
+} from './leases/attentive-time.js';
+export {
+  /** @deprecated Use `DeadlineItem`. */
+  type DeadlineItem as Dated,
+  /** @deprecated Use `DeadlineHeap`. */
+  DeadlineHeap as Deadlines,
+} from './leases/deadlines.js';
+export type {
+  /** @deprecated Use `LeadershipGroup`. */
+  LeadershipGroup as LedGroup,
+} from './leases/leadership.js';
+export type {
+  /** @deprecated Use `LeaseInfo`. */
+  LeaseInfo as LeaseTerms,
+  /** @deprecated Use `KeeperDeps`. */
+  KeeperDeps as KeeperSite,
+} from './leases/lease-keeper.js';
+export {
+  /** @deprecated Use `NO_FORWARDING`. */
+  NO_FORWARDING as NOT_PASSED_ON,
+} from './leases/not-passed-on.js';
+export {
+  /** @deprecated Use `TimeSlicer`. */
+  TimeSlicer as Slices,
+} from './slices.js';
+export {
+  /** @deprecated Use `WorkBudget`. */
+  WorkBudget as Effort,
+} from './stepwise.js';

@@ -13,26 +13,26 @@ export const PIECE_BYTES = 64 * 1024;
 export function* itemPieces(version: number, items: Iterable<Uint8Array>): Generator<Uint8Array, void, undefined> {
   let piece = new Uint8Array(PIECE_BYTES);
   let view = new DataView(piece.buffer);
-  let at = 0;
+  let offset = 0;
   let checksum = 0;
-  const take = (): Uint8Array => {
-    const full = piece.subarray(0, at);
+  const flush = (): Uint8Array => {
+    const full = piece.subarray(0, offset);
     checksum = crc32c(full, 0, full.length, checksum);
     piece = new Uint8Array(PIECE_BYTES);
     view = new DataView(piece.buffer);
-    at = 0;
+    offset = 0;
     return full;
   };
-  piece[at++] = version;
+  piece[offset++] = version;
   for (const item of items) {
-    if (at + LENGTH_BYTES + item.length > PIECE_BYTES) yield take();
-    view.setUint32(at, item.length, true);
-    piece.set(item, at + LENGTH_BYTES);
-    at += LENGTH_BYTES + item.length;
+    if (offset + LENGTH_BYTES + item.length > PIECE_BYTES) yield flush();
+    view.setUint32(offset, item.length, true);
+    piece.set(item, offset + LENGTH_BYTES);
+    offset += LENGTH_BYTES + item.length;
   }
-  if (at > 0) yield take();
+  if (offset > 0) yield flush();
   view.setUint32(0, LENGTH_BYTES, true);
   view.setUint32(LENGTH_BYTES, checksum, true);
-  at = 2 * LENGTH_BYTES;
-  yield take();
+  offset = 2 * LENGTH_BYTES;
+  yield flush();
 }

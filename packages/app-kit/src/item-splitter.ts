@@ -3,25 +3,25 @@ import { CorruptionError, crc32c } from '@lolraft/raft-core';
 /** The size of the length prefix of each item. */
 export const LENGTH_BYTES = 4;
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
 /** Splits a byte stream, chunked at arbitrary offsets, into items. Buffers at most one incomplete item. */
 export class ItemSplitter {
-  #waiting: Uint8Array[] = [];
-  #held = 0;
+  #buffered: Uint8Array[] = [];
+  #bufferedBytes = 0;
   /** The number of buffered bytes needed to make progress. */
   #needed: number;
   #started = false;
   /** The buffer being parsed. */
-  #bytes: Uint8Array = NOTHING;
+  #bytes: Uint8Array = EMPTY;
   #view: DataView | undefined;
   /** The offset of the next item. */
-  #at = 0;
+  #offset = 0;
   /** The offset of the last item returned, or its end once no complete item remains. */
-  #last = 0;
-  /** The checksum of all bytes before `#summed`. */
+  #itemStart = 0;
+  /** The checksum of all bytes before `#checksumEnd`. */
   #checksum = 0;
-  #summed = 0;
+  #checksumEnd = 0;
   readonly #checkVersion: (version: number) => void;
   readonly #maxItemBytes: number;
 
@@ -37,19 +37,19 @@ export class ItemSplitter {
 
   /** CRC-32C of everything before the last item that was returned. */
   get checksum(): number {
-    this.#sumUp();
+    this.#updateChecksum();
     return this.#checksum;
   }
 
   /** Runs on demand and once per piece. Updating the checksum for each item is much slower. */
-  #sumUp(): void {
-    this.#checksum = crc32c(this.#bytes, this.#summed, this.#last, this.#checksum);
-    this.#summed = this.#last;
+  #updateChecksum(): void {
+    this.#checksum = crc32c(this.#bytes, this.#checksumEnd, this.#itemStart, this.#checksum);
+    this.#checksumEnd = this.#itemStart;
   }
 
   /** The number of buffered bytes that do not form a complete item yet. */
   get left(): number {
-    return this.#held;
+    return this.#bufferedBytes;
   }
 
   /**
@@ -57,27 +57,27 @@ export class ItemSplitter {
    * @throws {CorruptionError}
    */
   *add(piece: Uint8Array): Generator<Uint8Array, void, undefined> {
-    this.#take(piece);
-    while (this.#next()) yield this.#bytes.subarray(this.#last + LENGTH_BYTES, this.#at);
+    this.#append(piece);
+    while (this.#next()) yield this.#bytes.subarray(this.#itemStart + LENGTH_BYTES, this.#offset);
   }
 
   /** As `add`, for millions of items: `visit` gets each as `bytes[start, end)`, which needs no view. */
   visit(piece: Uint8Array, visit: (bytes: Uint8Array, start: number, end: number) => void): void {
-    this.#take(piece);
-    while (this.#next()) visit(this.#bytes, this.#last + LENGTH_BYTES, this.#at);
+    this.#append(piece);
+    while (this.#next()) visit(this.#bytes, this.#itemStart + LENGTH_BYTES, this.#offset);
   }
 
-  #take(piece: Uint8Array): void {
-    this.#held += piece.length;
-    if (this.#held < this.#needed) {
+  #append(piece: Uint8Array): void {
+    this.#bufferedBytes += piece.length;
+    if (this.#bufferedBytes < this.#needed) {
       // Copy the piece, because the caller may reuse it. `Buffer.slice` would not copy.
-      this.#waiting.push(new Uint8Array(piece));
+      this.#buffered.push(new Uint8Array(piece));
       return;
     }
-    const { buffer, byteOffset, length } = Buffer.concat([...this.#waiting, piece]);
+    const { buffer, byteOffset, length } = Buffer.concat([...this.#buffered, piece]);
     // A plain array: views of a `Buffer` cost more.
     const bytes = new Uint8Array(buffer, byteOffset, length);
-    this.#at = this.#start(bytes);
+    this.#offset = this.#start(bytes);
     this.#bytes = bytes;
     this.#view = new DataView(buffer, byteOffset, length);
   }
@@ -86,19 +86,19 @@ export class ItemSplitter {
   #next(): boolean {
     if (this.#view === undefined) return false;
     const bytes = this.#bytes;
-    const at = this.#at;
-    this.#last = at;
-    this.#needed = this.#neededAt(this.#view, at);
-    if (at + this.#needed <= bytes.length) {
-      this.#at += this.#needed;
+    const offset = this.#offset;
+    this.#itemStart = offset;
+    this.#needed = this.#neededAt(this.#view, offset);
+    if (offset + this.#needed <= bytes.length) {
+      this.#offset += this.#needed;
       return true;
     }
-    this.#sumUp();
-    this.#bytes = NOTHING;
+    this.#updateChecksum();
+    this.#bytes = EMPTY;
     this.#view = undefined;
-    this.#last = this.#summed = 0;
-    this.#waiting = at === bytes.length ? [] : [bytes.subarray(at)];
-    this.#held = bytes.length - at;
+    this.#itemStart = this.#checksumEnd = 0;
+    this.#buffered = offset === bytes.length ? [] : [bytes.subarray(offset)];
+    this.#bufferedBytes = bytes.length - offset;
     return false;
   }
 
@@ -110,10 +110,10 @@ export class ItemSplitter {
     return 1;
   }
 
-  /** The size of the item at `at`, including its length prefix. Only the prefix size if the prefix is incomplete. */
-  #neededAt(view: DataView, at: number): number {
-    if (at + LENGTH_BYTES > this.#bytes.length) return LENGTH_BYTES;
-    const length = view.getUint32(at, true);
+  /** The size of the item at `offset`, including its length prefix. Only the prefix size if the prefix is incomplete. */
+  #neededAt(view: DataView, offset: number): number {
+    if (offset + LENGTH_BYTES > this.#bytes.length) return LENGTH_BYTES;
+    const length = view.getUint32(offset, true);
     if (length > this.#maxItemBytes) throw new CorruptionError(`an item of the state claims ${String(length)} bytes`);
     return LENGTH_BYTES + length;
   }

@@ -4,30 +4,30 @@ import type { Stepwise } from './stepwise.js';
 /** How long work runs before it yields to the event loop. */
 const SLICE_MS = 10;
 /** Reading the clock costs more than a small step. */
-const STEPS = 64;
+const STEPS_PER_CLOCK_CHECK = 64;
 
 /**
  * Splits long work into time slices, so that it does not block the event loop. After each step, write `if
  * (slicer.areDue()) await slicer.pause();`.
  */
-export class Slices {
+export class TimeSlicer {
   #steps = 0;
-  #begun = performance.now();
+  #sliceStart = performance.now();
 
   areDue(): boolean {
-    if (++this.#steps < STEPS) return false;
+    if (++this.#steps < STEPS_PER_CLOCK_CHECK) return false;
     this.#steps = 0;
     return this.areOver();
   }
 
   /** Like `areDue`, but always reads the clock. Use it after long steps. */
   areOver(): boolean {
-    return performance.now() - this.#begun >= SLICE_MS;
+    return performance.now() - this.#sliceStart >= SLICE_MS;
   }
 
   async pause(): Promise<void> {
     await setImmediate();
-    this.#begun = performance.now();
+    this.#sliceStart = performance.now();
   }
 
   /** Runs all steps, yielding to the event loop after each slice. */

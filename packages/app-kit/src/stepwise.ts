@@ -20,7 +20,7 @@ const VISIT_BYTES = 256;
 const STEP_BYTES = 64 * 1024;
 
 /** Decides when stepwise work should yield. For each item visited, write `if (budget.spend(bytes)) yield;`. */
-export class Effort {
+export class WorkBudget {
   #spent = 0;
 
   /** @param bytes The number of bytes copied or compared. */

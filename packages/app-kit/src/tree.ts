@@ -24,10 +24,10 @@ export function rank<K, V>(tree: Tree<K, V>, key: K, compare: (a: K, b: K) => nu
   for (;;) {
     const { keys, children } = node;
     // In an inner node, the keys are the largest ones of its children.
-    const at = lowerBound(keys, (one) => compare(one, key) < 0);
-    if (children === undefined) return smaller + at;
-    for (let i = 0; i < at; i++) smaller += (children[i] as Node<K>).size();
-    const next = children[at];
+    const position = lowerBound(keys, (other) => compare(other, key) < 0);
+    if (children === undefined) return smaller + position;
+    for (let i = 0; i < position; i++) smaller += (children[i] as Node<K>).size();
+    const next = children[position];
     if (next === undefined) return smaller;
     node = next;
   }

@@ -119,8 +119,8 @@ function checkedRecord<T>(part: string, record: Readonly<Record<string, T>> = {}
   return Object.freeze({ ...record });
 }
 
-function checkedSchemas(part: string, given: Schemas | undefined): Schemas {
-  const schemas = checkedRecord(part, given);
+function checkedSchemas(part: string, input: Schemas | undefined): Schemas {
+  const schemas = checkedRecord(part, input);
   for (const [name, schema] of Object.entries(schemas))
     if (!isSchema(schema))
       throw new InvalidArgumentError(
@@ -129,8 +129,8 @@ function checkedSchemas(part: string, given: Schemas | undefined): Schemas {
   return schemas;
 }
 
-function checkedFunctions(part: string, given: DeclaredApp['commands'] | undefined): DeclaredApp['commands'] {
-  const functions = checkedRecord(part, given);
+function checkedFunctions(part: string, input: DeclaredApp['commands'] | undefined): DeclaredApp['commands'] {
+  const functions = checkedRecord(part, input);
   for (const [name, value] of Object.entries(functions))
     if (Object.prototype.toString.call(value) !== '[object Function]')
       throw new InvalidArgumentError(

@@ -19,11 +19,11 @@ export interface CommandResult {
   readonly stderr: Buffer;
 }
 
-const called = new AsyncLocalStorage<CommandProcess>();
+const currentProcess = new AsyncLocalStorage<CommandProcess>();
 
 /** The process of the running command: the real one, or the substitute that `callProgram` provides. */
 export function commandProcess(): CommandProcess {
-  return called.getStore() ?? process;
+  return currentProcess.getStore() ?? process;
 }
 
 /** Thrown by `exit` to unwind the command. */
@@ -54,7 +54,7 @@ export async function callProgram(
   input: string | Uint8Array = '',
 ): Promise<CommandResult> {
   const [stdout, stderr] = [new Sink(), new Sink()];
-  const own: CommandProcess = {
+  const virtualProcess: CommandProcess = {
     stdin: Readable.from(input.length === 0 ? [] : [Buffer.from(input)]),
     stdout,
     stderr,
@@ -64,9 +64,9 @@ export async function callProgram(
     },
   };
   try {
-    await called.run(own, () => program.parseAsync(args, { from: 'user' }));
+    await currentProcess.run(virtualProcess, () => program.parseAsync(args, { from: 'user' }));
   } catch (error) {
     if (!(error instanceof Exit)) throw error;
   }
-  return { code: Number(own.exitCode ?? 0), stdout: stdout.bytes, stderr: stderr.bytes };
+  return { code: Number(virtualProcess.exitCode ?? 0), stdout: stdout.bytes, stderr: stderr.bytes };
 }

@@ -1,4 +1,4 @@
-import { describeFailure, isTold } from './failure.js';
+import { describeFailure, isUserFacing } from './failure.js';
 
 /** The exit codes of all commands. `no` means that the command worked with a negative result; see its help. */
 export const EXIT = { ok: 0, failed: 1, usage: 2, no: 3 } as const;
@@ -10,14 +10,14 @@ export const EXIT = { ok: 0, failed: 1, usage: 2, no: 3 } as const;
 export async function runToExit(
   program: string,
   json: boolean,
-  tell: (line: string) => void,
+  report: (line: string) => void,
   run: () => Promise<number>,
 ): Promise<number> {
   try {
     return await run();
   } catch (error) {
-    if (!isTold(error)) throw error;
-    tell(describeFailure(program, error, json));
+    if (!isUserFacing(error)) throw error;
+    report(describeFailure(program, error, json));
     return error.code === 'INVALID_ARGUMENT' ? EXIT.usage : EXIT.failed;
   }
 }

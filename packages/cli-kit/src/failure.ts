@@ -1,14 +1,14 @@
 import type { Outcome } from '@lolraft/raft-core';
 
 /** An expected error, such as a `RaftError`. Its message is shown to the user without a stack trace. */
-export interface ToldError extends Error {
+export interface UserFacingError extends Error {
   readonly code: string;
   readonly outcome: Outcome;
   readonly retryable: boolean;
 }
 
 /** Whether the user can act on an error. Any other error is a bug. */
-export function isTold(error: unknown): error is ToldError {
+export function isUserFacing(error: unknown): error is UserFacingError {
   return (
     error instanceof Error &&
     'code' in error &&
@@ -21,7 +21,7 @@ export function isTold(error: unknown): error is ToldError {
 }
 
 /** Formats an error as one line of text or JSON. */
-export function describeFailure(program: string, error: ToldError, json: boolean): string {
+export function describeFailure(program: string, error: UserFacingError, json: boolean): string {
   const { code, message, outcome, retryable } = error;
   if (json) return JSON.stringify({ error: { code, message, outcome, retryable } });
   return `${program}: ${message}${outcome === 'unknown' ? ' (it may have been applied all the same)' : ''}`;

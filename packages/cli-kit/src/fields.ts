@@ -18,23 +18,23 @@ export class Fields {
   readonly #fields: Map<string, unknown>;
   readonly #isText: boolean;
   /** The prefix of field names in error messages. */
-  readonly #at: string;
+  readonly #prefix: string;
 
-  private constructor(fields: Map<string, unknown>, isText: boolean, at: string) {
+  private constructor(fields: Map<string, unknown>, isText: boolean, path: string) {
     this.#fields = fields;
     this.#isText = isText;
-    this.#at = at;
+    this.#prefix = path;
   }
 
   /**
    * @param what Names the value in the error message.
-   * @param at The value's path in the input, such as `then[2]`. Empty for the root.
+   * @param path The value's path in the input, such as `then[2]`. Empty for the root.
    * @throws {InvalidArgumentError} if the value is not an object.
    */
-  static of(value: unknown, what: string, at = ''): Fields {
+  static of(value: unknown, what: string, path = ''): Fields {
     if (typeof value !== 'object' || value === null || Array.isArray(value))
       throw new InvalidArgumentError(`${what} is not a JSON object`);
-    return new Fields(new Map(Object.entries(value)), false, at === '' ? '' : `${at}.`);
+    return new Fields(new Map(Object.entries(value)), false, path === '' ? '' : `${path}.`);
   }
 
   /** @throws {InvalidArgumentError} if the body is not a JSON object. An empty body has no fields. */
@@ -65,8 +65,8 @@ export class Fields {
     return value ?? undefined;
   }
 
-  #wrong(name: string, what: string): InvalidArgumentError {
-    return new InvalidArgumentError(`${this.#at}${name} ${what}`);
+  #invalid(name: string, what: string): InvalidArgumentError {
+    return new InvalidArgumentError(`${this.#prefix}${name} ${what}`);
   }
 
   /** Whether all fields have been consumed. */
@@ -81,56 +81,56 @@ export class Fields {
 
   /** An integer from 0 to 2^53 - 1. */
   number(name: string): number | undefined {
-    const given = this.#take(name);
-    if (given === undefined) return undefined;
-    const value = this.#isText && typeof given === 'string' && /^\d{1,16}$/.test(given) ? Number(given) : given;
+    const input = this.#take(name);
+    if (input === undefined) return undefined;
+    const value = this.#isText && typeof input === 'string' && /^\d{1,16}$/.test(input) ? Number(input) : input;
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value;
-    throw this.#wrong(name, 'must be a whole number from 0 to 2^53 - 1');
+    throw this.#invalid(name, 'must be a whole number from 0 to 2^53 - 1');
   }
 
   /** An unsigned 32-bit integer. */
   small(name: string): number | undefined {
     const value = this.number(name);
-    if (value !== undefined && value > 0xffff_ffff) throw this.#wrong(name, 'is too large');
+    if (value !== undefined && value > 0xffff_ffff) throw this.#invalid(name, 'is too large');
     return value;
   }
 
   text(name: string): string | undefined {
     const value = this.#take(name);
     if (value === undefined || typeof value === 'string') return value;
-    throw this.#wrong(name, 'must be a string');
+    throw this.#invalid(name, 'must be a string');
   }
 
   /** `true` or `false`; in a query string its name alone is enough for `true`. */
   flag(name: string): boolean | undefined {
-    const given = this.#take(name);
-    const value = this.#isText ? FLAGS.get(given) : given;
-    if (given === undefined || typeof value === 'boolean') return value as boolean | undefined;
-    throw this.#wrong(name, 'must be true or false');
+    const input = this.#take(name);
+    const value = this.#isText ? FLAGS.get(input) : input;
+    if (input === undefined || typeof value === 'boolean') return value as boolean | undefined;
+    throw this.#invalid(name, 'must be true or false');
   }
 
   /** The UTF-8 bytes of a string or, in JSON, the bytes of `{"base64": "..."}`. */
   bytes(name: string): Uint8Array | undefined {
-    const given = this.#take(name);
-    if (given === undefined) return undefined;
-    if (this.#isText && typeof given === 'string' && given.includes(REPLACEMENT))
-      throw this.#wrong(name, 'is no UTF-8, and a URL has no other way to say it');
-    const bytes = bytesFromJson(given);
-    if (bytes === undefined) throw this.#wrong(name, 'must be a text, or {"base64": "..."}');
+    const input = this.#take(name);
+    if (input === undefined) return undefined;
+    if (this.#isText && typeof input === 'string' && input.includes(REPLACEMENT))
+      throw this.#invalid(name, 'is no UTF-8, and a URL has no other way to say it');
+    const bytes = bytesFromJson(input);
+    if (bytes === undefined) throw this.#invalid(name, 'must be a text, or {"base64": "..."}');
     return bytes;
   }
 
   oneOf<T extends string>(name: string, values: readonly T[]): T | undefined {
-    const given = this.text(name);
-    const value = values.find((one) => one === given);
-    if (given !== undefined && value === undefined) throw this.#wrong(name, `must be one of ${values.join(', ')}`);
+    const input = this.text(name);
+    const value = values.find((item) => item === input);
+    if (input !== undefined && value === undefined) throw this.#invalid(name, `must be one of ${values.join(', ')}`);
     return value;
   }
 
   /** An integer as for `number`, or one of `words`. */
   numberOr<T extends string>(name: string, words: readonly T[]): number | T | undefined {
     const value = this.#fields.get(name);
-    const word = words.find((one) => one === value);
+    const word = words.find((item) => item === value);
     if (word === undefined && (this.#isText || typeof value !== 'string')) return this.number(name);
     return this.oneOf(name, words);
   }
@@ -139,21 +139,21 @@ export class Fields {
   list(name: string): Fields[] | undefined {
     const value = this.#take(name);
     if (value === undefined) return undefined;
-    if (!Array.isArray(value)) throw this.#wrong(name, 'must be a list');
-    return value.map((one: unknown, i) => {
-      const at = `${this.#at}${name}[${i}]`;
-      return Fields.of(one, at, at);
+    if (!Array.isArray(value)) throw this.#invalid(name, 'must be a list');
+    return value.map((item: unknown, i) => {
+      const path = `${this.#prefix}${name}[${i}]`;
+      return Fields.of(item, path, path);
     });
   }
 
   /** The fields of an object within this one. */
   object(name: string): Fields | undefined {
     const value = this.#take(name);
-    return value === undefined ? undefined : Fields.of(value, `${this.#at}${name}`, `${this.#at}${name}`);
+    return value === undefined ? undefined : Fields.of(value, `${this.#prefix}${name}`, `${this.#prefix}${name}`);
   }
 
   required<T>(name: string, value: T | undefined): T {
-    if (value === undefined) throw this.#wrong(name, 'is missing');
+    if (value === undefined) throw this.#invalid(name, 'is missing');
     return value;
   }
 
@@ -161,6 +161,6 @@ export class Fields {
   end(): void {
     const [name] = this.#fields.keys();
     if (name !== undefined)
-      throw new InvalidArgumentError(`${JSON.stringify(`${this.#at}${name}`)} is not a field here`);
+      throw new InvalidArgumentError(`${JSON.stringify(`${this.#prefix}${name}`)} is not a field here`);
   }
 }

@@ -12,16 +12,16 @@ const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h:
 
 /**
  * Parses a duration: a number of milliseconds, or a number with a unit, such as `500ms`, `5s`, `2m` or `1h`.
- * @param least 0 allows a zero duration.
+ * @param min 0 allows a zero duration.
  * @throws {InvalidArgumentError}
  */
-export function milliseconds(text: string, what: string, least: 0 | 1 = 1): number {
+export function milliseconds(text: string, what: string, min: 0 | 1 = 1): number {
   const [, digits, unit] = /^(\d+)(ms|s|m|h)$/.exec(text) ?? [];
   const value =
     digits === undefined || unit === undefined
       ? wholeNumber(text, what)
       : wholeNumber(digits, what) * (UNITS[unit] ?? Number.NaN);
-  if (value < least) throw new InvalidArgumentError(`${what} must be above 0`);
+  if (value < min) throw new InvalidArgumentError(`${what} must be above 0`);
   if (!Number.isSafeInteger(value)) throw new InvalidArgumentError(`${what} is too long: ${text}`);
   return value;
 }

@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { Command } from 'commander';
 import { commandProcess } from './command-process.js';
-import { endWithReader } from './terminal.js';
+import { exitOnOutputError } from './terminal.js';
 
 export interface ProgramText {
   readonly name: string;
@@ -30,7 +30,7 @@ export function appProgram({ name, description, version, help }: ProgramText): C
 /** Runs the command line if it calls one of these commands, and resolves with whether it does. */
 export async function runIfCalled(program: Command, commands: readonly Command[]): Promise<boolean> {
   addCommands(program, commands);
-  endWithReader();
+  exitOnOutputError();
   if (!isCalled(program, process.argv.slice(2))) return false;
   await program.parseAsync();
   return true;
@@ -41,7 +41,7 @@ export function addCommands(program: Command, commands: readonly Command[]): Com
   for (const command of commands) {
     program.addCommand(command);
     command.copyInheritedSettings(program);
-    for (const inner of command.commands) inner.copyInheritedSettings(program);
+    for (const subcommand of command.commands) subcommand.copyInheritedSettings(program);
   }
   return program;
 }

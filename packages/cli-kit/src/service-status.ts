@@ -1,5 +1,5 @@
 import { isHealthy } from './status-table.js';
-import { type NodeAnswer, type StatusClient, survey, type Survey } from './survey.js';
+import { type NodeResponse, type StatusClient, survey, type Survey } from './survey.js';
 
 /** What a sharded service adds to the status of one group. */
 export interface ShardsStatus {
@@ -18,26 +18,26 @@ export interface ServiceStatus<S extends ShardsStatus = ShardsStatus> {
   readonly isHealthy: boolean;
 }
 
-function isElsewhere(answer: NodeAnswer): boolean {
-  return 'error' in answer && ['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(answer.error.code);
+function lacksGroup(response: NodeResponse): boolean {
+  return 'error' in response && ['GROUP_NOT_FOUND', 'GROUP_REMOVED'].includes(response.error.code);
 }
 
 /**
  * @internal The status of all nodes of a group and, if the service has shards, of all its other groups.
- * @param askShards Gets the endpoints that have responded.
+ * @param queryShards Gets the endpoints that have responded.
  */
 export async function serviceStatus<S extends ShardsStatus>(
   client: StatusClient,
   endpoints: readonly string[],
-  askShards: (endpoints: readonly string[]) => Promise<S | undefined>,
+  queryShards: (endpoints: readonly string[]) => Promise<S | undefined>,
 ): Promise<ServiceStatus<S>> {
   const first = await survey(client, endpoints);
-  const responding = first.answers.filter((answer) => 'status' in answer || isElsewhere(answer));
-  const shards = responding.length === 0 ? undefined : await askShards(responding.map(({ endpoint }) => endpoint));
+  const responding = first.answers.filter((response) => 'status' in response || lacksGroup(response));
+  const shards = responding.length === 0 ? undefined : await queryShards(responding.map(({ endpoint }) => endpoint));
   if (shards === undefined) return { nodes: first, shards, isHealthy: isHealthy(first.answers) };
   // The endpoints may be hosts without a replica of this group.
   const { answers, best } = first.best === undefined ? await survey(client, shards.addresses) : first;
-  const nodes = { answers: answers.filter((answer) => !isElsewhere(answer)), best };
-  const isWell = shards.addresses.length === 0 || isHealthy(nodes.answers);
-  return { nodes, shards, isHealthy: isWell && shards.problems.length === 0 };
+  const nodes = { answers: answers.filter((response) => !lacksGroup(response)), best };
+  const isGroupHealthy = shards.addresses.length === 0 || isHealthy(nodes.answers);
+  return { nodes, shards, isHealthy: isGroupHealthy && shards.problems.length === 0 };
 }

@@ -1,7 +1,7 @@
 import type { NodeId, NodeStatus } from '@lolraft/raft-core';
 import { memberRole, membershipLines } from './membership-text.js';
 import { peerLines } from './peer-table.js';
-import type { NodeAnswer, Survey } from './survey.js';
+import type { NodeResponse, Survey } from './survey.js';
 import { table } from './table.js';
 
 const HEADER = [
@@ -18,7 +18,7 @@ const REFUSED_BUT_RUNNING =
 export function statusTable({ answers, best }: Survey): string {
   const membership = best?.membership;
   const refused = oldCopies(answers);
-  const rows = table([HEADER, ...answers.map((answer) => row(answer, best, refused))]);
+  const rows = table([HEADER, ...answers.map((response) => row(response, best, refused))]);
   const lines = membership === undefined ? [] : membershipLines(membership);
   const clusters = clustersOf(answers);
   const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
@@ -27,16 +27,16 @@ export function statusTable({ answers, best }: Survey): string {
 }
 
 /** The nodes that have responded, by their cluster. */
-function clustersOf(answers: readonly NodeAnswer[]): Map<string, NodeId[]> {
+function clustersOf(responses: readonly NodeResponse[]): Map<string, NodeId[]> {
   const clusters = new Map<string, NodeId[]>();
-  for (const { id, clusterId } of answers.flatMap((answer) => ('status' in answer ? answer.status : [])))
+  for (const { id, clusterId } of responses.flatMap((response) => ('status' in response ? response.status : [])))
     clusters.set(clusterId, [...(clusters.get(clusterId) ?? []), id]);
   return clusters;
 }
 
 /** Members whose data directory a peer refuses. Most of them stop at once, so only their peers can report why. */
-function oldCopies(answers: readonly NodeAnswer[]): ReadonlySet<NodeId> {
-  const peers = answers.flatMap((answer) => ('status' in answer ? answer.status.peers : []));
+function oldCopies(responses: readonly NodeResponse[]): ReadonlySet<NodeId> {
+  const peers = responses.flatMap((response) => ('status' in response ? response.status.peers : []));
   return new Set(peers.flatMap(({ id, oldCopy }) => (oldCopy === true ? id : [])));
 }
 
@@ -46,27 +46,32 @@ function oldCopyNote(id: NodeId | undefined, best: NodeStatus | undefined): stri
   return `its data directory is an old copy: ${advice}`;
 }
 
-function row(answer: NodeAnswer, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
+function row(response: NodeResponse, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
   const membership = best?.membership;
-  if ('error' in answer) {
-    const member = membership?.members.find(({ id }) => id === answer.id);
-    const known = [answer.id ?? '?', answer.endpoint, member?.role ?? '', member?.store?.slice(0, STORE_DIGITS) ?? ''];
-    const { code, message } = answer.error;
+  if ('error' in response) {
+    const member = membership?.members.find(({ id }) => id === response.id);
+    const known = [
+      response.id ?? '?',
+      response.endpoint,
+      member?.role ?? '',
+      member?.store?.slice(0, STORE_DIGITS) ?? '',
+    ];
+    const { code, message } = response.error;
     const isRefused = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
-    const isOldCopy = answer.id !== undefined && refused.has(answer.id);
+    const isOldCopy = response.id !== undefined && refused.has(response.id);
     const note = isOldCopy
-      ? oldCopyNote(answer.id, best)
+      ? oldCopyNote(response.id, best)
       : code === 'UNAUTHENTICATED'
         ? `${message}: show a token (--token-file)`
         : message;
     return [...known, isRefused ? 'refused' : 'unreachable', '', '', '', '', '', '', note];
   }
   const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
-    answer.status;
-  const { divergence } = answer.status;
+    response.status;
+  const { divergence } = response.status;
   return [
     id,
-    answer.endpoint,
+    response.endpoint,
     memberRole(membership, id),
     storeId.slice(0, STORE_DIGITS),
     failure === undefined ? (divergence?.repairing === true ? `${role}, in repair` : role) : 'stopped',
@@ -80,7 +85,7 @@ function row(answer: NodeAnswer, best: NodeStatus | undefined, refused: Readonly
       (refused.has(id) ? REFUSED_BUT_RUNNING : undefined) ??
       divergence?.message ??
       snapshot.failure ??
-      [diskNote(answer.status), ...serverNotes(answer.status)].filter(Boolean).join('; '),
+      [diskNote(response.status), ...serverNotes(response.status)].filter(Boolean).join('; '),
   ];
 }
 
@@ -94,20 +99,20 @@ function serverNotes({ settings }: NodeStatus): string[] {
 }
 
 /** The JSON form: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
-export function plainAnswer(answer: NodeAnswer): object {
-  if ('status' in answer) return answer;
-  const { endpoint, id, error } = answer;
+export function responseToJson(response: NodeResponse): object {
+  if ('status' in response) return response;
+  const { endpoint, id, error } = response;
   return { endpoint, id, error: { code: error.code, message: error.message } };
 }
 
 /** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has not diverged. */
-export function isHealthy(answers: readonly NodeAnswer[]): boolean {
+export function isHealthy(responses: readonly NodeResponse[]): boolean {
   return (
-    clustersOf(answers).size === 1 &&
-    oldCopies(answers).size === 0 &&
-    answers.every(
-      (answer) => 'status' in answer && (answer.status.failure ?? answer.status.divergence) === undefined,
+    clustersOf(responses).size === 1 &&
+    oldCopies(responses).size === 0 &&
+    responses.every(
+      (response) => 'status' in response && (response.status.failure ?? response.status.divergence) === undefined,
     ) &&
-    answers.some((answer) => 'status' in answer && answer.status.role === 'leader')
+    responses.some((response) => 'status' in response && response.status.role === 'leader')
   );
 }

@@ -6,7 +6,7 @@ export interface StatusClient {
 }
 
 /** A node's status, or the error of the request. */
-export type NodeAnswer =
+export type NodeResponse =
   | { readonly endpoint: string; readonly status: NodeStatus }
   /** `id` is undefined if no member has that address. */
   | { readonly endpoint: string; readonly id: NodeId | undefined; readonly error: RaftError };
@@ -14,18 +14,18 @@ export type NodeAnswer =
 /** The status of every node of a group. */
 export interface Survey {
   /** One entry per node: first the specified endpoints, then the members discovered through them. */
-  readonly answers: readonly NodeAnswer[];
+  readonly answers: readonly NodeResponse[];
   /** The most authoritative status: that of the leader with the highest term, or else the newest of a running node. */
   readonly best: NodeStatus | undefined;
 }
 
-const EACH_MS = 2_000;
+const STATUS_TIMEOUT_MS = 2_000;
 
 /** Requests the status of each endpoint, and then of every other member that the responses list. */
 export async function survey(client: StatusClient, endpoints: readonly string[]): Promise<Survey> {
-  const named = await Promise.all([...new Set(endpoints)].map((endpoint) => ask(client, endpoint)));
+  const named = await Promise.all([...new Set(endpoints)].map((endpoint) => requestStatus(client, endpoint)));
   const known = new Set(endpoints);
-  const ids = new Set(named.flatMap((answer) => ('status' in answer ? answer.status.id : [])));
+  const ids = new Set(named.flatMap((response) => ('status' in response ? response.status.id : [])));
   const found = new Map<string, NodeId>();
   for (const answer of named) {
     if (!('status' in answer)) continue;
@@ -33,26 +33,26 @@ export async function survey(client: StatusClient, endpoints: readonly string[])
     for (const { id, address } of answer.status.membership.members)
       if (!known.has(address) && !ids.has(id)) found.set(address, id);
   }
-  const others = await Promise.all([...found].map(([endpoint, id]) => ask(client, endpoint, id)));
-  const answers = onceEach([...named, ...others]);
-  const statuses = answers.flatMap((answer) => ('status' in answer ? answer.status : []));
-  return { answers: answers.map((answer) => identified(answer, statuses)), best: bestOf(statuses) };
+  const others = await Promise.all([...found].map(([endpoint, id]) => requestStatus(client, endpoint, id)));
+  const responses = deduplicate([...named, ...others]);
+  const statuses = responses.flatMap((response) => ('status' in response ? response.status : []));
+  return { answers: responses.map((response) => withMemberId(response, statuses)), best: bestOf(statuses) };
 }
 
-async function ask(client: StatusClient, endpoint: string, id?: NodeId): Promise<NodeAnswer> {
+async function requestStatus(client: StatusClient, endpoint: string, id?: NodeId): Promise<NodeResponse> {
   try {
-    return { endpoint, status: await client.status(endpoint, { timeout: EACH_MS }) };
+    return { endpoint, status: await client.status(endpoint, { timeout: STATUS_TIMEOUT_MS }) };
   } catch (error) {
     if (error instanceof RaftError) return { endpoint, id, error };
     throw error;
   }
 }
 
-function onceEach(answers: readonly NodeAnswer[]): NodeAnswer[] {
+function deduplicate(responses: readonly NodeResponse[]): NodeResponse[] {
   const seen = new Set<string>();
-  return answers.filter((answer) => {
-    if (!('status' in answer)) return true;
-    const { id, storeId } = answer.status;
+  return responses.filter((response) => {
+    if (!('status' in response)) return true;
+    const { id, storeId } = response.status;
     const isNew = !seen.has(`${id} ${storeId}`);
     seen.add(`${id} ${storeId}`);
     return isNew;
@@ -60,10 +60,10 @@ function onceEach(answers: readonly NodeAnswer[]): NodeAnswer[] {
 }
 
 /** Adds the node id to a failed request, if any membership lists its address. */
-function identified(answer: NodeAnswer, statuses: readonly NodeStatus[]): NodeAnswer {
-  if ('status' in answer || answer.id !== undefined) return answer;
+function withMemberId(response: NodeResponse, statuses: readonly NodeStatus[]): NodeResponse {
+  if ('status' in response || response.id !== undefined) return response;
   const members = statuses.flatMap(({ membership }) => membership.members);
-  return { ...answer, id: members.find(({ address }) => address === answer.endpoint)?.id };
+  return { ...response, id: members.find(({ address }) => address === response.endpoint)?.id };
 }
 
 function bestOf(statuses: readonly NodeStatus[]): NodeStatus | undefined {

@@ -71,7 +71,7 @@ export const processTerminal: Terminal = {
  * otherwise (a full disk, for example) with a message and exit code 1.
  * @param program The prefix of the message.
  */
-export function endWithReader(program = path.parse(process.argv[1] ?? '').name): void {
+export function exitOnOutputError(program = path.parse(process.argv[1] ?? '').name): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit();
     process.stderr.write(`${program}: standard output cannot be written: ${error.message}\n`);

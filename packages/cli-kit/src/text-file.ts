@@ -73,11 +73,11 @@ export function readTokenFile(file: string): string | undefined {
 }
 
 const COMMENTS = /("(?:[^"\\\n]|\\.)*")|\/\/[^\n]*|\/\*[^]*?\*\//g;
-const LAST_COMMAS = /("(?:[^"\\\n]|\\.)*")|,(?=\s*[}\]])/g;
+const TRAILING_COMMAS = /("(?:[^"\\\n]|\\.)*")|,(?=\s*[}\]])/g;
 
 /** Parses JSON, allowing comments and trailing commas. @throws {SyntaxError} */
 export function parseJson(text: string): unknown {
   // Replace with spaces, so that positions in error messages match the file.
   const blank = (found: string, string: string | undefined): string => string ?? found.replaceAll(/[^\n]/g, ' ');
-  return JSON.parse(text.replaceAll(COMMENTS, blank).replaceAll(LAST_COMMAS, blank));
+  return JSON.parse(text.replaceAll(COMMENTS, blank).replaceAll(TRAILING_COMMAS, blank));
 }

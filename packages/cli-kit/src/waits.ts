@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
 import { type Survey, survey } from './survey.js';
 
-const FIRST_MS = 1_000;
-const AGAIN_MS = 2_000;
+const FIRST_REPORT_MS = 1_000;
+const REPORT_INTERVAL_MS = 2_000;
 
 /** A client whose status requests can be aborted. */
 export interface WaitingClient {
@@ -15,64 +15,64 @@ export interface WaitingClient {
  * Runs a command and, after one second, reports why it is waiting: no node responds, a token is missing, or there is
  * no leader. Reports nothing for a healthy cluster, and never the same reason twice in a row.
  */
-export async function tellingWaits<T>(
+export async function withWaitReports<T>(
   client: WaitingClient,
   endpoints: readonly string[],
-  tell: (line: string) => void,
+  report: (line: string) => void,
   run: () => Promise<T>,
 ): Promise<T> {
   const done = new AbortController();
   // Each node's request adds a listener.
   setMaxListeners(0, done.signal);
-  const telling = tellUntil(client, endpoints, tell, done.signal);
+  const reporting = reportUntilAborted(client, endpoints, report, done.signal);
   try {
     return await run();
   } finally {
     done.abort();
-    await telling;
+    await reporting;
   }
 }
 
-async function tellUntil(
+async function reportUntilAborted(
   client: WaitingClient,
   endpoints: readonly string[],
-  tell: (line: string) => void,
+  report: (line: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const asked = {
+  const abortableClient = {
     status: (endpoint: string, options: { readonly timeout: number }) =>
       client.status(endpoint, { ...options, signal }),
   };
-  let told: string | undefined;
-  for (let pause = FIRST_MS; ; pause = AGAIN_MS) {
+  let lastReason: string | undefined;
+  for (let pause = FIRST_REPORT_MS; ; pause = REPORT_INTERVAL_MS) {
     // The sleep is aborted when the command ends, which the next line detects.
     await sleep(pause, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
-    const reason = waitingFor(await survey(asked, endpoints));
+    const reason = waitingFor(await survey(abortableClient, endpoints));
     // A function call, because TypeScript assumes that `aborted` cannot change during the await.
-    if (isOver(signal)) return;
-    if (reason !== undefined && reason !== told) tell(`waits: ${reason}`);
-    told = reason;
+    if (isAborted(signal)) return;
+    if (reason !== undefined && reason !== lastReason) report(`waits: ${reason}`);
+    lastReason = reason;
   }
 }
 
-function isOver(signal: AbortSignal): boolean {
+function isAborted(signal: AbortSignal): boolean {
   return signal.aborted;
 }
 
 /** Explains why a cluster does not respond. Undefined if there is a leader, or no reason is known. */
 export function waitingFor({ answers, best }: Survey): string | undefined {
-  const errors = answers.flatMap((answer) => ('error' in answer ? [answer] : []));
-  const stranger = errors.find(({ error }) => error.code === 'UNAUTHENTICATED');
-  if (best === undefined && stranger !== undefined)
-    return `${stranger.endpoint} requires authentication: a token is needed (--token-file)`;
+  const errors = answers.flatMap((response) => ('error' in response ? [response] : []));
+  const unauthenticated = errors.find(({ error }) => error.code === 'UNAUTHENTICATED');
+  if (best === undefined && unauthenticated !== undefined)
+    return `${unauthenticated.endpoint} requires authentication: a token is needed (--token-file)`;
   // With shards, a host may lack the group, and still forward the command to the right hosts.
   const lacksGroup = errors.some(({ error }) => error.code === 'GROUP_NOT_FOUND' || error.code === 'GROUP_REMOVED');
   if (best === undefined && lacksGroup) return undefined;
   if (best === undefined)
-    return `no node answers: ${errors.map(({ endpoint, error }) => why(endpoint, error)).join('; ')}`;
-  const running = answers.flatMap((answer) =>
-    'status' in answer && answer.status.failure === undefined ? [answer.status] : [],
+    return `no node answers: ${errors.map(({ endpoint, error }) => describeError(endpoint, error)).join('; ')}`;
+  const running = answers.flatMap((response) =>
+    'status' in response && response.status.failure === undefined ? [response.status] : [],
   );
   if (running.some(({ role }) => role === 'leader')) return undefined;
   // Through a tunnel, the command may reach only a follower.
@@ -84,11 +84,11 @@ export function waitingFor({ answers, best }: Survey): string | undefined {
   const lost = running.filter(
     ({ id, storeId }) => (voters.find((voter) => voter.id === id)?.store ?? storeId) !== storeId,
   );
-  const there = new Set(running.filter((status) => !lost.includes(status)).map(({ id }) => id));
-  const missing = voters.filter(({ id }) => !there.has(id));
+  const available = new Set(running.filter((status) => !lost.includes(status)).map(({ id }) => id));
+  const missing = voters.filter(({ id }) => !available.has(id));
   const lacksMajority = (['incoming', 'outgoing'] as const).some((other) => {
     const half = voters.filter(({ role }) => role !== other);
-    return half.filter(({ id }) => there.has(id)).length <= half.length / 2;
+    return half.filter(({ id }) => available.has(id)).length <= half.length / 2;
   });
   if (!lacksMajority) return 'no node leads yet; a majority is there, and will elect one';
   const reason = `there is no majority: of ${voters.length} voters, ${missing.map(nameOf).join(' and ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
@@ -100,6 +100,6 @@ function nameOf({ id, address }: MemberStatus): string {
   return `${id} (${address})`;
 }
 
-function why(endpoint: string, { message }: Error): string {
+function describeError(endpoint: string, { message }: Error): string {
   return message.includes(endpoint) ? message : `${endpoint}: ${message}`;
 }

@@ -9,7 +9,7 @@ import {
   addConnectionOptions,
   connectionOf,
   type ConnectionOptions,
-  isTold,
+  isUserFacing,
   milliseconds,
   runToExit,
   table,
@@ -74,7 +74,7 @@ describe('a failed command', () => {
 
   it('rethrows an unexpected error', async () => {
     const fault = Object.assign(new Error('EACCES'), { code: 'EACCES' });
-    expect(isTold(fault)).to.equal(false);
+    expect(isUserFacing(fault)).to.equal(false);
     let thrown: unknown;
     await failing(fault).catch((error: unknown) => (thrown = error));
     expect(thrown).to.equal(fault);

@@ -9,7 +9,7 @@ import {
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { isHealthy, plainAnswer, statusTable, survey, type StatusClient, waitingFor } from '../src/index.js';
+import { isHealthy, responseToJson, statusTable, survey, type StatusClient, waitingFor } from '../src/index.js';
 
 const MEMBERS: readonly MemberStatus[] = ['n1', 'n2', 'n3'].map((id) => ({
   id: nodeId(id),
@@ -97,7 +97,7 @@ describe('a status survey', () => {
       ['n3', 'ws://n3:1'],
     ]);
     expect(isHealthy(answers)).to.equal(false);
-    expect(plainAnswer(answers[0]!)).to.deep.equal({
+    expect(responseToJson(answers[0]!)).to.deep.equal({
       endpoint: 'ws://n2:1',
       id: 'n2',
       error: { code: 'UNAVAILABLE', message: 'nobody is at ws://n2:1' },

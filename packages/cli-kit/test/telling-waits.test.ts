@@ -2,7 +2,7 @@ import process from 'node:process';
 import { UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { tellingWaits, type WaitingClient } from '../src/waits.js';
+import { withWaitReports, type WaitingClient } from '../src/waits.js';
 
 describe('a command that reports why it is waiting', function () {
   this.timeout(30_000);
@@ -23,7 +23,7 @@ describe('a command that reports why it is waiting', function () {
     });
     process.on('warning', onWarning);
     try {
-      expect(await tellingWaits(client, endpoints, tell, () => told)).to.include('no node answers');
+      expect(await withWaitReports(client, endpoints, tell, () => told)).to.include('no node answers');
       // Node.js emits a warning in the next tick.
       await new Promise(setImmediate);
     } finally {

@@ -54,13 +54,13 @@ export async function convertDirectory(directory: string, to: StorageName): Prom
 
 async function convert(root: string, to: StorageName): Promise<ConvertedDirectory> {
   const swap = new FileSwap(root);
-  const finished = await finishEarlier(swap);
+  const finished = await finishInterrupted(swap);
   const found = await findFormat(root);
   const from = await existingFormat(root);
   if (found === undefined || found === to) {
     // Throws if the directory has no store. Only the lock holder may remove leftovers of an earlier conversion.
     await (await from.inspect(root)).close();
-    if (await swap.isBegun()) await removeRest(root, from, swap);
+    if (await swap.isStarted()) await removeLeftovers(root, from, swap);
     return { directory: root, from: finished ?? to, to, groups: undefined };
   }
   await refuseLinks(root, from);
@@ -86,9 +86,9 @@ async function refuseLinks(root: string, { files }: DirectoryFormat): Promise<vo
  * Finishes an interrupted conversion that had passed its commit point.
  * @returns the storage that the directory used before, or undefined if there was nothing to finish.
  */
-async function finishEarlier(swap: FileSwap): Promise<StorageName | undefined> {
+async function finishInterrupted(swap: FileSwap): Promise<StorageName | undefined> {
   for (const from of STORAGE_NAMES) {
-    if (!(await swap.isDecided(formatNamed(from)))) continue;
+    if (!(await swap.isCommitted(formatNamed(from)))) continue;
     const to = STORAGE_NAMES.find((name) => name !== from) ?? from;
     await swap.finish(formatNamed(from), formatNamed(to));
     return from;
@@ -96,10 +96,10 @@ async function finishEarlier(swap: FileSwap): Promise<StorageName | undefined> {
   return undefined;
 }
 
-async function removeRest(root: string, format: DirectoryFormat, swap: FileSwap): Promise<void> {
+async function removeLeftovers(root: string, format: DirectoryFormat, swap: FileSwap): Promise<void> {
   const storage = await format.open(root, { create: false, reserveBytes: 0 });
   try {
-    await swap.abandon();
+    await swap.cleanUp();
   } finally {
     await storage.close();
   }
@@ -122,10 +122,10 @@ async function makeCopy(root: string, { from, to }: Formats, swap: FileSwap): Pr
       // Reopen the copy, to compare what the node will read from disk.
       await withStorage(to, swap.draft, async (copy) => compareStores(state, source, await copy.load(), copy));
     } catch (error) {
-      await swap.abandon();
+      await swap.cleanUp();
       throw error;
     }
-    await swap.decide(from);
+    await swap.commit(from);
     return state;
   } finally {
     await source.close();

@@ -19,8 +19,8 @@ export async function copyStore(state: StoredState, from: RaftStorage, to: RaftS
     // If the log has entries that its snapshot covers, write a placeholder snapshot record first. Otherwise the new
     // log would start after the snapshot.
     const isTrailing = firstIndex <= snapshot.index;
-    const founding = isTrailing ? recordBefore(firstIndex, snapshot) : snapshot;
-    await to.write([{ group, hardState, snapshot: founding, ...(notes === undefined ? undefined : { notes }) }]);
+    const initialRecord = isTrailing ? recordBefore(firstIndex, snapshot) : snapshot;
+    await to.write([{ group, hardState, snapshot: initialRecord, ...(notes === undefined ? undefined : { notes }) }]);
     for await (const batch of pages(from, stored)) await to.write([{ group, entries: [batch] }]);
     if (isTrailing) await to.write([{ group, snapshot }]);
     if (commitIndex !== undefined) to.noteCommit?.(group, commitIndex);
@@ -68,7 +68,7 @@ export async function compareStores(
   to: RaftStorage,
 ): Promise<void> {
   expectSame('the store', ownerOf(expected), ownerOf(found));
-  if ((found.opened ?? 0) <= (expected.opened ?? 0)) throw different('how often the store was opened');
+  if ((found.opened ?? 0) <= (expected.opened ?? 0)) throw mismatchError('how often the store was opened');
   expectSame('the groups that were removed', [...(found.removed ?? [])].sort(), [...(expected.removed ?? [])].sort());
   const groups = new Map(found.groups.map((each) => [each.group, each]));
   expectSame('the groups', [...groups.keys()].sort(), expected.groups.map(({ group }) => group).sort());
@@ -82,7 +82,7 @@ async function compareEntries({ group }: StoredGroup, batch: EntryBatch, to: Raf
   for (let next = batch.firstIndex; next <= batch.lastIndex; ) {
     const copy = await to.read(group, next, batch.lastIndex, PAGE_BYTES);
     if (Buffer.compare(copy.bytes, batch.slice(next, copy.lastIndex).bytes) !== 0)
-      throw different(`an entry from ${next} to ${copy.lastIndex} of group ${group}`);
+      throw mismatchError(`an entry from ${next} to ${copy.lastIndex} of group ${group}`);
     next = copy.lastIndex + 1;
   }
 }
@@ -102,9 +102,9 @@ function stateOf(group: StoredGroup | undefined): unknown[] {
 }
 
 function expectSame(what: string, expected: unknown, found: unknown): void {
-  if (JSON.stringify(expected) !== JSON.stringify(found)) throw different(what);
+  if (JSON.stringify(expected) !== JSON.stringify(found)) throw mismatchError(what);
 }
 
-function different(what: string): CorruptionError {
+function mismatchError(what: string): CorruptionError {
   return new CorruptionError(`the copy differs in ${what}, so the directory was left as it is: report this fault`);
 }

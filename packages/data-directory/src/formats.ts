@@ -18,12 +18,12 @@ export function formatNamed(name: StorageName): DirectoryFormat {
  */
 export async function findFormat(directory: string): Promise<StorageName | undefined> {
   const names = new Set(await namesIn(directory));
-  const whole = STORAGE_NAMES.filter((name) => names.has(FORMATS[name].files[0]));
-  if (whole.length > 1)
+  const present = STORAGE_NAMES.filter((name) => names.has(FORMATS[name].files[0]));
+  if (present.length > 1)
     throw new StorageFormatError(
-      `${directory} holds two stores, of ${whole.join(' and ')}: the files of two directories were mixed. Put each back where it was.`,
+      `${directory} holds two stores, of ${present.join(' and ')}: the files of two directories were mixed. Put each back where it was.`,
     );
-  return whole[0] ?? STORAGE_NAMES.find((name) => FORMATS[name].files.some((file) => names.has(file)));
+  return present[0] ?? STORAGE_NAMES.find((name) => FORMATS[name].files.some((file) => names.has(file)));
 }
 
 /**

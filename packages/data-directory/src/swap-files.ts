@@ -28,18 +28,18 @@ export class FileSwap {
   }
 
   /** Whether an earlier swap left its folder behind. */
-  isBegun(): Promise<boolean> {
-    return isThere(this.#folder);
+  isStarted(): Promise<boolean> {
+    return exists(this.#folder);
   }
 
   /** Whether the swap has passed its commit point. */
-  isDecided({ files: [first] }: DirectoryFormat): Promise<boolean> {
-    return isThere(path.join(this.#old, first));
+  isCommitted({ files: [first] }: DirectoryFormat): Promise<boolean> {
+    return exists(path.join(this.#old, first));
   }
 
   /** Creates a fresh conversion folder. The caller must hold the old store's lock. */
   async begin(): Promise<void> {
-    await this.abandon();
+    await this.cleanUp();
     await mkdir(this.#old, { recursive: true, mode: 0o700 });
   }
 
@@ -47,13 +47,13 @@ export class FileSwap {
    * Removes the leftovers of an uncommitted or finished swap. Unless it is finished, the caller must hold the store's
    * lock.
    */
-  async abandon(): Promise<void> {
+  async cleanUp(): Promise<void> {
     await rm(this.#folder, { recursive: true, force: true });
     await syncDirectory(this.#root);
   }
 
   /** Commits the swap. The caller must hold the old store's lock, and the new store must be complete and durable. */
-  async decide({ files: [first] }: DirectoryFormat): Promise<void> {
+  async commit({ files: [first] }: DirectoryFormat): Promise<void> {
     await syncDirectory(this.#folder);
     await syncDirectory(this.#root);
     await rename(path.join(this.#root, first), path.join(this.#old, first));
@@ -68,9 +68,9 @@ export class FileSwap {
     for (const file of others) await move(file, this.draft, this.#root);
     await syncDirectory(this.#root);
     // From here on a node may start.
-    const isOurs = await move(first, this.draft, this.#root);
+    const didMove = await move(first, this.draft, this.#root);
     await syncDirectory(this.#root);
-    if (isOurs) await this.abandon();
+    if (didMove) await this.cleanUp();
   }
 }
 
@@ -85,7 +85,7 @@ async function move(name: string, from: string, to: string): Promise<boolean> {
   }
 }
 
-async function isThere(file: string): Promise<boolean> {
+async function exists(file: string): Promise<boolean> {
   try {
     await stat(file);
     return true;

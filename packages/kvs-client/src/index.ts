@@ -1,2 +1,20 @@
 export * from './portable.js';
 export { connect, type ConnectOptions } from './connect.js';
+
+// Former names.
+export type {
+  /** @deprecated Use `StoreResponse`. */
+  StoreResponse as StoreAnswer,
+} from './client/result-of.js';
+export type {
+  /** @deprecated Use `PartResponse`. */
+  PartResponse as PartAnswer,
+} from './client/store-calls.js';
+export {
+  /** @deprecated Use `leaseRoutingKey`. */
+  leaseRoutingKey as placeOfLease,
+} from './shards/shard-keys.js';
+export {
+  /** @deprecated Use `encodeWatchResponse`. */
+  encodeWatchResponse as encodeWatchAnswer,
+} from './watch/answer-codec.js';

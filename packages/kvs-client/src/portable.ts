@@ -40,12 +40,12 @@ export {
   readPage,
   type ReadPage,
 } from './client/range-pages.js';
-export type { PartAnswer, PartStats, RangePage, StoreCalls } from './client/store-calls.js';
+export type { PartResponse, PartStats, RangePage, StoreCalls } from './client/store-calls.js';
 export type { Lease } from './client/lease.js';
 export type { GrantOptions, Leases } from './client/leases.js';
-export { firstKeyFrom, firstLeaseFrom, keysOf, placeOfLease } from './shards/shard-keys.js';
+export { firstKeyFrom, firstLeaseFrom, keysOf, leaseRoutingKey } from './shards/shard-keys.js';
 export { CrossShardError } from '@lolraft/sharding/client';
-export { resultInSteps, resultOf, type ResultOf, type StoreAnswer } from './client/result-of.js';
+export { resultInSteps, resultOf, type ResultOf, type StoreResponse } from './client/result-of.js';
 export {
   asKvsError,
   KvsError,
@@ -67,7 +67,7 @@ export { WATCH_DESCRIPTORS } from './watch/descriptors.js';
 export {
   type EncodedUpdate,
   encodeEvent,
-  encodeWatchAnswer,
+  encodeWatchResponse,
   type MovedKeys,
   type WatchEnd,
   type WatchEvent,

@@ -3,7 +3,7 @@ import { InvalidArgumentError, ProtocolError, UnknownEntryError } from '@lolraft
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { decodePut, decodePutAnswer, encodePutAnswer } from '../src/codec/put-codec.js';
+import { decodePut, decodePutResponse, encodePutResponse } from '../src/codec/put-codec.js';
 import { proto } from '../src/codec/generated.js';
 import {
   type Command,
@@ -105,9 +105,9 @@ describe('the codec', () => {
       fc.property(
         revisions.filter((revision) => revision > 0),
         (revision) => {
-          const bytes = encodePutAnswer(revision);
+          const bytes = encodePutResponse(revision);
           expect(bytes).to.deep.equal(generated(revision));
-          expect(decodePutAnswer(bytes)).to.equal(revision);
+          expect(decodePutResponse(bytes)).to.equal(revision);
           expect(decodeResponse(bytes)).to.deep.equal({ revision, result: { type: 'put', prevKv: undefined } });
         },
       ),
@@ -115,7 +115,7 @@ describe('the codec', () => {
     const all = fc.oneof(arbitrary.response.map(encodeResponse), damaged(revisions.map(generated)));
     fc.assert(
       fc.property(all, (bytes) => {
-        const revision = decodePutAnswer(bytes);
+        const revision = decodePutResponse(bytes);
         if (revision === undefined) return;
         const reader = new WireReader(bytes, { maxFields: 100, strict: true });
         const message = proto.Response.decode(reader as never);

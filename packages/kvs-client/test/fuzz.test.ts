@@ -10,7 +10,7 @@ import {
   encodeQuery,
   encodeResponse,
 } from '../src/index.js';
-import { encodeEvent, encodeWatchAnswer, WatchAnswers } from '../src/watch/answer-codec.js';
+import { encodeEvent, encodeWatchResponse, WatchResponseDecoder } from '../src/watch/answer-codec.js';
 import { decodeWatchRequest } from '../src/watch/request-codec.js';
 import * as arbitrary from './support/arbitraries.js';
 import { damaged } from './support/damaged.js';
@@ -33,7 +33,7 @@ const { message } = fc.letrec<{ message: Uint8Array; field: number[] }>((tie) =>
 
 const watchAnswer = fc.tuple(number, fc.array(keyValue, { maxLength: 3 })).map(([revision, kvs]) => {
   const events = kvs.flatMap((kv) => encodeEvent({ key: kv.key, revision, kv, previous: kv }));
-  return encodeWatchAnswer([{ ids: [1], revision, events, more: false }], true, false);
+  return encodeWatchResponse([{ ids: [1], revision, events, more: false }], true, false);
 });
 
 const DECODERS: Record<string, readonly [decode: (bytes: Uint8Array) => unknown, valid: fc.Arbitrary<Uint8Array>]> = {
@@ -47,7 +47,7 @@ const DECODERS: Record<string, readonly [decode: (bytes: Uint8Array) => unknown,
     fc.array(fc.record({ id: number, left: number, ttl: number })).map(lessor.encodeLeaseTimes),
   ],
   'watch requests': [decodeWatchRequest, message],
-  'watch responses': [(bytes) => new WatchAnswers().decode(bytes), watchAnswer],
+  'watch responses': [(bytes) => new WatchResponseDecoder().decode(bytes), watchAnswer],
 };
 
 describe('the parsers of network input', () => {

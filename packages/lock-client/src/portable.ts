@@ -19,7 +19,7 @@ export type { Barrier, BarrierWait } from './client/barrier.js';
 export {
   KindMismatchError,
   LockError,
-  type LockErrorTerms,
+  type LockErrorOptions,
   type LockFailureCode,
   LockLostError,
   type LossCause,

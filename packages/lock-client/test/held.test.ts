@@ -164,7 +164,7 @@ describe('a hold', () => {
       const lock = await client.acquire('jobs', { session });
       await clock.settle();
       service.expire(session.id);
-      if (how === 'event') service.tell(session.id, { sessionEnded: { session: new Uint8Array(16), expired: true } });
+      if (how === 'event') service.notify(session.id, { sessionEnded: { session: new Uint8Array(16), expired: true } });
       if (how === 'answer') await client.acquire('other', { session }).catch(() => undefined);
       if (how === 'sign of life') await clock.advance(1_000);
       await clock.settle();

@@ -56,8 +56,8 @@ describe('an election', () => {
     );
     await clock.settle();
     expect(seen).to.deep.equal([{ session: HEX, owner: 'o', token: 15, value: bytes('a') }]);
-    service.tell('boss', { index: 21, elected: { name: 'boss', leader: stake(15, 'b') } });
-    service.tell('boss', { index: 22, elected: { name: 'boss' } });
+    service.notify('boss', { index: 21, elected: { name: 'boss', leader: stake(15, 'b') } });
+    service.notify('boss', { index: 22, elected: { name: 'boss' } });
     await clock.settle();
     // First a lagging node, then one that has caught up.
     service.elect('b');
@@ -65,7 +65,7 @@ describe('an election', () => {
     state = { index: 30, state: {} };
     service.elect('c');
     await clock.advance(2_000);
-    service.tell('boss', { index: 31, elected: { name: 'boss', leader: stake(31, 'c') } });
+    service.notify('boss', { index: 31, elected: { name: 'boss', leader: stake(31, 'c') } });
     await clock.settle();
     expect(seen.slice(1).map((leader) => leader?.token)).to.deep.equal([15, undefined, 31]);
     controller.abort();

@@ -27,7 +27,10 @@ export function clusterNameService(name: string): MountedService {
 }
 
 /** Undefined if the node was not started by `start`, or runs a build without the service. @throws {RaftError} */
-export async function askClusterName(connection: ClientConnection, options: CallOptions): Promise<string | undefined> {
+export async function fetchClusterName(
+  connection: ClientConnection,
+  options: CallOptions,
+): Promise<string | undefined> {
   try {
     const request = { type: 'invoke', service: SERVICE, method: 'Name', payload: new Uint8Array() } as const;
     const response = await connection.call(request, options);
@@ -40,7 +43,7 @@ export async function askClusterName(connection: ClientConnection, options: Call
 }
 
 /** @throws {RaftError} */
-export async function askStatus(connection: ClientConnection, options: CallOptions): Promise<NodeStatus> {
+export async function fetchStatus(connection: ClientConnection, options: CallOptions): Promise<NodeStatus> {
   const response = await connection.call({ type: 'status', group: DEFAULT_GROUP }, options);
   if (response.type !== 'status') throw new ProtocolError('a node gave no status when it was asked for it');
   return response.status;
@@ -49,7 +52,7 @@ export async function askStatus(connection: ClientConnection, options: CallOptio
 /** A transport that connects only to nodes of the cluster with this name. */
 export function onlyClusterNamed(name: string, transport: ClientTransport, credential?: string): ClientTransport {
   return checked(transport, credential, async (connection, options) => {
-    const found = await askClusterName(connection, options);
+    const found = await fetchClusterName(connection, options);
     if (found === name) return undefined;
     return found === undefined
       ? `does not name its cluster, so it may not be "${name}": it is another service, or runs an older lolraft`
@@ -60,7 +63,7 @@ export function onlyClusterNamed(name: string, transport: ClientTransport, crede
 /** A transport that connects only to nodes of the cluster with this id. Nodes of every build give their id. */
 export function onlyClusterWithId(id: string, transport: ClientTransport, credential?: string): ClientTransport {
   return checked(transport, credential, async (connection, options) =>
-    (await askStatus(connection, options)).clusterId === id ? undefined : 'belongs to another cluster than this node',
+    (await fetchStatus(connection, options)).clusterId === id ? undefined : 'belongs to another cluster than this node',
   );
 }
 
@@ -80,13 +83,17 @@ export function onlyWaitingOr(
   return checked(transport, credential, async (connection, options, address) => {
     let status: NodeStatus;
     try {
-      status = await askStatus(connection, options);
+      status = await fetchStatus(connection, options);
     } catch (error) {
       // A waiting node closes its connections when it gets a cluster.
       if (error instanceof UnavailableError) return undefined;
       throw error;
     }
-    return problemOf({ address, clusterId: status.clusterId, clusterName: await askClusterName(connection, options) });
+    return problemOf({
+      address,
+      clusterId: status.clusterId,
+      clusterName: await fetchClusterName(connection, options),
+    });
   });
 }
 

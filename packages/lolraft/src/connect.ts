@@ -20,10 +20,10 @@ export function connect<A extends DeclaredApp>(
 /** The same for the class app `A`. */
 export function connect<A extends App>(addresses: Addresses, options?: ConnectOptions): AppClient<A>;
 export function connect(
-  ...given: [DeclaredApp, Addresses, (ConnectOptions | undefined)?] | [Addresses, (ConnectOptions | undefined)?]
+  ...args: [DeclaredApp, Addresses, (ConnectOptions | undefined)?] | [Addresses, (ConnectOptions | undefined)?]
 ): DeclaredClient<DeclaredApp> | AppClient<App> {
-  if (!isDeclaredApp(given[0])) return connectClassApp(given[0], (given[1] as ConnectOptions | undefined) ?? {});
-  const [app, addresses, options = {}] = given as [DeclaredApp, Addresses, ConnectOptions?];
+  if (!isDeclaredApp(args[0])) return connectClassApp(args[0], (args[1] as ConnectOptions | undefined) ?? {});
+  const [app, addresses, options = {}] = args as [DeclaredApp, Addresses, ConnectOptions?];
   const { cluster, timeout } = options;
   return new DeclaredClient(app, openClient(addresses, options), { cluster, timeout });
 }

@@ -35,7 +35,7 @@ export {
   RaftNode,
   typedApp,
   type CommandContext,
-  type CommandTerms,
+  type ValidationInfo,
   type Outcome,
   type SnapshotSource,
   type StoredSnapshot,
@@ -46,3 +46,9 @@ export { FsSnapshots } from '@lolraft/snapshot-fs';
 export { openStorage, type StorageName, type StorageOptions } from '@lolraft/data-directory';
 export { RocksStorage } from '@lolraft/storage-rocksdb';
 export { WsClientTransport, WsTransport, type AccessPolicy, type TlsOptions } from '@lolraft/transport-ws';
+
+// Former names.
+export type {
+  /** @deprecated Use `ValidationInfo`. */
+  ValidationInfo as CommandTerms,
+} from '@lolraft/raft-core';

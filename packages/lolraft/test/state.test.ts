@@ -1,9 +1,9 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { canonicalState } from '../src/class-app/canonical.js';
-import { decodeState, encodeState, inSlices } from '../src/class-app/state.js';
+import { decodeState, encodeState, inChunks } from '../src/class-app/state.js';
 
-const restored = async <T>(state: T): Promise<T> => (await decodeState(inSlices(encodeState(state)))).state as T;
+const restored = async <T>(state: T): Promise<T> => (await decodeState(inChunks(encodeState(state)))).state as T;
 /** How the released builds read a snapshot. */
 const asReleased = (bytes: Uint8Array): unknown =>
   (JSON.parse(new TextDecoder().decode(bytes)) as { readonly state: unknown }).state;

@@ -1,21 +1,21 @@
 import { parseJson, readTextFile } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Command } from 'commander';
-import type { Given } from './given.js';
+import type { RawSettings } from './given.js';
 
 /** The parsed options by setting key, and the keys whose values came from the environment. */
 export interface Options {
-  readonly values: Given;
+  readonly values: RawSettings;
   readonly environment: readonly string[];
 }
 
 export function optionsOf(command: Command): Options {
-  const values = command.opts<Given>();
+  const values = command.opts<RawSettings>();
   return { values, environment: Object.keys(values).filter((key) => command.getOptionValueSource(key) === 'env') };
 }
 
 /** Reads the settings in a file. A null value counts as unset. @throws {InvalidArgumentError} */
-export function readConfig(file: string): Given {
+export function readConfig(file: string): RawSettings {
   const name = `the configuration file ${file}`;
   const text = readTextFile(file, name);
   try {
@@ -29,15 +29,17 @@ export function readConfig(file: string): Given {
 }
 
 /** Settings whose environment variables client commands also read, grouped if they only work together. */
-const SHARED: readonly (readonly string[])[] = [['tlsCa'], ['tlsCert', 'tlsKey']];
+const SHARED_WITH_CLIENTS: readonly (readonly string[])[] = [['tlsCa'], ['tlsCert', 'tlsKey']];
 
 /**
  * Flags override the environment, which overrides the file. But an environment that sets only the TLS files shared
  * with clients is assumed to be meant for clients: it only fills in settings that the file lacks.
  */
-export function overFile(file: Given, { values, environment }: Options): Given {
-  const isOfNode = environment.some((key) => !SHARED.flat().includes(key));
-  const forClients = isOfNode ? [] : SHARED.filter((keys) => keys.every((key) => file[key] !== undefined)).flat();
-  const given = Object.entries(values).filter(([key]) => !(forClients.includes(key) && environment.includes(key)));
-  return { ...file, ...Object.fromEntries(given) };
+export function mergeWithFile(file: RawSettings, { values, environment }: Options): RawSettings {
+  const isNodeEnvironment = environment.some((key) => !SHARED_WITH_CLIENTS.flat().includes(key));
+  const forClients = isNodeEnvironment
+    ? []
+    : SHARED_WITH_CLIENTS.filter((keys) => keys.every((key) => file[key] !== undefined)).flat();
+  const overrides = Object.entries(values).filter(([key]) => !(forClients.includes(key) && environment.includes(key)));
+  return { ...file, ...Object.fromEntries(overrides) };
 }

@@ -29,7 +29,8 @@ export interface ConnectionLimits {
  * @param descriptors The descriptor limit of the process.
  */
 export function connectionLimits(descriptors = descriptorLimit() ?? Infinity): ConnectionLimits {
-  const share = (part: number, most: number): number => Math.max(8, Math.min(most, Math.floor(descriptors * part)));
+  const share = (fraction: number, max: number): number =>
+    Math.max(8, Math.min(max, Math.floor(descriptors * fraction)));
   return {
     transport: {
       maxConnections: share(3 / 8, DEFAULT_LIMITS.maxConnections),

@@ -3,20 +3,20 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 
 /** The values from flags, environment and file, by the keys of the settings. */
-export type Given = Readonly<Record<string, unknown>>;
+export type RawSettings = Readonly<Record<string, unknown>>;
 
 /** @throws {InvalidArgumentError} */
 export function fail(name: string, expected: string, value: unknown): never {
   throw new InvalidArgumentError(`${name} must be ${expected}, not ${JSON.stringify(value)}`);
 }
 
-export function text(given: Given, key: string): string | undefined {
-  return exactText(given, key)?.trim();
+export function text(raw: RawSettings, key: string): string | undefined {
+  return exactText(raw, key)?.trim();
 }
 
 /** Like `text`, but keeps leading and trailing spaces. */
-export function exactText(given: Given, key: string): string | undefined {
-  const value = given[key];
+export function exactText(raw: RawSettings, key: string): string | undefined {
+  const value = raw[key];
   if (value === undefined) return undefined;
   // A file may have 9464 for "9464". The original spelling of other numbers cannot be recovered.
   if (typeof value === 'number' && Number.isSafeInteger(value)) return String(value);
@@ -24,22 +24,22 @@ export function exactText(given: Given, key: string): string | undefined {
 }
 
 /** The name of a file or folder. */
-export function pathOf(given: Given, key: string): string | undefined {
-  const name = exactText(given, key);
+export function pathOf(raw: RawSettings, key: string): string | undefined {
+  const name = exactText(raw, key);
   return name === undefined ? undefined : fileNamed(name);
 }
 
-export function whole(given: Given, key: string, standard: number, max: number, min = 1): number {
-  const value = given[key];
-  if (value === undefined) return standard;
+export function integer(raw: RawSettings, key: string, defaultValue: number, max: number, min = 1): number {
+  const value = raw[key];
+  if (value === undefined) return defaultValue;
   const number = typeof value === 'string' && /^\s*\d+\s*$/.test(value) ? Number(value) : value;
   if (typeof number !== 'number' || !Number.isSafeInteger(number) || number < min || number > max)
     fail(key, `a whole number from ${String(min)} to ${String(max)}`, value);
   return number;
 }
 
-export function choice<T extends string>(given: Given, key: string, standard: T, choices: readonly T[]): T {
-  const value = given[key] ?? standard;
+export function choice<T extends string>(raw: RawSettings, key: string, defaultValue: T, choices: readonly T[]): T {
+  const value = raw[key] ?? defaultValue;
   // A file may have true for "true".
   const word = typeof value === 'boolean' ? String(value) : typeof value === 'string' ? value.trim() : value;
   return choices.find((c) => c === word) ?? fail(key, `one of ${choices.join(', ')}`, value);

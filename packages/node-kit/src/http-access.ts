@@ -20,21 +20,21 @@ export interface HttpCaller {
 /** Applies the node's access policy to the HTTP routes of an app. Health and metrics are exempt. */
 export class HttpAccess {
   readonly #nodes: NodeName;
-  readonly #asksForCertificates: boolean;
+  readonly #requiresCertificate: boolean;
   #authenticator: Authenticator | undefined;
 
   /**
    * @param policy Undefined gives every caller full access.
-   * @param asksForCertificates Whether callers need a certificate even without a policy, as on the node's transport.
+   * @param requiresCertificate Whether callers need a certificate even without a policy, as on the node's transport.
    */
   constructor(
     policy: AccessPolicy | undefined,
     nodeName: string | undefined,
     cluster: ClusterId,
-    asksForCertificates = false,
+    requiresCertificate = false,
   ) {
     this.#nodes = new NodeName(nodeName ?? DEFAULT_NODE_NAME, cluster);
-    this.#asksForCertificates = asksForCertificates;
+    this.#requiresCertificate = requiresCertificate;
     if (policy !== undefined) this.renew(policy);
   }
 
@@ -44,7 +44,7 @@ export class HttpAccess {
   }
 
   /** Whether an access policy is set. */
-  get isOn(): boolean {
+  get hasPolicy(): boolean {
     return this.#authenticator !== undefined;
   }
 
@@ -55,7 +55,7 @@ export class HttpAccess {
    */
   authorize(needed: AccessRole, { headers, certificate }: HttpCaller): string | undefined {
     if (this.#authenticator === undefined) {
-      if (this.#asksForCertificates && certificate === undefined)
+      if (this.#requiresCertificate && certificate === undefined)
         throw new UnauthenticatedError('everybody has to show a certificate here, which takes --http-tls mutual');
       return undefined;
     }

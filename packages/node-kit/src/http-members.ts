@@ -1,8 +1,8 @@
 import { commaList } from '@lolraft/cli-kit';
 import { type AccessRole, InvalidArgumentError, type LeaderHint, nodeId } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
-import { type Given, text } from './given.js';
+import type { HttpResponse, HttpRequest } from '@lolraft/service-kit';
+import { type RawSettings, text } from './given.js';
 import type { AppHttp } from './node-app.js';
 
 /** The setting with the HTTP addresses of all members, for apps whose HTTP requests only the leader can serve. */
@@ -19,20 +19,20 @@ class MemberUrls extends Map<string, string> {
   }
 }
 
-export function httpMembersOf(given: Given): ReadonlyMap<string, string> {
-  return memberUrlsOf(given, 'httpMembers');
+export function httpMembersOf(raw: RawSettings): ReadonlyMap<string, string> {
+  return memberUrlsOf(raw, 'httpMembers');
 }
 
 /**
  * Parses `n1=https://one.example:8443,n2=...` or, in a file, the equivalent object.
  * @throws {InvalidArgumentError} that names the setting.
  */
-export function memberUrlsOf(given: Given, key: string): ReadonlyMap<string, string> {
-  const urls = given[key];
+export function memberUrlsOf(raw: RawSettings, key: string): ReadonlyMap<string, string> {
+  const urls = raw[key];
   const pairs: readonly (readonly [string, unknown])[] =
     typeof urls === 'object' && urls !== null
       ? Object.entries(urls)
-      : commaList(text(given, key) ?? '').map(
+      : commaList(text(raw, key) ?? '').map(
           (pair) => [pair.split('=', 1)[0]?.trim() ?? '', pair.slice(pair.indexOf('=') + 1).trim()] as const,
         );
   return new MemberUrls(
@@ -46,10 +46,10 @@ export function memberUrlsOf(given: Given, key: string): ReadonlyMap<string, str
   );
 }
 
-/** For `answerAppCall` of service-kit. */
+/** For `handleAppCall` of service-kit. */
 export interface LeaderAccess {
   readonly leaderUrl: (leader: LeaderHint) => string | undefined;
-  readonly passOn: (url: string, request: HttpRequest) => Promise<HttpAnswer> | undefined;
+  readonly passOn: (url: string, request: HttpRequest) => Promise<HttpResponse> | undefined;
   readonly authorize: (role: AccessRole, request: HttpRequest) => void;
 }
 

@@ -1,18 +1,18 @@
 import { type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import { UnavailableError } from '@lolraft/raft-core';
-import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
+import type { HttpResponse, HttpRequest } from '@lolraft/service-kit';
 import type { TlsOptions } from '@lolraft/transport-ws';
 
 /** Marks a forwarded request, which is not forwarded again. */
-export const PASSED_ON = 'lol-forwarded';
+export const FORWARDED_HEADER = 'lol-forwarded';
 /** The response headers that are relayed to the caller. */
-const ANSWER_HEADERS = ['retry-after', 'location'];
+const RESPONSE_HEADERS = ['retry-after', 'location'];
 const REQUEST_HEADERS = ['authorization', 'content-type', 'traceparent', 'tracestate'];
-const MAX_ANSWER_BYTES = 64 * 1024 * 1024;
+const MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
 
 /** Forwards HTTP requests to other nodes, with the caller's credentials. */
-export class HttpPassOn {
+export class HttpForwarder {
   #tls: TlsOptions | undefined;
 
   constructor(tls: TlsOptions | undefined) {
@@ -25,21 +25,21 @@ export class HttpPassOn {
   }
 
   /** As `AppHttp.passOn`. */
-  ask(url: string, asked: HttpRequest): Promise<HttpAnswer> | undefined {
-    const { headers, certificate } = asked;
-    if (headers[PASSED_ON] !== undefined || (certificate !== undefined && headers.authorization === undefined))
+  forward(url: string, request: HttpRequest): Promise<HttpResponse> | undefined {
+    const { headers, certificate } = request;
+    if (headers[FORWARDED_HEADER] !== undefined || (certificate !== undefined && headers.authorization === undefined))
       return undefined;
-    return this.#ask(url, asked);
+    return this.#forward(url, request);
   }
 
-  async #ask(url: string, asked: HttpRequest): Promise<HttpAnswer> {
-    const { response, isSent } = this.#send(url, asked);
+  async #forward(url: string, request: HttpRequest): Promise<HttpResponse> {
+    const { response, isSent } = this.#send(url, request);
     try {
-      return await readAnswer(await response);
+      return await readResponse(await response);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const reason = error instanceof Error ? error.message : String(error);
       throw new UnavailableError(
-        `the leader at ${url} does not answer: ${why}`,
+        `the leader at ${url} does not answer: ${reason}`,
         isSent() ? 'unknown' : 'not_applied',
         error,
       );
@@ -48,16 +48,16 @@ export class HttpPassOn {
 
   #send(url: string, { method, path, query, headers, body, signal }: HttpRequest) {
     const target = new URL(`${url.replace(/\/$/, '')}${path}${query.size === 0 ? '' : `?${query.toString()}`}`);
-    const own: Record<string, string> = { [PASSED_ON]: '1', 'content-length': String(body.length) };
+    const forwardedHeaders: Record<string, string> = { [FORWARDED_HEADER]: '1', 'content-length': String(body.length) };
     for (const name of REQUEST_HEADERS) {
       const value = headers[name];
-      if (typeof value === 'string') own[name] = value;
+      if (typeof value === 'string') forwardedHeaders[name] = value;
     }
     // One connection per request: a pooled one may close while a request is in flight, and a retry would be unsafe.
-    const options = { method, headers: own, signal, agent: false as const };
+    const options = { method, headers: forwardedHeaders, signal, agent: false as const };
     const isSecure = target.protocol === 'https:';
     const sent: ClientRequest = isSecure
-      ? requestHttps(target, { ...options, ...this.#secure() })
+      ? requestHttps(target, { ...options, ...this.#tlsOptions() })
       : requestHttp(target, options);
     let isConnected = false;
     sent.once('socket', (socket) => socket.once(isSecure ? 'secureConnect' : 'connect', () => (isConnected = true)));
@@ -69,7 +69,7 @@ export class HttpPassOn {
     return { response, isSent: () => isConnected };
   }
 
-  #secure(): { ca?: (string | Buffer)[]; cert?: string | Buffer; key?: string | Buffer } {
+  #tlsOptions(): { ca?: (string | Buffer)[]; cert?: string | Buffer; key?: string | Buffer } {
     if (this.#tls === undefined) return {};
     const { cert, key, ca } = this.#tls;
     const pem = (value: string | Uint8Array): string | Buffer =>
@@ -83,16 +83,16 @@ export class HttpPassOn {
   }
 }
 
-async function readAnswer(response: IncomingMessage): Promise<HttpAnswer> {
+async function readResponse(response: IncomingMessage): Promise<HttpResponse> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > MAX_ANSWER_BYTES) throw new Error(`its response has over ${String(MAX_ANSWER_BYTES)} bytes`);
+    if (size > MAX_RESPONSE_BYTES) throw new Error(`its response has over ${String(MAX_RESPONSE_BYTES)} bytes`);
     chunks.push(chunk);
   }
   const headers: Record<string, string> = {};
-  for (const name of ANSWER_HEADERS) {
+  for (const name of RESPONSE_HEADERS) {
     const value = response.headers[name];
     if (typeof value === 'string') headers[name] = value;
   }

@@ -4,16 +4,30 @@ export type { HttpCaller } from './http-access.js';
 export { HTTP_MEMBERS, httpMembersOf, leaderAccess, type LeaderAccess, memberUrlsOf } from './http-members.js';
 export { environmentName, type Setting, type SettingAlias, type Settings } from './settings.js';
 export { settingsOf } from './setting-list.js';
-export { choice, text, whole, type Given } from './given.js';
+export { choice, text, integer, type RawSettings } from './given.js';
 export { serveCommand } from './command.js';
 export { healthCommand } from './health-command.js';
 export type {
   AppBackup,
-  Gathering,
-  GatheringOptions,
+  SnapshotCollector,
+  SnapshotCollectorOptions,
   ImportedBackup,
   StateCounts,
   StateReader,
 } from './backup/app-backup.js';
 export { snapshotCommand } from './backup/snapshot-command.js';
 export { MAX_RESTORE_INDEX, RESTORE_GAP, restoreSource } from './backup/restore-source.js';
+
+// Former names.
+export type {
+  /** @deprecated Use `SnapshotCollector`. */
+  SnapshotCollector as Gathering,
+  /** @deprecated Use `SnapshotCollectorOptions`. */
+  SnapshotCollectorOptions as GatheringOptions,
+} from './backup/app-backup.js';
+export {
+  /** @deprecated Use `RawSettings`. */
+  type RawSettings as Given,
+  /** @deprecated Use `integer`. */
+  integer as whole,
+} from './given.js';

@@ -14,16 +14,16 @@ import {
 } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
-import { askIdentity } from './node-identity.js';
+import { requestIdentity } from './node-identity.js';
 import type { Settings } from './settings.js';
 
 /** The timeout of a request to one member. */
-const EACH_MS = 2_000;
-const PAUSE_MS = 250;
+const REQUEST_TIMEOUT_MS = 2_000;
+const RETRY_DELAY_MS = 250;
 /** The interval between warnings that no member responds. */
 const PROGRESS_MS = 5_000;
 /** A node that knows its cluster starts even if no member responds: all members may be starting. */
-const KNOWN_MS = 1_000;
+const KNOWN_CLUSTER_TIMEOUT_MS = 1_000;
 
 export interface JoinOptions {
   readonly members: readonly string[];
@@ -36,7 +36,7 @@ export interface JoinOptions {
   readonly signal: AbortSignal;
 }
 
-interface Answer {
+interface DiscoveredCluster {
   readonly cluster: ClusterId;
   readonly address: string;
 }
@@ -49,9 +49,9 @@ interface Answer {
  * @throws {AbortedError} once `signal` fires.
  */
 export async function clusterToJoin({ identity }: StoredState, options: JoinOptions): Promise<ClusterId> {
-  if (identity === undefined) return (await askMembers(options)).cluster;
+  if (identity === undefined) return (await discoverCluster(options)).cluster;
   try {
-    const { cluster, address } = await askMembers({ ...options, timeout: KNOWN_MS });
+    const { cluster, address } = await discoverCluster({ ...options, timeout: KNOWN_CLUSTER_TIMEOUT_MS });
     if (cluster !== identity.cluster)
       throw new IdentityMismatchError(
         `the data directory belongs to cluster ${identity.cluster}, and ${address} to cluster ${cluster}: ` +
@@ -66,35 +66,45 @@ export async function clusterToJoin({ identity }: StoredState, options: JoinOpti
 }
 
 /** Polls all members, and returns the first response. */
-export async function askMembers(options: JoinOptions): Promise<Answer> {
+export async function discoverCluster(options: JoinOptions): Promise<DiscoveredCluster> {
   const { members, group, timeout, tls, log, signal } = options;
   const transport = new AnyClientTransport(tls);
   await using client = new RaftClient({ transport, endpoints: members, group });
   // Each member's request adds a listener.
   setMaxListeners(0, signal);
   const end = performance.now() + timeout;
-  let told = performance.now();
+  let lastLoggedAt = performance.now();
   log.info({ members }, 'asks for the cluster to join');
   for (;;) {
     const left = end - performance.now();
     try {
-      return await Promise.any(members.map((address) => ask(client, address, Math.min(EACH_MS, left), signal)));
+      return await Promise.any(
+        members.map((address) => requestClusterId(client, address, Math.min(REQUEST_TIMEOUT_MS, left), signal)),
+      );
     } catch (error) {
-      const why = reasons(error, members);
+      const details = reasons(error, members);
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-      if (performance.now() + PAUSE_MS >= end)
-        throw new UnavailableError(`no member to join has answered in ${timeout} ms: ${why}`, 'not_applied', error);
-      if (performance.now() - told >= PROGRESS_MS) {
-        told = performance.now();
-        log.warn({ seconds: Math.round((end - told) / 1000) }, `no member to join answers, trying on: ${why}`);
+      if (performance.now() + RETRY_DELAY_MS >= end)
+        throw new UnavailableError(`no member to join has answered in ${timeout} ms: ${details}`, 'not_applied', error);
+      if (performance.now() - lastLoggedAt >= PROGRESS_MS) {
+        lastLoggedAt = performance.now();
+        log.warn(
+          { seconds: Math.round((end - lastLoggedAt) / 1000) },
+          `no member to join answers, trying on: ${details}`,
+        );
       }
     }
-    await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
+    await sleep(RETRY_DELAY_MS, undefined, { signal }).catch(() => undefined);
   }
 }
 
-async function ask(client: RaftClient, address: string, timeout: number, signal: AbortSignal): Promise<Answer> {
-  const { cluster } = await askIdentity(client, address, { timeout, signal });
+async function requestClusterId(
+  client: RaftClient,
+  address: string,
+  timeout: number,
+  signal: AbortSignal,
+): Promise<DiscoveredCluster> {
+  const { cluster } = await requestIdentity(client, address, { timeout, signal });
   return { cluster, address };
 }
 
@@ -117,8 +127,8 @@ export function logWaiting(host: RaftHost, { join, members: named }: Settings, l
   const members = join ?? named.filter(({ id }) => id !== host.id).map(({ address }) => address);
   for (const { id: member, group, membership } of host.status()) {
     if (membership.members.length > 0) continue;
-    const of = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
-    const how = `raftctl add ${member} ${host.address}${of} --endpoints ${members.join()}`;
-    log.info({ group }, `waits to be added to the cluster: ${how}`);
+    const groupFlag = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
+    const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${members.join()}`;
+    log.info({ group }, `waits to be added to the cluster: ${command}`);
   }
 }

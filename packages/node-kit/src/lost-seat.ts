@@ -7,9 +7,9 @@ import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
 
 /** The timeout of one request, the total time for retries, and the delay between retries. */
-const ANSWER_MS = 2_000;
-const PATIENCE_MS = 5_000;
-const PAUSE_MS = 200;
+const REQUEST_TIMEOUT_MS = 2_000;
+const RETRY_TIMEOUT_MS = 5_000;
+const RETRY_DELAY_MS = 200;
 
 export interface LostSeatOptions {
   /** The node whose seat it is. */
@@ -37,7 +37,7 @@ export class LostSeat {
   /** Whether a renewal has already begun, by an administrator or by an earlier run of this node. */
   #isForgotten = false;
   /** Whether the node with the original directory has responded. It keeps its seat even if it stops a moment later. */
-  #hasMetOriginal = false;
+  #hasSeenOriginal = false;
   #renewal: Promise<void> | undefined;
 
   constructor(options: LostSeatOptions) {
@@ -58,15 +58,15 @@ export class LostSeat {
    * @throws {RaftError} that names the unmet condition.
    */
   check(): Promise<CheckedSeat> {
-    return this.#soon(async (call) => {
+    return this.#retry(async (call) => {
       const { id } = this.#options;
       const { membership } = await this.#client.status(undefined, call);
       // An empty directory would join as replica 0, which is not this member.
       const own = resolveMember(membership.members, nodeId(id));
       if (own !== id) throw unsafe(`${own} is a later replica of its group: replace it by hand`);
       const seat = membership.members.find((member) => member.id === id);
-      this.#hasMetOriginal ||= await this.#answers(seat?.address, call);
-      if (this.#hasMetOriginal) throw unsafe(`another ${id} runs`);
+      this.#hasSeenOriginal ||= await this.#responds(seat?.address, call);
+      if (this.#hasSeenOriginal) throw unsafe(`another ${id} runs`);
       const others = membership.members.filter((member) => member !== seat);
       const voters = others.filter(({ role }) => role !== 'learner');
       const statuses = await Promise.all(voters.map(({ address }) => this.#client.status(address, call)));
@@ -83,7 +83,7 @@ export class LostSeat {
   }
 
   /** Probes the original directly: the others may just have lost their connection to it, because of this very node. */
-  async #answers(address: string | undefined, call: { timeout: number; signal: AbortSignal }): Promise<boolean> {
+  async #responds(address: string | undefined, call: { timeout: number; signal: AbortSignal }): Promise<boolean> {
     if (address === undefined) return false;
     return this.#client.status(address, call).then(
       () => true,
@@ -95,7 +95,7 @@ export class LostSeat {
   async renew(): Promise<void> {
     if (this.#isForgotten) return;
     this.#renewal = this.#change('renew');
-    const begun = this.#soon(async (call) => {
+    const begun = this.#retry(async (call) => {
       const { membership } = await this.#client.status(undefined, call);
       const seat = membership.members.find(({ id }) => id === this.#options.id);
       if (seat?.store !== undefined) throw unsafe('the cluster keeps the old directory');
@@ -121,7 +121,7 @@ export class LostSeat {
         if (error instanceof RaftError && error.code === 'INVALID_ARGUMENT') break; // already a voter
         log.warn({ err: error }, 'this node has no vote yet, and asks for it again');
       }
-      await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
+      await sleep(RETRY_DELAY_MS, undefined, { signal }).catch(() => undefined);
     }
     await this.#client.close();
     return isVoter || !signal.aborted;
@@ -132,22 +132,22 @@ export class LostSeat {
     await this.#client.changeMembership([change], { signal: this.#options.signal });
   }
 
-  /** Retries an attempt for up to `PATIENCE_MS`, and then throws its last error. */
-  async #soon<T>(attempt: (call: { timeout: number; signal: AbortSignal }) => Promise<T>): Promise<T> {
+  /** Retries an attempt for up to `RETRY_TIMEOUT_MS`, and then throws its last error. */
+  async #retry<T>(attempt: (call: { timeout: number; signal: AbortSignal }) => Promise<T>): Promise<T> {
     const { signal } = this.#options;
-    const end = performance.now() + PATIENCE_MS;
+    const end = performance.now() + RETRY_TIMEOUT_MS;
     for (;;) {
       try {
-        return await attempt({ timeout: ANSWER_MS, signal });
+        return await attempt({ timeout: REQUEST_TIMEOUT_MS, signal });
       } catch (error) {
-        if (!(error instanceof RaftError) || signal.aborted || this.#hasMetOriginal || performance.now() >= end)
+        if (!(error instanceof RaftError) || signal.aborted || this.#hasSeenOriginal || performance.now() >= end)
           throw error;
       }
-      await sleep(PAUSE_MS, undefined, { signal }).catch(() => undefined);
+      await sleep(RETRY_DELAY_MS, undefined, { signal }).catch(() => undefined);
     }
   }
 }
 
-function unsafe(why: string): UnavailableError {
-  return new UnavailableError(why, 'not_applied');
+function unsafe(reason: string): UnavailableError {
+  return new UnavailableError(reason, 'not_applied');
 }

@@ -4,10 +4,10 @@ import { AnyClientTransport } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import type { NodeId, RaftHost } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
-import { askIdentity } from './node-identity.js';
+import { requestIdentity } from './node-identity.js';
 
 /** The polling interval, and the timeout of each request. */
-const LOOK_MS = 1_000;
+const POLL_MS = 1_000;
 
 export interface MovedMembersOptions {
   /** The members' addresses according to the settings. */
@@ -45,14 +45,14 @@ export class MovedMembers {
   async #run(): Promise<void> {
     const { signal } = this.#end;
     for (;;) {
-      await sleep(LOOK_MS, undefined, { signal, ref: false }).catch(() => undefined);
+      await sleep(POLL_MS, undefined, { signal, ref: false }).catch(() => undefined);
       if (signal.aborted) return;
-      if (this.#isLost) this.#host.lookFor(await this.#found());
+      if (this.#lacksLeader) this.#host.lookFor(await this.#discover());
     }
   }
 
   /** Whether a group that this node belongs to has no leader, as far as it knows. */
-  get #isLost(): boolean {
+  get #lacksLeader(): boolean {
     return this.#host
       .status()
       .some(
@@ -62,18 +62,18 @@ export class MovedMembers {
   }
 
   /** The nodes of this cluster that respond at the addresses. */
-  async #found(): Promise<ReadonlyMap<NodeId, string>> {
+  async #discover(): Promise<ReadonlyMap<NodeId, string>> {
     const { addresses, group } = this.#options;
     await using client = new RaftClient({ transport: this.#transport, endpoints: addresses, group });
-    const options = { timeout: LOOK_MS, signal: this.#end.signal };
-    const answers = await Promise.allSettled(
-      addresses.map(async (address) => ({ address, ...(await askIdentity(client, address, options)) })),
+    const options = { timeout: POLL_MS, signal: this.#end.signal };
+    const results = await Promise.allSettled(
+      addresses.map(async (address) => ({ address, ...(await requestIdentity(client, address, options)) })),
     );
     return new Map(
-      answers.flatMap((answer) => {
+      results.flatMap((result) => {
         // The next poll retries an address that does not respond.
-        if (answer.status === 'rejected' || answer.value.cluster !== this.#host.clusterId) return [];
-        return [[answer.value.id, answer.value.address] as const];
+        if (result.status === 'rejected' || result.value.cluster !== this.#host.clusterId) return [];
+        return [[result.value.id, result.value.address] as const];
       }),
     );
   }

@@ -10,9 +10,9 @@ import type {
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import type { TlsOptions } from '@lolraft/transport-kit';
-import type { Barrier, Check, HttpAnswer, HttpRequest, Placement, Route } from '@lolraft/service-kit';
+import type { Barrier, Check, HttpResponse, HttpRequest, Placement, Route } from '@lolraft/service-kit';
 import type { AppBackup } from './backup/app-backup.js';
-import type { Given } from './given.js';
+import type { RawSettings } from './given.js';
 import type { HttpCaller } from './http-access.js';
 import type { Setting, SettingAlias, Settings } from './settings.js';
 
@@ -32,7 +32,7 @@ export interface NodeApp<Own extends object = object> {
    * Checks the app's own settings, and fills in defaults.
    * @throws {InvalidArgumentError} that names the setting.
    */
-  check(given: Given): Own;
+  check(raw: RawSettings): Own;
   /**
    * For an app that places groups on running nodes (see `Composition.placedGroup`): the group that records the
    * placement of all others. The initial members run it, and joining nodes query it. Undefined if the settings list a
@@ -124,5 +124,5 @@ export interface AppHttp {
    * @throws {UnavailableError} if that node does not respond; with outcome `unknown` if it may have received the
    * request.
    */
-  passOn?(url: string, request: HttpRequest): Promise<HttpAnswer> | undefined;
+  passOn?(url: string, request: HttpRequest): Promise<HttpResponse> | undefined;
 }

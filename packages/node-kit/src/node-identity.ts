@@ -28,7 +28,7 @@ export function identityService(host: Pick<RaftHost, 'id' | 'clusterId'>): Mount
  * Identifies the node at an address. The node must run the client's group, or `identityService`.
  * @throws {RaftError}
  */
-export async function askIdentity(
+export async function requestIdentity(
   client: Pick<RaftClient, 'status' | 'call'>,
   address: string,
   options: { readonly timeout: number; readonly signal: AbortSignal },

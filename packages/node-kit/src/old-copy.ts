@@ -29,7 +29,7 @@ interface Plan {
  * @param signal Fires when the node stops. Until then, the node keeps requesting its promotion.
  * @returns The settings to restart with; undefined if an administrator must intervene.
  */
-export async function leaveOldCopy<S extends Settings>(
+export async function replaceOldCopy<S extends Settings>(
   settings: S,
   failure: RaftError,
   log: Logger,

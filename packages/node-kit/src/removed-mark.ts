@@ -8,14 +8,14 @@ import type { Settings } from './settings.js';
  */
 const MARK = 'REMOVED';
 
-type Place = Pick<Settings, 'id' | 'dataDir' | 'storage'>;
+type DataDirSettings = Pick<Settings, 'id' | 'dataDir' | 'storage'>;
 
 /** @throws {RemovedError} if the directory is that of a node that was removed. */
-export function checkNotRemoved({ id, dataDir, storage }: Place): void {
+export function checkNotRemoved({ id, dataDir, storage }: DataDirSettings): void {
   if (storage !== 'memory' && existsSync(path.join(dataDir, MARK))) throw new RemovedError(id);
 }
 
 /** Records that the node was permanently removed. @throws {Error} from the file system. */
-export function markRemoved({ dataDir, storage }: Place, why: RemovedError): void {
-  if (storage !== 'memory') writeFileSync(path.join(dataDir, MARK), `${why.message}\n`);
+export function markRemoved({ dataDir, storage }: DataDirSettings, error: RemovedError): void {
+  if (storage !== 'memory') writeFileSync(path.join(dataDir, MARK), `${error.message}\n`);
 }

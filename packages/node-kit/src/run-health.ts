@@ -1,15 +1,15 @@
 import { EXIT, milliseconds, print, processTerminal, readPemFile, runToExit } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { askHealth, type AskTls, listenAddress, localUrl } from '@lolraft/service-kit';
-import { type Options, overFile, readConfig } from './config-file.js';
-import { choice, type Given, pathOf, text } from './given.js';
+import { probeHealth, type HealthProbeTls, listenAddress, localUrl } from '@lolraft/service-kit';
+import { type Options, mergeWithFile, readConfig } from './config-file.js';
+import { choice, type RawSettings, pathOf, text } from './given.js';
 import { HTTP_TLS } from './settings.js';
 
-function tlsOf(given: Given): AskTls | undefined {
-  const mode = choice(given, 'httpTls', 'off', HTTP_TLS);
+function tlsOf(raw: RawSettings): HealthProbeTls | undefined {
+  const mode = choice(raw, 'httpTls', 'off', HTTP_TLS);
   if (mode === 'off') return undefined;
   const read = (key: string): string | undefined => {
-    const file = pathOf(given, key);
+    const file = pathOf(raw, key);
     return file === undefined ? undefined : readPemFile(file, key);
   };
   const ca = read('tlsCa');
@@ -22,15 +22,15 @@ function tlsOf(given: Given): AskTls | undefined {
 }
 
 /** Reads the node's settings, which say how to reach it. @throws {InvalidArgumentError} */
-function givenOf(options: Options, tell: (line: string) => void): Given {
+function readRawSettings(options: Options, report: (line: string) => void): RawSettings {
   const { config, httpListen } = options.values;
   if (typeof config !== 'string') return options.values;
   try {
-    return overFile(readConfig(config), options);
+    return mergeWithFile(readConfig(config), options);
   } catch (error) {
     // A probe need not be able to read the node's file if the environment has the remaining settings.
     if (httpListen === undefined || !options.environment.includes('config')) throw error;
-    tell(error instanceof Error ? error.message : String(error));
+    report(error instanceof Error ? error.message : String(error));
     return options.values;
   }
 }
@@ -39,17 +39,17 @@ function givenOf(options: Options, tell: (line: string) => void): Given {
 export function runHealth(name: string, endpoint: 'livez' | 'readyz', options: Options): Promise<number> {
   const tell = (line: string): void => processTerminal.note(line);
   return runToExit(name, false, tell, async () => {
-    const given = givenOf(options, (line) => tell(`${name}: ${line}`));
-    const listen = text(given, 'httpListen');
+    const raw = readRawSettings(options, (line) => tell(`${name}: ${line}`));
+    const listen = text(raw, 'httpListen');
     if (listen === undefined)
       throw new InvalidArgumentError(
         '--http-listen is missing: say where the node serves its health, or name its --config',
       );
-    const tls = tlsOf(given);
-    const { isPassed, report } = await askHealth({
+    const tls = tlsOf(raw);
+    const { isPassed, report } = await probeHealth({
       url: localUrl(listenAddress(listen), tls !== undefined),
       endpoint,
-      timeout: milliseconds(text(given, 'timeout') ?? '', 'timeout'),
+      timeout: milliseconds(text(raw, 'timeout') ?? '', 'timeout'),
       ...(tls === undefined ? undefined : { tls }),
     });
     print(report.trimEnd());

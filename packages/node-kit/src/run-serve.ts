@@ -4,9 +4,9 @@ import { AbortedError, InvalidArgumentError, RaftError, RemovedError, Unavailabl
 import { createLog, type End, supervise, switchLevelOnSignal } from '@lolraft/service-kit';
 import type { Logger } from 'pino';
 import { checkSettings } from './check-settings.js';
-import { type Options, overFile, readConfig } from './config-file.js';
+import { type Options, mergeWithFile, readConfig } from './config-file.js';
 import type { NodeApp } from './node-app.js';
-import { leaveOldCopy, resumeReplacement } from './old-copy.js';
+import { replaceOldCopy, resumeReplacement } from './old-copy.js';
 import { markRemoved } from './removed-mark.js';
 import { checkFiles } from './security.js';
 import { serve } from './serve.js';
@@ -26,7 +26,7 @@ export function readSettings<Own extends object>(
 ): Settings & Own {
   const { config, checkConfig: _, ...values } = options;
   const file = typeof config === 'string' ? readConfig(config) : {};
-  return checkSettings(app, overFile(file, { values, environment }));
+  return checkSettings(app, mergeWithFile(file, { values, environment }));
 }
 
 function runOnce<Own extends object>(app: NodeApp<Own>, settings: Settings & Own, log: Logger): Promise<End> {
@@ -51,31 +51,31 @@ async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & O
     log.info('SIGHUP: certificates and access file are read anew, where there are any');
   };
   process.on('SIGHUP', onHangUp);
-  const over = new AbortController();
+  const stopped = new AbortController();
   let end: End;
   try {
-    for (let current: (Settings & Own) | undefined = await resumeReplacement(settings, log, over.signal); ; ) {
+    for (let current: (Settings & Own) | undefined = await resumeReplacement(settings, log, stopped.signal); ; ) {
       end = await runOnce(app, current, log);
       if (end.type === 'signal') break;
       // Replicas of placed groups can be replaced only by the app that places them.
       if (app.directory?.(current) !== undefined) break;
-      current = await leaveOldCopy(current, end.error, log, over.signal);
+      current = await replaceOldCopy(current, end.error, log, stopped.signal);
       if (current === undefined) break;
     }
   } catch (error) {
-    return notStarted(app.name, error, log);
+    return handleStartFailure(app.name, error, log);
   } finally {
-    over.abort();
+    stopped.abort();
     process.off('SIGHUP', onHangUp);
     restoreLevel();
   }
   if (end.type === 'signal') return EXIT.ended;
-  if (end.error instanceof RemovedError) return leave(app.name, settings, end.error, log);
+  if (end.error instanceof RemovedError) return handleRemoval(app.name, settings, end.error, log);
   process.stderr.write(`${app.name}: ${end.error.message}\n`);
   return EXIT.failed;
 }
 
-function notStarted(name: string, error: unknown, log: Logger): number {
+function handleStartFailure(name: string, error: unknown, log: Logger): number {
   if (!(error instanceof RaftError || error instanceof LocalFileError)) throw error;
   // A signal has aborted the search for a cluster.
   if (error instanceof AbortedError) return EXIT.ended;
@@ -86,7 +86,7 @@ function notStarted(name: string, error: unknown, log: Logger): number {
 }
 
 /** A removal is intentional, so the exit code is 0. */
-function leave(name: string, settings: Settings, removed: RemovedError, log: Logger): number {
+function handleRemoval(name: string, settings: Settings, removed: RemovedError, log: Logger): number {
   try {
     markRemoved(settings, removed);
   } catch (error) {

@@ -73,7 +73,7 @@ function checkTls(name: string, tls: ClientTlsOptions | undefined): void {
 }
 
 /** Callbacks that apply new certificates or a new policy. @throws {InvalidArgumentError} and keeps the old ones. */
-export interface Reloads {
+export interface ReloadCallbacks {
   readonly tls: readonly ((tls: TlsOptions) => void)[];
   readonly access: readonly ((policy: AccessPolicy) => void)[];
 }
@@ -91,7 +91,7 @@ export class FileProblems {
   }
 }
 
-export interface Follower {
+export interface SecretsWatcher {
   close(): Promise<void>;
 }
 
@@ -100,13 +100,13 @@ export interface Follower {
  * the previous ones stay in use. If the access file is invalid, only those previous grants remain that it still lists.
  * Returns undefined if there are no files to watch.
  */
-export function followSecrets(
+export function watchSecrets(
   settings: Settings,
   { access: first }: Secrets,
-  reloads: Reloads,
+  reloads: ReloadCallbacks,
   problems: FileProblems,
   log: Logger,
-): Follower | undefined {
+): SecretsWatcher | undefined {
   const files = [settings.tlsCert, settings.tlsKey, settings.tlsCa, settings.accessFile].filter(
     (file) => file !== undefined,
   );

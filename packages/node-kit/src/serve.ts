@@ -21,13 +21,13 @@ import { drainHost, logHost } from '@lolraft/service-kit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
-import { foundersName, warnOfEditedMembers } from './cluster-name.js';
+import { bootstrapClusterName, warnOfEditedMembers } from './cluster-name.js';
 import { clusterToJoin, logWaiting } from './join.js';
 import { initialize, isManual } from './manual-bootstrap.js';
 import { MovedMembers } from './moved-members.js';
 import { Operations } from './operations.js';
 import { HttpAccess } from './http-access.js';
-import { HttpPassOn } from './http-pass-on.js';
+import { HttpForwarder } from './http-pass-on.js';
 import type { AppHttp, AppSecurity, Composition, NodeApp } from './node-app.js';
 import { identityService } from './node-identity.js';
 import { NodeMetrics } from './node-metrics.js';
@@ -36,9 +36,16 @@ import { ignoredRestore, restoreSource } from './backup/restore-source.js';
 import { clusterOfPlacedRestore, preparePlacedRestore, refuseStartWithoutBackup } from './backup/restore-start.js';
 import type { Settings } from './settings.js';
 import { openSnapshots } from './snapshots.js';
-import { tellInStatus } from './status-note.js';
+import { reportProblemsInStatus } from './status-note.js';
 import { abortStartOn, openTransport } from './transport.js';
-import { FileProblems, type Follower, followSecrets, readSecrets, type Reloads, type Secrets } from './security.js';
+import {
+  FileProblems,
+  type SecretsWatcher,
+  watchSecrets,
+  readSecrets,
+  type ReloadCallbacks,
+  type Secrets,
+} from './security.js';
 
 async function storageOf({ storage: name, dataDir }: Settings, log: Logger): Promise<RaftStorage> {
   if (name === 'memory') return new MemoryStorage();
@@ -66,10 +73,12 @@ async function clusterOf(
 ): Promise<ClusterOption> {
   const { join, joinTimeout, groups, clusterId } = settings;
   const [group = ''] = groups;
-  const asking = { group, tls, log, signal };
+  const discovery = { group, tls, log, signal };
   if (join === undefined)
-    return clusterId === undefined ? foundersName(settings, () => storage.load(), asking) : { id: clusterId };
-  return { id: await clusterToJoin(await storage.load(), { ...asking, members: join, timeout: joinTimeout }) };
+    return clusterId === undefined
+      ? bootstrapClusterName(settings, () => storage.load(), discovery)
+      : { id: clusterId };
+  return { id: await clusterToJoin(await storage.load(), { ...discovery, members: join, timeout: joinTimeout }) };
 }
 
 function warnOfIgnoredRestore(settings: Settings, { groups }: StoredState, log: Logger): void {
@@ -84,21 +93,24 @@ function warnOfIgnoredRestore(settings: Settings, { groups }: StoredState, log: 
  */
 export async function serve<Own extends object>(
   app: NodeApp<Own>,
-  given: Settings & Own,
+  initialSettings: Settings & Own,
   log: Logger,
   signal: AbortSignal,
 ): Promise<Server> {
-  checkNotRemoved(given);
-  const secrets = readSecrets(given);
+  checkNotRemoved(initialSettings);
+  const secrets = readSecrets(initialSettings);
   const problems = new FileProblems();
-  const operations = await Operations.open(given, secrets.tls, problems, log);
+  const operations = await Operations.open(initialSettings, secrets.tls, problems, log);
   let storage: RaftStorage | undefined;
   try {
-    storage = isManual(given) ? await storageOf(given, log) : undefined;
-    const settings = storage === undefined ? given : await initialize(app, given, { storage, secrets }, log, signal);
+    storage = isManual(initialSettings) ? await storageOf(initialSettings, log) : undefined;
+    const settings =
+      storage === undefined
+        ? initialSettings
+        : await initialize(app, initialSettings, { storage, secrets }, log, signal);
     const composition = await app.compose(settings);
     const opened = await openTransport(settings, secrets, (warning) => log.warn(warning), composition.clientMemory);
-    const transport = tellInStatus(abortStartOn(signal, opened), problems, composition.notes);
+    const transport = reportProblemsInStatus(abortStartOn(signal, opened), problems, composition.notes);
     const forwarding =
       settings.forward || composition.isWriter === true ? new AnyClientTransport(secrets.tls) : undefined;
     const metrics = new NodeMetrics();
@@ -106,12 +118,12 @@ export async function serve<Own extends object>(
     const parts = { transport, forwarding, composition, metrics, restore, storage };
     const host = await startHost(settings, secrets, parts, log, signal);
     operations?.attach(host, composition, metrics.sources);
-    const asksForCertificates = secrets.tls !== undefined && settings.tlsRequire === 'everybody';
-    const access = new HttpAccess(secrets.access, settings.tlsNodeName, host.clusterId, asksForCertificates);
-    const passOn = new HttpPassOn(secrets.tls);
+    const requiresCertificate = secrets.tls !== undefined && settings.tlsRequire === 'everybody';
+    const access = new HttpAccess(secrets.access, settings.tlsNodeName, host.clusterId, requiresCertificate);
+    const httpForwarder = new HttpForwarder(secrets.tls);
     const renewals: ((tls: TlsOptions) => void)[] = [];
-    const detach = await attach(composition, host, operations && httpOf(operations, access, passOn), {
-      hasPolicy: () => access.isOn,
+    const detach = await attach(composition, host, operations && httpOf(operations, access, httpForwarder), {
+      hasPolicy: () => access.hasPolicy,
       authorize: (role, caller) => access.authorize(role, caller),
       tls: secrets.tls,
       onTls: (renew) => void renewals.push(renew),
@@ -123,22 +135,26 @@ export async function serve<Own extends object>(
     warnOfEditedMembers(host, settings, log);
     const moved = movedMembers(host, settings, secrets);
     // The transport comes first, because it validates the new values.
-    const reloads: Reloads = {
+    const reloads: ReloadCallbacks = {
       tls: [
         (tls) => transport.reload({ tls }),
         (tls) => forwarding?.reload(tls),
         (tls) => operations?.reload(tls),
-        (tls) => passOn.renew(tls),
+        (tls) => httpForwarder.renew(tls),
         (tls) => moved?.reload(tls),
         ...renewals,
       ],
       access: [(policy) => transport.reload({ access: policy }), (policy) => access.renew(policy)],
     };
-    const follower = followSecrets(settings, secrets, reloads, problems, log);
-    const ends = { operations, metrics, follower, moved, detach };
+    const secretsWatcher = watchSecrets(settings, secrets, reloads, problems, log);
+    const resources = { operations, metrics, follower: secretsWatcher, moved, detach };
     const isPlaced = composition.placedGroup !== undefined;
     const knowsOthers = settings.join !== undefined || settings.members.length > 1;
-    return { host, failed: lastFailure(host, isPlaced, knowsOthers), close: () => end(host, ends, settings, log) };
+    return {
+      host,
+      failed: lastFailure(host, isPlaced, knowsOthers),
+      close: () => shutDown(host, resources, settings, log),
+    };
   } catch (error) {
     await Promise.all([operations?.close(), storage?.close()]);
     throw error;
@@ -151,7 +167,7 @@ async function attach(
   host: RaftHost,
   http: AppHttp | undefined,
   security: AppSecurity,
-): Promise<Ends['detach']> {
+): Promise<Resources['detach']> {
   try {
     return await composition.attach?.(host, http, security);
   } catch (error) {
@@ -168,14 +184,14 @@ function movedMembers(
   return addresses === undefined ? undefined : new MovedMembers(host, { addresses, group, tls });
 }
 
-function httpOf(operations: Operations, access: HttpAccess, passOn: HttpPassOn): AppHttp {
+function httpOf(operations: Operations, access: HttpAccess, httpForwarder: HttpForwarder): AppHttp {
   return {
     mount: (routes) => operations.mount(routes),
     authorize(role, caller) {
-      if (!access.isOn) operations.refuseRebinding(caller);
+      if (!access.hasPolicy) operations.refuseRebinding(caller);
       return access.authorize(role, caller);
     },
-    passOn: (url, request) => passOn.ask(url, request),
+    passOn: (url, request) => httpForwarder.forward(url, request),
   };
 }
 
@@ -251,18 +267,18 @@ async function startHost(
   });
 }
 
-interface Ends {
+interface Resources {
   readonly operations: Operations | undefined;
   readonly metrics: NodeMetrics;
-  readonly follower: Follower | undefined;
+  readonly secretsWatcher: SecretsWatcher | undefined;
   readonly moved: MovedMembers | undefined;
   readonly detach: (() => MaybePromise<void>) | undefined;
 }
 
 /** Reports "not ready", waits for `drainDelay`, transfers leadership, lets calls finish, and closes. */
-async function end(
+async function shutDown(
   host: RaftHost,
-  { operations, metrics, follower, moved, detach }: Ends,
+  { operations, metrics, secretsWatcher, moved, detach }: Resources,
   { drainDelay, drainTimeout }: Settings,
   log: Logger,
 ): Promise<void> {
@@ -274,7 +290,7 @@ async function end(
   await detach?.();
   await moved?.close();
   await host.close();
-  await Promise.all([operations?.close(), follower?.close()]);
+  await Promise.all([operations?.close(), secretsWatcher?.close()]);
   metrics[Symbol.dispose]();
 }
 
@@ -287,7 +303,7 @@ async function end(
 function lastFailure(host: RaftHost, isPlaced: boolean, knowsOthers: boolean): Promise<RaftError> {
   return new Promise((resolve) => {
     // Groups may come and go.
-    const look = (): void => {
+    const check = (): void => {
       const failures = [...host.groups.values()].map(({ failure, consensusState: { log } }) =>
         isPlaced && knowsOthers && failure?.code === 'STORE_REFUSED' && log.lastIndex === 0 ? undefined : failure,
       );
@@ -295,7 +311,7 @@ function lastFailure(host: RaftHost, isPlaced: boolean, knowsOthers: boolean): P
       if (isPlaced && worst instanceof RemovedError) return;
       if (worst !== undefined && !failures.includes(undefined)) resolve(worst);
     };
-    look();
-    host.events.on('stopped', look);
+    check();
+    host.events.on('stopped', check);
   });
 }

@@ -41,7 +41,7 @@ export interface Settings {
   readonly tlsRequire: 'peers' | 'everybody';
   /** File that says who may call the node, see docs/security.md. */
   readonly accessFile: string | undefined;
-  /** Where snapshots go, see `snapshotPlace`. */
+  /** Where snapshots go, see `parseSnapshotLocation`. */
   readonly snapshots: string;
   readonly snapshotEntries: number;
   readonly snapshotBytes: number;

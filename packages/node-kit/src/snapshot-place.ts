@@ -3,13 +3,13 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Settings } from './settings.js';
 
 /** Where snapshots go: `none`, a folder, or a bucket with a prefix. */
-export type SnapshotPlace =
+export type SnapshotLocation =
   | { readonly type: 'none' }
   | { readonly type: 'dir'; readonly path: string }
   | { readonly type: 's3'; readonly bucket: string; readonly prefix: string };
 
 /** `none`, `dir:PATH` or `s3://BUCKET/PREFIX`. @throws {InvalidArgumentError} */
-export function snapshotPlace(text: string): SnapshotPlace {
+export function parseSnapshotLocation(text: string): SnapshotLocation {
   if (text === 'none') return { type: 'none' };
   if (text.startsWith('dir:') && text.length > 4) return { type: 'dir', path: text.slice(4) };
   const [, bucket, prefix = ''] = /^s3:\/\/([^/]+)(?:\/(.*))?$/.exec(text) ?? [];
@@ -18,6 +18,6 @@ export function snapshotPlace(text: string): SnapshotPlace {
 }
 
 /** A folder in the data directory, or `none` with memory storage. */
-export function defaultPlace(storage: Settings['storage'], dataDir: string): string {
+export function defaultSnapshotLocation(storage: Settings['storage'], dataDir: string): string {
   return storage === 'memory' ? 'none' : `dir:${path.join(dataDir, 'snapshots')}`;
 }

@@ -1,24 +1,24 @@
 import type { SnapshotStore } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Settings } from './settings.js';
-import { snapshotPlace } from './snapshot-place.js';
+import { parseSnapshotLocation } from './snapshot-place.js';
 
 /** Returns undefined for `none`: no snapshots are taken, and the log is never compacted. */
 export async function openSnapshots(settings: Settings): Promise<SnapshotStore | undefined> {
   const { snapshots, s3Endpoint, s3Region, s3PathStyle } = settings;
-  const place = snapshotPlace(snapshots);
-  switch (place.type) {
+  const location = parseSnapshotLocation(snapshots);
+  switch (location.type) {
     case 'none':
       return undefined;
     case 'dir':
-      return new FsSnapshots(place.path);
+      return new FsSnapshots(location.path);
     case 's3': {
       // Imported lazily: the AWS SDK takes longer to load than everything else.
       const { S3Snapshots } = await import('@lolraft/snapshot-s3');
       // Credentials come from the SDK's default chain: the environment, the shared files, or the machine's role.
       return new S3Snapshots({
-        bucket: place.bucket,
-        prefix: place.prefix,
+        bucket: location.bucket,
+        prefix: location.prefix,
         client: {
           ...(s3Endpoint === undefined ? undefined : { endpoint: s3Endpoint }),
           ...(s3Region === undefined ? undefined : { region: s3Region }),

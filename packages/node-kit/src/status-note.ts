@@ -1,5 +1,5 @@
 import {
-  answererOf,
+  responderOf,
   callHandler,
   type ResponseEnd,
   type ServiceResponse,
@@ -16,9 +16,13 @@ const MAX_TEXT = 1024;
  * Adds a node's problems to the `settings` of its status responses: file problems under the name `files`, and the
  * app's problems under the name `notes`.
  */
-export function tellInStatus<T extends Transport>(transport: T, files: FileProblems, notes: readonly Check[] = []): T {
+export function reportProblemsInStatus<T extends Transport>(
+  transport: T,
+  files: FileProblems,
+  notes: readonly Check[] = [],
+): T {
   const start = transport.start.bind(transport);
-  const noted = (response: ServiceResponse): ServiceResponse => {
+  const withProblems = (response: ServiceResponse): ServiceResponse => {
     if (response.type !== 'status') return response;
     const { status } = response;
     const problems = [
@@ -27,18 +31,18 @@ export function tellInStatus<T extends Transport>(transport: T, files: FileProbl
     ].flatMap(({ name, value }) => (value === '' ? [] : { name, value: value.slice(0, MAX_TEXT) }));
     return { ...response, status: { ...status, settings: [...status.settings, ...problems] } };
   };
-  const noting = (end: ResponseEnd): ResponseEnd => ({
-    resolve: (response) => end.resolve(noted(response)),
+  const wrapEnd = (end: ResponseEnd): ResponseEnd => ({
+    resolve: (response) => end.resolve(withProblems(response)),
     reject: (error) => end.reject(error),
   });
-  const telling = (handlers: TransportHandlers): TransportHandlers => {
-    const answer = answererOf(handlers);
+  const wrapHandlers = (handlers: TransportHandlers): TransportHandlers => {
+    const handle = responderOf(handlers);
     const onCall = callHandler((request, context, end) =>
-      answer(request, context, request.type === 'status' ? noting(end) : end),
+      handle(request, context, request.type === 'status' ? wrapEnd(end) : end),
     );
     return { ...handlers, onCall };
   };
   return Object.assign(transport, {
-    start: (...[identity, handlers]: Parameters<Transport['start']>) => start(identity, telling(handlers)),
+    start: (...[identity, handlers]: Parameters<Transport['start']>) => start(identity, wrapHandlers(handlers)),
   });
 }

@@ -43,11 +43,11 @@ export function abortStartOn<T extends Transport>(signal: AbortSignal, transport
   // The host closes the transport too, and reports a failure of that.
   const close = (): void => void transport.close().catch(() => undefined);
   return Object.assign(transport, {
-    start: async (...what: Parameters<Transport['start']>): Promise<void> => {
+    start: async (...args: Parameters<Transport['start']>): Promise<void> => {
       if (signal.aborted) close();
       signal.addEventListener('abort', close);
       try {
-        await start(...what);
+        await start(...args);
       } catch (error) {
         throw signal.aborted ? new AbortedError('not_applied', signal.reason) : error;
       } finally {

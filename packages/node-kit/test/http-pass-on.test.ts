@@ -1,8 +1,8 @@
 import { UnavailableError } from '@lolraft/raft-core';
-import { type HttpRequest, HttpServer, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { type HttpRequest, HttpServer, jsonHttpResponse, type Route } from '@lolraft/service-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { HttpPassOn } from '../src/http-pass-on.js';
+import { HttpForwarder } from '../src/http-pass-on.js';
 
 describe('a forwarded HTTP request', () => {
   const servers: HttpServer[] = [];
@@ -15,15 +15,20 @@ describe('a forwarded HTTP request', () => {
     servers.push(server);
     return server.url;
   };
-  const passOn = new HttpPassOn(undefined);
+  const passOn = new HttpForwarder(undefined);
   const told = ({ headers, body, query, path }: HttpRequest) =>
-    jsonAnswer({ token: headers.authorization, body: Buffer.from(body).toString(), query: query.get('q'), path }, 201);
+    jsonHttpResponse(
+      { token: headers.authorization, body: Buffer.from(body).toString(), query: query.get('q'), path },
+      201,
+    );
   const ask = (url: string) =>
     fetch(`${url}/things/a%2Fb?q=1`, { method: 'POST', headers: { authorization: 'Bearer secret' }, body: 'hello' });
 
   it('keeps the whole trace context', async () => {
-    const leader = await serve(({ headers }) => jsonAnswer([headers['traceparent'], headers['tracestate']]));
-    const follower = await serve((request) => passOn.ask(leader, request) ?? jsonAnswer('not passed on', 500));
+    const leader = await serve(({ headers }) => jsonHttpResponse([headers['traceparent'], headers['tracestate']]));
+    const follower = await serve(
+      (request) => passOn.forward(leader, request) ?? jsonHttpResponse('not passed on', 500),
+    );
     const headers = { traceparent: '00-1-2-01', tracestate: 'a=1,b=2' };
     const answer = await fetch(`${follower}/things/a`, { method: 'POST', headers });
     expect(await answer.json()).to.deep.equal(['00-1-2-01', 'a=1,b=2']);
@@ -31,7 +36,9 @@ describe('a forwarded HTTP request', () => {
 
   it('keeps path, query, body and token, and returns the response unchanged', async () => {
     const leader = await serve(told);
-    const follower = await serve((request) => passOn.ask(leader, request) ?? jsonAnswer('not passed on', 500));
+    const follower = await serve(
+      (request) => passOn.forward(leader, request) ?? jsonHttpResponse('not passed on', 500),
+    );
     const answer = await ask(follower);
     expect(answer.status).to.equal(201);
     expect(answer.headers.get('content-type')).to.equal('application/json');
@@ -40,16 +47,18 @@ describe('a forwarded HTTP request', () => {
   });
 
   it('is forwarded only once', async () => {
-    const last = await serve((request) => passOn.ask('http://127.0.0.1:1', request) ?? jsonAnswer('here', 200));
-    const first = await serve((request) => passOn.ask(last, request) ?? jsonAnswer('not passed on', 500));
+    const last = await serve(
+      (request) => passOn.forward('http://127.0.0.1:1', request) ?? jsonHttpResponse('here', 200),
+    );
+    const first = await serve((request) => passOn.forward(last, request) ?? jsonHttpResponse('not passed on', 500));
     expect(await (await ask(first)).json()).to.equal('here');
   });
 
   it('is reported as not applied if no connection was made', async () => {
     const failures: unknown[] = [];
     const follower = await serve(async (request) => {
-      await passOn.ask('http://127.0.0.1:1', request)?.catch((error: unknown) => failures.push(error));
-      return jsonAnswer('told', 200);
+      await passOn.forward('http://127.0.0.1:1', request)?.catch((error: unknown) => failures.push(error));
+      return jsonHttpResponse('told', 200);
     });
     await ask(follower);
     expect(failures[0]).to.be.instanceOf(UnavailableError).and.include({ outcome: 'not_applied' });

@@ -4,7 +4,7 @@ import { get, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { jsonAnswer } from '@lolraft/service-kit';
+import { jsonHttpResponse } from '@lolraft/service-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import { readMetrics } from '@lolraft/raft-metrics/client';
 import { createToken, formatToken } from '@lolraft/transport-kit';
@@ -44,11 +44,11 @@ const paged: NodeApp<{ readonly colour: string }> = {
             try {
               http.authorize('write', request);
             } catch (error) {
-              if (error instanceof UnauthenticatedError) return jsonAnswer(error.code, 401);
-              if (error instanceof PermissionDeniedError) return jsonAnswer(error.code, 403);
+              if (error instanceof UnauthenticatedError) return jsonHttpResponse(error.code, 401);
+              if (error instanceof PermissionDeniedError) return jsonHttpResponse(error.code, 403);
               throw error;
             }
-            return jsonAnswer({ colour: settings.colour, node: host.id });
+            return jsonHttpResponse({ colour: settings.colour, node: host.id });
           },
         },
       ]);

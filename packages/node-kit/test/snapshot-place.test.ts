@@ -1,23 +1,23 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { snapshotPlace } from '../src/snapshot-place.js';
+import { parseSnapshotLocation } from '../src/snapshot-place.js';
 import { openSnapshots } from '../src/snapshots.js';
 import { checkSettings as check } from '../src/check-settings.js';
-import type { Given } from '../src/given.js';
+import type { RawSettings } from '../src/given.js';
 import { PLAIN } from './support/plain-app.js';
 
-const checkSettings = (given: Given) => check(PLAIN, given);
+const checkSettings = (given: RawSettings) => check(PLAIN, given);
 const NODE = { id: 'n1', members: 'n1=ws://127.0.0.1:7001' };
 
 describe('the snapshot location', () => {
   it('is a folder, a bucket, or none', () => {
-    expect(snapshotPlace('none')).to.deep.equal({ type: 'none' });
-    expect(snapshotPlace('dir:/var/lib/s')).to.deep.equal({ type: 'dir', path: '/var/lib/s' });
-    expect(snapshotPlace('s3://bucket')).to.deep.equal({ type: 's3', bucket: 'bucket', prefix: '' });
-    expect(snapshotPlace('s3://bucket/a/b')).to.deep.equal({ type: 's3', bucket: 'bucket', prefix: 'a/b' });
+    expect(parseSnapshotLocation('none')).to.deep.equal({ type: 'none' });
+    expect(parseSnapshotLocation('dir:/var/lib/s')).to.deep.equal({ type: 'dir', path: '/var/lib/s' });
+    expect(parseSnapshotLocation('s3://bucket')).to.deep.equal({ type: 's3', bucket: 'bucket', prefix: '' });
+    expect(parseSnapshotLocation('s3://bucket/a/b')).to.deep.equal({ type: 's3', bucket: 'bucket', prefix: 'a/b' });
     for (const bad of ['', 'dir:', 's3://', '/var/lib', 'ftp://x'])
-      expect(() => snapshotPlace(bad), bad).to.throw(InvalidArgumentError, 'dir:PATH');
+      expect(() => parseSnapshotLocation(bad), bad).to.throw(InvalidArgumentError, 'dir:PATH');
   });
 
   it('defaults to the data directory, or to none with memory storage', () => {

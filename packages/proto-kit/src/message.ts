@@ -33,8 +33,8 @@ export function decodeWith<T>(
   try {
     return decode(asReader(new WireReader(bytes, options)));
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    if (error instanceof UnknownEntryError) throw new UnknownEntryError(`${what} cannot be read: ${why}`);
-    throw new ProtocolError(`${what} cannot be read: ${why}`, error);
+    const reason = error instanceof Error ? error.message : String(error);
+    if (error instanceof UnknownEntryError) throw new UnknownEntryError(`${what} cannot be read: ${reason}`);
+    throw new ProtocolError(`${what} cannot be read: ${reason}`, error);
   }
 }

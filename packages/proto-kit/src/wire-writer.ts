@@ -11,7 +11,7 @@ function checkUint64(value: unknown): asserts value is number {
 }
 
 /** Passes the initial buffer from the constructor to `alloc`. */
-let firstMemory: Uint8Array | undefined;
+let initialBuffer: Uint8Array | undefined;
 
 /**
  * Writes protobuf into a plain `Uint8Array`, which grows if the initial capacity is too small.
@@ -29,14 +29,14 @@ export class WireWriter extends protobuf.Writer {
 
   /** `capacity` is the expected number of bytes, or the buffer to use. */
   constructor(capacity: number | Uint8Array) {
-    firstMemory = typeof capacity === 'number' ? new Uint8Array(capacity) : capacity;
+    initialBuffer = typeof capacity === 'number' ? new Uint8Array(capacity) : capacity;
     super();
   }
 
   /** The first call comes from the base constructor, whose `size` is ignored. */
   static override alloc(size: number): Uint8Array {
-    const bytes = firstMemory ?? new Uint8Array(size);
-    firstMemory = undefined;
+    const bytes = initialBuffer ?? new Uint8Array(size);
+    initialBuffer = undefined;
     return bytes;
   }
 
@@ -99,18 +99,18 @@ export class WireWriter extends protobuf.Writer {
     const depth = --this.#depth;
     const start = this.#starts[depth] as number;
     const length = this.pos - start;
-    const room = this.#widths[depth] as number;
+    const reserved = this.#widths[depth] as number;
     const width = Math.ceil((32 - Math.clz32(length | 1)) / 7);
-    let at = start - room;
-    if (width !== room) {
-      this.#skip(width - room);
+    let at = start - reserved;
+    if (width !== reserved) {
+      this.#skip(width - reserved);
       this.buf.copyWithin(at + width, start, start + length);
       this.pos = at + width + length;
       this.#widths[depth] = width;
     }
-    let rest = length;
-    for (; rest >= 0x80; rest >>>= 7) this.buf[at++] = (rest & 0x7f) | 0x80;
-    this.buf[at] = rest;
+    let remaining = length;
+    for (; remaining >= 0x80; remaining >>>= 7) this.buf[at++] = (remaining & 0x7f) | 0x80;
+    this.buf[at] = remaining;
     return this;
   }
 

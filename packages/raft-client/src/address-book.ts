@@ -5,25 +5,25 @@ const MAX_LEARNED = 64;
 
 /** The known node addresses: configured by the user, or learned from nodes. */
 export class AddressBook {
-  #given: readonly string[];
+  #configured: readonly string[];
   readonly #learned = new Set<string>();
   /** The index of the newest committed configuration seen. */
-  #membership = -1;
+  #membershipIndex = -1;
   /** The addresses that the members advertise. */
-  #ofMembers: ReadonlySet<string> | undefined;
+  #memberAddresses: ReadonlySet<string> | undefined;
 
-  constructor(given: readonly string[]) {
-    this.#given = given;
+  constructor(configured: readonly string[]) {
+    this.#configured = configured;
   }
 
   /** Replaces the configured addresses. */
-  give(addresses: readonly string[]): void {
-    this.#given = [...new Set(addresses)];
+  configure(addresses: readonly string[]): void {
+    this.#configured = [...new Set(addresses)];
     for (const address of addresses) this.#learned.delete(address);
   }
 
   learn(address: string): void {
-    if (address === '' || this.#given.includes(address)) return;
+    if (address === '' || this.#configured.includes(address)) return;
     // Reinsert the address as the newest.
     this.#learned.delete(address);
     this.#learned.add(address);
@@ -33,13 +33,13 @@ export class AddressBook {
   /** Learns the members that a node reports. A newer committed configuration replaces all learned addresses. */
   learnMembers({ index, committed, members }: MembershipStatus): void {
     // The reporting node has missed a change.
-    if (index < this.#membership) return;
-    if (committed && index > this.#membership) {
-      this.#membership = index;
+    if (index < this.#membershipIndex) return;
+    if (committed && index > this.#membershipIndex) {
+      this.#membershipIndex = index;
       this.#learned.clear();
     }
     for (const { address } of members) this.learn(address);
-    if (members.length > 0) this.#ofMembers = new Set(members.map(({ address }) => address));
+    if (members.length > 0) this.#memberAddresses = new Set(members.map(({ address }) => address));
   }
 
   /**
@@ -47,11 +47,13 @@ export class AddressBook {
    * time.
    */
   isShared(address: string): boolean {
-    return this.#ofMembers !== undefined && !this.#ofMembers.has(address) && this.#given.includes(address);
+    return (
+      this.#memberAddresses !== undefined && !this.#memberAddresses.has(address) && this.#configured.includes(address)
+    );
   }
 
   /** Configured addresses come first. */
   get all(): string[] {
-    return [...this.#given, ...this.#learned];
+    return [...this.#configured, ...this.#learned];
   }
 }

@@ -4,7 +4,7 @@ import type { RaftError, ResponseEnd, ServiceResponse } from '@lolraft/raft-core
 export interface AttemptLink {
   forget(attempt: Attempt): void;
   /** Called when the node responds, even to an abandoned attempt. */
-  heard(): void;
+  onResponse(): void;
   /** Called when the transport fails a call. @returns the error to report to the caller. */
   failure(thrown: unknown): RaftError;
 }
@@ -18,7 +18,7 @@ export interface AttemptOwner {
 /** One transmission of a request. It ends once: with a response, with an error, or by being abandoned. */
 export class Attempt implements ResponseEnd {
   /** The position in the link's list of attempts. */
-  place = -1;
+  position = -1;
   readonly #link: AttemptLink;
   #owner: AttemptOwner | undefined;
 
@@ -30,7 +30,7 @@ export class Attempt implements ResponseEnd {
   /** Called by the transport. */
   resolve(response: ServiceResponse): void {
     this.#link.forget(this);
-    this.#link.heard();
+    this.#link.onResponse();
     this.#finish(response, undefined);
   }
 

@@ -1,13 +1,13 @@
 import type { Call } from './call.js';
 
-const TIDY_AT_LEAST = 1024;
+const MIN_PRUNE_LENGTH = 1024;
 
 /** Calls waiting to be sent, in the order they were made. A retried call returns to its original position. */
 export class CallQueue {
   #calls: Call[] = [];
   #first = 0;
   /** The length at which settled calls are pruned, which keeps the array proportional to the waiting calls. */
-  #tidyAt = TIDY_AT_LEAST;
+  #pruneAt = MIN_PRUNE_LENGTH;
 
   get isEmpty(): boolean {
     while (this.#first < this.#calls.length && this.#calls[this.#first]?.isSettled === true) this.#first++;
@@ -19,13 +19,13 @@ export class CallQueue {
     while (at > this.#first && (this.#calls[at - 1] as Call).number > call.number) at--;
     if (at === this.#calls.length) this.#calls.push(call);
     else this.#calls.splice(at, 0, call);
-    if (this.#calls.length >= this.#tidyAt) this.#tidy();
+    if (this.#calls.length >= this.#pruneAt) this.#prune();
   }
 
-  #tidy(): void {
+  #prune(): void {
     this.#calls = this.#calls.slice(this.#first).filter((call) => !call.isSettled);
     this.#first = 0;
-    this.#tidyAt = Math.max(TIDY_AT_LEAST, 2 * this.#calls.length);
+    this.#pruneAt = Math.max(MIN_PRUNE_LENGTH, 2 * this.#calls.length);
   }
 
   /** Removes and returns the first unsettled call. */
@@ -37,7 +37,7 @@ export class CallQueue {
 
   /** Removes and returns all unsettled calls. */
   drain(): Call[] {
-    this.#tidy();
+    this.#prune();
     const calls = this.#calls;
     this.#calls = [];
     return calls;

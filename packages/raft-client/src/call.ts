@@ -17,7 +17,7 @@ import type { Link } from './link.js';
 import type { Session } from './session.js';
 import type { LeaderRequest } from './stand-in.js';
 
-export interface CallTerms {
+export interface CallParams {
   readonly repeatable: boolean;
   readonly signal: AbortSignal | undefined;
   readonly traceparent: string | undefined;
@@ -30,13 +30,13 @@ export type ResponseTo<T extends ServiceRequest> = Extract<ServiceResponse, { ty
 /** Receives the result of a call, like the resolvers of a promise. */
 export interface CallEnd<A = ServiceResponse, R = ServiceRequest> {
   /** If it throws, `reject` gets the error. */
-  resolve(answer: A): void;
+  resolve(response: A): void;
   /** `request` is the client's own copy, unless it was refused before the call began. */
   reject(error: unknown, request: R): void;
 }
 
 /** Tracks pending calls. */
-export interface CallKeeper {
+export interface CallTracker {
   /** Called before the caller is notified of the result. */
   settled(call: Call): void;
 }
@@ -47,7 +47,7 @@ export interface Dispatcher {
 }
 
 /** Called when an attempt ends. `error` is set only if the attempt failed and the call is not settled yet. */
-export type Ended<L = Link> = (call: Call, link: L, error: RaftError | undefined) => void;
+export type AttemptCallback<L = Link> = (call: Call, link: L, error: RaftError | undefined) => void;
 
 /** A caller's request across all its attempts. It is settled once. */
 export class Call implements AttemptOwner {
@@ -64,9 +64,9 @@ export class Call implements AttemptOwner {
   /** Whether an attempt whose outcome is unknown may be followed by another. */
   readonly repeatable: boolean;
   readonly #end: CallEnd;
-  readonly #keeper: CallKeeper;
+  readonly #tracker: CallTracker;
   /** The position in its slot of the tracker's timer wheel. */
-  place = 0;
+  timerPosition = 0;
   /** The request that decides whether a stand-in for the leader may receive the call. Default: `request`. */
   routedAs: LeaderRequest;
   failures = 0;
@@ -77,7 +77,7 @@ export class Call implements AttemptOwner {
   attempt: Attempt | undefined;
   /** The link of the last attempt. */
   #link: Link | undefined;
-  #ended: Ended | undefined;
+  #ended: AttemptCallback | undefined;
   #pause: { readonly timer: Timer; readonly goOn: () => void } | undefined;
   #session: Session | undefined;
   /** The sequence number in the session. */
@@ -90,22 +90,22 @@ export class Call implements AttemptOwner {
     request: ServiceRequest,
     number: number,
     deadline: number,
-    terms: CallTerms,
+    params: CallParams,
     end: CallEnd,
-    keeper: CallKeeper,
+    tracker: CallTracker,
   ) {
     this.request = request;
     this.routedAs = request;
     this.bytes = 'payload' in request ? request.payload.length : 0;
     this.number = number;
     this.deadline = deadline;
-    this.repeatable = terms.repeatable;
-    this.signal = terms.signal;
-    this.traceparent = terms.traceparent;
-    this.tracestate = terms.tracestate;
+    this.repeatable = params.repeatable;
+    this.signal = params.signal;
+    this.traceparent = params.traceparent;
+    this.tracestate = params.tracestate;
     this.#end = end;
-    this.#keeper = keeper;
-    const { signal } = terms;
+    this.#tracker = tracker;
+    const { signal } = params;
     if (signal !== undefined) this.#watch(signal);
   }
 
@@ -140,7 +140,7 @@ export class Call implements AttemptOwner {
   }
 
   /** Starts one attempt. */
-  send(link: Link, options: CallOptions, ended: Ended): void {
+  send(link: Link, options: CallOptions, ended: AttemptCallback): void {
     const { request } = this;
     const session = this.#session;
     const outgoing =
@@ -164,8 +164,8 @@ export class Call implements AttemptOwner {
 
   /** The outcome to report if the call ends without a response. Always `not_applied` for a read. */
   get outcome(): Outcome {
-    const mayBe = this.#mayBeApplied || this.attempt !== undefined;
-    return mayHaveEffect(this.request) && mayBe ? 'unknown' : 'not_applied';
+    const mayBeApplied = this.#mayBeApplied || this.attempt !== undefined;
+    return mayHaveEffect(this.request) && mayBeApplied ? 'unknown' : 'not_applied';
   }
 
   /** Records a failed attempt. Another may follow. */
@@ -177,12 +177,12 @@ export class Call implements AttemptOwner {
 
   /** Calls back after `delay`, unless the call is settled first. */
   pause(clock: Clock, delay: number, goOn: () => void): void {
-    const timer = clock.setTimer(delay, () => this.hurry());
+    const timer = clock.setTimer(delay, () => this.resume());
     this.#pause = { timer, goOn };
   }
 
   /** Ends the pause, if there is one. */
-  hurry(): void {
+  resume(): void {
     const pause = this.#pause;
     this.#pause = undefined;
     pause?.timer.cancel();
@@ -192,7 +192,7 @@ export class Call implements AttemptOwner {
   resolve(response: ServiceResponse): void {
     if (!this.#settle()) return;
     try {
-      if (!isAnswer(response, this.request)) throw misanswered(this.request);
+      if (!matchesRequest(response, this.request)) throw unexpectedResponse(this.request);
       this.#end.resolve(response);
     } catch (error) {
       this.#end.reject(error, this.request);
@@ -223,19 +223,19 @@ export class Call implements AttemptOwner {
     if (this.#onAbort !== undefined) this.signal?.removeEventListener('abort', this.#onAbort);
     this.#pause?.timer.cancel();
     this.#pause = undefined;
-    this.#keeper.settled(this);
+    this.#tracker.settled(this);
     this.attempt?.abandon();
     this.leave();
     return true;
   }
 }
 
-function isAnswer(response: ServiceResponse, request: ServiceRequest): boolean {
+function matchesRequest(response: ServiceResponse, request: ServiceRequest): boolean {
   if (response.type !== 'write' || request.type !== 'write') return response.type === request.type;
   return response.value !== undefined || request.acknowledge === 'commit';
 }
 
-export function misanswered({ type }: AnyRequest): InternalError {
+export function unexpectedResponse({ type }: AnyRequest): InternalError {
   const what = type === 'invoke' ? 'a call of a service was answered' : `a node answered a call of type ${type}`;
   return new InternalError(`${what} with something else`);
 }

@@ -8,8 +8,8 @@ import {
   type RaftError,
   type ServiceRequest,
 } from '@lolraft/raft-core';
-import { Call, type CallEnd, type CallKeeper, type CallTerms, type Dispatcher, type ResponseTo } from './call.js';
-import { Deadlines } from './deadlines.js';
+import { Call, type CallEnd, type CallTracker, type CallParams, type Dispatcher, type ResponseTo } from './call.js';
+import { TimerWheel } from './deadlines.js';
 import type { CheckedOptions } from './options.js';
 
 export interface CallerOptions {
@@ -28,21 +28,21 @@ export type CallSelector = (request: ServiceRequest, end: object) => boolean;
 type CallsOptions = Pick<CheckedOptions, 'clock' | 'timeout' | 'maxPending' | 'maxPendingBytes'>;
 
 /** The pending calls of a client. Limits their number and size, and enforces their deadlines. */
-export class Calls implements CallKeeper {
+export class Calls implements CallTracker {
   readonly #options: CallsOptions;
-  readonly #trouble: () => RaftError | undefined;
-  readonly #pending: Deadlines<Call>;
+  readonly #waitReason: () => RaftError | undefined;
+  readonly #pending: TimerWheel<Call>;
   #bytes = 0;
   /** The number of pending calls that the client made for itself. */
-  #own = 0;
+  #internalCount = 0;
   #lastNumber = 0;
   #closed = false;
 
-  /** @param trouble returns the reason why unsent calls are waiting, if known. */
-  constructor(options: CallsOptions, trouble: () => RaftError | undefined) {
+  /** @param waitReason returns the reason why unsent calls are waiting, if known. */
+  constructor(options: CallsOptions, waitReason: () => RaftError | undefined) {
     this.#options = options;
-    this.#trouble = trouble;
-    this.#pending = new Deadlines(options.clock, (call) => call.reject(this.#late(call)));
+    this.#waitReason = waitReason;
+    this.#pending = new TimerWheel(options.clock, (call) => call.reject(this.#timeoutError(call)));
   }
 
   /** Creates a call and hands it to `dispatcher` synchronously. Rejects if the call cannot start. */
@@ -68,33 +68,33 @@ export class Calls implements CallKeeper {
       end.reject(refusal, request);
       return;
     }
-    const terms = { repeatable, signal, traceparent, tracestate };
+    const params = { repeatable, signal, traceparent, tracestate };
     // Copy the request: the caller may reuse its buffer while the call is queued or retried.
-    this.#begin(copyRequest(request), timeout, terms, dispatcher, end);
+    this.#begin(copyRequest(request), timeout, params, dispatcher, end);
   }
 
-  #begin(request: ServiceRequest, timeout: number, terms: CallTerms, dispatcher: Dispatcher, end: CallEnd): void {
+  #begin(request: ServiceRequest, timeout: number, params: CallParams, dispatcher: Dispatcher, end: CallEnd): void {
     const deadline = this.#options.clock.now() + timeout;
-    const call = new Call(request, ++this.#lastNumber, deadline, terms, end, this);
-    call.place = this.#pending.add(call, deadline);
+    const call = new Call(request, ++this.#lastNumber, deadline, params, end, this);
+    call.timerPosition = this.#pending.add(call, deadline);
     this.#bytes += call.bytes;
     dispatcher.dispatch(call);
   }
 
   settled(call: Call): void {
-    this.#pending.remove(call, call.deadline, call.place);
+    this.#pending.remove(call, call.deadline, call.timerPosition);
     this.#bytes -= call.bytes;
   }
 
   /** Makes an internal call, which is exempt from the limits on pending calls. */
-  makeOwn<T extends ServiceRequest>(request: T, timeout: number, dispatcher: Dispatcher): Promise<ResponseTo<T>> {
+  makeInternal<T extends ServiceRequest>(request: T, timeout: number, dispatcher: Dispatcher): Promise<ResponseTo<T>> {
     if (this.#closed) return Promise.reject(new ClosedError('the client'));
-    this.#own++;
+    this.#internalCount++;
     return new Promise<ResponseTo<T>>((resolve, reject) => {
-      const terms = { repeatable: true, signal: undefined, traceparent: undefined };
-      this.#begin(request, timeout, terms, dispatcher, { resolve, reject } as CallEnd);
+      const params = { repeatable: true, signal: undefined, traceparent: undefined };
+      this.#begin(request, timeout, params, dispatcher, { resolve, reject } as CallEnd);
     }).finally(() => {
-      this.#own--;
+      this.#internalCount--;
     });
   }
 
@@ -104,7 +104,7 @@ export class Calls implements CallKeeper {
     if (Number.isNaN(timeout)) return new InvalidArgumentError('timeout must be a number of milliseconds');
     if (timeout <= 0) return new DeadlineExceededError('not_applied');
     const { maxPending, maxPendingBytes } = this.#options;
-    if (this.#pending.size - this.#own >= maxPending)
+    if (this.#pending.size - this.#internalCount >= maxPending)
       return new OverloadedError(`${maxPending} calls of this client are not settled`);
     const bytes = 'payload' in request ? request.payload.length : 0;
     if (this.#bytes > 0 && this.#bytes + bytes > maxPendingBytes) {
@@ -113,12 +113,12 @@ export class Calls implements CallKeeper {
     return undefined;
   }
 
-  #late(call: Call): DeadlineExceededError {
-    const why = call.lastError ?? (call.attempt === undefined ? this.#trouble() : undefined);
+  #timeoutError(call: Call): DeadlineExceededError {
+    const cause = call.lastError ?? (call.attempt === undefined ? this.#waitReason() : undefined);
     const message = 'the deadline has passed';
     return new DeadlineExceededError(
       call.outcome,
-      why === undefined ? message : `${message}; before it: ${why.message}`,
+      cause === undefined ? message : `${message}; before it: ${cause.message}`,
     );
   }
 

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '@lolraft/raft-core';
 
 /** The width of a slot. A deadline may fire this much late, but never early. */
-const SLOT = 4;
+const SLOT_MS = 4;
 
 interface Slot<T> {
   /** A removed item leaves `undefined`. */
@@ -15,17 +15,17 @@ interface Slot<T> {
  * Tracks many deadlines with one timer. Deadlines within the same few milliseconds share a slot, because nearly all
  * are removed long before they are due.
  */
-export class Deadlines<T> {
+export class TimerWheel<T> {
   readonly #clock: Clock;
-  readonly #expired: (item: T) => void;
+  readonly #onExpired: (item: T) => void;
   readonly #slots = new Map<number, Slot<T>>();
   #timer: Timer | undefined;
   #timerSlot = Infinity;
   #size = 0;
 
-  constructor(clock: Clock, expired: (item: T) => void) {
+  constructor(clock: Clock, onExpired: (item: T) => void) {
     this.#clock = clock;
-    this.#expired = expired;
+    this.#onExpired = onExpired;
   }
 
   /** Items that are neither removed nor due. */
@@ -39,27 +39,27 @@ export class Deadlines<T> {
 
   /** `at` is in the clock's milliseconds. @returns the item's position, for `remove`. */
   add(item: T, at: number): number {
-    const slot = Math.ceil(at / SLOT);
+    const slot = Math.ceil(at / SLOT_MS);
     let due = this.#slots.get(slot);
     if (due === undefined) {
       due = { items: [], size: 0, free: [] };
       this.#slots.set(slot, due);
     }
-    const place = due.free.pop() ?? due.items.length;
-    due.items[place] = item;
+    const position = due.free.pop() ?? due.items.length;
+    due.items[position] = item;
     due.size++;
     this.#size++;
     if (slot < this.#timerSlot) this.#arm(slot);
-    return place;
+    return position;
   }
 
   /** `at` must be the value that was passed to `add`. */
-  remove(item: T, at: number, place: number): void {
-    const slot = Math.ceil(at / SLOT);
+  remove(item: T, at: number, position: number): void {
+    const slot = Math.ceil(at / SLOT_MS);
     const due = this.#slots.get(slot);
-    if (due === undefined || due.items[place] !== item) return;
-    due.items[place] = undefined;
-    due.free.push(place);
+    if (due === undefined || due.items[position] !== item) return;
+    due.items[position] = undefined;
+    due.free.push(position);
     this.#size--;
     if (--due.size === 0) this.#slots.delete(slot);
   }
@@ -74,7 +74,7 @@ export class Deadlines<T> {
     this.#timer?.cancel();
     this.#timerSlot = slot;
     // At least 1 ms: a rounding remainder would fire without advancing the clock, in an endless loop.
-    this.#timer = this.#clock.setTimer(Math.max(1, slot * SLOT - this.#clock.now()), () => {
+    this.#timer = this.#clock.setTimer(Math.max(1, slot * SLOT_MS - this.#clock.now()), () => {
       // Deliver responses that arrived while the event loop was blocked before timing their calls out.
       this.#clock.defer(() => {
         this.#timerSlot = Infinity;
@@ -87,13 +87,13 @@ export class Deadlines<T> {
     const now = this.#clock.now();
     let next = Infinity;
     for (const [slot, { items, size }] of [...this.#slots]) {
-      if (slot * SLOT > now) {
+      if (slot * SLOT_MS > now) {
         next = Math.min(next, slot);
         continue;
       }
       this.#slots.delete(slot);
       this.#size -= size;
-      for (const item of items) if (item !== undefined) this.#expired(item);
+      for (const item of items) if (item !== undefined) this.#onExpired(item);
     }
     if (next < this.#timerSlot) this.#arm(next);
   }

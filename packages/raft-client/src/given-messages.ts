@@ -2,7 +2,7 @@
  * The caller's messages in a duplex call. They can be consumed only once, so the caller's iterator is created only
  * when a node requests the first message. Until then the call can be retried.
  */
-export class GivenMessages implements AsyncIterable<Uint8Array> {
+export class OutgoingMessages implements AsyncIterable<Uint8Array> {
   readonly #messages: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   #source: AsyncIterator<Uint8Array> | Iterator<Uint8Array> | undefined;
   #failure: { readonly error: unknown } | undefined;

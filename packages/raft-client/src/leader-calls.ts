@@ -5,7 +5,7 @@ import type { Call, Dispatcher } from './call.js';
 import type { LeaderSearch } from './leader-search.js';
 import type { Link } from './link.js';
 import type { CheckedOptions } from './options.js';
-import { decide, isOfTheNode } from './retry.js';
+import { decide, isNodeFailure } from './retry.js';
 import { send } from './send.js';
 import type { LeaderRequest } from './stand-in.js';
 
@@ -15,17 +15,21 @@ type LeaderCallsOptions = Pick<CheckedOptions, 'clock' | 'attemptTimeout' | 'bac
 export class LeaderCalls {
   readonly #options: LeaderCallsOptions;
   readonly #search: LeaderSearch;
-  readonly #expired: (call: Call, error: RaftError) => void;
+  readonly #onSessionExpired: (call: Call, error: RaftError) => void;
   readonly #queue = new CallQueue();
   /** Calls that the stand-in cannot serve, and that wait for the leader itself. */
   readonly #forLeader = new CallQueue();
   #inFlight = 0;
 
-  /** @param expired receives a call whose session has expired. */
-  constructor(options: LeaderCallsOptions, search: LeaderSearch, expired: (call: Call, error: RaftError) => void) {
+  /** @param onSessionExpired receives a call whose session has expired. */
+  constructor(
+    options: LeaderCallsOptions,
+    search: LeaderSearch,
+    onSessionExpired: (call: Call, error: RaftError) => void,
+  ) {
     this.#options = options;
     this.#search = search;
-    this.#expired = expired;
+    this.#onSessionExpired = onSessionExpired;
   }
 
   /** Whether calls wait to be sent. */
@@ -97,17 +101,17 @@ export class LeaderCalls {
 
   #failed(call: Call, link: Link, error: RaftError): void {
     if (error.code === 'SESSION_EXPIRED' && call.session !== undefined) {
-      this.#expired(call, error);
+      this.#onSessionExpired(call, error);
       return;
     }
     if (error instanceof NotLeaderError && error.leader !== undefined && this.#search.refused(link, call.routedAs)) {
       this.#queue.add(call);
       return;
     }
-    const decision = isTooFarAhead(call, error) ? 'again' : this.#decide(call, link, error);
+    const decision = isBeyondWindow(call, error) ? 'again' : this.#decide(call, link, error);
     if (decision === 'fail') {
       // A leader may refuse the retry of a write that a former leader has committed.
-      if (isOfTheNode(error) || call.request.type === 'write') call.giveUp(error);
+      if (isNodeFailure(error) || call.request.type === 'write') call.giveUp(error);
       else call.reject(error);
       return;
     }
@@ -131,7 +135,7 @@ export class LeaderCalls {
 
   #decide(call: Call, link: Link, error: RaftError): ReturnType<typeof decide> {
     const decision = decide(error, call.repeatable);
-    if (decision !== 'elsewhere' || !isOfTheNode(error)) return decision;
+    if (decision !== 'elsewhere' || !isNodeFailure(error)) return decision;
     // The node is still the leader despite its failure, so a retry would fail again.
     if (call.failedAt === link.address) return 'fail';
     call.failedAt = link.address;
@@ -143,7 +147,7 @@ export class LeaderCalls {
  * Whether the write was refused because the session's window has shrunk. If so, adopts the new window. The write can
  * succeed once earlier writes are settled.
  */
-function isTooFarAhead({ session }: Call, error: RaftError): boolean {
+function isBeyondWindow({ session }: Call, error: RaftError): boolean {
   if (session === undefined || !(error instanceof InvalidArgumentError) || error.sessionWindow === undefined)
     return false;
   session.window = error.sessionWindow;

@@ -15,12 +15,12 @@ import { decide } from './retry.js';
 import { type LeaderRequest, StandIn } from './stand-in.js';
 
 /** The interval of the leader's status stream, and the minimum time between attempts to reopen it. */
-const FOLLOW_INTERVAL = 30_000;
+const WATCH_INTERVAL_MS = 30_000;
 /** The time between searches for the leader while a stand-in is in use. */
-const SEEK_INTERVAL = 30_000;
+const SEARCH_INTERVAL_MS = 30_000;
 
 /** Once a search has run this long, each further round calls `onLeaderless`. */
-const LEADERLESS_AFTER = 250;
+const LEADERLESS_AFTER_MS = 250;
 
 export interface LeaderSearchOptions {
   readonly clock: Clock;
@@ -29,14 +29,14 @@ export interface LeaderSearchOptions {
   readonly addresses: AddressBook;
   readonly backoff: BackoffOptions;
   /** Milliseconds that a status request may take. */
-  readonly patience: number;
+  readonly probeTimeout: number;
   /** Whether any call is waiting for a leader. */
   readonly isWanted: () => boolean;
   readonly onFound: () => void;
   /** Calls have waited for a leader for some time. Called again in each round. */
   readonly onLeaderless: () => void;
   /** Called when all known addresses have failed with errors that a retry cannot fix. */
-  readonly onHopeless: (error: RaftError) => void;
+  readonly onPermanentFailure: (error: RaftError) => void;
 }
 
 /**
@@ -55,19 +55,19 @@ export class LeaderSearch {
   #running = false;
   #stopped = false;
   /** The membership watch on the last leader found. It may outlast that node's leadership. */
-  #followed: { readonly link: Link; readonly end: AbortController } | undefined;
-  #followedAt = 0;
+  #watch: { readonly link: Link; readonly end: AbortController } | undefined;
+  #watchStartedAt = 0;
   #pause: { readonly timer: Timer; readonly end: () => void } | undefined;
   /** Addresses with a status request in flight. */
-  readonly #asking = new Set<string>();
+  readonly #probing = new Set<string>();
   /** Addresses probed in this round. Prevents a loop if nodes name each other as the leader. */
-  readonly #asked = new Set<string>();
+  readonly #probed = new Set<string>();
   /** Addresses whose last error cannot be fixed by a retry. */
-  readonly #useless = new Map<string, RaftError>();
+  readonly #permanentErrors = new Map<string, RaftError>();
   /** Why the last unsuccessful probe found no leader. */
-  #trouble: RaftError | undefined;
+  #lastError: RaftError | undefined;
   /** When the last search began. */
-  #soughtAt = 0;
+  #searchStartedAt = 0;
   readonly #standIn: StandIn;
 
   constructor(options: LeaderSearchOptions) {
@@ -77,7 +77,7 @@ export class LeaderSearch {
 
   /** The link to the leader, if the leader is known and the link is usable. */
   get leader(): Link | undefined {
-    return this.#leader?.isGood === true ? this.#leader : undefined;
+    return this.#leader?.isUsable === true ? this.#leader : undefined;
   }
 
   /** Whether another node takes calls, or some of them, while the leader cannot be reached. */
@@ -99,8 +99,8 @@ export class LeaderSearch {
   }
 
   /** Why no leader is known, for error messages. */
-  get trouble(): RaftError | undefined {
-    return this.#trouble;
+  get lastError(): RaftError | undefined {
+    return this.#lastError;
   }
 
   /** Records that the node at `link` is no longer the leader, or is unreachable. */
@@ -114,28 +114,29 @@ export class LeaderSearch {
     if (this.#stopped || this.leader !== undefined) return;
     if (hint !== undefined) this.#options.addresses.learn(hint);
     if (!this.#running) void this.#run();
-    else if (hint !== undefined) void this.#ask(hint);
+    else if (hint !== undefined) void this.#probe(hint);
   }
 
-  /** Probes all nodes for at least `least` rounds. A round does not wait for responses, because a node may hang. */
-  async #run(least = 0): Promise<void> {
+  /** Probes all nodes for at least `minRounds` rounds. A round does not wait for responses, because a node may hang. */
+  async #run(minRounds = 0): Promise<void> {
     const { clock, addresses } = this.#options;
     this.#running = true;
     this.#term = 0;
-    this.#soughtAt = clock.now();
+    this.#searchStartedAt = clock.now();
     this.#standIn.begin(addresses.all);
-    for (let round = 1; this.#goesOn || round <= least; round++) {
-      this.#asked.clear();
+    for (let round = 1; this.#shouldContinue || round <= minRounds; round++) {
+      this.#probed.clear();
       // The group may have moved to a node that did not have it before.
-      if (round === 1 || this.#asking.size === 0) this.#useless.clear();
-      if (this.#goesOn && clock.now() - this.#soughtAt >= LEADERLESS_AFTER) this.#options.onLeaderless();
-      for (const address of addresses.all) void this.#ask(address);
+      if (round === 1 || this.#probing.size === 0) this.#permanentErrors.clear();
+      if (this.#shouldContinue && clock.now() - this.#searchStartedAt >= LEADERLESS_AFTER_MS)
+        this.#options.onLeaderless();
+      for (const address of addresses.all) void this.#probe(address);
       await this.#wait(backoff(this.#options.backoff, round, () => clock.random()));
     }
     this.#running = false;
   }
 
-  get #goesOn(): boolean {
+  get #shouldContinue(): boolean {
     return !this.#stopped && this.leader === undefined && this.#options.isWanted();
   }
 
@@ -150,30 +151,30 @@ export class LeaderSearch {
   }
 
   /** Probes a node, unless a probe is in flight, and then the leader that it names. Never rejects. */
-  async #ask(address: string): Promise<void> {
-    if (this.#asking.has(address)) return;
-    this.#asking.add(address);
-    this.#asked.add(address);
-    let believed: string | undefined;
+  async #probe(address: string): Promise<void> {
+    if (this.#probing.has(address)) return;
+    this.#probing.add(address);
+    this.#probed.add(address);
+    let leaderHint: string | undefined;
     try {
-      const link = await this.#reach(address);
-      const { status } = await link.status(this.#options.patience);
-      if (!this.#stopped) believed = this.#learn(link, status);
-      this.#useless.delete(address);
+      const link = await this.#connect(address);
+      const { status } = await link.status(this.#options.probeTimeout);
+      if (!this.#stopped) leaderHint = this.#learn(link, status);
+      this.#permanentErrors.delete(address);
     } catch (error) {
       this.#failed(address, asRaftError(error));
     }
-    this.#asking.delete(address);
+    this.#probing.delete(address);
     // Do not cut the backoff short: each redial may produce another stand-in.
     if (this.leader === undefined && this.#standIn.choose()) this.#options.onFound();
-    if (believed === undefined || this.leader !== undefined || this.#asked.has(believed)) return;
-    await this.#ask(believed);
+    if (leaderHint === undefined || this.leader !== undefined || this.#probed.has(leaderHint)) return;
+    await this.#probe(leaderHint);
   }
 
-  async #reach(address: string): Promise<Link> {
+  async #connect(address: string): Promise<Link> {
     const { links } = this.#options;
     try {
-      const link = await (this.#mayLeadElsewhere(address) ? links.renew(address) : links.connect(address));
+      const link = await (this.#shouldRedial(address) ? links.renew(address) : links.connect(address));
       this.#standIn.dialled(address, true);
       return link;
     } catch (error) {
@@ -183,18 +184,18 @@ export class LeaderSearch {
   }
 
   /** Whether to redial a shared address to reach a different node. An election alone is no reason to. */
-  #mayLeadElsewhere(address: string): boolean {
-    const { links, addresses, clock, patience } = this.#options;
+  #shouldRedial(address: string): boolean {
+    const { links, addresses, clock, probeTimeout: timeout } = this.#options;
     if (links.get(address) === undefined || !addresses.isShared(address)) return false;
-    return this.#standIn.isNeeded || clock.now() - this.#soughtAt >= 2 * patience;
+    return this.#standIn.isNeeded || clock.now() - this.#searchStartedAt >= 2 * timeout;
   }
 
   #failed(address: string, error: RaftError): void {
-    this.#trouble = error;
-    if (error.code === 'GROUP_NOT_FOUND' || decide(error, true) === 'fail') this.#useless.set(address, error);
-    else this.#useless.delete(address);
-    const { addresses, onHopeless } = this.#options;
-    if (!this.#stopped && addresses.all.every((one) => this.#useless.has(one))) onHopeless(error);
+    this.#lastError = error;
+    if (error.code === 'GROUP_NOT_FOUND' || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
+    else this.#permanentErrors.delete(address);
+    const { addresses, onPermanentFailure } = this.#options;
+    if (!this.#stopped && addresses.all.every((one) => this.#permanentErrors.has(one))) onPermanentFailure(error);
   }
 
   /** Processes a node's status. Returns the leader's address if the node names another node as the leader. */
@@ -205,24 +206,24 @@ export class LeaderSearch {
     this.#options.addresses.learnMembers(status.membership);
     const leads = status.role === 'leader' && status.failure === undefined;
     if (!leads && status.leader === undefined) {
-      this.#trouble = new UnavailableError(status.failure ?? `${status.id} knows no leader`, 'not_applied');
+      this.#lastError = new UnavailableError(status.failure ?? `${status.id} knows no leader`, 'not_applied');
       return undefined;
     }
     if (status.term < this.#term) return undefined;
     this.#term = status.term;
     if (!leads) {
-      this.#standIn.heard(link, status);
+      this.#standIn.onStatus(link, status);
       return status.leaderAddress;
     }
-    this.#lead(link);
+    this.#setLeader(link);
     return undefined;
   }
 
-  #lead(link: Link): void {
-    if (!link.isGood) return;
+  #setLeader(link: Link): void {
+    if (!link.isUsable) return;
     this.#leader = link;
     this.#standIn.dismiss();
-    if (this.#followed?.link !== link) void this.#follow(link);
+    if (this.#watch?.link !== link) void this.#watchMembership(link);
     this.#pause?.timer.cancel();
     this.#pause?.end();
     this.#options.onFound();
@@ -232,38 +233,40 @@ export class LeaderSearch {
    * Watches the membership at this node until another leader is found. Otherwise all known members might have been
    * replaced by the time this node goes away. Never rejects.
    */
-  async #follow(link: Link): Promise<void> {
-    this.#followed?.end.abort();
-    const followed = { link, end: new AbortController() };
-    this.#followed = followed;
-    this.#followedAt = this.#options.clock.now();
+  async #watchMembership(link: Link): Promise<void> {
+    this.#watch?.end.abort();
+    const watch = { link, end: new AbortController() };
+    this.#watch = watch;
+    this.#watchStartedAt = this.#options.clock.now();
     const { group, addresses } = this.#options;
-    const request = { type: 'watchStatus', group, interval: FOLLOW_INTERVAL } as const;
+    const request = { type: 'watchStatus', group, interval: WATCH_INTERVAL_MS } as const;
     try {
-      for await (const item of link.stream(request, { signal: followed.end.signal }))
+      for await (const item of link.stream(request, { signal: watch.end.signal }))
         if (item.type === 'status' && item.status.clusterId === this.#cluster?.id)
           addresses.learnMembers(item.status.membership);
     } catch {
       // The link's liveness check or the next call reports a broken connection.
     }
-    if (this.#followed === followed) this.#followed = undefined;
+    if (this.#watch === watch) this.#watch = undefined;
   }
 
   /**
    * Reopens the membership watch if it has ended, or searches for the leader if a stand-in is in use. Rate-limited.
    */
-  keepUp(): void {
+  refresh(): void {
     const { leader } = this;
     const { clock } = this.#options;
     if (leader !== undefined) {
-      if (this.#followed === undefined && clock.now() - this.#followedAt >= FOLLOW_INTERVAL) void this.#follow(leader);
-    } else if (this.hasStandIn && !this.#running && clock.now() - this.#soughtAt >= SEEK_INTERVAL) void this.#run(2);
+      if (this.#watch === undefined && clock.now() - this.#watchStartedAt >= WATCH_INTERVAL_MS)
+        void this.#watchMembership(leader);
+    } else if (this.hasStandIn && !this.#running && clock.now() - this.#searchStartedAt >= SEARCH_INTERVAL_MS)
+      void this.#run(2);
   }
 
   stop(): void {
     this.#stopped = true;
     this.#leader = undefined;
-    this.#followed?.end.abort();
+    this.#watch?.end.abort();
     this.#pause?.timer.cancel();
     this.#pause?.end();
   }

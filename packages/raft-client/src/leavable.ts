@@ -4,11 +4,11 @@ const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
  * Wraps a generator so that `return` cancels a pending `next`. A plain generator's `return` waits for the pending
  * item, which may never arrive.
  */
-export class Leavable<T> implements AsyncGenerator<T, void, undefined> {
+export class CancellableGenerator<T> implements AsyncGenerator<T, void, undefined> {
   readonly #items: AsyncGenerator<T, void, undefined>;
   readonly #controller = new AbortController();
   readonly #release: () => void;
-  #hasLeft = false;
+  #hasReturned = false;
 
   /**
    * @param make Creates the generator, which must stop waiting when its signal aborts.
@@ -34,13 +34,13 @@ export class Leavable<T> implements AsyncGenerator<T, void, undefined> {
       return next;
     } catch (error) {
       this.#release();
-      if (this.#hasLeft) return DONE;
+      if (this.#hasReturned) return DONE;
       throw error;
     }
   }
 
   async return(): Promise<IteratorResult<T, void>> {
-    this.#hasLeft = true;
+    this.#hasReturned = true;
     this.#release();
     this.#controller.abort();
     await this.#items.return();

@@ -14,7 +14,7 @@ import {
   type StatusResponse,
   type StreamItem,
   type StreamRequest,
-  tellEnd,
+  settleEnd,
   type Timer,
   UnavailableError,
 } from '@lolraft/raft-core';
@@ -47,7 +47,7 @@ const MAY_BE_LOCAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /** The timeout of the status probe to a suspected node, as a multiple of `silence`. */
-const PROBE = 30;
+const PROBE_TIMEOUT_FACTOR = 30;
 
 /**
  * A connection with a liveness check. A paused process keeps its connections open but never responds. So if a response
@@ -64,7 +64,7 @@ export class Link implements AttemptLink {
   /** Each attempt stores its position here. Not a `Set`, for the same reason as in `Session`. */
   #attempts: Attempt[] = [];
   /** Since when a response has been outstanding. Each response resets it. */
-  #owedSince: number | undefined;
+  #waitingSince: number | undefined;
   #timer: Timer | undefined;
   #suspect = false;
   #isProbing = false;
@@ -74,7 +74,7 @@ export class Link implements AttemptLink {
   /** Whether a newer connection has replaced this one. */
   #isRetired = false;
   /** Why the connection has ended; undefined while it is open. */
-  #ended: string | undefined;
+  #closeReason: string | undefined;
 
   constructor(address: string, connection: ClientConnection, options: LinkOptions) {
     this.address = address;
@@ -87,39 +87,39 @@ export class Link implements AttemptLink {
   }
 
   /** Whether new calls may use this link. */
-  get isGood(): boolean {
+  get isUsable(): boolean {
     return this.isOpen && !this.#suspect && !this.#isRetired;
   }
 
   get isOpen(): boolean {
-    return this.#ended === undefined;
+    return this.#closeReason === undefined;
   }
 
   /** Sends a request. The attempt is notified of the result, even if the connection closes first. Never throws. */
   send(request: ServiceRequest, options: CallOptions, attempt: Attempt): void {
     if (!this.isOpen) {
-      attempt.fail(this.#broke('the connection has ended', 'not_applied'));
+      attempt.fail(this.#unavailable('the connection has ended', 'not_applied'));
       return;
     }
-    attempt.place = this.#attempts.push(attempt) - 1;
-    this.#owedSince ??= this.#options.clock.now();
-    if (this.#timer === undefined) this.#watch(this.#options.silence);
+    attempt.position = this.#attempts.push(attempt) - 1;
+    this.#waitingSince ??= this.#options.clock.now();
+    if (this.#timer === undefined) this.#scheduleCheck(this.#options.silence);
     const connection = this.#connection;
     if (connection.callThen !== undefined) connection.callThen(request, this.#withCredential(options), attempt);
-    else tellEnd(connection.call(request, this.#withCredential(options)), attempt);
+    else settleEnd(connection.call(request, this.#withCredential(options)), attempt);
   }
 
   failure(thrown: unknown): RaftError {
     const error = asRaftError(thrown);
-    if (!MAY_BE_LOCAL.has(error.code)) this.heard();
-    return this.#explained(error);
+    if (!MAY_BE_LOCAL.has(error.code)) this.onResponse();
+    return this.#withAddress(error);
   }
 
   /**
-   * Requests the node's status. Times out after `patience` milliseconds, even if the transport hangs.
+   * Requests the node's status. Times out after `timeout` milliseconds, even if the transport hangs.
    * @throws {RaftError}
    */
-  status(patience: number): Promise<StatusResponse> {
+  status(timeout: number): Promise<StatusResponse> {
     return new Promise((resolve, reject) => {
       const attempt = new Attempt(this, {
         attemptEnded: (response, error) => {
@@ -128,15 +128,15 @@ export class Link implements AttemptLink {
           else reject(error ?? new InternalError('unexpected response to a status request'));
         },
       });
-      const timer = this.#options.clock.setTimer(patience, () => {
+      const timer = this.#options.clock.setTimer(timeout, () => {
         attempt.fail(new DeadlineExceededError('not_applied', `${this.address} did not report its status in time`));
       });
-      this.send({ type: 'status', group: this.#options.group }, { timeout: patience }, attempt);
+      this.send({ type: 'status', group: this.#options.group }, { timeout }, attempt);
     });
   }
 
   stream(request: StreamRequest, options: CallOptions): AsyncGenerator<StreamItem, void, undefined> {
-    return this.#counted(() => this.#connection.stream(request, this.#withCredential(options)));
+    return this.#trackStream(() => this.#connection.stream(request, this.#withCredential(options)));
   }
 
   duplex(
@@ -144,31 +144,31 @@ export class Link implements AttemptLink {
     messages: AsyncIterable<Uint8Array>,
     options: CallOptions,
   ): AsyncGenerator<StreamItem, void, undefined> {
-    return this.#counted(() => {
-      const answers = this.#connection.duplex?.(request, messages, this.#withCredential(options));
-      if (answers !== undefined) return answers;
-      const why = 'the transport of this client has no calls that stream both ways';
-      throw new MethodNotFoundError(request.service, request.method, why);
+    return this.#trackStream(() => {
+      const responses = this.#connection.duplex?.(request, messages, this.#withCredential(options));
+      if (responses !== undefined) return responses;
+      const reason = 'the transport of this client has no calls that stream both ways';
+      throw new MethodNotFoundError(request.service, request.method, reason);
     });
   }
 
-  async *#counted(begin: () => AsyncIterable<StreamItem>): AsyncGenerator<StreamItem, void, undefined> {
+  async *#trackStream(begin: () => AsyncIterable<StreamItem>): AsyncGenerator<StreamItem, void, undefined> {
     this.#streams++;
     try {
       yield* begin();
     } finally {
       this.#streams--;
-      this.#leaveIfIdle();
+      this.#closeIfDrained();
     }
   }
 
   /** Takes the link out of use for new calls, and closes it after its last call ends. */
   retire(): void {
     this.#isRetired = true;
-    this.#leaveIfIdle();
+    this.#closeIfDrained();
   }
 
-  #leaveIfIdle(): void {
+  #closeIfDrained(): void {
     if (this.#isRetired && this.#attempts.length === 0 && this.#streams === 0)
       this.#end('replaced by a new connection');
   }
@@ -180,53 +180,53 @@ export class Link implements AttemptLink {
 
   /** Stops tracking an attempt. A late response to it still shows that the node is alive. */
   forget(attempt: Attempt): void {
-    const { place } = attempt;
-    if (this.#attempts[place] === attempt) {
+    const { position } = attempt;
+    if (this.#attempts[position] === attempt) {
       const last = this.#attempts.pop() as Attempt;
-      last.place = place;
-      if (last !== attempt) this.#attempts[place] = last;
+      last.position = position;
+      if (last !== attempt) this.#attempts[position] = last;
     }
-    if (this.#isRetired) this.#leaveIfIdle();
+    if (this.#isRetired) this.#closeIfDrained();
   }
 
-  heard(): void {
-    this.#owedSince = this.#attempts.length > 0 ? this.#options.clock.now() : undefined;
+  onResponse(): void {
+    this.#waitingSince = this.#attempts.length > 0 ? this.#options.clock.now() : undefined;
     if (!this.#suspect) return;
     this.#suspect = false;
     this.#options.onCleared(this);
   }
 
   /** Adds the address to a connection error. If this link has ended, reports its reason instead of the transport's. */
-  #explained(error: RaftError): RaftError {
-    if (this.#ended !== undefined && (error.code === 'CLOSED' || error.code === 'UNAVAILABLE')) {
-      return this.#broke(this.#ended, error.outcome);
+  #withAddress(error: RaftError): RaftError {
+    if (this.#closeReason !== undefined && (error.code === 'CLOSED' || error.code === 'UNAVAILABLE')) {
+      return this.#unavailable(this.#closeReason, error.outcome);
     }
-    return error.code === 'UNAVAILABLE' ? this.#broke(error.message, error.outcome, error) : error;
+    return error.code === 'UNAVAILABLE' ? this.#unavailable(error.message, error.outcome, error) : error;
   }
 
-  #broke(why: string, outcome: Outcome, cause?: RaftError): UnavailableError {
-    return new UnavailableError(`${this.address}: ${why}`, outcome, cause);
+  #unavailable(reason: string, outcome: Outcome, cause?: RaftError): UnavailableError {
+    return new UnavailableError(`${this.address}: ${reason}`, outcome, cause);
   }
 
-  #watch(delay: number): void {
+  #scheduleCheck(delay: number): void {
     const { clock } = this.#options;
     this.#timer = clock.setTimer(delay, () => {
       // Deliver responses that arrived while the event loop was blocked before checking liveness.
       clock.defer(() => {
         this.#timer = undefined;
-        this.#judge();
+        this.#checkLiveness();
       });
     });
   }
 
-  #judge(): void {
-    if (!this.isOpen || this.#owedSince === undefined) return;
+  #checkLiveness(): void {
+    if (!this.isOpen || this.#waitingSince === undefined) return;
     const { clock, silence } = this.#options;
-    const quiet = clock.now() - this.#owedSince;
-    const patience = this.#suspect ? 2 * silence : silence;
-    if (quiet < patience) {
+    const quiet = clock.now() - this.#waitingSince;
+    const timeout = this.#suspect ? 2 * silence : silence;
+    if (quiet < timeout) {
       // At least 1 ms: a rounding remainder would fire without advancing the clock, in an endless loop.
-      this.#watch(Math.max(1, patience - quiet));
+      this.#scheduleCheck(Math.max(1, timeout - quiet));
     } else if (this.#suspect) {
       const { received } = this.#connection;
       if (received === this.#received) {
@@ -234,12 +234,12 @@ export class Link implements AttemptLink {
         return;
       }
       this.#received = received;
-      this.#watch(silence);
+      this.#scheduleCheck(silence);
       this.#probe();
     } else {
       this.#suspect = true;
       this.#received = this.#connection.received;
-      this.#watch(silence);
+      this.#scheduleCheck(silence);
       this.#probe();
       this.#options.onSuspect(this);
     }
@@ -249,16 +249,16 @@ export class Link implements AttemptLink {
   #probe(): void {
     if (this.#isProbing) return;
     this.#isProbing = true;
-    this.status(PROBE * this.#options.silence)
+    this.status(PROBE_TIMEOUT_FACTOR * this.#options.silence)
       .catch(ignoreError)
       .finally(() => {
         this.#isProbing = false;
       });
   }
 
-  #end(why: string): void {
+  #end(reason: string): void {
     if (!this.isOpen) return;
-    this.#ended = why;
+    this.#closeReason = reason;
     this.#timer?.cancel();
     // The connection is unusable whether or not closing succeeds.
     this.#connection.close().catch(ignoreError);
@@ -267,7 +267,7 @@ export class Link implements AttemptLink {
     this.#options.clock.defer(() => {
       const attempts = this.#attempts;
       this.#attempts = [];
-      for (const attempt of attempts) attempt.fail(this.#broke(why, 'unknown'));
+      for (const attempt of attempts) attempt.fail(this.#unavailable(reason, 'unknown'));
     });
   }
 

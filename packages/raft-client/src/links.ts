@@ -35,11 +35,11 @@ export class Links {
   /** The link to an address, if there is a usable one. */
   get(address: string): Link | undefined {
     const link = this.#links.get(address);
-    return link?.isGood === true ? link : undefined;
+    return link?.isUsable === true ? link : undefined;
   }
 
   get open(): Link[] {
-    return [...this.#links.values()].filter((link) => link.isGood);
+    return [...this.#links.values()].filter((link) => link.isUsable);
   }
 
   /**
@@ -58,15 +58,15 @@ export class Links {
   renew(address: string): Promise<Link> {
     let dial = this.#dials.get(address);
     if (dial === undefined) {
-      dial = this.#dialInTurn(address).finally(() => this.#dials.delete(address));
+      dial = this.#queueDial(address).finally(() => this.#dials.delete(address));
       this.#dials.set(address, dial);
     }
     return dial;
   }
 
-  async #dialInTurn(address: string): Promise<Link> {
+  async #queueDial(address: string): Promise<Link> {
     if (this.#dialing < this.#options.maxDials) this.#dialing++;
-    else await new Promise<void>((turn) => this.#waiting.push(turn));
+    else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
       const connection = await this.#dial(address);
       const link = new Link(address, connection, {
@@ -94,10 +94,10 @@ export class Links {
     const { transport, clock, connectTimeout } = this.#options;
     const controller = new AbortController();
     return new Promise((resolve, reject) => {
-      let over = false;
+      let isSettled = false;
       const end = (settle: () => void): void => {
-        if (over) return;
-        over = true;
+        if (isSettled) return;
+        isSettled = true;
         timer.cancel();
         this.#abort.signal.removeEventListener('abort', onClose);
         settle();
@@ -118,7 +118,7 @@ export class Links {
       this.#abort.signal.addEventListener('abort', onClose);
       transport.connect(address, { signal: controller.signal }).then(
         (connection) => {
-          if (over) connection.close().catch(() => undefined);
+          if (isSettled) connection.close().catch(() => undefined);
           else end(() => resolve(connection));
         },
         (error: unknown) => end(() => reject(notApplied(asRaftError(error)))),

@@ -114,11 +114,11 @@ export function checkedOptions(options: RaftClientOptions): CheckedOptions {
     connectTimeout: positive('connectTimeout', options.connectTimeout ?? 2_000),
     silence: positive('silence', options.silence ?? 1_000),
     backoff: { min: positive('backoff.min', backoff.min), max: positive('backoff.max', backoff.max) },
-    maxDials: whole('maxDials', options.maxDials ?? 4),
-    maxInFlight: whole('maxInFlight', options.maxInFlight ?? 4_096),
-    maxWaiting: whole('maxWaiting', options.maxWaiting ?? 1_024),
-    maxPending: whole('maxPending', options.maxPending ?? 65_536),
-    maxPendingBytes: whole('maxPendingBytes', options.maxPendingBytes ?? 256 * 1024 * 1024),
+    maxDials: positiveInteger('maxDials', options.maxDials ?? 4),
+    maxInFlight: positiveInteger('maxInFlight', options.maxInFlight ?? 4_096),
+    maxWaiting: positiveInteger('maxWaiting', options.maxWaiting ?? 1_024),
+    maxPending: positiveInteger('maxPending', options.maxPending ?? 65_536),
+    maxPendingBytes: positiveInteger('maxPendingBytes', options.maxPendingBytes ?? 256 * 1024 * 1024),
     session: options.session ?? true,
     credential: options.credential,
     clock: options.clock ?? systemClock(),
@@ -145,7 +145,7 @@ function positive(name: string, value: number): number {
   return value;
 }
 
-function whole(name: string, value: number): number {
+function positiveInteger(name: string, value: number): number {
   if (Number.isSafeInteger(value) && value > 0) return value;
   throw new InvalidArgumentError(`${name} must be a whole number above 0, not ${value}`);
 }

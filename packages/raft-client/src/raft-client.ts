@@ -12,7 +12,7 @@ import {
   type ReadLevel,
   type ServiceRequest,
   type SessionOperation,
-  type SessionTerms,
+  type ClientSessionInfo,
   type Setting,
   type SettingValue,
   type SnapshotPart,
@@ -32,7 +32,7 @@ import {
   type RaiseOptions,
   type TuneOptions,
 } from './administration.js';
-import { type Call, type CallEnd, misanswered, type ResponseTo } from './call.js';
+import { type Call, type CallEnd, unexpectedResponse, type ResponseTo } from './call.js';
 import { type CallerOptions, Calls, type CallSelector } from './calls.js';
 import { LeaderCalls } from './leader-calls.js';
 import { LeaderSearch } from './leader-search.js';
@@ -41,10 +41,10 @@ import { NodeCalls } from './node-calls.js';
 import { checkedOptions, type CheckedOptions, type RaftClientOptions } from './options.js';
 import { ServiceCalls, type ServiceCallOptions, type ServiceStreamOptions } from './service-calls.js';
 import { Sessions } from './sessions.js';
-import { wholeSnapshot } from './whole-snapshot.js';
+import { checkedSnapshotParts } from './whole-snapshot.js';
 
 /** The polling interval while waiting for a follower to catch up. */
-const CATCH_UP_POLL = 20;
+const CATCH_UP_POLL_MS = 20;
 
 export interface WriteOptions extends CallerOptions {
   /**
@@ -119,7 +119,7 @@ export class RaftClient implements AsyncDisposable {
   readonly #nodes: NodeCalls;
   readonly #sessions: Sessions;
   /** Long-running calls to the leader, which have their own concurrency limit. */
-  readonly #patient: LeaderCalls;
+  readonly #longRunning: LeaderCalls;
   readonly #services: ServiceCalls;
   #closing: Promise<void> | undefined;
   /**
@@ -136,7 +136,7 @@ export class RaftClient implements AsyncDisposable {
     const checked = checkedOptions(options);
     const resume = (): void => {
       this.#leader.resume();
-      this.#patient.resume();
+      this.#longRunning.resume();
     };
     this.#options = checked;
     this.#addresses = new AddressBook(checked.endpoints);
@@ -153,19 +153,19 @@ export class RaftClient implements AsyncDisposable {
       ...checked,
       links: this.#links,
       addresses: this.#addresses,
-      patience: checked.silence,
-      isWanted: () => this.#leader.areWaiting || this.#patient.areWaiting,
+      probeTimeout: checked.silence,
+      isWanted: () => this.#leader.areWaiting || this.#longRunning.areWaiting,
       onFound: resume,
       onLeaderless: () => this.onLeaderless?.(),
-      onHopeless: (error) => {
+      onPermanentFailure: (error) => {
         this.#leader.fail(error);
-        this.#patient.fail(error);
+        this.#longRunning.fail(error);
       },
     });
-    this.#calls = new Calls(checked, () => this.#sessions.trouble ?? this.#search.trouble);
+    this.#calls = new Calls(checked, () => this.#sessions.openError ?? this.#search.lastError);
     const expired = (call: Call, error: RaftError): void => this.#sessions.expired(call, error);
     this.#leader = new LeaderCalls(checked, this.#search, expired);
-    this.#patient = new LeaderCalls({ ...checked, maxInFlight: checked.maxWaiting }, this.#search, expired);
+    this.#longRunning = new LeaderCalls({ ...checked, maxInFlight: checked.maxWaiting }, this.#search, expired);
     this.#sessions = new Sessions(checked, this.#calls, this.#leader);
     this.#nodes = new NodeCalls(checked, this.#links, this.#addresses);
     this.#services = new ServiceCalls(checked, {
@@ -174,8 +174,8 @@ export class RaftClient implements AsyncDisposable {
       addresses: this.#addresses,
       nodes: this.#nodes,
       calls: this.#calls,
-      prompt: this.#leader,
-      patient: this.#patient,
+      ordinary: this.#leader,
+      longRunning: this.#longRunning,
     });
   }
 
@@ -186,7 +186,7 @@ export class RaftClient implements AsyncDisposable {
 
   /** @internal Replaces the endpoints, also for calls that wait. For a layer above that knows where the group is. */
   setEndpoints(endpoints: readonly string[]): void {
-    if (endpoints.length > 0) this.#addresses.give(endpoints);
+    if (endpoints.length > 0) this.#addresses.configure(endpoints);
   }
 
   /** @internal Rejects the selected calls that have had no effect, so that a layer above can send them elsewhere. */
@@ -219,7 +219,7 @@ export class RaftClient implements AsyncDisposable {
     const request = this.#writeRequest(payload, 'apply', place);
     const repeatable = idempotent || place !== undefined;
     const inSession = this.#options.session && !repeatable;
-    this.#search.keepUp();
+    this.#search.refresh();
     const dispatcher = inSession ? this.#sessions : this.#leader;
     // The cast is safe: `Call` rejects the response to an applied write if it has no value.
     const applied = end as CallEnd<WriteResponse, WriteRequest>;
@@ -235,9 +235,9 @@ export class RaftClient implements AsyncDisposable {
     return { index: response.index, value: undefined };
   }
 
-  #writeRequest(payload: Uint8Array, acknowledge: Acknowledge, place: SessionNumber | undefined): WriteRequest {
-    const { session = 0, sequence = 0 } = place ?? {};
-    const window = place === undefined ? 0 : 1;
+  #writeRequest(payload: Uint8Array, acknowledge: Acknowledge, sessionNumber: SessionNumber | undefined): WriteRequest {
+    const { session = 0, sequence = 0 } = sessionNumber ?? {};
+    const window = sessionNumber === undefined ? 0 : 1;
     return { type: 'write', group: this.#options.group, session, sequence, window, payload, acknowledge };
   }
 
@@ -246,11 +246,15 @@ export class RaftClient implements AsyncDisposable {
    * elsewhere. Other callers do not need this: `write` manages its own session.
    * @throws {SessionExpiredError} if the session no longer exists.
    */
-  async operateSession(operation: SessionOperation, session = 0, options: CallerOptions = {}): Promise<SessionTerms> {
+  async operateSession(
+    operation: SessionOperation,
+    session = 0,
+    options: CallerOptions = {},
+  ): Promise<ClientSessionInfo> {
     const request = { type: 'session', group: this.#options.group, operation, session, acknowledged: 0 } as const;
     const response = await this.#toLeader(request, options, true);
-    const { type: _, ...terms } = response;
-    return terms;
+    const { type: _, ...info } = response;
+    return info;
   }
 
   /**
@@ -265,12 +269,16 @@ export class RaftClient implements AsyncDisposable {
 
   /** Like `read`, but with callbacks. See `writeThen`. */
   readThen(payload: Uint8Array, options: ReadOptions = {}, end: AnswerEnd): void {
-    const given = options.level ?? 'linearizable';
+    const requested = options.level ?? 'linearizable';
     const level: ReadLevel =
-      typeof given !== 'string' ? given : given === 'local' ? { type: 'local', minIndex: 0 } : { type: given };
+      typeof requested !== 'string'
+        ? requested
+        : requested === 'local'
+          ? { type: 'local', minIndex: 0 }
+          : { type: requested };
     const request = { type: 'query', group: this.#options.group, level, payload } as const;
     const isLocal = level.type === 'local';
-    if (!isLocal) this.#search.keepUp();
+    if (!isLocal) this.#search.refresh();
     this.#calls.begin<QueryRequest>(request, options, true, isLocal ? this.#nodes : this.#leader, end);
   }
 
@@ -338,7 +346,7 @@ export class RaftClient implements AsyncDisposable {
     const { interval = 1_000, signal } = options;
     const request = { type: 'watchStatus', group: this.#options.group, interval } as const;
     for await (const item of this.#stream(endpoint, request, signal)) {
-      if (item.type !== 'status') throw misanswered(request);
+      if (item.type !== 'status') throw unexpectedResponse(request);
       yield item.status;
     }
   }
@@ -380,12 +388,12 @@ export class RaftClient implements AsyncDisposable {
     settings: ReadonlyMap<string, SettingValue> = new Map(),
     { node, expected, ...options }: TuneOptions = {},
   ): Promise<readonly Setting[]> {
-    const isOfGroup = [...settings.keys()].some((name) => name.startsWith(GROUP_PREFIX));
-    const wanted = { type: 'tune', group: this.#options.group, settings } as const;
-    const request = expected === undefined ? wanted : { ...wanted, expected };
+    const hasGroupSetting = [...settings.keys()].some((name) => name.startsWith(GROUP_PREFIX));
+    const base = { type: 'tune', group: this.#options.group, settings } as const;
+    const request = expected === undefined ? base : { ...base, expected };
     // Do not repeat a change at the next leader: it is not the intended node, or the change may already be made.
     const response =
-      (node === undefined || isOfGroup) && settings.size > 0
+      (node === undefined || hasGroupSetting) && settings.size > 0
         ? await this.#toLeader(request, options, false)
         : await this.#toNode(request, node, options);
     return response.settings;
@@ -420,19 +428,19 @@ export class RaftClient implements AsyncDisposable {
   async upToDateNode({ timeout = this.#options.timeout, ...caller }: CallerOptions = {}): Promise<string> {
     const { clock, group } = this.#options;
     const deadline = clock.now() + timeout;
-    const rest = (): CallerOptions => ({ ...caller, timeout: deadline - clock.now() });
+    const remaining = (): CallerOptions => ({ ...caller, timeout: deadline - clock.now() });
     const session = { type: 'session' } as const;
-    await this.#calls.make({ type: 'status', group }, rest(), true, this.#leader.as(session));
+    await this.#calls.make({ type: 'status', group }, remaining(), true, this.#leader.as(session));
     const { leader } = this.#search;
     if (leader !== undefined) return leader.address;
     // A session is the one entry that can be written without knowing the app. All acknowledged writes are before it.
-    const opened = await this.operateSession('open', 0, rest());
-    await this.operateSession('close', opened.session, rest());
+    const opened = await this.operateSession('open', 0, remaining());
+    await this.operateSession('close', opened.session, remaining());
     for (;;) {
-      const { status } = await this.#calls.make({ type: 'status', group }, rest(), true, this.#leader.as(session));
+      const { status } = await this.#calls.make({ type: 'status', group }, remaining(), true, this.#leader.as(session));
       const link = this.#search.leader ?? this.#search.standInFor(session);
       if (link !== undefined && status.appliedIndex >= opened.index) return link.address;
-      await waitFor(clock, CATCH_UP_POLL, caller.signal);
+      await waitFor(clock, CATCH_UP_POLL_MS, caller.signal);
     }
   }
 
@@ -458,7 +466,7 @@ export class RaftClient implements AsyncDisposable {
     options: Pick<CallerOptions, 'signal'> = {},
   ): AsyncGenerator<SnapshotPart, void, undefined> {
     const request = { type: 'readSnapshot', group: this.#options.group } as const;
-    yield* wholeSnapshot(this.#stream(endpoint, request, options.signal), () => misanswered(request));
+    yield* checkedSnapshotParts(this.#stream(endpoint, request, options.signal), () => unexpectedResponse(request));
   }
 
   /** A stream from one node, for as long as the connection lasts. */
@@ -481,11 +489,11 @@ export class RaftClient implements AsyncDisposable {
   ): Promise<ResponseTo<T>> {
     return endpoint === undefined
       ? this.#toLeader(request, options, true)
-      : this.#calls.make(request, options, true, { dispatch: (call) => this.#nodes.askOnce(call, endpoint) });
+      : this.#calls.make(request, options, true, { dispatch: (call) => this.#nodes.sendOnce(call, endpoint) });
   }
 
   #toLeader<T extends ServiceRequest>(request: T, options: CallerOptions, repeatable: boolean): Promise<ResponseTo<T>> {
-    this.#search.keepUp();
+    this.#search.refresh();
     return this.#calls.make(request, options, repeatable, this.#leader);
   }
 
@@ -496,11 +504,11 @@ export class RaftClient implements AsyncDisposable {
   }
 
   async #close(): Promise<void> {
-    const parting = this.#sessions.close(this.#search.leader ?? this.#search.standInFor({ type: 'session' }));
+    const sessionClosed = this.#sessions.close(this.#search.leader ?? this.#search.standInFor({ type: 'session' }));
     this.#search.stop();
     this.#services.close();
     this.#calls.close();
-    await parting;
+    await sessionClosed;
     await this.#links.close();
   }
 

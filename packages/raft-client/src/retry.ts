@@ -9,7 +9,7 @@ import type { ErrorCode, RaftError } from '@lolraft/raft-core';
 export type Decision = 'fail' | 'again' | 'elsewhere';
 
 /** Refusals of a leader that remains the leader. */
-const AGAIN: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const RETRY_AT_SAME_NODE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'OVERLOADED',
   'STORAGE_FULL',
   'CHANGE_IN_PROGRESS',
@@ -19,10 +19,10 @@ const AGAIN: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 /**
  * Errors whose retry is left to the operator: each attempt is costly for the cluster, and its partial effects remain.
  */
-const FOR_PEOPLE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['LEARNER_BEHIND', 'TRANSFER_FAILED']);
+const MANUAL_RETRY: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['LEARNER_BEHIND', 'TRANSFER_FAILED']);
 
 /** Failures of one node, not of the call: no retry there helps, but another node may lead soon. */
-const OF_THE_NODE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const NODE_FAILURES: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'CLOSED',
   'CORRUPTION',
   'STORAGE_FAILED',
@@ -35,16 +35,16 @@ const OF_THE_NODE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'INTERNAL',
 ]);
 
-export function isOfTheNode(error: RaftError): boolean {
-  return OF_THE_NODE.has(error.code);
+export function isNodeFailure(error: RaftError): boolean {
+  return NODE_FAILURES.has(error.code);
 }
 
 /** @param repeatable whether an attempt whose outcome is unknown may be followed by another. */
 export function decide(error: RaftError, repeatable: boolean): Decision {
   if (error.outcome === 'unknown' && !repeatable) return 'fail';
-  if (FOR_PEOPLE.has(error.code)) return 'fail';
-  if (AGAIN.has(error.code)) return 'again';
+  if (MANUAL_RETRY.has(error.code)) return 'fail';
+  if (RETRY_AT_SAME_NODE.has(error.code)) return 'again';
   // The node is still the leader: otherwise the app would have thrown `NotLeaderError`.
   if (error.code === 'APP_ERROR') return error.retryable ? 'again' : 'fail';
-  return error.retryable || isOfTheNode(error) ? 'elsewhere' : 'fail';
+  return error.retryable || isNodeFailure(error) ? 'elsewhere' : 'fail';
 }

@@ -1,5 +1,5 @@
 import type { CallOptions, Clock } from '@lolraft/raft-core';
-import type { Call, Ended } from './call.js';
+import type { Call, AttemptCallback } from './call.js';
 import type { Link } from './link.js';
 
 /** Sends a call once. */
@@ -7,7 +7,7 @@ export function send(
   call: Call,
   link: Link,
   options: { readonly clock: Clock; readonly attemptTimeout: number },
-  ended: Ended,
+  ended: AttemptCallback,
 ): void {
   call.send(link, callOptions(call, options), ended);
 }
@@ -19,8 +19,9 @@ function callOptions(
   const remaining = Math.max(1, deadline - clock.now());
   // `attemptTimeout` does not apply to snapshots and service methods, which may take long and gain nothing from a
   // retry. Nor does it apply to session writes, which are resent if the connection or the leader is lost.
-  const isQuick = repeatable && request.type !== 'takeSnapshot' && request.type !== 'invoke' && session === undefined;
-  const timeout = isQuick ? Math.min(remaining, attemptTimeout) : remaining;
+  const usesAttemptTimeout =
+    repeatable && request.type !== 'takeSnapshot' && request.type !== 'invoke' && session === undefined;
+  const timeout = usesAttemptTimeout ? Math.min(remaining, attemptTimeout) : remaining;
   if (signal === undefined && traceparent === undefined) return { timeout };
   return {
     timeout,

@@ -17,10 +17,10 @@ import type { AddressBook } from './address-book.js';
 import { backoff } from './backoff.js';
 import type { Call } from './call.js';
 import type { CallerOptions, Calls } from './calls.js';
-import { GivenMessages } from './given-messages.js';
+import { OutgoingMessages } from './given-messages.js';
 import type { LeaderCalls } from './leader-calls.js';
 import type { LeaderSearch } from './leader-search.js';
-import { Leavable } from './leavable.js';
+import { CancellableGenerator } from './leavable.js';
 import { asRaftError, type Link } from './link.js';
 import type { Links } from './links.js';
 import type { NodeCalls } from './node-calls.js';
@@ -51,22 +51,22 @@ export interface ServiceCallOptions extends CallerOptions {
  */
 export type ServiceStreamOptions = Omit<ServiceCallOptions, 'waits'>;
 
-interface Opening {
+interface StreamOpener {
   readonly request: InvokeStreamRequest | InvokeDuplexRequest;
   /** Begins the stream at a node. */
   readonly begin: (link: Link, options: CallOptions) => AsyncIterable<StreamItem>;
 }
 
-interface Parts {
+interface ServiceCallsDeps {
   readonly links: Links;
   readonly search: LeaderSearch;
   readonly addresses: AddressBook;
   readonly nodes: NodeCalls;
   readonly calls: Calls;
   /** Sends ordinary calls to the leader. */
-  readonly prompt: LeaderCalls;
+  readonly ordinary: LeaderCalls;
   /** Sends long-running calls to the leader. */
-  readonly patient: LeaderCalls;
+  readonly longRunning: LeaderCalls;
 }
 
 type ServiceCallsOptions = Pick<CheckedOptions, 'clock' | 'backoff' | 'timeout' | 'maxWaiting'> & {
@@ -76,34 +76,34 @@ type ServiceCallsOptions = Pick<CheckedOptions, 'clock' | 'backoff' | 'timeout' 
 /** Calls and streams of services that an app has mounted on its nodes. */
 export class ServiceCalls {
   readonly #options: ServiceCallsOptions;
-  readonly #parts: Parts;
+  readonly #deps: ServiceCallsDeps;
   /** The number of open streams and long-running calls. */
   #waiting = 0;
   #closed = false;
   readonly #pauses = new Set<() => void>();
 
-  constructor(options: ServiceCallsOptions, parts: Parts) {
+  constructor(options: ServiceCallsOptions, deps: ServiceCallsDeps) {
     this.#options = options;
-    this.#parts = parts;
+    this.#deps = deps;
   }
 
   async call(request: InvokeRequest, options: ServiceCallOptions): Promise<Uint8Array> {
     const { leader = true, node, idempotent = false, waits = false } = options;
-    const { calls, nodes, search, prompt, patient } = this.#parts;
-    const leave = waits ? this.#enter() : undefined;
+    const { calls, nodes, search, ordinary, longRunning } = this.#deps;
+    const release = waits ? this.#acquireSlot() : undefined;
     try {
-      if (leader) search.keepUp();
-      const toLeader = waits ? patient : prompt;
-      const toNode = node === undefined ? nodes : { dispatch: (call: Call) => nodes.askOnce(call, node) };
+      if (leader) search.refresh();
+      const toLeader = waits ? longRunning : ordinary;
+      const toNode = node === undefined ? nodes : { dispatch: (call: Call) => nodes.sendOnce(call, node) };
       const response = await calls.make(request, options, idempotent, leader && node === undefined ? toLeader : toNode);
       return response.value;
     } finally {
-      leave?.();
+      release?.();
     }
   }
 
   /** Takes one of the `maxWaiting` slots. @returns a function that releases it. */
-  #enter(): () => void {
+  #acquireSlot(): () => void {
     const { maxWaiting } = this.#options;
     if (this.#waiting >= maxWaiting)
       throw new OverloadedError(`${maxWaiting} calls that wait, and streams, of this client have not ended`);
@@ -122,25 +122,32 @@ export class ServiceCalls {
     messages: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
     options: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
-    const given = new GivenMessages(messages);
-    return this.#open({ request, begin: (link, caller) => link.duplex(request, given, caller) }, given, options);
+    const outgoing = new OutgoingMessages(messages);
+    return this.#open({ request, begin: (link, caller) => link.duplex(request, outgoing, caller) }, outgoing, options);
   }
 
-  #open(opening: Opening, given: GivenMessages | undefined, options: ServiceStreamOptions): Leavable<Uint8Array> {
-    return new Leavable((signal) => this.#counted(opening, given, { ...options, signal }), options.signal);
+  #open(
+    opener: StreamOpener,
+    outgoing: OutgoingMessages | undefined,
+    options: ServiceStreamOptions,
+  ): CancellableGenerator<Uint8Array> {
+    return new CancellableGenerator(
+      (signal) => this.#withSlot(opener, outgoing, { ...options, signal }),
+      options.signal,
+    );
   }
 
-  async *#counted(
-    opening: Opening,
-    given: GivenMessages | undefined,
+  async *#withSlot(
+    opener: StreamOpener,
+    outgoing: OutgoingMessages | undefined,
     options: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     if (this.#closed) throw new ClosedError('the client');
-    const leave = this.#enter();
+    const release = this.#acquireSlot();
     try {
-      yield* this.#stream(opening, given, options);
+      yield* this.#stream(opener, outgoing, options);
     } finally {
-      leave();
+      release();
     }
   }
 
@@ -149,12 +156,12 @@ export class ServiceCalls {
    * reader knows where to resume.
    */
   async *#stream(
-    { request, begin }: Opening,
-    given: GivenMessages | undefined,
+    { request, begin }: StreamOpener,
+    outgoing: OutgoingMessages | undefined,
     { leader = true, node, idempotent = false, ...caller }: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const { clock, timeout } = this.#options;
-    const isOfLeader = leader && node === undefined;
+    const needsLeader = leader && node === undefined;
     const end = caller.timeout === undefined ? Infinity : clock.now() + caller.timeout;
     const beginBy = Math.min(end, clock.now() + timeout);
     const method = { type: 'invoke', service: request.service, method: request.method } as const;
@@ -170,11 +177,11 @@ export class ServiceCalls {
         }
         return;
       } catch (thrown) {
-        if (given?.failure !== undefined) throw given.failure.error;
+        if (outgoing?.failure !== undefined) throw outgoing.failure.error;
         const error = asRaftError(thrown);
         const decision = decide(error, idempotent);
-        if (isOfLeader && decision === 'elsewhere') this.#misled(link, method, error);
-        if (given?.hasBegun === true) throw error;
+        if (needsLeader && decision === 'elsewhere') this.#onWrongNode(link, method, error);
+        if (outgoing?.hasBegun === true) throw error;
         if (hasBegun || node !== undefined || decision === 'fail') throw error;
         const delay = backoff(this.#options.backoff, failures, () => clock.random());
         if (clock.now() + delay >= beginBy) throw error;
@@ -183,30 +190,30 @@ export class ServiceCalls {
     }
   }
 
-  #misled(link: Link, method: LeaderRequest, error: RaftError): void {
-    const { search, addresses } = this.#parts;
+  #onWrongNode(link: Link, method: LeaderRequest, error: RaftError): void {
+    const { search, addresses } = this.#deps;
     const hint = error instanceof NotLeaderError ? error.leader?.address : undefined;
     if (hint === undefined || !search.refused(link, method)) search.lost(link);
     if (hint !== undefined) addresses.learn(hint);
   }
 
-  /** Finds the link for a stream. @param ofLeader the stream's method, if it must go to the leader. */
-  async #link(node: string | undefined, ofLeader: LeaderRequest | undefined, caller: CallerOptions): Promise<Link> {
-    const { calls, links, nodes, search, prompt } = this.#parts;
+  /** Finds the link for a stream. @param leaderMethod the stream's method, if it must go to the leader. */
+  async #link(node: string | undefined, leaderMethod: LeaderRequest | undefined, caller: CallerOptions): Promise<Link> {
+    const { calls, links, nodes, search, ordinary } = this.#deps;
     if (caller.signal?.aborted === true) throw new AbortedError('not_applied', caller.signal.reason);
     if (node !== undefined) return links.connect(node);
     const request = { type: 'status', group: this.#options.group } as const;
-    if (ofLeader === undefined) {
-      let answered: Link | undefined;
+    if (leaderMethod === undefined) {
+      let responder: Link | undefined;
       await calls.make(request, caller, true, {
-        dispatch: (call) => nodes.askAnybody(call, (link) => (answered = link)),
+        dispatch: (call) => nodes.sendToAny(call, (link) => (responder = link)),
       });
-      if (answered !== undefined) return answered;
+      if (responder !== undefined) return responder;
     } else {
-      search.keepUp();
+      search.refresh();
       // The node that responds is the leader or its stand-in.
-      await calls.make(request, caller, true, prompt.as(ofLeader));
-      const link = search.leader ?? search.standInFor(ofLeader);
+      await calls.make(request, caller, true, ordinary.as(leaderMethod));
+      const link = search.leader ?? search.standInFor(leaderMethod);
       if (link !== undefined) return link;
     }
     throw new UnavailableError('the node that was found has gone again', 'not_applied');

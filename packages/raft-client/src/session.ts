@@ -1,11 +1,11 @@
-import type { SessionTerms, WriteRequest } from '@lolraft/raft-core';
+import type { ClientSessionInfo, WriteRequest } from '@lolraft/raft-core';
 
-const TIDY_AT_LEAST = 1024;
+const MIN_PRUNE_LENGTH = 1024;
 
 /** A write that holds a sequence number in a session. */
 interface SessionCall {
   /** Cuts short the backoff before the next attempt, if any. */
-  hurry(): void;
+  resume(): void;
 }
 
 /**
@@ -14,43 +14,43 @@ interface SessionCall {
  */
 export class Session {
   readonly id: number;
-  #terms: Pick<SessionTerms, 'ttl' | 'window'>;
+  #limits: Pick<ClientSessionInfo, 'ttl' | 'window'>;
   /** No lower sequence number is pending. */
   #oldest = 1;
   /**
-   * The pending writes, oldest first, starting at position `#gone`. Not a `Map`: under constant churn its old hash
+   * The pending writes, oldest first, starting at position `#head`. Not a `Map`: under constant churn its old hash
    * tables keep each other, and their calls, in memory.
    */
-  #open: (SessionCall | undefined)[] = [];
-  #gone = 0;
+  #pending: (SessionCall | undefined)[] = [];
+  #head = 0;
   #isUsed = true;
   readonly #onEnd: () => void;
 
   /** `onEnd` is called after each write that has ended. */
-  constructor(terms: SessionTerms, onEnd: () => void) {
-    this.id = terms.session;
-    this.#terms = terms;
+  constructor(info: ClientSessionInfo, onEnd: () => void) {
+    this.id = info.session;
+    this.#limits = info;
     this.#onEnd = onEnd;
   }
 
   /** Milliseconds of log time after which an idle session expires. */
   get ttl(): number {
-    return this.#terms.ttl;
+    return this.#limits.ttl;
   }
 
   /** Adopts the limits that the cluster last reported. */
-  set terms(terms: Pick<SessionTerms, 'ttl' | 'window'>) {
-    this.#terms = terms;
+  set limits(info: Pick<ClientSessionInfo, 'ttl' | 'window'>) {
+    this.#limits = info;
   }
 
   /** Adopts the window that the cluster reported when it refused a write. */
   set window(window: number) {
-    this.#terms = { ...this.#terms, window };
+    this.#limits = { ...this.#limits, window };
   }
 
   /** Whether another write may begin. */
-  get hasRoom(): boolean {
-    return this.#open.length - this.#gone < this.#terms.window;
+  get hasCapacity(): boolean {
+    return this.#pending.length - this.#head < this.#limits.window;
   }
 
   /** All numbers up to this one are settled. */
@@ -68,22 +68,22 @@ export class Session {
   /** @returns the write's sequence number. */
   begin(call: SessionCall): number {
     this.#isUsed = true;
-    return this.#oldest + this.#open.push(call) - 1 - this.#gone;
+    return this.#oldest + this.#pending.push(call) - 1 - this.#head;
   }
 
   /** Releases a sequence number. Whatever its outcome, the write is not sent again under that number. */
   end(sequence: number): void {
-    this.#open[sequence - this.#oldest + this.#gone] = undefined;
+    this.#pending[sequence - this.#oldest + this.#head] = undefined;
     if (sequence === this.#oldest) {
-      while (this.#gone < this.#open.length && this.#open[this.#gone] === undefined) {
-        this.#gone++;
+      while (this.#head < this.#pending.length && this.#pending[this.#head] === undefined) {
+        this.#head++;
         this.#oldest++;
       }
       // The cluster accepts the oldest write even when it is short of capacity, and all others wait for it.
-      this.#open[this.#gone]?.hurry();
-      if (this.#gone >= TIDY_AT_LEAST && 2 * this.#gone >= this.#open.length) {
-        this.#open = this.#open.slice(this.#gone);
-        this.#gone = 0;
+      this.#pending[this.#head]?.resume();
+      if (this.#head >= MIN_PRUNE_LENGTH && 2 * this.#head >= this.#pending.length) {
+        this.#pending = this.#pending.slice(this.#head);
+        this.#head = 0;
       }
     }
     this.#onEnd();

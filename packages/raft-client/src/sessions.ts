@@ -16,9 +16,9 @@ import { asRaftError, type Link } from './link.js';
 import { Session } from './session.js';
 
 /** How long a closing client waits for its session to close. Without a response, the session is left to expire. */
-const PARTING_TIME = 500;
+const CLOSE_TIMEOUT_MS = 500;
 /** A keep-alive is sent after this fraction of the session's TTL without a write. */
-const KEEP_PART = 1 / 3;
+const KEEP_ALIVE_FRACTION = 1 / 3;
 
 export interface SessionsOptions {
   readonly clock: Clock;
@@ -39,7 +39,7 @@ export class Sessions {
   #current: Session | undefined;
   #opening: Call | undefined;
   #isOpening = false;
-  #keeping: Timer | undefined;
+  #keepAliveTimer: Timer | undefined;
   /** Whether the window has filled up since the last keep-alive. The next one then checks whether it has grown. */
   #wasFull = false;
   #stopped = false;
@@ -51,7 +51,7 @@ export class Sessions {
   }
 
   /** The last error of the pending call to open a session. */
-  get trouble(): RaftError | undefined {
+  get openError(): RaftError | undefined {
     return this.#opening?.lastError;
   }
 
@@ -68,7 +68,7 @@ export class Sessions {
         this.#open();
         return;
       }
-      if (!session.hasRoom) {
+      if (!session.hasCapacity) {
         this.#wasFull = true;
         return;
       }
@@ -84,7 +84,7 @@ export class Sessions {
    * applied. In that case it fails, and its outcome is unknown.
    */
   expired(call: Call, error: RaftError): void {
-    if (call.session === this.#current) this.#lose();
+    if (call.session === this.#current) this.#dropSession();
     if (call.isInDoubt) {
       call.reject(error);
       return;
@@ -94,23 +94,23 @@ export class Sessions {
     this.#pump();
   }
 
-  #lose(): void {
+  #dropSession(): void {
     this.#current = undefined;
-    this.#keeping?.cancel();
+    this.#keepAliveTimer?.cancel();
   }
 
   #open(): void {
     if (this.#isOpening) return;
     this.#isOpening = true;
-    this.#ask('open', 0, this.#options.timeout, (call) => {
+    this.#call('open', 0, this.#options.timeout, (call) => {
       this.#opening = call;
     }).then(
-      (terms) => {
+      (info) => {
         this.#isOpening = false;
         this.#opening = undefined;
         if (this.#stopped) return;
-        this.#current = new Session(terms, () => this.#pump());
-        this.#keepLater(this.#current);
+        this.#current = new Session(info, () => this.#pump());
+        this.#scheduleKeepAlive(this.#current);
         this.#pump();
       },
       (thrown: unknown) => {
@@ -128,40 +128,40 @@ export class Sessions {
     return { type: 'session', group: this.#options.group, operation, session, acknowledged };
   }
 
-  #ask(
+  #call(
     operation: SessionOperation,
     session: number,
     timeout: number,
-    begun: (call: Call) => void = () => undefined,
+    onStart: (call: Call) => void = () => undefined,
   ): Promise<SessionResponse> {
     const request = this.#request(operation, session, this.#current?.floor ?? 0);
     const dispatch = (call: Call): void => {
-      begun(call);
+      onStart(call);
       this.#leader.dispatch(call);
     };
-    return this.#calls.makeOwn(request, timeout, { dispatch });
+    return this.#calls.makeInternal(request, timeout, { dispatch });
   }
 
-  #keepLater(session: Session): void {
-    this.#keeping = this.#options.clock.setTimer(session.ttl * KEEP_PART, () => {
+  #scheduleKeepAlive(session: Session): void {
+    this.#keepAliveTimer = this.#options.clock.setTimer(session.ttl * KEEP_ALIVE_FRACTION, () => {
       if (session !== this.#current) return;
       const isUsed = session.takeUsed();
-      if (!isUsed || this.#wasFull) this.#keep(session);
+      if (!isUsed || this.#wasFull) this.#keepAlive(session);
       this.#wasFull = false;
-      this.#keepLater(session);
+      this.#scheduleKeepAlive(session);
     });
   }
 
-  #keep(session: Session): void {
-    this.#ask('keep', session.id, session.ttl * KEEP_PART).then(
-      (terms) => {
-        session.terms = terms;
+  #keepAlive(session: Session): void {
+    this.#call('keep', session.id, session.ttl * KEEP_ALIVE_FRACTION).then(
+      (info) => {
+        session.limits = info;
         this.#pump();
       },
       (thrown: unknown) => {
         const error = asRaftError(thrown);
         // After any other error, the next keep-alive is the retry.
-        if (error.code === 'SESSION_EXPIRED' && session === this.#current) this.#lose();
+        if (error.code === 'SESSION_EXPIRED' && session === this.#current) this.#dropSession();
       },
     );
   }
@@ -172,7 +172,7 @@ export class Sessions {
   close(leader: Link | undefined): Promise<void> {
     this.#stopped = true;
     const session = this.#current;
-    this.#lose();
+    this.#dropSession();
     if (session === undefined || leader === undefined) return Promise.resolve();
     return new Promise((resolve) => {
       const attempt = new Attempt(leader, {
@@ -181,8 +181,8 @@ export class Sessions {
           resolve();
         },
       });
-      const timer = this.#options.clock.setTimer(PARTING_TIME, () => attempt.abandon());
-      leader.send(this.#request('close', session.id, 0), { timeout: PARTING_TIME }, attempt);
+      const timer = this.#options.clock.setTimer(CLOSE_TIMEOUT_MS, () => attempt.abandon());
+      leader.send(this.#request('close', session.id, 0), { timeout: CLOSE_TIMEOUT_MS }, attempt);
     });
   }
 }

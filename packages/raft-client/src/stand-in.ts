@@ -2,16 +2,16 @@ import type { Clock, InvokeRequest, NodeStatus, ServiceRequest } from '@lolraft/
 import type { Link } from './link.js';
 
 /** The request types that a node with the `forward` option forwards to the leader. */
-const PASSED_ON: ReadonlySet<ServiceRequest['type']> = new Set<ServiceRequest['type']>([
+const FORWARDED_TYPES: ReadonlySet<ServiceRequest['type']> = new Set<ServiceRequest['type']>([
   'write',
   'session',
   'changeMembership',
   'transferLeadership',
 ]);
-/** Stands for all types of `PASSED_ON`: a node forwards all of them or none. */
+/** Stands for all types of `FORWARDED_TYPES`: a node forwards all of them or none. */
 const FORWARDED = '';
 /** How long after a refusal a kind of request is not sent to a stand-in. */
-const REFUSAL_TIME = 3_000;
+const REFUSAL_TTL_MS = 3_000;
 
 /** The parts of a request that decide whether the stand-in may receive it. */
 export type LeaderRequest = Pick<InvokeRequest, 'type' | 'service' | 'method'> | { readonly type: OtherType };
@@ -20,7 +20,7 @@ type OtherType = Exclude<ServiceRequest['type'], 'invoke'>;
 /** Requests of one kind are all taken by a stand-in, or all refused. Undefined: only the leader takes it. */
 function kindOf(request: LeaderRequest): string | undefined {
   if (request.type === 'invoke') return `${request.service}/${request.method}`;
-  return PASSED_ON.has(request.type) ? FORWARDED : undefined;
+  return FORWARDED_TYPES.has(request.type) ? FORWARDED : undefined;
 }
 
 /**
@@ -31,7 +31,7 @@ function kindOf(request: LeaderRequest): string | undefined {
 export class StandIn {
   readonly #clock: Clock;
   /** Addresses that could not be dialled the last time. */
-  readonly #outOfReach = new Set<string>();
+  readonly #unreachable = new Set<string>();
   /** Maps the nodes that this search found connected to the leader to the leader's address. */
   readonly #candidates = new Map<Link, string>();
   /** When each kind of request was last refused. All nodes are assumed to be configured alike. */
@@ -43,18 +43,18 @@ export class StandIn {
   }
 
   get exists(): boolean {
-    return this.#link?.isGood === true;
+    return this.#link?.isUsable === true;
   }
 
   /** Whether some node is connected to a leader that this client cannot dial. */
   get isNeeded(): boolean {
-    return [...this.#candidates.values()].some((leader) => this.#outOfReach.has(leader));
+    return [...this.#candidates.values()].some((leader) => this.#unreachable.has(leader));
   }
 
   /** The stand-in's link, if it can take `request`. */
   for(request: LeaderRequest): Link | undefined {
     const link = this.#link;
-    if (link?.isGood !== true) return undefined;
+    if (link?.isUsable !== true) return undefined;
     if (request.type === 'query') return link;
     const kind = kindOf(request);
     return kind === undefined || this.#refusedAt.has(kind) ? undefined : link;
@@ -71,16 +71,16 @@ export class StandIn {
   /** Resets the candidates for a new search over these addresses. */
   begin(addresses: readonly string[]): void {
     this.#candidates.clear();
-    for (const address of this.#outOfReach) if (!addresses.includes(address)) this.#outOfReach.delete(address);
+    for (const address of this.#unreachable) if (!addresses.includes(address)) this.#unreachable.delete(address);
   }
 
   dialled(address: string, isReached: boolean): void {
-    if (isReached) this.#outOfReach.delete(address);
-    else this.#outOfReach.add(address);
+    if (isReached) this.#unreachable.delete(address);
+    else this.#unreachable.add(address);
   }
 
   /** Records the status of a node that is not the leader. */
-  heard(link: Link, { leader, leaderAddress, peers }: NodeStatus): void {
+  onStatus(link: Link, { leader, leaderAddress, peers }: NodeStatus): void {
     const isConnected = peers.some(({ id, connected }) => id === leader && connected);
     if (isConnected && leaderAddress !== undefined) this.#candidates.set(link, leaderAddress);
     else this.#candidates.delete(link);
@@ -89,9 +89,10 @@ export class StandIn {
   /** Chooses a node if there is none. @returns whether more can be sent than before. */
   choose(): boolean {
     const { size } = this.#refusedAt;
-    for (const [kind, at] of this.#refusedAt) if (this.#clock.now() - at >= REFUSAL_TIME) this.#refusedAt.delete(kind);
+    for (const [kind, at] of this.#refusedAt)
+      if (this.#clock.now() - at >= REFUSAL_TTL_MS) this.#refusedAt.delete(kind);
     if (this.exists) return this.#refusedAt.size < size;
-    this.#link = [...this.#candidates].find(([link, leader]) => link.isGood && this.#outOfReach.has(leader))?.[0];
+    this.#link = [...this.#candidates].find(([link, leader]) => link.isUsable && this.#unreachable.has(leader))?.[0];
     return this.#link !== undefined;
   }
 

@@ -5,23 +5,25 @@ import { ProtocolError, type SnapshotPart, type StreamItem } from '@lolraft/raft
  * until it is needed.
  * @throws {ProtocolError} on a gap, a part of another snapshot, or a premature end.
  */
-export async function* wholeSnapshot(
+export async function* checkedSnapshotParts(
   items: AsyncIterable<StreamItem>,
-  misanswered: () => Error,
+  unexpectedItem: () => Error,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   let first: SnapshotPart | undefined;
-  let at = 0;
+  let nextOffset = 0;
   for await (const item of items) {
-    if (item.type !== 'snapshotPart') throw misanswered();
+    if (item.type !== 'snapshotPart') throw unexpectedItem();
     first ??= item;
     const { index, size, offset, bytes } = item;
     if (index !== first.index || size !== first.size)
       throw new ProtocolError(`the snapshot at ${first.index} goes on as the one at ${index}`);
-    if (offset !== at || offset + bytes.length > size)
-      throw new ProtocolError(`a part of ${bytes.length} bytes comes at ${offset} of ${size}, expected at ${at}`);
-    at += bytes.length;
+    if (offset !== nextOffset || offset + bytes.length > size)
+      throw new ProtocolError(
+        `a part of ${bytes.length} bytes comes at ${offset} of ${size}, expected at ${nextOffset}`,
+      );
+    nextOffset += bytes.length;
     yield item;
   }
   if (first === undefined) throw new ProtocolError('a snapshot ends before its first part');
-  if (at !== first.size) throw new ProtocolError(`a snapshot of ${first.size} bytes ends after ${at}`);
+  if (nextOffset !== first.size) throw new ProtocolError(`a snapshot of ${first.size} bytes ends after ${nextOffset}`);
 }

@@ -31,7 +31,8 @@ function failing(node: FakeNode, times: number, error: () => RaftError): void {
 }
 
 /** The number of requests to all nodes, excluding status requests. */
-const asked = ({ cluster }: Fixture): number => cluster.nodes.reduce((sum, { requests }) => sum + requests.length, 0);
+const requestCount = ({ cluster }: Fixture): number =>
+  cluster.nodes.reduce((sum, { requests }) => sum + requests.length, 0);
 
 describe('changes of membership', () => {
   it('go to the leader unchanged, with their full timeout', async () => {
@@ -93,7 +94,7 @@ describe('changes of membership', () => {
       const change = watch(client.changeMembership(changes));
       await clock.advance(60_000);
       expect(change.error, fate).to.include({ code, outcome: 'unknown' });
-      expect(asked(fixture), fate).to.equal(1);
+      expect(requestCount(fixture), fate).to.equal(1);
     }
   });
 
@@ -121,7 +122,7 @@ describe('changes of membership', () => {
       const change = watch(fixture.client.changeMembership(changes));
       await fixture.clock.advance(10_000);
       expect(change.error?.code).to.equal(error().code);
-      expect(asked(fixture)).to.equal(1);
+      expect(requestCount(fixture)).to.equal(1);
     }
   });
 });
@@ -146,7 +147,7 @@ describe('transfers of leadership', () => {
     const transfer = watch(fixture.client.transferLeadership(nodeId('c')));
     await fixture.clock.advance(5_000);
     expect(transfer.error).to.include({ code: 'TRANSFER_FAILED', outcome: 'not_applied' });
-    expect(asked(fixture)).to.equal(1);
+    expect(requestCount(fixture)).to.equal(1);
   });
 });
 
@@ -190,7 +191,7 @@ describe('settings', () => {
     const tuned = watch(client.tune(settings));
     await clock.advance(5_000);
     expect(tuned.error).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
-    expect(asked(fixture)).to.equal(1);
+    expect(requestCount(fixture)).to.equal(1);
   });
 });
 
@@ -218,7 +219,7 @@ describe('the version of the cluster', () => {
     const raised = watch(client.raiseClusterVersion(2));
     await clock.advance(5_000);
     expect(raised.error).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
-    expect(asked(fixture)).to.equal(1);
+    expect(requestCount(fixture)).to.equal(1);
   });
 });
 
@@ -250,10 +251,10 @@ describe('a client of a cluster that changes', () => {
   it('reopens a refused membership watch, at a limited rate', async () => {
     const { clock, cluster, client } = start();
     const leader = cluster.node('a');
-    leader.keepsToItself = true;
+    leader.refusesWatch = true;
     for (let i = 0; i < 5; i++) await client.write(payload('1'));
     expect(leader.streams).to.have.lengthOf(1);
-    leader.keepsToItself = false;
+    leader.refusesWatch = false;
     cluster.members = ['d', 'a'];
     await clock.advance(30_000);
     await client.write(payload('2'));

@@ -6,7 +6,7 @@ import { AddressBook } from '../src/address-book.js';
 import { backoff } from '../src/backoff.js';
 import { CallQueue } from '../src/call-queue.js';
 import { Call } from '../src/call.js';
-import { Deadlines } from '../src/deadlines.js';
+import { TimerWheel } from '../src/deadlines.js';
 import { VirtualClock } from '@lolraft/raft-testkit';
 
 describe('deadlines of many items', () => {
@@ -14,7 +14,7 @@ describe('deadlines of many items', () => {
     const clock = new VirtualClock();
     const begun = clock.now();
     const expired: [number, number][] = [];
-    const deadlines = new Deadlines<number>(clock, (delay) => expired.push([delay, clock.now() - begun]));
+    const deadlines = new TimerWheel<number>(clock, (delay) => expired.push([delay, clock.now() - begun]));
     const delays = [500, 7, 7.5, 3, 1_000, 12, 499, 3];
     const places = delays.map((delay) => deadlines.add(delay, begun + delay));
     expect(clock.pendingTimers).to.equal(1);
@@ -28,7 +28,7 @@ describe('deadlines of many items', () => {
   it('can be added from an expiry callback', async () => {
     const clock = new VirtualClock();
     let count = 0;
-    const deadlines = new Deadlines<string>(clock, (item) => {
+    const deadlines = new TimerWheel<string>(clock, (item) => {
       if (++count < 3) deadlines.add(item, clock.now() + 10);
     });
     deadlines.add('again', clock.now() + 10);

@@ -12,7 +12,7 @@ export {
   checkGroupSettings,
   DEFAULT_GROUP_SETTINGS,
   GROUP_SETTING_NAMES,
-  type FoundingSettings,
+  type BootstrapSettings,
   type GroupSettings,
 } from './model/group-settings.js';
 export type { SettingUnit } from './model/setting-definition.js';
@@ -65,15 +65,15 @@ export type * from './ports/directory-format.js';
 export { cutEntries, StoredEntries, type InspectedEntry } from './ports/stored-entries.js';
 export { checkTermOrder, planGroupWrite } from './ports/group-write.js';
 export type * from './ports/transport.js';
-export { answererOf, type CallAnswerer, callHandler, tellEnd } from './ports/call-handler.js';
+export { responderOf, type CallResponder, callHandler, settleEnd } from './ports/call-handler.js';
 export {
   SessionTable,
   type Applied,
-  type FormerAnswer,
+  type CachedResponse,
   type FrozenSessions,
   type StoredSession,
 } from './sessions/session-table.js';
-export type { FrozenSession, SessionEntry, SessionState, Verdict } from './sessions/session-registry.js';
+export type { FrozenSession, SessionEntry, SessionState, EntryDecision } from './sessions/session-registry.js';
 export { sessionPayload, readSessionPayload } from './sessions/session-payload.js';
 export { decodeSessions, encodeSessions } from './sessions/table-codec.js';
 export { Consensus } from './consensus/consensus.js';
@@ -97,7 +97,7 @@ export type {
   CommitOptions,
   ReadOptions,
   SessionOptions,
-  SessionTerms,
+  ClientSessionInfo,
   WriteOptions,
 } from './node/call-options.js';
 export type { WriteResult } from './node/proposals.js';
@@ -113,7 +113,7 @@ export { encodeResource, openResource, type OpenResource, type ResourceHeader } 
 export { RaftHost, type MountingHostOptions } from './node/host.js';
 export { RaftNode, type NodeOptions } from './node/raft-node.js';
 export { bytesCodec, jsonCodec, type AppCodec, type Codec } from './node/codec.js';
-export { encodeError, readAnswer } from './node/app-answers.js';
+export { encodeError, unwrapResponse } from './node/app-answers.js';
 export {
   checkAppMethods,
   typedApp,
@@ -122,3 +122,47 @@ export {
   type TypedApp,
   type TypedCommand,
 } from './node/typed-app.js';
+
+// Former names.
+export {
+  /** @deprecated Use `isForwardable`. */
+  isForwardable as isPassedOn,
+} from './model/access.js';
+export type {
+  /** @deprecated Use `BootstrapSettings`. */
+  BootstrapSettings as FoundingSettings,
+} from './model/group-settings.js';
+export type {
+  /** @deprecated Use `SeatInfo`. */
+  SeatInfo as Acquaintance,
+} from './model/messages.js';
+export type {
+  /** @deprecated Use `ValidationInfo`. */
+  ValidationInfo as CommandTerms,
+  /** @deprecated Use `WrittenBytes`. */
+  WrittenBytes as GivenBytes,
+} from './ports/app.js';
+export {
+  /** @deprecated Use `CallResponder`. */
+  type CallResponder as CallAnswerer,
+  /** @deprecated Use `responderOf`. */
+  responderOf as answererOf,
+  /** @deprecated Use `settleEnd`. */
+  settleEnd as tellEnd,
+} from './ports/call-handler.js';
+export type {
+  /** @deprecated Use `EntryDecision`. */
+  EntryDecision as Verdict,
+} from './sessions/session-registry.js';
+export type {
+  /** @deprecated Use `CachedResponse`. */
+  CachedResponse as FormerAnswer,
+} from './sessions/session-table.js';
+export {
+  /** @deprecated Use `unwrapResponse`. */
+  unwrapResponse as readAnswer,
+} from './node/app-answers.js';
+export type {
+  /** @deprecated Use `ClientSessionInfo`. */
+  ClientSessionInfo as SessionTerms,
+} from './node/call-options.js';

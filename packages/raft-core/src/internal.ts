@@ -3,7 +3,7 @@ export { areComparable, checkAt, decodeCheck, type Digest } from './node/compari
 export { hashBytes } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-digest.js';
-export { judgeBatch } from './node/judge-batch.js';
+export { classifyBatch } from './node/judge-batch.js';
 export { initialMembersOf } from './node/founding.js';
 export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/start-history.js';
@@ -26,4 +26,4 @@ export {
   storedGroupName,
   storedMemberName,
 } from './model/replica-names.js';
-export { Slots } from './node/snapshots/slots.js';
+export { Semaphore } from './node/snapshots/slots.js';

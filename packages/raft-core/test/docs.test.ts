@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
 import { DEFAULT_CONSENSUS_OPTIONS } from '../src/consensus/options.js';
 import type { Setting } from '../src/model/service.js';
-import { foundingConfiguration } from '../src/node/founding.js';
+import { bootstrapConfiguration } from '../src/node/founding.js';
 import { hostLimits } from '../src/node/limits.js';
 import { listSettings } from '../src/node/settings.js';
 import { DEFAULT_COMPACTION } from '../src/node/snapshots/compaction-options.js';
@@ -40,7 +40,7 @@ describe('docs/tuning.md', () => {
     consensus: DEFAULT_CONSENSUS_OPTIONS,
     compaction: DEFAULT_COMPACTION,
     limits: hostLimits(),
-    configuration: foundingConfiguration([{ id: 'a', address: 'mem:a' }]),
+    configuration: bootstrapConfiguration([{ id: 'a', address: 'mem:a' }]),
     maxMessageBytes: Infinity,
   });
   const rows = documented();

@@ -16,10 +16,10 @@ const ROUNDS = Number(process.env.ROUNDS ?? 9);
 const PORT = Number(process.env.PORT ?? 17_901);
 const OUTSTANDING = 64;
 
-const answer = new Uint8Array(8);
+const response = new Uint8Array(8);
 const app = {
-  apply: (commands) => commands.map(() => answer),
-  query: () => answer,
+  apply: (commands) => commands.map(() => response),
+  query: () => response,
   install: () => undefined,
 };
 
@@ -27,7 +27,7 @@ class PullReader extends MetricReader {
   async onForceFlush() {}
   async onShutdown() {}
 }
-const ways = {
+const exporters = {
   none: () => undefined,
   prometheus: (host) => PrometheusMetrics.attach(host, { registry: new Registry() }),
   opentelemetry: (host) => {
@@ -78,12 +78,12 @@ async function compare(title, hosts) {
   const calls = { write: () => group.write(payload), read: () => group.read(payload) };
   const results = new Map();
   for (let round = -1; round < ROUNDS; round++) {
-    for (const [way, attach] of Object.entries(ways)) {
+    for (const [exporter, attach] of Object.entries(exporters)) {
       const attached = hosts.map(attach);
       for (const [name, call] of Object.entries(calls)) {
         const took = await cost(call);
         // The first round warms up.
-        if (round >= 0) results.set(`${name} ${way}`, [...(results.get(`${name} ${way}`) ?? []), took]);
+        if (round >= 0) results.set(`${name} ${exporter}`, [...(results.get(`${name} ${exporter}`) ?? []), took]);
       }
       for (const each of attached) each?.detach();
     }
@@ -91,11 +91,11 @@ async function compare(title, hosts) {
   console.log(`\n${title}`);
   for (const name of Object.keys(calls)) {
     const base = median(results.get(`${name} none`));
-    for (const way of Object.keys(ways)) {
-      const at = median(results.get(`${name} ${way}`));
+    for (const exporter of Object.keys(exporters)) {
+      const at = median(results.get(`${name} ${exporter}`));
       const more =
-        way === 'none' ? '' : `  (+${(at - base).toFixed(2)} us, ${(((at - base) / base) * 100).toFixed(1)}%)`;
-      console.log(`${name.padEnd(6)} ${way.padEnd(14)} ${at.toFixed(2)} us${more}`);
+        exporter === 'none' ? '' : `  (+${(at - base).toFixed(2)} us, ${(((at - base) / base) * 100).toFixed(1)}%)`;
+      console.log(`${name.padEnd(6)} ${exporter.padEnd(14)} ${at.toFixed(2)} us${more}`);
     }
   }
 }
@@ -103,7 +103,7 @@ async function compare(title, hosts) {
 async function scrape(host) {
   const registry = new Registry();
   const attached = PrometheusMetrics.attach(host, { registry });
-  await host.group('main').write(answer);
+  await host.group('main').write(response);
   const begun = process.cpuUsage();
   for (let i = 0; i < 500; i++) await registry.metrics();
   const { user, system } = process.cpuUsage(begun);

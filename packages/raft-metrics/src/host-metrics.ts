@@ -30,7 +30,7 @@ export class HostMetrics<D extends Distribution> implements Disposable {
       return samples;
     }
     const peers = presentPeers(this.#host, groups);
-    this.#recorder.tidy(new Set(groups.map(({ id }) => id)), peers);
+    this.#recorder.prune(new Set(groups.map(({ id }) => id)), peers);
     this.#recorder.addTo(samples);
     read(samples, this.#host, groups, peers);
     return samples;

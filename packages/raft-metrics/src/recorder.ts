@@ -21,8 +21,8 @@ export class Recorder<D extends Distribution> {
   readonly #counters = new Map<string, Series<CounterDefinition, Tally>>();
   readonly #histograms = new Map<string, Series<HistogramDefinition, D>>();
   /** For each group, the latest term known to have had a leader. */
-  readonly #led = new Map<GroupId, number>();
-  readonly #ends: (() => void)[] = [];
+  readonly #lastLeaderTerm = new Map<GroupId, number>();
+  readonly #unsubscribers: (() => void)[] = [];
 
   constructor(host: RaftHost, distribution: (metric: HistogramDefinition, labels: Labels) => D) {
     for (const metric of ALL_METRICS) {
@@ -32,7 +32,7 @@ export class Recorder<D extends Distribution> {
     }
     for (const group of presentGroups(host)) {
       const { leader, term } = group.status();
-      if (leader !== undefined) this.#led.set(group.id, term);
+      if (leader !== undefined) this.#lastLeaderTerm.set(group.id, term);
     }
     this.#listenToGroups(host.events);
     this.#listenToCalls(host.events);
@@ -42,11 +42,11 @@ export class Recorder<D extends Distribution> {
   }
 
   #on<K extends keyof HostEvents>(events: Events<HostEvents>, name: K, listener: (event: HostEvents[K]) => void): void {
-    this.#ends.push(events.on(name, listener));
+    this.#unsubscribers.push(events.on(name, listener));
   }
 
-  #count(metric: CounterDefinition, values: readonly string[], more = 1): void {
-    this.#tallies(metric).at(...values).value += more;
+  #count(metric: CounterDefinition, values: readonly string[], increment = 1): void {
+    this.#tallies(metric).at(...values).value += increment;
   }
 
   #tallies({ name }: CounterDefinition): Series<CounterDefinition, Tally> {
@@ -68,8 +68,8 @@ export class Recorder<D extends Distribution> {
     this.#on(events, 'state', ({ group, role, term, leader }) => {
       if (role === 'preCandidate') this.#count(METRICS.preElections, [group]);
       if (role === 'candidate') this.#count(METRICS.elections, [group]);
-      if (leader === undefined || (this.#led.get(group) ?? -1) >= term) return;
-      this.#led.set(group, term);
+      if (leader === undefined || (this.#lastLeaderTerm.get(group) ?? -1) >= term) return;
+      this.#lastLeaderTerm.set(group, term);
       this.#count(METRICS.leaderChanges, [group]);
     });
     this.#on(events, 'diverged', ({ group }) => {
@@ -144,11 +144,11 @@ export class Recorder<D extends Distribution> {
    * Drops the series of all other groups and peers. Creates predictable counters at 0, so that their first event shows
    * as an increase.
    */
-  tidy(groups: ReadonlySet<string>, peers: ReadonlySet<string>): void {
-    const isThere = ({ group, peer }: Labels): boolean =>
+  prune(groups: ReadonlySet<string>, peers: ReadonlySet<string>): void {
+    const exists = ({ group, peer }: Labels): boolean =>
       (group === undefined || groups.has(group)) && (peer === undefined || peers.has(peer));
-    for (const series of [...this.#counters.values(), ...this.#histograms.values()]) series.keep(isThere);
-    for (const group of this.#led.keys()) if (!groups.has(group)) this.#led.delete(group);
+    for (const series of [...this.#counters.values(), ...this.#histograms.values()]) series.keep(exists);
+    for (const group of this.#lastLeaderTerm.keys()) if (!groups.has(group)) this.#lastLeaderTerm.delete(group);
     for (const metric of [METRICS.slowDiskWrites, METRICS.connectionsRefused]) this.#tallies(metric).at();
     for (const group of groups) {
       for (const metric of [METRICS.leaderChanges, METRICS.preElections, METRICS.elections, METRICS.proposals])
@@ -182,7 +182,7 @@ export class Recorder<D extends Distribution> {
   }
 
   stop(): void {
-    for (const end of this.#ends.splice(0)) end();
+    for (const unsubscribe of this.#unsubscribers.splice(0)) unsubscribe();
   }
 }
 

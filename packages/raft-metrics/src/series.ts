@@ -29,8 +29,8 @@ export class Series<M extends MetricDefinition, T> {
   }
 
   /** Drops the series that fail the predicate, so that those of removed groups and peers do not accumulate. */
-  keep(isThere: (labels: Labels) => boolean): void {
-    for (const [key, { labels }] of this.#byValues) if (!isThere(labels)) this.#byValues.delete(key);
+  keep(exists: (labels: Labels) => boolean): void {
+    for (const [key, { labels }] of this.#byValues) if (!exists(labels)) this.#byValues.delete(key);
   }
 
   clear(): void {

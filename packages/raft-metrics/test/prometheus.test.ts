@@ -85,7 +85,7 @@ const failureOf = (promise: Promise<unknown>): Promise<{ code: string }> =>
   );
 
 /** Waits until every node has applied everything. */
-async function rest(cluster: Cluster): Promise<void> {
+async function allApplied(cluster: Cluster): Promise<void> {
   const last = (await cluster.leader()).group().status().lastIndex;
   await until('everything is applied', () =>
     cluster.nodes.every((node) => node.group().status().appliedIndex === last) ? true : undefined,
@@ -104,7 +104,7 @@ describe('metrics in a registry of prom-client', function () {
     for (let i = 0; i < 3; i++) await first.node.group().read(payload, { level: 'local' });
     for (let i = 0; i < 2; i++)
       expect(await failureOf(first.node.group().write(payload))).to.include({ code: 'NOT_LEADER' });
-    await rest(cluster);
+    await allApplied(cluster);
 
     for (const each of all) {
       const status = each.node.group().status();
@@ -171,7 +171,7 @@ describe('metrics in a registry of prom-client', function () {
     // Transfer leadership to the first follower. Every node counts one more leader.
     const before = await Promise.all(all.map(look));
     await leader.node.group().transferLeadership(first.node.host.id);
-    await rest(cluster);
+    await allApplied(cluster);
     for (const [at, each] of all.entries()) {
       const rise = (name: string, scrape: Scrape): number =>
         scrape.value(name, group) - (before[at] as Scrape).value(name, group);
@@ -197,7 +197,7 @@ describe('metrics in a registry of prom-client', function () {
     await until('the snapshot has arrived', () =>
       second.node.group().status().appliedIndex >= taken.index ? true : undefined,
     );
-    await rest(cluster);
+    await allApplied(cluster);
     await until('the snapshot is installed', async () =>
       ((await look(second)).find('lol_raft_snapshot_install_duration_seconds', group, '_count') ?? 0) > 0
         ? true
@@ -221,7 +221,7 @@ describe('metrics in a registry of prom-client', function () {
     await using cluster = await Cluster.start({ size: 2, groups: { main: { app: new CountingApp() } } });
     const { leader } = await watch(cluster);
     await writes(leader.node, 1);
-    await rest(cluster);
+    await allApplied(cluster);
     for (const node of cluster.nodes) await node.group().tune(new Map([['consensus.checkInterval', 10]]));
     const values = async (): Promise<number[]> => {
       const scrape = await look(leader);
@@ -272,7 +272,7 @@ describe('metrics in a registry of prom-client', function () {
     const { leader, followers } = await watch(cluster);
     const [slow, other] = followers as [Watched, Watched];
     await writes(leader.node, 1);
-    await rest(cluster);
+    await allApplied(cluster);
     slow.node.storage.hold('before');
     const { lastIndex } = leader.node.group().status();
     await writes(leader.node, 3);

@@ -56,7 +56,7 @@ const KINDS: readonly Kind[] = [
   },
 ];
 
-interface Site extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly host: RaftHost;
   readonly service: MetricsService;
   readonly address: string;
@@ -64,7 +64,7 @@ interface Site extends AsyncDisposable {
 }
 
 /** Starts a single-node cluster with the service mounted. */
-async function start(kind: Kind, access?: AccessPolicy): Promise<Site> {
+async function start(kind: Kind, access?: AccessPolicy): Promise<Fixture> {
   const [port = 0] = await freePorts(1);
   const { address, transport, client } = kind.end(port, access);
   let service: MetricsService | undefined;
@@ -119,9 +119,9 @@ async function failureOf(promise: Promise<unknown>): Promise<RaftError> {
 describe('metrics over any transport', function () {
   for (const kind of KINDS)
     it(`${kind.name}: are read and watched, and end with the node`, async () => {
-      await using site = await start(kind);
-      const { host, service, address } = site;
-      const client = site.client();
+      await using fixture = await start(kind);
+      const { host, service, address } = fixture;
+      const client = fixture.client();
       for (let i = 0; i < 3; i++) await host.group('main').write(payload);
       const prefixes = ['lol_raft_proposals_total', 'lol_raft_term', 'lol_raft_write_duration_seconds'];
       const sample = await readMetrics(client, { prefixes });
@@ -168,13 +168,13 @@ describe('metrics over any transport', function () {
     it(`${kind.name}: require the read role`, async () => {
       const reader = createToken('reader', 'read', Date.now() + 60_000);
       const access = { tokens: [reader.record], certificates: [], anonymous: undefined };
-      await using site = await start(kind, access);
-      const { address: node } = site;
-      const nobody = site.client();
+      await using fixture = await start(kind, access);
+      const { address: node } = fixture;
+      const nobody = fixture.client();
       expect(await failureOf(readMetrics(nobody, { node }))).to.include({ code: 'UNAUTHENTICATED' });
       expect(await failureOf(watchMetrics(nobody, { node }).next())).to.include({ code: 'UNAUTHENTICATED' });
-      expect(site.service.watchers).to.equal(0);
-      const somebody = site.client(reader.token);
+      expect(fixture.service.watchers).to.equal(0);
+      const somebody = fixture.client(reader.token);
       expect((await readMetrics(somebody, { node })).node).to.equal('n1');
       expect(((await watchMetrics(somebody, { node }).next()).value as MetricsSample).node).to.equal('n1');
     });
@@ -182,8 +182,8 @@ describe('metrics over any transport', function () {
   it('gRPC: a third-party client finds the service by reflection, and watches it using only the .proto', async () => {
     const kind = KINDS.find(({ name }) => name === 'gRPC');
     if (kind === undefined) throw new Error('there is no gRPC');
-    await using site = await start(kind);
-    const target = site.address.replace('grpc://', '');
+    await using fixture = await start(kind);
+    const target = fixture.address.replace('grpc://', '');
     const load = (file: string, ...folders: string[]): any =>
       loadPackageDefinition(
         loadSync(file, { includeDirs: folders, longs: Number, enums: String, oneofs: true, arrays: true }),
@@ -222,6 +222,6 @@ describe('metrics over any transport', function () {
     expect(second.catalogue).to.deep.equal([]);
     const leads = second.families[0].series.find(({ labels }: { labels: string[] }) => labels[1] === 'leader');
     expect(leads).to.deep.include({ labels: ['main', 'leader'], value: 'gauge', gauge: 1 });
-    await until('the place is given back', () => site.service.watchers === 0);
+    await until('the place is given back', () => fixture.service.watchers === 0);
   });
 });

@@ -18,8 +18,8 @@ const oid = (...bytes: readonly number[]): Buffer => der(0x06, Buffer.from(bytes
 const bits = (bytes: Uint8Array): Buffer => der(0x03, Buffer.from([0]), bytes);
 const time = (date: Date): Buffer =>
   der(0x18, Buffer.from(`${date.toISOString().slice(0, 19).replaceAll(/[-:T]/g, '')}Z`));
-const name = (common: string): Buffer =>
-  sequence(der(0x31, sequence(oid(0x55, 0x04, 0x03), der(0x0c, Buffer.from(common)))));
+const name = (commonName: string): Buffer =>
+  sequence(der(0x31, sequence(oid(0x55, 0x04, 0x03), der(0x0c, Buffer.from(commonName)))));
 
 const ECDSA_SHA256 = sequence(oid(0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02));
 const TRUE = der(0x01, Buffer.from([0xff]));
@@ -42,12 +42,12 @@ export class Authority implements Certificate {
   readonly #name: string;
   readonly #signer: KeyObject;
 
-  constructor(common: string) {
-    this.#name = common;
+  constructor(commonName: string) {
+    this.#name = commonName;
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     this.#signer = privateKey;
     this.key = pemOf(privateKey);
-    this.cert = this.#sign(common, publicKey, true, 1, []);
+    this.cert = this.#sign(commonName, publicKey, true, 1, []);
   }
 
   /**
@@ -59,9 +59,9 @@ export class Authority implements Certificate {
   }
 
   /** Issues a certificate for any subject, with `uris` as additional alternative names. */
-  issueFor(common: string, days = 1, uris: readonly string[] = []): Certificate {
+  issueFor(commonName: string, days = 1, uris: readonly string[] = []): Certificate {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-    return { cert: this.#sign(common, publicKey, false, days, uris), key: pemOf(privateKey) };
+    return { cert: this.#sign(commonName, publicKey, false, days, uris), key: pemOf(privateKey) };
   }
 
   #sign(subject: string, key: KeyObject, isAuthority: boolean, days: number, uris: readonly string[]): string {

@@ -7,3 +7,21 @@ export * from './faults/index.js';
 export * from '@lolraft/memory-kit';
 export * from './history/index.js';
 export * from './sim/index.js';
+
+// Former names.
+export {
+  /** @deprecated Use `MemorySnapshotBucket`. */
+  MemorySnapshotBucket as MemorySnapshotPlace,
+} from '@lolraft/memory-kit';
+export type {
+  /** @deprecated Use `SnapshotFixture`. */
+  SnapshotFixture as SnapshotPlace,
+} from './conformance/snapshots/suite.js';
+export type {
+  /** @deprecated Use `StorageFixture`. */
+  StorageFixture as StoragePlace,
+} from './conformance/storage/suite.js';
+export type {
+  /** @deprecated Use `LinearizabilityResult`. */
+  LinearizabilityResult as Verdict,
+} from './history/linearizability.js';

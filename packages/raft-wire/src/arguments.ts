@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
 /** @throws {InvalidArgumentError} unless `value` is an integer from `min` to `max`. */
-export function wholeNumber(what: string, value: number, min: number, max: number): number {
+export function checkInteger(what: string, value: number, min: number, max: number): number {
   if (!Number.isSafeInteger(value) || value < min || value > max) {
     throw new InvalidArgumentError(`${what} is ${value}, expected a whole number from ${min} to ${max}`);
   }

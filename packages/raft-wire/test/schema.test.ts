@@ -38,13 +38,13 @@ import {
 import { plain } from './support/plain.js';
 
 /** A third party's view: only the .proto files and a stock protobuf library. */
-function stranger(): protobuf.Root {
+function loadSchema(): protobuf.Root {
   const root = new protobuf.Root();
   root.resolvePath = (_origin, target) => fileURLToPath(new URL(`../../proto/${target}`, import.meta.url));
   return root.loadSync(['lol/v1/service.proto', 'lol/v1/peer.proto', 'lol/v1/handshake.proto', 'lol/v1/link.proto']);
 }
 
-const root = stranger();
+const root = loadSchema();
 
 describe('a third party with the .proto files', () => {
   /** Decodes and re-encodes our bytes using only the .proto files. Our decoder must then return the original. */

@@ -3,25 +3,25 @@ export {
   localUrl,
   type ListenAddress,
   HttpError,
-  jsonAnswer,
-  type HttpAnswer,
+  jsonHttpResponse,
+  type HttpResponse,
   type HttpMethod,
   type HttpRequest,
   type Route,
-  answerAppCall,
+  handleAppCall,
   json,
   refuseAppCall,
   type AppCallOptions,
   type AppRequest,
   type FailureBody,
-  type JsonAnswer,
+  type JsonResponse,
   HttpServer,
   type HttpServerOptions,
   type HttpTls,
   type Pem,
-  askHealth,
-  type AskHealth,
-  type AskTls,
+  probeHealth,
+  type HealthProbeOptions,
+  type HealthProbeTls,
   type Barrier,
   type RawHttpRequest,
   type RawHttpResponse,
@@ -40,3 +40,21 @@ export { logHost } from './log/log-host.js';
 export { switchLevelOnSignal } from './log/level-switch.js';
 export { drainHost } from './process/drain.js';
 export { supervise, type End, type Supervised, type SuperviseOptions } from './process/supervise.js';
+
+// Former names.
+export {
+  /** @deprecated Use `probeHealth`. */
+  probeHealth as askHealth,
+  /** @deprecated Use `HealthProbeOptions`. */
+  type HealthProbeOptions as AskHealth,
+  /** @deprecated Use `HealthProbeTls`. */
+  type HealthProbeTls as AskTls,
+  /** @deprecated Use `handleAppCall`. */
+  handleAppCall as answerAppCall,
+  /** @deprecated Use `JsonResponse`. */
+  type JsonResponse as JsonAnswer,
+  /** @deprecated Use `HttpResponse`. */
+  type HttpResponse as HttpAnswer,
+  /** @deprecated Use `jsonHttpResponse`. */
+  jsonHttpResponse as jsonAnswer,
+} from '@lolraft/health-kit';

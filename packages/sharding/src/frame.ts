@@ -8,8 +8,8 @@ const LENGTH_BYTES = 4;
  * The prefix that distinguishes this library's bytes from the app's. It is not valid UTF-8, JSON or protobuf. So a
  * group can keep the commands and snapshots from before it was sharded.
  */
-const MARK = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol shards\n')]);
-export const HEAD_BYTES = MARK.length + LENGTH_BYTES;
+const MAGIC = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol shards\n')]);
+export const HEAD_BYTES = MAGIC.length + LENGTH_BYTES;
 
 /** A value and bytes that belong to it. */
 export interface Frame {
@@ -21,8 +21,8 @@ export interface Frame {
 export function encodeFrame(value: unknown, bytes: Uint8Array = new Uint8Array()): Uint8Array {
   const text = encoder.encode(JSON.stringify(value));
   const frame = new Uint8Array(HEAD_BYTES + text.length + bytes.length);
-  frame.set(MARK);
-  new DataView(frame.buffer).setUint32(MARK.length, text.length, true);
+  frame.set(MAGIC);
+  new DataView(frame.buffer).setUint32(MAGIC.length, text.length, true);
   frame.set(text, HEAD_BYTES);
   frame.set(bytes, HEAD_BYTES + text.length);
   return frame;
@@ -30,13 +30,13 @@ export function encodeFrame(value: unknown, bytes: Uint8Array = new Uint8Array()
 
 /** Whether the bytes begin with the complete magic prefix. */
 export function beginsFrame(bytes: Uint8Array): boolean {
-  return bytes.length >= MARK.length && MARK.every((byte, i) => bytes[i] === byte);
+  return bytes.length >= MAGIC.length && MAGIC.every((byte, i) => bytes[i] === byte);
 }
 
 /** Length of a frame without its bytes; undefined if that is not known yet. */
 export function valueEnd(bytes: Uint8Array): number | undefined {
   if (bytes.length < HEAD_BYTES) return undefined;
-  return HEAD_BYTES + new DataView(bytes.buffer, bytes.byteOffset).getUint32(MARK.length, true);
+  return HEAD_BYTES + new DataView(bytes.buffer, bytes.byteOffset).getUint32(MAGIC.length, true);
 }
 
 /**

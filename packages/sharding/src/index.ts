@@ -1,9 +1,16 @@
 export * from './keys/key-range.js';
-export { Holdings, type OrderContext, type StoredHoldings } from './group/holdings.js';
+export { RangeOwnership, type OrderContext, type StoredOwnership } from './group/holdings.js';
 export * from './group/orders.js';
 export * from './group/parted-app.js';
 export type { AppLogOptions } from './group/warnings.js';
-export { type Departure, type Position, type Serving, type Sight, sightOf, type Stay } from './group/stays.js';
+export {
+  type Departure,
+  type Position,
+  type Serving,
+  type WatchCoverage,
+  watchCoverageOf,
+  type OwnershipPeriod,
+} from './group/stays.js';
 export { GROUP_ELSEWHERE, NOT_HERE } from './group/not-here.js';
 export { ShardApp, type ShardAppOptions } from './group/shard-app.js';
 export { openShardState, type OpenedState, type StoredShard } from './group/shard-snapshot.js';
@@ -39,19 +46,24 @@ export { GroupOrders, type FetchedPiece } from './client/group-orders.js';
 export { SharedConnections } from './client/shared-connections.js';
 export {
   ShardClient,
-  type PartAnswer,
+  type PartResponse,
   type ShardCallOptions,
   type ShardClientOptions,
   type ShardReadOptions,
   type ShardWriteOptions,
 } from './client/shard-client.js';
 export { nextStep, type MoveStep } from './moves/next-step.js';
-export { advanceMove, type MoveSite } from './moves/advance-move.js';
-export { Conductor, CONDUCTOR_TIMES, type ConductorOptions, type ConductorTimes } from './moves/conductor.js';
-export { ShardDuties } from './host/shard-duties.js';
-export type { HostCallOptions, ShardDutyOptions } from './host/shard-duty-options.js';
+export { advanceMove, type MoveDeps } from './moves/advance-move.js';
+export {
+  MoveCoordinator,
+  COORDINATOR_TIMES,
+  type MoveCoordinatorOptions,
+  type CoordinatorTimes,
+} from './moves/conductor.js';
+export { ShardRuntime } from './host/shard-duties.js';
+export type { HostCallOptions, ShardRuntimeOptions } from './host/shard-duty-options.js';
 export { ShardHost, type ShardHostOptions } from './host/shard-host.js';
-export { nextCut } from './moves/next-cut.js';
+export { nextInitialSplit } from './moves/next-cut.js';
 export { placeNew, plan, planLeaders, type PlannedChange, type PlannedLeader } from './planner/plan.js';
 export type { GroupWeights } from './planner/placement.js';
 export { keyedApp, type Applied, type KeyedApp } from './keyed/keyed-app.js';
@@ -73,3 +85,83 @@ export { saveBackup } from './backup/save-backup.js';
 export { withRelay } from './relay/relay-transport.js';
 /** @internal */
 export { forkCommands, type ForkedHost } from './recovery/fork-map.js';
+
+// Former names.
+export type {
+  /** @deprecated Use `PartResponse`. */
+  PartResponse as PartAnswer,
+} from './client/shard-client.js';
+export type {
+  /** @deprecated Use `HostLocation`. */
+  HostLocation as HostPlace,
+  /** @deprecated Use `ExpectedEpoch`. */
+  ExpectedEpoch as Expecting,
+} from './directory/changes.js';
+export {
+  /** @deprecated Use `RangeOwnership`. */
+  RangeOwnership as Holdings,
+  /** @deprecated Use `StoredOwnership`. */
+  type StoredOwnership as StoredHoldings,
+} from './group/holdings.js';
+export {
+  /** @deprecated Use `ShardQuery`. */
+  type ShardQuery as Question,
+  /** @deprecated Use `encodeShardQuery`. */
+  encodeShardQuery as encodeQuestion,
+  /** @deprecated Use `decodeShardQuery`. */
+  decodeShardQuery as decodeQuestion,
+  /** @deprecated Use `decodeShardResponse`. */
+  decodeShardResponse as decodeAnswer,
+  /** @deprecated Use `MoveStatus`. */
+  type MoveStatus as Standing,
+  /** @deprecated Use `OutgoingStatus`. */
+  type OutgoingStatus as LeavingStanding,
+  /** @deprecated Use `IncomingStatus`. */
+  type IncomingStatus as ComingStanding,
+} from './group/orders.js';
+export type {
+  /** @deprecated Use `ShardableApp`. */
+  ShardableApp as PartedApp,
+  /** @deprecated Use `TypedShardableApp`. */
+  TypedShardableApp as TypedPartedApp,
+  /** @deprecated Use `KeyTransfer`. */
+  KeyTransfer as Parts,
+} from './group/parted-app.js';
+export {
+  /** @deprecated Use `OwnershipPeriod`. */
+  type OwnershipPeriod as Stay,
+  /** @deprecated Use `WatchCoverage`. */
+  type WatchCoverage as Sight,
+  /** @deprecated Use `watchCoverageOf`. */
+  watchCoverageOf as sightOf,
+} from './group/stays.js';
+export {
+  /** @deprecated Use `ShardRuntime`. */
+  ShardRuntime as ShardDuties,
+} from './host/shard-duties.js';
+export type {
+  /** @deprecated Use `ShardRuntimeOptions`. */
+  ShardRuntimeOptions as ShardDutyOptions,
+} from './host/shard-duty-options.js';
+export {
+  /** @deprecated Use `endsAfter`. */
+  endsAfter as endsBehind,
+} from './keys/key-range.js';
+export {
+  /** @deprecated Use `MoveCoordinator`. */
+  MoveCoordinator as Conductor,
+  /** @deprecated Use `MoveCoordinatorOptions`. */
+  type MoveCoordinatorOptions as ConductorOptions,
+  /** @deprecated Use `CoordinatorTimes`. */
+  type CoordinatorTimes as ConductorTimes,
+  /** @deprecated Use `COORDINATOR_TIMES`. */
+  COORDINATOR_TIMES as CONDUCTOR_TIMES,
+} from './moves/conductor.js';
+export {
+  /** @deprecated Use `nextInitialSplit`. */
+  nextInitialSplit as nextCut,
+} from './moves/next-cut.js';
+export type {
+  /** @deprecated Use `MoveDeps`. */
+  MoveDeps as MoveSite,
+} from './moves/advance-move.js';

@@ -2,7 +2,7 @@ import { RaftError, SnapshotStoreError, StorageFullError } from '@lolraft/raft-c
 
 const FULL = new Set(['ENOSPC', 'EDQUOT']);
 /** Errors that may clear up without intervention. */
-const PASSING = new Set(['EMFILE', 'ENFILE', 'EAGAIN', 'EINTR', 'EBUSY', 'ENOMEM', 'ESTALE', 'ETIMEDOUT']);
+const TRANSIENT = new Set(['EMFILE', 'ENFILE', 'EAGAIN', 'EINTR', 'EBUSY', 'ENOMEM', 'ESTALE', 'ETIMEDOUT']);
 
 /** The `code` of an error from the file system (`ENOENT`, ...). */
 export function errorCode(error: unknown): string | undefined {
@@ -10,13 +10,13 @@ export function errorCode(error: unknown): string | undefined {
 }
 
 /** Converts a file system error to a snapshot store error. Returns a `RaftError` unchanged. */
-export function failure(error: unknown, doing: string, file: string): Error {
+export function failure(error: unknown, action: string, file: string): Error {
   if (error instanceof RaftError) return error;
   const code = errorCode(error) ?? '';
-  if (FULL.has(code)) return new StorageFullError(`no space is left (${code}) for ${doing} of ${file}`);
+  if (FULL.has(code)) return new StorageFullError(`no space is left (${code}) for ${action} of ${file}`);
   const reason = error instanceof Error ? error.message : String(error);
-  return new SnapshotStoreError(`${doing} of ${file} failed: ${reason}`, {
-    retryable: PASSING.has(code),
+  return new SnapshotStoreError(`${action} of ${file} failed: ${reason}`, {
+    retryable: TRANSIENT.has(code),
     cause: error,
   });
 }

@@ -29,12 +29,12 @@ export async function readFully(file: File, length: number, position: number): P
  */
 export async function checksumOf(file: File, size: number, check: () => void): Promise<number | undefined> {
   let checksum = 0;
-  for (let at = 0; at < size; ) {
+  for (let offset = 0; offset < size; ) {
     check();
-    const piece = await readFully(file, Math.min(BLOCK_BYTES, size - at), HEADER_BYTES + at);
-    if (piece.length === 0) return undefined;
-    checksum = crc32c(piece, 0, piece.length, checksum);
-    at += piece.length;
+    const block = await readFully(file, Math.min(BLOCK_BYTES, size - offset), HEADER_BYTES + offset);
+    if (block.length === 0) return undefined;
+    checksum = crc32c(block, 0, block.length, checksum);
+    offset += block.length;
   }
   return checksum;
 }

@@ -38,7 +38,7 @@ export async function openResource(fs: FileSystem, path: string): Promise<OpenRe
     const header = decodeHeader(await readFully(file, HEADER_BYTES, 0));
     if (typeof header === 'string') throw new CorruptionError(`snapshot ${path} is damaged: ${header}`);
     const size = stats.size - HEADER_BYTES;
-    if (!header.whole || header.size !== size) {
+    if (!header.complete || header.size !== size) {
       throw new CorruptionError(
         `snapshot ${path} is damaged: it has ${size} bytes, and was written with ${header.size}`,
       );
@@ -62,17 +62,19 @@ export async function* readResource(
   }
   const end = Math.min(header.size, from + (length ?? header.size));
   let checksum = 0;
-  for (let at = from; at < end; ) {
+  for (let offset = from; offset < end; ) {
     check();
-    const chunk = await readFully(file, Math.min(BLOCK_BYTES, end - at), HEADER_BYTES + at).catch((error: unknown) => {
-      check();
-      throw failure(error, 'reading', path);
-    });
+    const chunk = await readFully(file, Math.min(BLOCK_BYTES, end - offset), HEADER_BYTES + offset).catch(
+      (error: unknown) => {
+        check();
+        throw failure(error, 'reading', path);
+      },
+    );
     check();
-    if (chunk.length === 0) throw new CorruptionError(`snapshot ${path} is damaged: it ends after ${at} bytes`);
-    at += chunk.length;
+    if (chunk.length === 0) throw new CorruptionError(`snapshot ${path} is damaged: it ends after ${offset} bytes`);
+    offset += chunk.length;
     checksum = crc32c(chunk, 0, chunk.length, checksum);
-    if (at === header.size && from === 0 && checksum !== header.checksum) {
+    if (offset === header.size && from === 0 && checksum !== header.checksum) {
       throw new CorruptionError(`snapshot ${path} is damaged: its checksum is wrong`);
     }
     yield chunk;

@@ -47,7 +47,7 @@ export class FsSnapshots implements SnapshotStore {
   readonly #reserve: number;
   readonly #checkpointBytes: number;
   /** Files that this store is writing, by name. */
-  readonly #making = new Set<string>();
+  readonly #creating = new Set<string>();
   readonly #writers = new Set<FsWriter>();
   readonly #reading = new Set<File>();
   readonly #running = new Set<Promise<unknown>>();
@@ -85,9 +85,9 @@ export class FsSnapshots implements SnapshotStore {
     const { signal } = options;
     const resource = await this.#run('opening', signal, async () => {
       const files = await this.#find(tag);
-      const opened = await openResource(this.#fs, files.whole);
+      const opened = await openResource(this.#fs, files.committed);
       this.#reading.add(opened.file);
-      return { ...opened, path: files.whole };
+      return { ...opened, path: files.committed };
     });
     try {
       yield* readResource(resource, resource.path, options, () => this.#check(signal));
@@ -102,13 +102,13 @@ export class FsSnapshots implements SnapshotStore {
       const tag = snapshotTag(owner, name);
       const files = this.#layout.files(owner, name);
       const from = await this.#find(source);
-      const { file } = await openResource(this.#fs, from.whole);
+      const { file } = await openResource(this.#fs, from.committed);
       await file.close();
-      const isLinked = await this.#take(owner, files, () => {
+      const isLinked = await this.#claimName(owner, files, () => {
         this.#check(signal);
         return this.#link(from, files);
       });
-      this.#making.delete(files.whole);
+      this.#creating.delete(files.committed);
       if (!isLinked) await this.#copy(owner, name, source, signal);
       return tag;
     });
@@ -116,16 +116,16 @@ export class FsSnapshots implements SnapshotStore {
 
   delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
     return this.#run('deleting', undefined, async () => {
-      const named = parseSnapshotTag(tag);
-      if (named === undefined || !sameSnapshotOwner(named.owner, owner)) {
+      const parsed = parseSnapshotTag(tag);
+      if (parsed === undefined || !sameSnapshotOwner(parsed.owner, owner)) {
         throw new InvalidArgumentError(`the snapshot to delete is not of ${snapshotOwnerPath(owner)}`);
       }
-      const files = this.#layout.files(owner, named.name);
-      if (this.#making.has(files.whole)) throw new InvalidArgumentError(`${files.whole} is being written`);
+      const files = this.#layout.files(owner, parsed.name);
+      if (this.#creating.has(files.committed)) throw new InvalidArgumentError(`${files.committed} is being written`);
       if (!(await this.#layout.exists(owner))) return;
       // No sync: a file that reappears after a power loss is listed and deleted again.
       await this.#unlink(files.partial);
-      await this.#unlink(files.whole);
+      await this.#unlink(files.committed);
     });
   }
 
@@ -156,7 +156,7 @@ export class FsSnapshots implements SnapshotStore {
     const tag = snapshotTag(owner, name);
     const files = this.#layout.files(owner, name);
     const check = (): void => this.#check(signal);
-    return this.#take(owner, files, async () => {
+    return this.#claimName(owner, files, async () => {
       const writer: FsWriter = await FsWriter.open({
         fs: this.#fs,
         files,
@@ -165,7 +165,7 @@ export class FsSnapshots implements SnapshotStore {
         checkpointBytes: this.#checkpointBytes,
         check,
         ended: () => {
-          this.#making.delete(files.whole);
+          this.#creating.delete(files.committed);
           this.#writers.delete(writer);
         },
       });
@@ -175,18 +175,19 @@ export class FsSnapshots implements SnapshotStore {
   }
 
   /**
-   * Claims an unused name by adding it to `#making`, and runs `body`. Releases the name if `body` fails.
+   * Claims an unused name by adding it to `#creating`, and runs `body`. Releases the name if `body` fails.
    * @throws {SnapshotExistsError}
    */
-  async #take<T>(owner: SnapshotOwner, { whole }: ResourceFiles, body: () => Promise<T>): Promise<T> {
-    if (this.#making.has(whole)) throw new SnapshotExistsError(`snapshot ${whole} is being written`);
-    this.#making.add(whole);
+  async #claimName<T>(owner: SnapshotOwner, { committed }: ResourceFiles, body: () => Promise<T>): Promise<T> {
+    if (this.#creating.has(committed)) throw new SnapshotExistsError(`snapshot ${committed} is being written`);
+    this.#creating.add(committed);
     try {
       await this.#layout.make(owner);
-      if ((await this.#sizeOf(whole)) !== undefined) throw new SnapshotExistsError(`snapshot ${whole} already exists`);
+      if ((await this.#sizeOf(committed)) !== undefined)
+        throw new SnapshotExistsError(`snapshot ${committed} already exists`);
       return await body();
     } catch (error) {
-      this.#making.delete(whole);
+      this.#creating.delete(committed);
       throw error;
     }
   }
@@ -198,12 +199,12 @@ export class FsSnapshots implements SnapshotStore {
    */
   async #link(from: ResourceFiles, to: ResourceFiles): Promise<boolean> {
     try {
-      await this.#fs.link(from.whole, to.whole);
+      await this.#fs.link(from.committed, to.committed);
     } catch (error) {
       const code = errorCode(error) ?? '';
       if (NO_LINK.has(code)) return false;
-      if (code === 'ENOENT') throw new SnapshotNotFoundError(`there is no snapshot ${from.whole}`);
-      if (code === 'EEXIST') throw new SnapshotExistsError(`snapshot ${to.whole} already exists`);
+      if (code === 'ENOENT') throw new SnapshotNotFoundError(`there is no snapshot ${from.committed}`);
+      if (code === 'EEXIST') throw new SnapshotExistsError(`snapshot ${to.committed} already exists`);
       throw error;
     }
     await this.#fs.syncDirectory(to.directory);
@@ -225,11 +226,11 @@ export class FsSnapshots implements SnapshotStore {
 
   /** Resolves a tag to its files, and checks that their directory exists and is not behind a symbolic link. */
   async #find(tag: SnapshotTag): Promise<ResourceFiles> {
-    const named = parseSnapshotTag(tag);
-    if (named === undefined) throw new SnapshotNotFoundError('no snapshot has such a tag');
-    const files = this.#layout.files(named.owner, named.name);
-    if (!(await this.#layout.exists(named.owner)))
-      throw new SnapshotNotFoundError(`there is no snapshot ${files.whole}`);
+    const parsed = parseSnapshotTag(tag);
+    if (parsed === undefined) throw new SnapshotNotFoundError('no snapshot has such a tag');
+    const files = this.#layout.files(parsed.owner, parsed.name);
+    if (!(await this.#layout.exists(parsed.owner)))
+      throw new SnapshotNotFoundError(`there is no snapshot ${files.committed}`);
     return files;
   }
 
@@ -241,10 +242,10 @@ export class FsSnapshots implements SnapshotStore {
       const found = parseResourceFile(file);
       if (found === undefined) continue;
       const size = await this.#sizeOf(path.join(directory, file));
-      const { whole } = this.#layout.files(owner, found.name);
+      const { committed } = this.#layout.files(owner, found.name);
       // A snapshot that has both files counts as committed. Deleting it deletes both.
-      if (size === undefined || (found.partial && listed.has(whole))) continue;
-      listed.set(whole, {
+      if (size === undefined || (found.partial && listed.has(committed))) continue;
+      listed.set(committed, {
         tag: snapshotTag(owner, found.name),
         size: Math.max(0, size - HEADER_BYTES),
         partial: found.partial,
@@ -276,13 +277,13 @@ export class FsSnapshots implements SnapshotStore {
   }
 
   /** Runs an operation and tracks it, so that `close` waits for it. */
-  #run<T>(doing: string, signal: AbortSignal | undefined, body: () => Promise<T>): Promise<T> {
+  #run<T>(action: string, signal: AbortSignal | undefined, body: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
       this.#check(signal);
       try {
         return await body();
       } catch (error) {
-        throw failure(error, doing, this.#layout.root);
+        throw failure(error, action, this.#layout.root);
       }
     };
     const running = run();

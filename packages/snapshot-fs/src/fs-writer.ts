@@ -17,12 +17,12 @@ import { decodeHeader, encodeHeader, HEADER_BYTES } from './resource-header.js';
 import { checkSpace } from './space.js';
 
 /** Size of the write buffer. The extra bytes fit the framing of a few 64 KiB chunks. */
-const ROOM_BYTES = BLOCK_BYTES + 1024;
+const BUFFER_BYTES = BLOCK_BYTES + 1024;
 
 /** Bytes between syncs. Regular syncs keep the final sync short and let an interrupted write resume. */
 export const CHECKPOINT_BYTES = 8 * 1024 * 1024;
 
-export interface FsWriterSetting {
+export interface FsWriterDeps {
   readonly fs: FileSystem;
   readonly files: ResourceFiles;
   readonly tag: SnapshotTag;
@@ -36,9 +36,9 @@ export interface FsWriterSetting {
 /** Writes `<name>.partial`, and renames it to `<name>` once all of it is durable. */
 export class FsWriter implements SnapshotWriter {
   readonly offset: number;
-  readonly #setting: FsWriterSetting;
+  readonly #deps: FsWriterDeps;
   readonly #file: File;
-  readonly #block = new Uint8Array(ROOM_BYTES);
+  readonly #block = new Uint8Array(BUFFER_BYTES);
   #filled = 0;
   /** Checksum of the bytes in `#block`. */
   #blockChecksum = 0;
@@ -51,12 +51,12 @@ export class FsWriter implements SnapshotWriter {
    * A write or sync failed. The kernel may still serve bytes that never reach the disk, so the file must not be
    * resumed.
    */
-  #isDoubtful = false;
+  #hadIoError = false;
   #current: Promise<unknown> = Promise.resolve();
   #ending: Promise<void> | undefined;
 
-  private constructor(setting: FsWriterSetting, file: File, written: number, checksum: number) {
-    this.#setting = setting;
+  private constructor(deps: FsWriterDeps, file: File, written: number, checksum: number) {
+    this.#deps = deps;
     this.#file = file;
     this.#written = written;
     this.#checksum = checksum;
@@ -65,8 +65,8 @@ export class FsWriter implements SnapshotWriter {
   }
 
   /** Opens the partial file. Resumes from its last checkpoint if the checksum matches, and otherwise starts over. */
-  static async open(setting: FsWriterSetting): Promise<FsWriter> {
-    const { fs, files, reserve } = setting;
+  static async open(deps: FsWriterDeps): Promise<FsWriter> {
+    const { fs, files, reserve } = deps;
     await checkSpace(fs, files.directory, reserve, 0);
     const file = await fs.open(files.partial, CREATE);
     try {
@@ -75,16 +75,16 @@ export class FsWriter implements SnapshotWriter {
       }
       const header = decodeHeader(await readFully(file, HEADER_BYTES, 0));
       if (typeof header !== 'string') {
-        const found = await checksumOf(file, header.size, () => setting.check());
+        const found = await checksumOf(file, header.size, () => deps.check());
         if (found === header.checksum) {
           await file.truncate(HEADER_BYTES + header.size);
-          return new FsWriter(setting, file, header.size, header.checksum);
+          return new FsWriter(deps, file, header.size, header.checksum);
         }
       }
       await file.truncate(0);
-      await writeFully(file, encodeHeader({ whole: false, size: 0, checksum: 0 }), 0);
-      setting.check();
-      return new FsWriter(setting, file, 0, 0);
+      await writeFully(file, encodeHeader({ complete: false, size: 0, checksum: 0 }), 0);
+      deps.check();
+      return new FsWriter(deps, file, 0, 0);
     } catch (error) {
       await file.close();
       throw error;
@@ -93,13 +93,13 @@ export class FsWriter implements SnapshotWriter {
 
   write(chunk: Uint8Array, checksum?: number): Promise<void> {
     return this.#exclusively('writing', async () => {
-      if (checksum !== undefined && chunk.length <= ROOM_BYTES) {
-        if (this.#filled + chunk.length > ROOM_BYTES) await this.#makeRoom();
+      if (checksum !== undefined && chunk.length <= BUFFER_BYTES) {
+        if (this.#filled + chunk.length > BUFFER_BYTES) await this.#drainBlock();
         this.#add(chunk, checksum);
         return;
       }
       for (let at = 0; at < chunk.length; ) {
-        if (this.#filled >= BLOCK_BYTES) await this.#makeRoom();
+        if (this.#filled >= BLOCK_BYTES) await this.#drainBlock();
         const piece = chunk.subarray(at, at + BLOCK_BYTES - this.#filled);
         this.#add(piece, crc32c(piece));
         at += piece.length;
@@ -114,34 +114,34 @@ export class FsWriter implements SnapshotWriter {
     this.#blockChecksum = combineCrc32c(this.#blockChecksum, checksum, piece.length);
   }
 
-  async #makeRoom(): Promise<void> {
+  async #drainBlock(): Promise<void> {
     await this.#flush();
-    if (this.#written - this.#checkpoint >= this.#setting.checkpointBytes) await this.#saveProgress();
-    this.#setting.check();
+    if (this.#written - this.#checkpoint >= this.#deps.checkpointBytes) await this.#saveProgress();
+    this.#deps.check();
   }
 
   commit(): Promise<SavedSnapshot> {
     return this.#exclusively('committing', async () => {
-      const { fs, files, tag } = this.#setting;
+      const { fs, files, tag } = this.#deps;
       await this.#flush();
       const saved = { tag: copyBytes(tag), size: this.#written, checksum: this.#checksum };
-      await writeFully(this.#file, encodeHeader({ whole: true, ...saved }), 0);
+      await writeFully(this.#file, encodeHeader({ complete: true, ...saved }), 0);
       await this.#file.sync();
       await this.#file.close();
-      this.#setting.check();
-      await fs.rename(files.partial, files.whole);
+      this.#deps.check();
+      await fs.rename(files.partial, files.committed);
       await fs.syncDirectory(files.directory);
       this.#state = 'committed';
-      this.#setting.ended();
+      this.#deps.ended();
       return saved;
     });
   }
 
   suspend(): Promise<void> {
-    return this.#end(async (isSound) => {
-      if (this.#isDoubtful) return this.#remove();
+    return this.#end(async (isHealthy) => {
+      if (this.#hadIoError) return this.#remove();
       try {
-        if (isSound) {
+        if (isHealthy) {
           await this.#flush();
           await this.#writeHeader();
         }
@@ -157,7 +157,7 @@ export class FsWriter implements SnapshotWriter {
 
   async #remove(): Promise<void> {
     await this.#file.close();
-    await this.#setting.fs.unlink(this.#setting.files.partial).catch((error: unknown) => {
+    await this.#deps.fs.unlink(this.#deps.files.partial).catch((error: unknown) => {
       if (errorCode(error) !== 'ENOENT') throw error;
     });
   }
@@ -173,7 +173,7 @@ export class FsWriter implements SnapshotWriter {
   }
 
   async #saveProgress(): Promise<void> {
-    const { fs, files, reserve, checkpointBytes } = this.#setting;
+    const { fs, files, reserve, checkpointBytes } = this.#deps;
     await this.#file.datasync();
     await this.#writeHeader();
     await checkSpace(fs, files.directory, reserve, checkpointBytes);
@@ -181,13 +181,13 @@ export class FsWriter implements SnapshotWriter {
 
   /** No sync: if the header or the data that it covers is lost, a checksum mismatch reveals that. */
   async #writeHeader(): Promise<void> {
-    await writeFully(this.#file, encodeHeader({ whole: false, size: this.#written, checksum: this.#checksum }), 0);
+    await writeFully(this.#file, encodeHeader({ complete: false, size: this.#written, checksum: this.#checksum }), 0);
     this.#checkpoint = this.#written;
   }
 
-  #exclusively<T>(doing: string, body: () => Promise<T>): Promise<T> {
+  #exclusively<T>(action: string, body: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
-      this.#setting.check();
+      this.#deps.check();
       if (this.#state !== 'open') throw new InvalidArgumentError(`a writer that is ${this.#state} takes no more calls`);
       this.#state = 'busy';
       try {
@@ -196,8 +196,8 @@ export class FsWriter implements SnapshotWriter {
         return result;
       } catch (error) {
         if (this.#is('busy')) this.#state = 'failed';
-        if (!(error instanceof RaftError)) this.#isDoubtful = true;
-        throw failure(error, doing, this.#setting.files.partial);
+        if (!(error instanceof RaftError)) this.#hadIoError = true;
+        throw failure(error, action, this.#deps.files.partial);
       }
     };
     const running = run();
@@ -206,18 +206,18 @@ export class FsWriter implements SnapshotWriter {
   }
 
   /** Ends the writer once, after the call in progress. */
-  #end(body: (isSound: boolean) => Promise<void>): Promise<void> {
+  #end(body: (isHealthy: boolean) => Promise<void>): Promise<void> {
     if (this.#is('committed')) return Promise.resolve();
     this.#ending ??= this.#current.then(async () => {
       if (this.#is('committed')) return;
-      const isSound = this.#state === 'open';
+      const isHealthy = this.#state === 'open';
       this.#state = 'ending';
       try {
-        await body(isSound);
+        await body(isHealthy);
       } catch (error) {
-        throw failure(error, 'ending the writing', this.#setting.files.partial);
+        throw failure(error, 'ending the writing', this.#deps.files.partial);
       } finally {
-        this.#setting.ended();
+        this.#deps.ended();
       }
     });
     return this.#ending;

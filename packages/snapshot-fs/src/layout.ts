@@ -17,7 +17,7 @@ const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d)$/;
 /** The two files that a resource may have. */
 export interface ResourceFiles {
   readonly directory: string;
-  readonly whole: string;
+  readonly committed: string;
   readonly partial: string;
 }
 
@@ -39,8 +39,8 @@ export class Layout {
 
   files(owner: SnapshotOwner, name: SnapshotName): ResourceFiles {
     const directory = this.directory(owner);
-    const whole = path.join(directory, snapshotFileName(name));
-    return { directory, whole, partial: `${whole}${PARTIAL}` };
+    const committed = path.join(directory, snapshotFileName(name));
+    return { directory, committed, partial: `${committed}${PARTIAL}` };
   }
 
   directory(owner: SnapshotOwner): string {

@@ -19,7 +19,7 @@ import { temporaryFolder } from './support/folder.js';
 
 describe('the header of a snapshot file', () => {
   it('is of format version 1', () => {
-    const header = encodeHeader({ whole: true, size: 2 ** 40 + 5, checksum: 0xdeadbeef });
+    const header = encodeHeader({ complete: true, size: 2 ** 40 + 5, checksum: 0xdeadbeef });
     expect(Buffer.from(header).toString('hex')).to.equal(
       '6c6f6c736e61700a' + '01000000' + '01000000' + '0500000000010000' + 'efbeadde' + '00'.repeat(32) + '0a9fd6b8',
     );

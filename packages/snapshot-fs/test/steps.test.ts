@@ -17,9 +17,9 @@ import { quickProgram } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { nodeFileSystem, type FileSystem } from '../src/file-system.js';
-import { ghostable, watched, type SystemCall } from './support/faults.js';
+import { crashable, watched, type SystemCall } from './support/faults.js';
 import { temporaryFolder } from './support/folder.js';
-import { expectSound, storeOf, story, type Said } from './support/story.js';
+import { expectConsistent, storeOf, runScenario, type Milestone } from './support/story.js';
 
 const CHANGES = ['mkdir', 'open', 'write', 'truncate', 'datasync', 'sync', 'syncDirectory', 'rename', 'link', 'unlink'];
 
@@ -40,7 +40,7 @@ describe('faults at every system call', function () {
       place(),
       watched(nodeFileSystem, (call) => void calls.push(call)),
     );
-    await story(store, () => undefined);
+    await runScenario(store, () => undefined);
     await store.close();
     return calls;
   }
@@ -57,13 +57,13 @@ describe('faults at every system call', function () {
     expect(numbers).to.have.length.greaterThan(50);
     for (const step of numbers) {
       const at = place();
-      const { fs, die } = ghostable(nodeFileSystem);
+      const { fs, die } = crashable(nodeFileSystem);
       let calls = 0;
       let dead: () => void = () => undefined;
       const end = new Promise<void>((resolve) => {
         dead = resolve;
       });
-      const said = new Set<Said>();
+      const said = new Set<Milestone>();
       const store = storeOf(
         at,
         watched(fs, async () => {
@@ -73,8 +73,8 @@ describe('faults at every system call', function () {
           }
         }),
       );
-      await Promise.race([end, story(store, (each) => said.add(each))]);
-      await expectSound(at, said);
+      await Promise.race([end, runScenario(store, (each) => said.add(each))]);
+      await expectConsistent(at, said);
     }
   });
 
@@ -88,7 +88,7 @@ describe('faults at every system call', function () {
         const at = place();
         const { signal, stdout } = spawnSync(process.execPath, [child, at, String(number)], { encoding: 'utf8' });
         expect(signal, name).to.equal('SIGKILL');
-        await expectSound(at, new Set(stdout.trim().split('\n')) as ReadonlySet<Said>);
+        await expectConsistent(at, new Set(stdout.trim().split('\n')) as ReadonlySet<Milestone>);
       }
     }
   });
@@ -100,21 +100,21 @@ describe('faults at every system call', function () {
         const at = place();
         let calls = 0;
         let failed: SystemCall | undefined;
-        const said = new Set<Said>();
+        const said = new Set<Milestone>();
         const fs = watched(nodeFileSystem, (call) => {
           if (++calls !== step) return;
           failed = call;
           throw Object.assign(new Error(`${code}: injected`), { code });
         });
         const store = storeOf(at, fs);
-        const error = await story(store, (each) => said.add(each)).catch((caught: unknown) => caught);
+        const error = await runScenario(store, (each) => said.add(each)).catch((caught: unknown) => caught);
         const what = `${code} of ${failed?.name} of ${failed?.file}: ${String(error)}`;
         expect(error, what).to.be.instanceOf(RaftError);
         const { code: ours, message } = error as RaftError;
         expect(ours, what).to.equal(code === 'EIO' ? 'SNAPSHOT_STORE' : 'STORAGE_FULL');
         expect(message, what).to.include(at);
         await store.close().catch((caught: unknown) => expect(caught, what).to.be.instanceOf(RaftError));
-        await expectSound(at, said);
+        await expectConsistent(at, said);
       }
     }
   });

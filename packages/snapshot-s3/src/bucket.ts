@@ -20,23 +20,23 @@ import { SnapshotStoreError } from '@lolraft/raft-core';
 import {
   failure,
   isConditionRefused,
-  isNameless,
+  isUnexplained,
   isNotFound,
   isNotImplemented,
   isNoSuchUpload,
-  isWithoutAnswer,
+  isEmptyResponse,
 } from './failures.js';
 import { Interruptible, type Interruptibles } from './interruptible.js';
 import type { Settings } from './options.js';
 
 /** Controls what can cancel a request. */
-export interface Asker {
+export interface RequestContext {
   readonly signal?: AbortSignal | undefined;
   /** Send the request even if the store is closed. */
   readonly afterClose?: boolean;
 }
 
-export interface ObjectFacts {
+export interface ObjectInfo {
   readonly size: number;
   readonly etag: string | undefined;
   /** The id of the writer that created the object. */
@@ -81,31 +81,31 @@ interface SendOptions {
 export class Bucket {
   readonly settings: Settings;
   readonly #client: S3Client;
-  readonly #underWay: Interruptibles;
+  readonly #inFlight: Interruptibles;
   /** Whether writes send `If-None-Match`. True until the server rejects the header. */
   #isConditional = true;
   /** Whether copies are conditional on the source's ETag. True until the server rejects the header. */
   #isCopyConditional = true;
 
-  constructor(client: S3Client, settings: Settings, underWay: Interruptibles) {
+  constructor(client: S3Client, settings: Settings, inFlight: Interruptibles) {
     this.#client = client;
     this.settings = settings;
-    this.#underWay = underWay;
+    this.#inFlight = inFlight;
   }
 
-  place(key: string): string {
+  location(key: string): string {
     return `${this.settings.bucket}/${key}`;
   }
 
   /** Undefined if the object does not exist. */
-  async head(key: string, asker: Asker = {}): Promise<ObjectFacts | undefined> {
+  async head(key: string, context: RequestContext = {}): Promise<ObjectInfo | undefined> {
     try {
       const command = new HeadObjectCommand({ Bucket: this.settings.bucket, Key: key });
-      const answer = await this.#send('HeadObject', key, asker, (options) => this.#client.send(command, options));
-      return { size: answer.ContentLength ?? 0, etag: answer.ETag, writer: answer.Metadata?.[WRITER] };
+      const response = await this.#send('HeadObject', key, context, (options) => this.#client.send(command, options));
+      return { size: response.ContentLength ?? 0, etag: response.ETag, writer: response.Metadata?.[WRITER] };
     } catch (error) {
       if (isNotFound(error)) return undefined;
-      if (isNameless(error)) await this.#explain(key, asker);
+      if (isUnexplained(error)) await this.#explain(key, context);
       throw this.#failure(error, 'HeadObject', key);
     }
   }
@@ -114,13 +114,13 @@ export class Bucket {
    * A HEAD response has no body to explain a failure, so this sends a list request instead.
    * @throws the error of that request.
    */
-  async #explain(key: string, asker: Asker): Promise<void> {
+  async #explain(key: string, context: RequestContext): Promise<void> {
     const command = new ListObjectsV2Command({ Bucket: this.settings.bucket, Prefix: key, MaxKeys: 1 });
-    await this.#ask('ListObjectsV2', key, asker, (options) => this.#client.send(command, options));
+    await this.#request('ListObjectsV2', key, context, (options) => this.#client.send(command, options));
   }
 
   /** @throws the SDK's error if the key exists (412) and the server checks that. */
-  async put(key: string, { bytes, md5, sha256 }: Body, writer: string, asker: Asker): Promise<void> {
+  async put(key: string, { bytes, md5, sha256 }: Body, writer: string, context: RequestContext): Promise<void> {
     await this.#conditionally((condition) => {
       const command = new PutObjectCommand({
         ...this.#target(key, writer),
@@ -130,17 +130,19 @@ export class Bucket {
         ContentMD5: md5,
       });
       command.middlewareStack.add(contentSha256(sha256), BUILD);
-      return this.#send('PutObject', key, asker, (options) => this.#client.send(command, options));
+      return this.#send('PutObject', key, context, (options) => this.#client.send(command, options));
     });
   }
 
-  async begin(key: string, writer: string | undefined, asker: Asker): Promise<Upload> {
+  async begin(key: string, writer: string | undefined, context: RequestContext): Promise<Upload> {
     // Copied parts are sent without checksums.
     const checksum = writer !== undefined && (await this.#sendsChecksums()) ? { ChecksumAlgorithm: CHECKSUM } : {};
     const command = new CreateMultipartUploadCommand({ ...this.#target(key, writer), ...checksum });
     const action = 'CreateMultipartUpload';
-    const { UploadId: id } = await this.#ask(action, key, asker, (options) => this.#client.send(command, options));
-    if (id === undefined) throw this.#nonsense(action, key, 'no upload id');
+    const { UploadId: id } = await this.#request(action, key, context, (options) =>
+      this.#client.send(command, options),
+    );
+    if (id === undefined) throw this.#invalidResponse(action, key, 'no upload id');
     return { key, id };
   }
 
@@ -155,7 +157,7 @@ export class Bucket {
     { key, id }: Upload,
     number: number,
     { bytes, md5, sha256 }: Body,
-    asker: Asker,
+    context: RequestContext,
   ): Promise<CompletedPart> {
     const command = new UploadPartCommand({
       Bucket: this.settings.bucket,
@@ -168,14 +170,14 @@ export class Bucket {
       ...((await this.#sendsChecksums()) ? { ChecksumAlgorithm: CHECKSUM } : {}),
     });
     command.middlewareStack.add(contentSha256(sha256), BUILD);
-    const answer = await this.#ask('UploadPart', key, asker, (options) => this.#client.send(command, options));
-    const { ETag, ChecksumCRC32 } = answer;
-    if (ETag === undefined) throw this.#nonsense('UploadPart', key, 'no ETag');
+    const response = await this.#request('UploadPart', key, context, (options) => this.#client.send(command, options));
+    const { ETag, ChecksumCRC32 } = response;
+    if (ETag === undefined) throw this.#invalidResponse('UploadPart', key, 'no ETag');
     return { ETag, PartNumber: number, ...(ChecksumCRC32 === undefined ? {} : { ChecksumCRC32 }) };
   }
 
   /** @throws the SDK's error if the upload does not exist (404) or the key exists (412). */
-  async complete({ key, id }: Upload, parts: readonly CompletedPart[], asker: Asker): Promise<void> {
+  async complete({ key, id }: Upload, parts: readonly CompletedPart[], context: RequestContext): Promise<void> {
     await this.#conditionally((condition) => {
       const command = new CompleteMultipartUploadCommand({
         Bucket: this.settings.bucket,
@@ -185,16 +187,16 @@ export class Bucket {
         ...condition,
       });
       const send = (options: SendOptions) => this.#client.send(command, options);
-      return this.#send('CompleteMultipartUpload', key, asker, send, this.settings.finishTimeoutMs);
+      return this.#send('CompleteMultipartUpload', key, context, send, this.settings.finishTimeoutMs);
     });
   }
 
   /** Aborts a multipart upload. A missing upload is not an error. */
-  async abandon({ key, id }: Upload, asker: Asker = {}): Promise<void> {
+  async abortUpload({ key, id }: Upload, context: RequestContext = {}): Promise<void> {
     const command = new AbortMultipartUploadCommand({ Bucket: this.settings.bucket, Key: key, UploadId: id });
     const action = 'AbortMultipartUpload';
     try {
-      await this.#send(action, key, asker, (options) => this.#client.send(command, options));
+      await this.#send(action, key, context, (options) => this.#client.send(command, options));
     } catch (error) {
       if (!isNoSuchUpload(error)) throw this.#failure(error, action, key);
     }
@@ -212,11 +214,11 @@ export class Bucket {
   ): Promise<GetObjectCommandOutput> {
     const command = new GetObjectCommand({ Bucket: this.settings.bucket, Key: key, Range: range, IfMatch: etag });
     const sent = this.#client.send(command, { abortSignal: work.signal });
-    return work.within(sent, this.settings.timeoutMs, `GetObject of ${this.place(key)}`);
+    return work.within(sent, this.settings.timeoutMs, `GetObject of ${this.location(key)}`);
   }
 
   /** @throws the SDK's error if the source does not exist. */
-  async copy(from: string, etag: string | undefined, to: string, asker: Asker): Promise<void> {
+  async copy(from: string, etag: string | undefined, to: string, context: RequestContext): Promise<void> {
     await this.#copy('CopyObject', to, etag, (condition) => {
       const command = new CopyObjectCommand({
         ...this.#target(to, undefined),
@@ -224,7 +226,7 @@ export class Bucket {
         ...condition,
       });
       const send = (options: SendOptions) => this.#client.send(command, options);
-      return this.#send('CopyObject', to, asker, send, this.settings.finishTimeoutMs);
+      return this.#send('CopyObject', to, context, send, this.settings.finishTimeoutMs);
     });
   }
 
@@ -233,9 +235,9 @@ export class Bucket {
     { key, id }: Upload,
     number: number,
     source: { readonly key: string; readonly etag: string | undefined; readonly from: number; readonly end: number },
-    asker: Asker,
+    context: RequestContext,
   ): Promise<CompletedPart> {
-    const answer = await this.#copy('UploadPartCopy', key, source.etag, (condition) => {
+    const response = await this.#copy('UploadPartCopy', key, source.etag, (condition) => {
       const command = new UploadPartCopyCommand({
         Bucket: this.settings.bucket,
         Key: key,
@@ -246,10 +248,10 @@ export class Bucket {
         CopySourceRange: `bytes=${source.from}-${source.end - 1}`,
       });
       const send = (options: SendOptions) => this.#client.send(command, options);
-      return this.#send('UploadPartCopy', key, asker, send, this.settings.finishTimeoutMs);
+      return this.#send('UploadPartCopy', key, context, send, this.settings.finishTimeoutMs);
     });
-    const ETag = answer.CopyPartResult?.ETag;
-    if (ETag === undefined) throw this.#nonsense('UploadPartCopy', key, 'no ETag');
+    const ETag = response.CopyPartResult?.ETag;
+    if (ETag === undefined) throw this.#invalidResponse('UploadPartCopy', key, 'no ETag');
     return { ETag, PartNumber: number };
   }
 
@@ -273,7 +275,7 @@ export class Bucket {
       });
     } catch (error) {
       // A retry would not help, and the caller has a fallback.
-      throw isWithoutAnswer(error) ? this.#nonsense(action, to, 'nothing in it') : error;
+      throw isEmptyResponse(error) ? this.#invalidResponse(action, to, 'nothing in it') : error;
     }
   }
 
@@ -295,11 +297,11 @@ export class Bucket {
         Prefix: prefix,
         ContinuationToken: token,
       });
-      const page = await this.#ask('ListObjectsV2', prefix, {}, (options) => this.#client.send(command, options));
+      const page = await this.#request('ListObjectsV2', prefix, {}, (options) => this.#client.send(command, options));
       for (const { Key, Size } of page.Contents ?? []) if (Key !== undefined) yield { key: Key, size: Size };
       token = page.IsTruncated === true ? page.NextContinuationToken : undefined;
       if (page.IsTruncated === true && token === undefined)
-        throw this.#nonsense('ListObjectsV2', prefix, 'no next page');
+        throw this.#invalidResponse('ListObjectsV2', prefix, 'no next page');
     } while (token !== undefined);
   }
 
@@ -360,33 +362,38 @@ export class Bucket {
   async #send<T>(
     action: string,
     key: string,
-    { signal, afterClose = false }: Asker,
+    { signal, afterClose = false }: RequestContext,
     send: (options: SendOptions) => Promise<T>,
     timeout = this.settings.timeoutMs,
   ): Promise<T> {
-    const work = new Interruptible(signal, afterClose ? undefined : this.#underWay);
+    const work = new Interruptible(signal, afterClose ? undefined : this.#inFlight);
     try {
       work.check();
       const sent = send({ abortSignal: work.signal });
-      return await work.within(sent, timeout, `${action} of ${this.place(key)}`);
+      return await work.within(sent, timeout, `${action} of ${this.location(key)}`);
     } finally {
       work.dispose();
     }
   }
 
-  async #ask<T>(action: string, key: string, asker: Asker, send: (options: SendOptions) => Promise<T>): Promise<T> {
+  async #request<T>(
+    action: string,
+    key: string,
+    context: RequestContext,
+    send: (options: SendOptions) => Promise<T>,
+  ): Promise<T> {
     try {
-      return await this.#send(action, key, asker, send);
+      return await this.#send(action, key, context, send);
     } catch (error) {
       throw this.#failure(error, action, key);
     }
   }
 
   #failure(error: unknown, action: string, key: string): Error {
-    return failure(error, action, this.place(key));
+    return failure(error, action, this.location(key));
   }
 
-  #nonsense(action: string, key: string, what: string): Error {
-    return new SnapshotStoreError(`${action} of ${this.place(key)}: the response has ${what}`, { retryable: false });
+  #invalidResponse(action: string, key: string, what: string): Error {
+    return new SnapshotStoreError(`${action} of ${this.location(key)}: the response has ${what}`, { retryable: false });
   }
 }

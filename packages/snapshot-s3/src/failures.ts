@@ -10,7 +10,7 @@ interface ServiceFailure {
 
 const FULL = new Set(['QuotaExceeded', 'XMinioStorageFull', 'XMinioAdminBucketQuotaExceeded', 'InsufficientStorage']);
 /** Transient errors with a status below 500. The credentials provider renews expired credentials. */
-const PASSING = new Set([
+const TRANSIENT = new Set([
   'RequestTimeout',
   'RequestTimeTooSkewed',
   'ExpiredToken',
@@ -24,7 +24,7 @@ const PASSING = new Set([
   'BadDigest',
 ]);
 /** Client-side errors that persist until someone fixes the cause. */
-const LASTING = new Set(['CredentialsProviderError', 'TokenProviderError', 'TypeError', 'RangeError']);
+const PERMANENT = new Set(['CredentialsProviderError', 'TokenProviderError', 'TypeError', 'RangeError']);
 
 export function statusOf(error: unknown): number | undefined {
   return describe(error).status;
@@ -49,7 +49,7 @@ export function isNoSuchUpload(error: unknown): boolean {
  * Whether a HEAD request was rejected for an unknown reason: an expired token, a wrong clock or region, or no
  * permission.
  */
-export function isNameless(error: unknown): boolean {
+export function isUnexplained(error: unknown): boolean {
   const { status } = describe(error);
   return status === 400 || status === 403 || status === 301;
 }
@@ -67,7 +67,7 @@ export function isConditionRefused(error: unknown): boolean {
 }
 
 /** Whether a copy got an empty response, as from a server that mistakes it for an upload without a body. */
-export function isWithoutAnswer(error: unknown): boolean {
+export function isEmptyResponse(error: unknown): boolean {
   const { name, message } = describe(error);
   return name === 'InternalError' && message === 'S3 aborted request';
 }
@@ -76,23 +76,23 @@ export function isWithoutAnswer(error: unknown): boolean {
  * Converts a failed request to an error that names the action, bucket, key and request id. Includes no header, so no
  * credentials. Returns a `RaftError` unchanged.
  */
-export function failure(error: unknown, action: string, place: string): Error {
+export function failure(error: unknown, action: string, location: string): Error {
   if (error instanceof RaftError) return error;
   const { name, message, status, requestId } = describe(error);
-  const facts = [
+  const details = [
     status === undefined ? [] : `status ${status}`,
     requestId === undefined ? [] : `request id ${requestId}`,
   ];
-  const text = `${action} of ${place} failed: ${name}: ${message}${facts.flat().length === 0 ? '' : ` (${facts.flat().join(', ')})`}`;
+  const text = `${action} of ${location} failed: ${name}: ${message}${details.flat().length === 0 ? '' : ` (${details.flat().join(', ')})`}`;
   if (FULL.has(name) || status === 507) return new StorageFullError(text);
   // The SDK's own error has the request and its headers in it.
   const cause = Object.assign(new Error(message), { name });
-  return new SnapshotStoreError(text, { retryable: isPassing(name, status), cause });
+  return new SnapshotStoreError(text, { retryable: isTransient(name, status), cause });
 }
 
-function isPassing(name: string, status: number | undefined): boolean {
-  if (PASSING.has(name)) return true;
-  if (status === undefined) return !LASTING.has(name);
+function isTransient(name: string, status: number | undefined): boolean {
+  if (TRANSIENT.has(name)) return true;
+  if (status === undefined) return !PERMANENT.has(name);
   if (status === 501) return false;
   // An unreadable 2xx response came from a proxy or was truncated.
   return status >= 500 || status === 429 || status === 408 || (status >= 200 && status < 300);

@@ -60,7 +60,7 @@ export class Interruptible {
   async #race<T>(
     promise: Promise<T> | undefined,
     milliseconds: number,
-    onTime: (resolve: (value: T) => void, reject: (reason: Error) => void) => void,
+    onTimeout: (resolve: (value: T) => void, reject: (reason: Error) => void) => void,
   ): Promise<T> {
     // Avoids an unhandled rejection if the promise fails after the race.
     promise?.catch(() => undefined);
@@ -71,7 +71,7 @@ export class Interruptible {
       return await new Promise<T>((resolve, reject) => {
         end = reject;
         this.#waiting.add(end);
-        timer = setTimeout(() => onTime(resolve, reject), milliseconds);
+        timer = setTimeout(() => onTimeout(resolve, reject), milliseconds);
         promise?.then(resolve, reject);
       });
     } finally {
@@ -93,16 +93,16 @@ export class Interruptibles {
   readonly #all = new Set<Interruptible>();
   isClosed = false;
 
-  add(each: Interruptible): void {
-    this.#all.add(each);
+  add(operation: Interruptible): void {
+    this.#all.add(operation);
   }
 
-  delete(each: Interruptible): void {
-    this.#all.delete(each);
+  delete(operation: Interruptible): void {
+    this.#all.delete(operation);
   }
 
   close(): void {
     this.isClosed = true;
-    for (const each of [...this.#all]) each.end(new ClosedError('the snapshot store'));
+    for (const operation of [...this.#all]) operation.end(new ClosedError('the snapshot store'));
   }
 }

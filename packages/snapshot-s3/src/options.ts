@@ -96,25 +96,25 @@ export function settingsOf(options: S3SnapshotsOptions): Settings {
   if (prefix.startsWith('/') || prefix.includes('//') || Buffer.byteLength(prefix) > 512) {
     throw new InvalidArgumentError(`prefix ${JSON.stringify(prefix)} is not valid: no empty parts, at most 512 bytes`);
   }
-  const timeoutMs = within('timeoutMs', options.timeoutMs ?? 60_000, 1, 0x7fff_ffff);
+  const timeoutMs = integerInRange('timeoutMs', options.timeoutMs ?? 60_000, 1, 0x7fff_ffff);
   return {
     bucket,
     prefix: prefix === '' ? '' : `${prefix}/`,
     storageClass: options.storageClass,
     encryption: options.encryption,
     contentMd5: options.contentMd5 ?? true,
-    partBytes: within('partBytes', options.partBytes ?? MIN_PART, MIN_PART, MAX_PART),
-    parallelParts: within('parallelParts', options.parallelParts ?? 3, 1, 100),
-    copyPartBytes: within('copyPartBytes', options.copyPartBytes ?? 256 * MIB, MIN_PART, MAX_PART),
+    partBytes: integerInRange('partBytes', options.partBytes ?? MIN_PART, MIN_PART, MAX_PART),
+    parallelParts: integerInRange('parallelParts', options.parallelParts ?? 3, 1, 100),
+    copyPartBytes: integerInRange('copyPartBytes', options.copyPartBytes ?? 256 * MIB, MIN_PART, MAX_PART),
     timeoutMs,
-    finishTimeoutMs: within(
+    finishTimeoutMs: integerInRange(
       'finishTimeoutMs',
       options.finishTimeoutMs ?? Math.min(0x7fff_ffff, 15 * timeoutMs),
       1,
       0x7fff_ffff,
     ),
-    idleTimeoutMs: within('idleTimeoutMs', options.idleTimeoutMs ?? 20_000, 1, 0x7fff_ffff),
-    maxResumes: within('maxResumes', options.maxResumes ?? 5, 0, 1000),
+    idleTimeoutMs: integerInRange('idleTimeoutMs', options.idleTimeoutMs ?? 20_000, 1, 0x7fff_ffff),
+    maxResumes: integerInRange('maxResumes', options.maxResumes ?? 5, 0, 1000),
   };
 }
 
@@ -137,7 +137,7 @@ export function isClient(client: S3Client | S3ClientConfig): client is S3Client 
   return 'send' in client;
 }
 
-function within(name: string, value: number, least: number, most: number): number {
-  if (Number.isSafeInteger(value) && value >= least && value <= most) return value;
-  throw new InvalidArgumentError(`${name} ${value} is not a whole number from ${least} to ${most}`);
+function integerInRange(name: string, value: number, min: number, max: number): number {
+  if (Number.isSafeInteger(value) && value >= min && value <= max) return value;
+  throw new InvalidArgumentError(`${name} ${value} is not a whole number from ${min} to ${max}`);
 }

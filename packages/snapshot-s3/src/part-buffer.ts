@@ -1,7 +1,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import { crc32c } from '@lolraft/raft-core';
 import type { Body } from './bucket.js';
-import { SLICE_BYTES, type Slices } from './slices.js';
+import { SLICE_BYTES, type TimeSlicer } from './slices.js';
 
 /** Collects the bytes of one part from chunks of any size, and hashes them incrementally. */
 export class PartBuffer {
@@ -30,7 +30,7 @@ export class PartBuffer {
     chunk: Uint8Array,
     at: number,
     checksum: number,
-    slices: Slices,
+    slicer: TimeSlicer,
   ): Promise<{ at: number; checksum: number }> {
     while (at < chunk.length && !this.isFull) {
       const size = Math.min(SLICE_BYTES, chunk.length - at, this.#bytes.length - this.#filled);
@@ -44,7 +44,7 @@ export class PartBuffer {
       checksum = crc32c(piece, 0, size, checksum);
       this.#filled += size;
       at += size;
-      await slices.pause();
+      await slicer.yieldIfDue();
     }
     return { at, checksum };
   }

@@ -1,18 +1,18 @@
 import { SnapshotNotFoundError, SnapshotStoreError } from '@lolraft/raft-core';
 import type { CompletedPart } from '@aws-sdk/client-s3';
-import type { Bucket, ObjectFacts, Upload } from './bucket.js';
+import type { Bucket, ObjectInfo, Upload } from './bucket.js';
 import { failure, isNotFound } from './failures.js';
 
 const MAX_PARTS = 10_000;
-const AT_ONCE = 4;
+const PARALLEL_COPIES = 4;
 /** The largest object that S3 copies in one request. */
-const MAX_WHOLE = 5 * 1024 ** 3;
+const MAX_SINGLE_COPY_BYTES = 5 * 1024 ** 3;
 
 /** Copies an object within the bucket, on the server. `source` is the result of `head` for it. */
 export async function copyObject(
   bucket: Bucket,
   from: string,
-  source: ObjectFacts,
+  source: ObjectInfo,
   to: string,
   signal: AbortSignal | undefined,
 ): Promise<void> {
@@ -22,14 +22,14 @@ export async function copyObject(
         await copyInParts(bucket, from, source, to, signal);
         return;
       } catch (error) {
-        if (source.size > MAX_WHOLE || !isRefused(error)) throw error;
+        if (source.size > MAX_SINGLE_COPY_BYTES || !isRefused(error)) throw error;
         // Some servers cannot copy parts, but can copy entire objects.
       }
     }
     await bucket.copy(from, source.etag, to, { signal });
   } catch (error) {
-    if (isNotFound(error)) throw new SnapshotNotFoundError(`there is no snapshot ${bucket.place(from)} any more`);
-    throw failure(error, 'copying', `${bucket.place(from)} to ${bucket.place(to)}`);
+    if (isNotFound(error)) throw new SnapshotNotFoundError(`there is no snapshot ${bucket.location(from)} any more`);
+    throw failure(error, 'copying', `${bucket.location(from)} to ${bucket.location(to)}`);
   }
 }
 
@@ -42,14 +42,14 @@ function isRefused(error: unknown): boolean {
 async function copyInParts(
   bucket: Bucket,
   from: string,
-  { size, etag }: ObjectFacts,
+  { size, etag }: ObjectInfo,
   to: string,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const partBytes = Math.max(bucket.settings.copyPartBytes, Math.ceil(size / MAX_PARTS));
   const upload = await bucket.begin(to, undefined, { signal });
-  const gone = new AbortController();
-  const onAbort = (): void => gone.abort(signal?.reason);
+  const controller = new AbortController();
+  const onAbort = (): void => controller.abort(signal?.reason);
   signal?.addEventListener('abort', onAbort, { once: true });
   const parts: CompletedPart[] = [];
   let next = 0;
@@ -57,17 +57,17 @@ async function copyInParts(
     while (next * partBytes < size) {
       const number = next++;
       const range = { key: from, etag, from: number * partBytes, end: Math.min(size, (number + 1) * partBytes) };
-      parts[number] = await bucket.copyPart(upload, number + 1, range, { signal: gone.signal });
+      parts[number] = await bucket.copyPart(upload, number + 1, range, { signal: controller.signal });
     }
   };
-  const workers = Array.from({ length: AT_ONCE }, copySome);
+  const workers = Array.from({ length: PARALLEL_COPIES }, copySome);
   try {
     await Promise.all(workers);
     await bucket.complete(upload, parts, { signal });
   } catch (error) {
-    gone.abort();
+    controller.abort();
     await Promise.allSettled(workers);
-    await giveUp(bucket, upload);
+    await abortQuietly(bucket, upload);
     throw error;
   } finally {
     signal?.removeEventListener('abort', onAbort);
@@ -78,6 +78,6 @@ async function copyInParts(
  * Ignores errors, so that the caller sees the original failure. A leftover upload is listed as partial and deleted
  * later.
  */
-async function giveUp(bucket: Bucket, upload: Upload): Promise<void> {
-  await bucket.abandon(upload, { afterClose: true }).catch(() => undefined);
+async function abortQuietly(bucket: Bucket, upload: Upload): Promise<void> {
+  await bucket.abortUpload(upload, { afterClose: true }).catch(() => undefined);
 }

@@ -9,7 +9,7 @@ import {
 import type { Bucket } from './bucket.js';
 import { failure, isNotFound, statusOf } from './failures.js';
 import type { Interruptible } from './interruptible.js';
-import { Slices } from './slices.js';
+import { TimeSlicer } from './slices.js';
 
 const MAX_CHUNK_BYTES = 1024 * 1024;
 const BACKOFF_MS = 200;
@@ -29,42 +29,44 @@ export async function* readObject(
   { from = 0, length }: OpenOptions,
   work: Interruptible,
 ): AsyncGenerator<Uint8Array> {
-  const place = bucket.place(key);
+  const location = bucket.location(key);
   if (!isCount(from) || (length !== undefined && !isCount(length))) {
-    throw new InvalidArgumentError(`no range from ${from} of ${place}`);
+    throw new InvalidArgumentError(`no range from ${from} of ${location}`);
   }
   const { maxResumes, idleTimeoutMs } = bucket.settings;
-  const slices = new Slices();
-  let at = from;
+  const slicer = new TimeSlicer();
+  let offset = from;
   let end: number | undefined;
   let etag: string | undefined;
-  for (let failures = 0; end === undefined || at < end; ) {
+  for (let failures = 0; end === undefined || offset < end; ) {
     work.check();
     let download: Download | undefined;
     try {
-      download = await begin(bucket, key, at, end ?? endOf(from, length), etag, work);
+      download = await startDownload(bucket, key, offset, end ?? endOf(from, length), etag, work);
       if (download === undefined) break;
       etag ??= download.etag;
       end = download.end;
-      while (at < end) {
-        const next = await work.within(download.body.next(), idleTimeoutMs, `GetObject of ${place}`);
-        if (next.done === true) throw new SnapshotStoreError(`${place} was cut after ${at} bytes`, { retryable: true });
-        if (at + next.value.length > end) throw new CorruptionError(`${place}: more bytes came than were asked for`);
-        for (let piece = 0; piece < next.value.length; piece += MAX_CHUNK_BYTES) {
-          const chunk = next.value.subarray(piece, piece + MAX_CHUNK_BYTES);
-          at += chunk.length;
+      while (offset < end) {
+        const next = await work.within(download.body.next(), idleTimeoutMs, `GetObject of ${location}`);
+        if (next.done === true)
+          throw new SnapshotStoreError(`${location} was cut after ${offset} bytes`, { retryable: true });
+        if (offset + next.value.length > end)
+          throw new CorruptionError(`${location}: more bytes came than were asked for`);
+        for (let chunkStart = 0; chunkStart < next.value.length; chunkStart += MAX_CHUNK_BYTES) {
+          const chunk = next.value.subarray(chunkStart, chunkStart + MAX_CHUNK_BYTES);
+          offset += chunk.length;
           failures = 0;
           yield chunk;
           // One event loop iteration may read and process up to 2 MiB from a socket that is not paused.
-          await slices.pause();
+          await slicer.yieldIfDue();
           work.check();
         }
       }
     } catch (error) {
       work.check();
-      const described = describe(error, place, etag);
-      const isCut = described instanceof SnapshotStoreError && described.retryable;
-      if (!isCut || failures === maxResumes) throw described;
+      const described = describe(error, location, etag);
+      const isRetryable = described instanceof SnapshotStoreError && described.retryable;
+      if (!isRetryable || failures === maxResumes) throw described;
       failures++;
       await work.sleep(Math.min(MAX_BACKOFF_MS, BACKOFF_MS * 2 ** failures) * (0.5 + Math.random() / 2));
     } finally {
@@ -74,68 +76,68 @@ export async function* readObject(
   work.check();
 }
 
-/** Starts a download. Undefined if the range is empty or the object ends at `at`. */
-async function begin(
+/** Starts a download. Undefined if the range is empty or the object ends at `offset`. */
+async function startDownload(
   bucket: Bucket,
   key: string,
-  at: number,
+  offset: number,
   end: number | undefined,
   etag: string | undefined,
   work: Interruptible,
 ): Promise<Download | undefined> {
-  const place = bucket.place(key);
-  if (end === at) {
-    await expectWithin(bucket, key, at, work);
+  const location = bucket.location(key);
+  if (end === offset) {
+    await expectWithin(bucket, key, offset, work);
     return undefined;
   }
-  const range = at === 0 && end === undefined ? undefined : `bytes=${at}-${end === undefined ? '' : end - 1}`;
-  let answer: GetObjectCommandOutput;
+  const range = offset === 0 && end === undefined ? undefined : `bytes=${offset}-${end === undefined ? '' : end - 1}`;
+  let response: GetObjectCommandOutput;
   try {
-    answer = await bucket.get(key, range, etag, work);
+    response = await bucket.get(key, range, etag, work);
   } catch (error) {
     if (statusOf(error) !== 416) throw error;
-    if (etag !== undefined) throw new CorruptionError(`${place} has become shorter while it was read`);
+    if (etag !== undefined) throw new CorruptionError(`${location} has become shorter while it was read`);
     // No such byte: an empty object, or a range that begins at its end.
-    await expectWithin(bucket, key, at, work);
+    await expectWithin(bucket, key, offset, work);
     return undefined;
   }
-  const body = bodyOf(answer, place);
-  const { ContentLength: length = Number.NaN, ETag } = answer;
-  const { first, total } = rangeOf(answer.ContentRange, length);
-  if (first !== at || at + length !== Math.min(end ?? total, total)) {
+  const body = bodyOf(response, location);
+  const { ContentLength: length = Number.NaN, ETag } = response;
+  const { first, total } = rangeOf(response.ContentRange, length);
+  if (first !== offset || offset + length !== Math.min(end ?? total, total)) {
     body.destroy();
     throw new SnapshotStoreError(
-      `GetObject of ${place}: asked for ${range ?? 'everything'}, the response has ` +
-        `${answer.ContentRange ?? 'no range'} and ${length} bytes: does the server know ranges?`,
+      `GetObject of ${location}: asked for ${range ?? 'everything'}, the response has ` +
+        `${response.ContentRange ?? 'no range'} and ${length} bytes: does the server know ranges?`,
       { retryable: false },
     );
   }
   // Servers may ignore `If-Match`.
   if (etag !== undefined && ETag !== etag) {
     body.destroy();
-    throw new CorruptionError(`${place} has become another object while it was read`);
+    throw new CorruptionError(`${location} has become another object while it was read`);
   }
-  return { body, etag: ETag, end: at + length };
+  return { body, etag: ETag, end: offset + length };
 }
 
 /** @throws {SnapshotNotFoundError | InvalidArgumentError} */
-async function expectWithin(bucket: Bucket, key: string, at: number, work: Interruptible): Promise<void> {
+async function expectWithin(bucket: Bucket, key: string, offset: number, work: Interruptible): Promise<void> {
   const found = await bucket.head(key, { signal: work.signal });
-  if (found === undefined) throw new SnapshotNotFoundError(`there is no snapshot ${bucket.place(key)}`);
-  if (at > found.size) {
-    throw new InvalidArgumentError(`no range from ${at} of ${bucket.place(key)}, which has ${found.size} bytes`);
+  if (found === undefined) throw new SnapshotNotFoundError(`there is no snapshot ${bucket.location(key)}`);
+  if (offset > found.size) {
+    throw new InvalidArgumentError(`no range from ${offset} of ${bucket.location(key)}, which has ${found.size} bytes`);
   }
 }
 
-function describe(error: unknown, place: string, etag: string | undefined): Error {
-  if (isNotFound(error)) return new SnapshotNotFoundError(`there is no snapshot ${place}`);
+function describe(error: unknown, location: string, etag: string | undefined): Error {
+  if (isNotFound(error)) return new SnapshotNotFoundError(`there is no snapshot ${location}`);
   if (etag !== undefined && statusOf(error) === 412) {
-    return new CorruptionError(`${place} has become another object while it was read`);
+    return new CorruptionError(`${location} has become another object while it was read`);
   }
-  return failure(error, 'GetObject', place);
+  return failure(error, 'GetObject', location);
 }
 
-function bodyOf({ Body }: GetObjectCommandOutput, place: string): Download['body'] {
+function bodyOf({ Body }: GetObjectCommandOutput, location: string): Download['body'] {
   // In Node the SDK gives a Readable, whatever its types say.
   const body: unknown = Body;
   if (isReadable(body)) {
@@ -149,7 +151,7 @@ function bodyOf({ Body }: GetObjectCommandOutput, place: string): Download['body
       },
     };
   }
-  throw new SnapshotStoreError(`GetObject of ${place}: the response has no body that can be read`, {
+  throw new SnapshotStoreError(`GetObject of ${location}: the response has no body that can be read`, {
     retryable: false,
   });
 }

@@ -34,10 +34,10 @@ export class S3Snapshots implements SnapshotStore {
   readonly realm: string | undefined;
   readonly #bucket: Bucket;
   readonly #client: S3Client;
-  readonly #isClientOurs: boolean;
-  readonly #underWay = new Interruptibles();
+  readonly #ownsClient: boolean;
+  readonly #inFlight = new Interruptibles();
   /** Keys that this store is writing or copying to. */
-  readonly #making = new Set<string>();
+  readonly #creating = new Set<string>();
   readonly #writers = new Set<S3Writer>();
   readonly #running = new Set<Promise<void>>();
   #closing: Promise<void> | undefined;
@@ -47,7 +47,7 @@ export class S3Snapshots implements SnapshotStore {
     const settings = settingsOf(options);
     this.realm = realmOf(options, settings);
     const { client } = options;
-    this.#isClientOurs = !isClient(client);
+    this.#ownsClient = !isClient(client);
     this.#client = isClient(client)
       ? client
       : // Servers other than AWS do not support the checksums that the SDK adds by default.
@@ -60,14 +60,14 @@ export class S3Snapshots implements SnapshotStore {
           requestHandler: { connectionTimeout: Math.min(5_000, settings.timeoutMs) },
           ...client,
         });
-    this.#bucket = new Bucket(this.#client, settings, this.#underWay);
+    this.#bucket = new Bucket(this.#client, settings, this.#inFlight);
   }
 
   create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
     return this.#run(signal, async () => {
       const tag = snapshotTag(owner, name);
       const key = this.#key(tag);
-      await this.#take(key, signal);
+      await this.#claimKey(key, signal);
       const writer: S3Writer = new S3Writer({
         bucket: this.#bucket,
         key,
@@ -75,7 +75,7 @@ export class S3Snapshots implements SnapshotStore {
         signal,
         check: () => this.#check(signal),
         ended: () => {
-          this.#making.delete(key);
+          this.#creating.delete(key);
           this.#writers.delete(writer);
         },
       });
@@ -87,7 +87,7 @@ export class S3Snapshots implements SnapshotStore {
   async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
     this.#check(options.signal);
     if (parseSnapshotTag(tag) === undefined) throw new SnapshotNotFoundError('no snapshot has such a tag');
-    const work = new Interruptible(options.signal, this.#underWay);
+    const work = new Interruptible(options.signal, this.#inFlight);
     try {
       yield* readObject(this.#bucket, this.#key(tag), options, work);
     } finally {
@@ -99,20 +99,20 @@ export class S3Snapshots implements SnapshotStore {
     return this.#run(signal, async () => {
       const tag = snapshotTag(owner, name);
       const [from, to] = [this.#key(source), this.#key(tag)];
-      const isNamed = parseSnapshotTag(source) !== undefined;
-      const found = isNamed ? await this.#bucket.head(from, { signal }) : undefined;
+      const isValidTag = parseSnapshotTag(source) !== undefined;
+      const found = isValidTag ? await this.#bucket.head(from, { signal }) : undefined;
       if (found === undefined)
-        throw new SnapshotNotFoundError(`there is no snapshot to copy to ${this.#bucket.place(to)}`);
-      await this.#take(to, signal);
+        throw new SnapshotNotFoundError(`there is no snapshot to copy to ${this.#bucket.location(to)}`);
+      await this.#claimKey(to, signal);
       try {
         await copyObject(this.#bucket, from, found, to, signal);
         const copy = await this.#bucket.head(to, { signal });
         if (copy?.size !== found.size) {
-          const what = `${this.#bucket.place(to)} was copied with ${found.size} bytes, and has ${copy?.size ?? 'none'}`;
-          throw new SnapshotStoreError(what, { retryable: true });
+          const message = `${this.#bucket.location(to)} was copied with ${found.size} bytes, and has ${copy?.size ?? 'none'}`;
+          throw new SnapshotStoreError(message, { retryable: true });
         }
       } finally {
-        this.#making.delete(to);
+        this.#creating.delete(to);
       }
       return tag;
     });
@@ -120,13 +120,13 @@ export class S3Snapshots implements SnapshotStore {
 
   delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
     return this.#run(undefined, async () => {
-      const named = parseSnapshotTag(tag);
-      if (named === undefined || !sameSnapshotOwner(named.owner, owner)) {
+      const parsed = parseSnapshotTag(tag);
+      if (parsed === undefined || !sameSnapshotOwner(parsed.owner, owner)) {
         throw new InvalidArgumentError(`the snapshot to delete is not of ${snapshotOwnerPath(owner)}`);
       }
       const key = this.#key(tag);
-      if (this.#making.has(key)) throw new InvalidArgumentError(`${this.#bucket.place(key)} is being written`);
-      await this.#abandonUploads(key);
+      if (this.#creating.has(key)) throw new InvalidArgumentError(`${this.#bucket.location(key)} is being written`);
+      await this.#abortUploads(key);
       await this.#bucket.delete(key);
     });
   }
@@ -134,7 +134,7 @@ export class S3Snapshots implements SnapshotStore {
   async *list(owner: SnapshotOwner): AsyncGenerator<ListedSnapshot> {
     const prefix = `${this.#bucket.settings.prefix}${snapshotOwnerPath(owner)}/`;
     const seen = new Set<string>();
-    const tell = (key: string, size: number | undefined, partial: boolean): ListedSnapshot | undefined => {
+    const toListed = (key: string, size: number | undefined, partial: boolean): ListedSnapshot | undefined => {
       const tag = Buffer.from(key.slice(this.#bucket.settings.prefix.length), 'utf8');
       if (seen.has(key) || parseSnapshotTag(tag) === undefined) return undefined;
       seen.add(key);
@@ -142,12 +142,12 @@ export class S3Snapshots implements SnapshotStore {
     };
     this.#check();
     for await (const { key, size } of this.#bucket.objects(prefix)) {
-      const listed = tell(key, size, false);
+      const listed = toListed(key, size, false);
       if (listed !== undefined) yield listed;
       this.#check();
     }
     for await (const { key } of this.#bucket.uploads(prefix)) {
-      const listed = tell(key, undefined, true);
+      const listed = toListed(key, undefined, true);
       if (listed !== undefined) yield listed;
       this.#check();
     }
@@ -159,11 +159,11 @@ export class S3Snapshots implements SnapshotStore {
   }
 
   async #close(): Promise<void> {
-    this.#underWay.close();
+    this.#inFlight.close();
     await Promise.all(this.#running);
     // An upload that cannot be aborted now is listed as partial when the store is next used.
     await Promise.allSettled([...this.#writers].map((writer) => writer.suspend()));
-    if (this.#isClientOurs) this.#client.destroy();
+    if (this.#ownsClient) this.#client.destroy();
   }
 
   /** The key of a tag. Only for tags that have been parsed, or made here. */
@@ -172,26 +172,28 @@ export class S3Snapshots implements SnapshotStore {
   }
 
   /**
-   * Claims an unused key by adding it to `#making`, and aborts any upload that an earlier writer left for it.
+   * Claims an unused key by adding it to `#creating`, and aborts any upload that an earlier writer left for it.
    * @throws {SnapshotExistsError}
    */
-  async #take(key: string, signal: AbortSignal | undefined): Promise<void> {
-    if (this.#making.has(key)) throw new SnapshotExistsError(`snapshot ${this.#bucket.place(key)} is being written`);
-    this.#making.add(key);
+  async #claimKey(key: string, signal: AbortSignal | undefined): Promise<void> {
+    if (this.#creating.has(key))
+      throw new SnapshotExistsError(`snapshot ${this.#bucket.location(key)} is being written`);
+    this.#creating.add(key);
     try {
       if ((await this.#bucket.head(key, { signal })) !== undefined) {
-        throw new SnapshotExistsError(`snapshot ${this.#bucket.place(key)} already exists`);
+        throw new SnapshotExistsError(`snapshot ${this.#bucket.location(key)} already exists`);
       }
-      await this.#abandonUploads(key);
+      await this.#abortUploads(key);
       this.#check(signal);
     } catch (error) {
-      this.#making.delete(key);
+      this.#creating.delete(key);
       throw error;
     }
   }
 
-  async #abandonUploads(key: string): Promise<void> {
-    for await (const upload of this.#bucket.uploads(key)) if (upload.key === key) await this.#bucket.abandon(upload);
+  async #abortUploads(key: string): Promise<void> {
+    for await (const upload of this.#bucket.uploads(key))
+      if (upload.key === key) await this.#bucket.abortUpload(upload);
   }
 
   #check(signal?: AbortSignal): void {

@@ -14,12 +14,12 @@ import {
 import type { Bucket, Upload } from './bucket.js';
 import { failure, isNoSuchUpload, statusOf } from './failures.js';
 import { PartBuffer } from './part-buffer.js';
-import { Slices } from './slices.js';
+import { TimeSlicer } from './slices.js';
 
 /** S3's limit. */
 const MAX_PARTS = 10_000;
 
-export interface S3WriterSetting {
+export interface S3WriterDeps {
   readonly bucket: Bucket;
   readonly key: string;
   readonly tag: SnapshotTag;
@@ -36,11 +36,11 @@ export interface S3WriterSetting {
  */
 export class S3Writer implements SnapshotWriter {
   readonly offset = 0;
-  readonly #setting: S3WriterSetting;
-  readonly #slices = new Slices();
+  readonly #deps: S3WriterDeps;
+  readonly #slicer = new TimeSlicer();
   /** Aborts the requests in flight. */
-  readonly #gone = new AbortController();
-  readonly #onAbort = (): void => this.#gone.abort(this.#setting.signal?.reason);
+  readonly #controller = new AbortController();
+  readonly #onAbort = (): void => this.#controller.abort(this.#deps.signal?.reason);
   /** Distinguishes this writer's object from another with the same key, if a response was lost. */
   readonly #id = randomBytes(16).toString('hex');
   #part: PartBuffer;
@@ -55,12 +55,12 @@ export class S3Writer implements SnapshotWriter {
   #current: Promise<unknown> = Promise.resolve();
   #ending: Promise<void> | undefined;
 
-  constructor(setting: S3WriterSetting) {
-    this.#setting = setting;
+  constructor(deps: S3WriterDeps) {
+    this.#deps = deps;
     this.#part = this.#newPart();
     // Each part in flight adds a listener.
-    setMaxListeners(0, this.#gone.signal);
-    setting.signal?.addEventListener('abort', this.#onAbort, { once: true });
+    setMaxListeners(0, this.#controller.signal);
+    deps.signal?.addEventListener('abort', this.#onAbort, { once: true });
   }
 
   write(chunk: Uint8Array): Promise<void> {
@@ -69,7 +69,7 @@ export class S3Writer implements SnapshotWriter {
         // Send a full part only when more data follows. Otherwise a single PUT is enough.
         if (this.#part.isFull) await this.#send();
         const before = at;
-        ({ at, checksum: this.#checksum } = await this.#part.fill(chunk, at, this.#checksum, this.#slices));
+        ({ at, checksum: this.#checksum } = await this.#part.fill(chunk, at, this.#checksum, this.#slicer));
         this.#size += at - before;
         this.#check();
       }
@@ -82,7 +82,7 @@ export class S3Writer implements SnapshotWriter {
       await this.#verify();
       this.#state = 'committed';
       this.#end();
-      return { tag: copyBytes(this.#setting.tag), size: this.#size, checksum: this.#checksum };
+      return { tag: copyBytes(this.#deps.tag), size: this.#size, checksum: this.#checksum };
     });
   }
 
@@ -92,47 +92,47 @@ export class S3Writer implements SnapshotWriter {
 
   abort(): Promise<void> {
     if (this.#is('committed')) return Promise.resolve();
-    this.#gone.abort();
-    this.#ending ??= this.#abandon();
+    this.#controller.abort();
+    this.#ending ??= this.#abortUpload();
     return this.#ending;
   }
 
-  async #abandon(): Promise<void> {
+  async #abortUpload(): Promise<void> {
     await this.#current;
     if (this.#is('committed')) return;
     this.#state = 'ending';
     try {
       // A part that arrived after the upload was aborted would never be deleted.
       await Promise.allSettled(this.#uploading);
-      if (this.#upload !== undefined) await this.#setting.bucket.abandon(this.#upload, { afterClose: true });
+      if (this.#upload !== undefined) await this.#deps.bucket.abortUpload(this.#upload, { afterClose: true });
     } finally {
       this.#end();
     }
   }
 
   #end(): void {
-    this.#setting.signal?.removeEventListener('abort', this.#onAbort);
-    this.#setting.ended();
+    this.#deps.signal?.removeEventListener('abort', this.#onAbort);
+    this.#deps.ended();
   }
 
   /** Starts uploading the current part, once fewer than `parallelParts` are in flight. */
   async #send(): Promise<void> {
-    const { bucket, key } = this.#setting;
+    const { bucket, key } = this.#deps;
     const { parallelParts, partBytes } = bucket.settings;
     if (this.#parts.length === MAX_PARTS) {
       throw new SnapshotStoreError(
-        `${bucket.place(key)} is larger than ${MAX_PARTS} parts of ${partBytes} bytes: raise partBytes`,
+        `${bucket.location(key)} is larger than ${MAX_PARTS} parts of ${partBytes} bytes: raise partBytes`,
         { retryable: false },
       );
     }
-    const asker = { signal: this.#gone.signal };
-    this.#upload ??= await bucket.begin(key, this.#id, asker);
+    const context = { signal: this.#controller.signal };
+    this.#upload ??= await bucket.begin(key, this.#id, context);
     while (this.#uploading.size >= parallelParts) {
       await Promise.race(this.#uploading);
       this.#check();
     }
     const part = this.#part;
-    const sent = bucket.uploadPart(this.#upload, this.#parts.length + 1, part.body(), asker);
+    const sent = bucket.uploadPart(this.#upload, this.#parts.length + 1, part.body(), context);
     this.#parts.push(sent);
     const done = sent.then(
       () => {
@@ -140,7 +140,7 @@ export class S3Writer implements SnapshotWriter {
         this.#free.push(part);
       },
       (error: unknown) => {
-        this.#uploadFailure ??= failure(error, 'UploadPart', bucket.place(key));
+        this.#uploadFailure ??= failure(error, 'UploadPart', bucket.location(key));
       },
     );
     this.#uploading.add(done);
@@ -149,52 +149,52 @@ export class S3Writer implements SnapshotWriter {
   }
 
   async #finish(): Promise<void> {
-    const { bucket, key } = this.#setting;
-    const asker = { signal: this.#gone.signal };
-    const isOne = this.#parts.length === 0;
-    if (!isOne && this.#part.filled > 0) await this.#send();
+    const { bucket, key } = this.#deps;
+    const context = { signal: this.#controller.signal };
+    const isSinglePart = this.#parts.length === 0;
+    if (!isSinglePart && this.#part.filled > 0) await this.#send();
     await Promise.all(this.#uploading);
     this.#check();
     try {
-      if (this.#upload === undefined) await bucket.put(key, this.#part.body(), this.#id, asker);
-      else await bucket.complete(this.#upload, await Promise.all(this.#parts), asker);
+      if (this.#upload === undefined) await bucket.put(key, this.#part.body(), this.#id, context);
+      else await bucket.complete(this.#upload, await Promise.all(this.#parts), context);
     } catch (error) {
       // The first attempt may have succeeded and its response been lost. This error would then be from the SDK's
       // retry.
       const isTaken = statusOf(error) === 412;
       // The server completes a request even if the client has timed out.
-      const isLate = error instanceof SnapshotStoreError && error.retryable;
-      if (!isTaken && !(this.#upload !== undefined && (isLate || isNoSuchUpload(error)))) throw error;
-      const found = await bucket.head(key, asker);
+      const isTimedOut = error instanceof SnapshotStoreError && error.retryable;
+      if (!isTaken && !(this.#upload !== undefined && (isTimedOut || isNoSuchUpload(error)))) throw error;
+      const found = await bucket.head(key, context);
       if (found?.writer === this.#id) return;
-      if (isTaken) throw new SnapshotExistsError(`snapshot ${bucket.place(key)} already exists`);
+      if (isTaken) throw new SnapshotExistsError(`snapshot ${bucket.location(key)} already exists`);
       throw error;
     }
   }
 
   async #verify(): Promise<void> {
-    const { bucket, key } = this.#setting;
-    const found = await bucket.head(key, { signal: this.#gone.signal });
+    const { bucket, key } = this.#deps;
+    const found = await bucket.head(key, { signal: this.#controller.signal });
     if (found?.size === this.#size) return;
     const what = found === undefined ? 'is not there' : `has ${found.size} bytes`;
-    throw new SnapshotStoreError(`${bucket.place(key)} was written with ${this.#size} bytes, and ${what} now`, {
+    throw new SnapshotStoreError(`${bucket.location(key)} was written with ${this.#size} bytes, and ${what} now`, {
       retryable: true,
     });
   }
 
   #newPart(): PartBuffer {
-    const { partBytes, contentMd5 } = this.#setting.bucket.settings;
+    const { partBytes, contentMd5 } = this.#deps.bucket.settings;
     return new PartBuffer(partBytes, contentMd5);
   }
 
   #check(): void {
-    this.#setting.check();
+    this.#deps.check();
     if (this.#uploadFailure !== undefined) throw this.#uploadFailure;
   }
 
   #exclusively<T>(body: () => Promise<T>): Promise<T> {
     const run = async (): Promise<T> => {
-      this.#setting.check();
+      this.#deps.check();
       if (this.#state !== 'open') throw new InvalidArgumentError(`a writer that is ${this.#state} takes no more calls`);
       this.#state = 'busy';
       try {
@@ -204,8 +204,8 @@ export class S3Writer implements SnapshotWriter {
       } catch (error) {
         if (this.#is('busy')) this.#state = 'failed';
         // A caller that aborted gets that error, not the failures of the requests.
-        if (!(error instanceof RaftError && error.code === 'SNAPSHOT_EXISTS')) this.#setting.check();
-        throw failure(error, 'upload', this.#setting.bucket.place(this.#setting.key));
+        if (!(error instanceof RaftError && error.code === 'SNAPSHOT_EXISTS')) this.#deps.check();
+        throw failure(error, 'upload', this.#deps.bucket.location(this.#deps.key));
       }
     };
     const running = run();

@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import { SLICE_BYTES, Slices } from './slices.js';
+import { SLICE_BYTES, TimeSlicer } from './slices.js';
 
 type Data = string | ArrayBuffer | ArrayBufferView;
 
@@ -22,11 +22,11 @@ export class SlicedSha256 {
 
   async digest(): Promise<Uint8Array> {
     const hash = this.#key === undefined ? createHash('sha256') : createHmac('sha256', this.#key);
-    const slices = new Slices();
+    const slicer = new TimeSlicer();
     for (const piece of this.#pieces) {
       for (let at = 0; at < piece.length; at += SLICE_BYTES) {
         hash.update(piece.subarray(at, at + SLICE_BYTES));
-        await slices.pause();
+        await slicer.yieldIfDue();
       }
     }
     return new Uint8Array(hash.digest());

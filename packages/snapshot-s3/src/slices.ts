@@ -6,11 +6,11 @@ export const SLICE_BYTES = 256 * 1024;
 const SLICE_MS = 4;
 
 /** Keeps long work from holding up the event loop. */
-export class Slices {
+export class TimeSlicer {
   #since = performance.now();
 
   /** Yields to the event loop if the time slice is used up. */
-  async pause(): Promise<void> {
+  async yieldIfDue(): Promise<void> {
     if (performance.now() - this.#since < SLICE_MS) return;
     await setImmediate();
     this.#since = performance.now();

@@ -13,7 +13,7 @@ import {
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { proxied } from './support/proxied.js';
-import { itWhere, servers } from './support/servers.js';
+import { itIf, servers } from './support/servers.js';
 
 for (const server of servers()) {
   describe(`downloads through a bad network, on ${server.name}`, function () {
@@ -104,7 +104,7 @@ for (const server of servers()) {
     });
 
     // The signature covers the headers, so the proxy can remove them only if the server does not verify it.
-    itWhere(
+    itIf(
       !server.isReal,
       'a server that does not heed If-Match gives no other object’s bytes, and no early end',
       async () => {
@@ -131,7 +131,7 @@ for (const server of servers()) {
       },
     );
 
-    itWhere(!server.isReal, 'a server that ignores ranges is noticed', async () => {
+    itIf(!server.isReal, 'a server that ignores ranges is noticed', async () => {
       const { proxy, store } = world();
       const s3 = store();
       const { tag } = await putSnapshot(s3, bytes, nextName());

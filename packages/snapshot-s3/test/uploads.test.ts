@@ -15,7 +15,7 @@ import { describe, it } from 'mocha';
 import type { Seen } from './support/fault-proxy.js';
 import { PART_BYTES } from './support/place.js';
 import { proxied } from './support/proxied.js';
-import { clientConfig, itWhere, strictest } from './support/servers.js';
+import { clientConfig, itIf, strictest } from './support/servers.js';
 
 const server = strictest();
 
@@ -231,7 +231,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(await leaked()).to.equal(0);
   });
 
-  itWhere(
+  itIf(
     server.isReal,
     'a name that somebody else took meanwhile: refused where the server looks, never taken for ours',
     async () => {
@@ -248,7 +248,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     },
   );
 
-  itWhere(server.isReal, 'bytes that change on the way are refused by the server', async () => {
+  itIf(server.isReal, 'bytes that change on the way are refused by the server', async () => {
     const { proxy, store } = world();
     // Over plain HTTP the signature covers the body. This checks only that no corrupt data is stored.
     const s3 = store();
@@ -263,7 +263,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(await leaked()).to.equal(0);
   });
 
-  itWhere(
+  itIf(
     server.isReal,
     'an upload that a crash left is removed by the next writer of its name, and by delete',
     async () => {

@@ -12,7 +12,7 @@ export class LowerBounds {
   readonly #interval: number;
   readonly #onFailure: (error: unknown) => void;
   /** Logs that are being truncated. Their current last entry must not become a bound. */
-  readonly #cutting = new Set<GroupLog>();
+  readonly #truncating = new Set<GroupLog>();
   /** The last reported commit index of each group. */
   readonly #commits = new Map<GroupId, number>();
   #timer: NodeJS.Timeout | undefined;
@@ -46,12 +46,12 @@ export class LowerBounds {
   }
 
   /** Stops raising the bounds of the logs that these plans truncate, until the write is done. */
-  beginCut(plans: readonly WritePlan[]): void {
-    for (const { cut, log } of plans) if (cut !== undefined) this.#cutting.add(log);
+  beginTruncation(plans: readonly WritePlan[]): void {
+    for (const { cut, log } of plans) if (cut !== undefined) this.#truncating.add(log);
   }
 
-  endCut(): void {
-    this.#cutting.clear();
+  endTruncation(): void {
+    this.#truncating.clear();
   }
 
   /** Raises the bounds after the interval, unless that is already scheduled. Does not keep the process alive. */
@@ -82,15 +82,15 @@ export class LowerBounds {
 
   /** Raises each bound to the end of its log, as of the time that the hard state file is written. */
   raise(): Promise<void> {
-    return this.#hardStates.commitInTurn(() => this.#risen());
+    return this.#hardStates.commitInTurn(() => this.#pendingChanges());
   }
 
-  #risen(): SlotChange[] {
+  #pendingChanges(): SlotChange[] {
     if (this.#isStopped) return [];
     const changes: SlotChange[] = [];
     for (const log of this.#groups.values()) {
       const bound = this.#hardStates.get(log.group)?.bound;
-      if (bound === undefined || this.#cutting.has(log)) continue;
+      if (bound === undefined || this.#truncating.has(log)) continue;
       const { last } = log;
       const commitIndex = Math.min(this.#commits.get(log.group) ?? 0, last.index);
       const known = this.#hardStates.get(log.group)?.commitIndex ?? 0;

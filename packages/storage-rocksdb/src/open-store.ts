@@ -56,7 +56,7 @@ export async function openStore(
 ): Promise<OpenStore> {
   // First, so that a missing RocksDB leaves no files behind that would mark the directory as one of RocksDB.
   await loadNative();
-  const directory = create ? await DataDirectory.at(path) : await existing(path);
+  const directory = create ? await DataDirectory.at(path) : await existingDirectory(path);
   claim(directory.root);
   try {
     const formatted = !create || (await directory.inspect()) === 'formatted';
@@ -67,12 +67,12 @@ export async function openStore(
     return await openFormatted(directory, database, torn);
   } catch (error) {
     release(directory.root);
-    throw await forItsNode(directory, translate(directory.root, error));
+    throw await withNodeId(directory, translate(directory.root, error));
   }
 }
 
 /** Adds the node id to a damage error, if the store file is still readable. */
-export async function forItsNode(directory: DataDirectory, error: unknown): Promise<unknown> {
+export async function withNodeId(directory: DataDirectory, error: unknown): Promise<unknown> {
   if (!(error instanceof DamagedDirectoryError)) return error;
   const file = await readStoreFile(directory.storeFile).catch(() => undefined);
   return file?.identity === undefined ? error : error.of(file.identity.node);
@@ -82,7 +82,7 @@ export async function forItsNode(directory: DataDirectory, error: unknown): Prom
  * Returns the directory of an existing store, without changing it.
  * @throws {StorageFormatError} if the directory is missing or holds no store.
  */
-export async function existing(path: string): Promise<DataDirectory> {
+export async function existingDirectory(path: string): Promise<DataDirectory> {
   const directory = await DataDirectory.existing(path);
   if ((await directory.inspect()) === 'formatted') return directory;
   throw new StorageFormatError(`${directory.root} holds no store of lol: name the data directory of a node`);
@@ -112,7 +112,7 @@ async function format(
       await database.close();
       return undefined;
     }
-    await refuseContent(directory, database);
+    await requireEmpty(directory, database);
     const value = seal(STORE_KEY, STORE_RECORD_VERSION, Buffer.from(store));
     await database.batch([{ type: 'put', key: STORE_KEY, value }]);
     await HardStateFile.create(directory.hardStateFile, store, opened);
@@ -126,7 +126,7 @@ async function format(
 }
 
 /** Interrupted formatting leaves only the store key. Any other key is real data and must not be overwritten. */
-async function refuseContent(directory: DataDirectory, database: Database): Promise<void> {
+async function requireEmpty(directory: DataDirectory, database: Database): Promise<void> {
   for await (const page of database.scan(ALL_KEYS.gte, ALL_KEYS.lt)) {
     if (page.some(({ key }) => !key.equals(STORE_KEY))) {
       throw damage(`${directory.root} holds data, but its store file is missing`);

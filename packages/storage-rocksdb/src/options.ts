@@ -28,13 +28,13 @@ export function checkOptions(options: RocksStorageOptions): Required<RocksStorag
   checkOptionNames('RocksStorage', options, names);
   return {
     create: options.create ?? true,
-    reserveBytes: within('reserveBytes', options.reserveBytes ?? 256 * MIB, 0, Number.MAX_SAFE_INTEGER),
-    writeBufferBytes: within('writeBufferBytes', options.writeBufferBytes ?? 32 * MIB, MIB, 1024 * MIB),
-    boundIntervalMs: within('boundIntervalMs', options.boundIntervalMs ?? 200, 1, 3_600_000),
+    reserveBytes: integerInRange('reserveBytes', options.reserveBytes ?? 256 * MIB, 0, Number.MAX_SAFE_INTEGER),
+    writeBufferBytes: integerInRange('writeBufferBytes', options.writeBufferBytes ?? 32 * MIB, MIB, 1024 * MIB),
+    boundIntervalMs: integerInRange('boundIntervalMs', options.boundIntervalMs ?? 200, 1, 3_600_000),
   };
 }
 
-function within(name: string, value: number, low: number, high: number): number {
+function integerInRange(name: string, value: number, low: number, high: number): number {
   if (Number.isSafeInteger(value) && value >= low && value <= high) return value;
   throw new InvalidArgumentError(`${name} is ${value}: expected a whole number from ${low} to ${high}`);
 }

@@ -187,19 +187,19 @@ export class RocksStorage implements RaftStorage {
     // Background work may have failed while this write waited.
     if (this.#failure !== undefined) throw this.#failure;
     const { database, hardStates } = this.#store;
-    const founded = plans.filter(({ isNew }) => isNew);
-    this.#bounds.beginCut(plans);
+    const created = plans.filter(({ isNew }) => isNew);
+    this.#bounds.beginTruncation(plans);
     try {
       // Write hard states first (rule 3), and lower the bounds before deleting the entries that they cover.
-      const changes = plans.flatMap((plan) => (plan.isNew ? beginning(plan) : (this.#bounds.changeFor(plan) ?? [])));
+      const changes = plans.flatMap((plan) => (plan.isNew ? creatingSlot(plan) : (this.#bounds.changeFor(plan) ?? [])));
       if (changes.length > 0) await hardStates.commit(changes);
       const operations = plans.flatMap((plan) => plan.log.operations(plan));
       if (operations.length > 0) await database.batch([...operations, ...this.#space.deletions(plans)]);
-      if (founded.length > 0) {
-        await hardStates.commit(founded.map(({ log, last }) => ({ group: log.group, state: 'live', bound: last })));
+      if (created.length > 0) {
+        await hardStates.commit(created.map(({ log, last }) => ({ group: log.group, state: 'live', bound: last })));
       }
     } finally {
-      this.#bounds.endCut();
+      this.#bounds.endTruncation();
     }
     for (const plan of plans) {
       plan.log.apply(plan);
@@ -289,7 +289,7 @@ function copyOf(state: StoredGroup | undefined): StoredGroup | undefined {
 }
 
 /** The slot of a new group, until the database is known to hold the group. */
-function beginning({ log, next: { hardState, notes } }: WritePlan): SlotChange {
+function creatingSlot({ log, next: { hardState, notes } }: WritePlan): SlotChange {
   const kept = notes === undefined ? undefined : Buffer.from(notes);
   return { group: log.group, state: 'creating', hardState, bound: { index: 0, term: 0 }, notes: kept };
 }

@@ -16,7 +16,7 @@ describe('a damaged directory opens with all its data or not at all', function (
   after(() => store.remove());
 
   const refusedForDamage = (opened: Opened): boolean => 'error' in opened && opened.error.code === 'CORRUPTION';
-  const isWhole = (opened: Opened): boolean => 'state' in opened && opened.state === store.last;
+  const isIntact = (opened: Opened): boolean => 'state' in opened && opened.state === store.last;
 
   function expectRefusal(opened: Opened, what: string): void {
     expect(refusedForDamage(opened), `${what}: ${JSON.stringify(opened).slice(0, 300)}`).to.equal(true);
@@ -38,10 +38,12 @@ describe('a damaged directory opens with all its data or not at all', function (
     for (let page = 0; page < 6; page++) {
       for (const offset of [0, 4, 5, 9, 15, 20, 31, 60, 100, 255]) {
         const opened = await store.flip('hardstate', page * PAGE + offset);
-        expect(isWhole(opened), `page ${page}, byte ${offset}: ${JSON.stringify(opened).slice(0, 300)}`).to.equal(true);
+        expect(isIntact(opened), `page ${page}, byte ${offset}: ${JSON.stringify(opened).slice(0, 300)}`).to.equal(
+          true,
+        );
       }
       const zeroed = await store.openWith('hardstate', (bytes) => bytes.fill(0, page * PAGE, (page + 1) * PAGE));
-      expect(isWhole(zeroed), `page ${page} zeroed`).to.equal(true);
+      expect(isIntact(zeroed), `page ${page} zeroed`).to.equal(true);
     }
   });
 
@@ -49,11 +51,11 @@ describe('a damaged directory opens with all its data or not at all', function (
     const copy = await store.copy();
     const file = path.join(copy, 'hardstate');
     // The first start raises bounds, and so writes every slot; the others write nothing unless they repair.
-    expect(isWhole(await openAndDump(copy))).to.equal(true);
+    expect(isIntact(await openAndDump(copy))).to.equal(true);
     for (const page of [2, 3, 4, 5, 2]) {
       const bytes = await readFile(file);
       await writeFile(file, bytes.fill(0xff, page * PAGE, page * PAGE + 64));
-      expect(isWhole(await openAndDump(copy)), `page ${page}`).to.equal(true);
+      expect(isIntact(await openAndDump(copy)), `page ${page}`).to.equal(true);
     }
   });
 
@@ -124,7 +126,7 @@ describe('a damaged directory opens with all its data or not at all', function (
         const opened = await store.flip(file, offset);
         // Some bytes are padding, or statistics that nothing depends on.
         expect(
-          isWhole(opened) || refusedForDamage(opened),
+          isIntact(opened) || refusedForDamage(opened),
           `${file}, byte ${offset}: ${JSON.stringify(opened)}`,
         ).to.equal(true);
       }
@@ -142,7 +144,7 @@ describe('a damaged directory opens with all its data or not at all', function (
       for (const offset of spread(60, length)) {
         const opened = await store.flip(file, offset);
         expect(
-          isWhole(opened) || refusedForDamage(opened),
+          isIntact(opened) || refusedForDamage(opened),
           `${file}, byte ${offset}: ${JSON.stringify(opened)}`,
         ).to.equal(true);
       }

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
 import { Database } from '../src/native/database.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, AB, entries, founding, N2 } from './support/sample.js';
+import { A, AB, entries, bootstrapWrite, N2 } from './support/sample.js';
 
 describe('a sync that fails in the background', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
@@ -30,7 +30,7 @@ describe('a sync that fails in the background', () => {
   /** A store whose sync of raised bounds is blocked. `fail` makes that sync fail. */
   async function failing(): Promise<{ storage: RocksStorage; fail: () => void }> {
     const storage = await RocksStorage.open(path.join(folder.path, 'data'), { boundIntervalMs: 1, reserveBytes: 0 });
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     let fail: () => void = () => undefined;
     const failed = new Promise<never>((_, reject) => {
       fail = () => {
@@ -68,7 +68,7 @@ describe('a sync that fails in the background', () => {
   it('of a truncation is not followed by a bound that the log no longer reaches', async () => {
     const directory = path.join(folder.path, 'data');
     const storage = await RocksStorage.open(directory, { boundIntervalMs: 1, reserveBytes: 0 });
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     await storage.write([A, AB].map((group) => ({ group, entries: [entries(1, 5)] })));
     let resume: () => void = () => undefined;
     Database.prototype.batch = async function (operations) {

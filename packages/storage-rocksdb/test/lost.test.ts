@@ -12,7 +12,7 @@ import { blockKey, groupPrefix, recordKey } from '../src/log/keys.js';
 import { Database, type Operation } from '../src/native/database.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, AB, entries, founding, N1, snapshotAt } from './support/sample.js';
+import { A, AB, entries, bootstrapWrite, N1, snapshotAt } from './support/sample.js';
 
 /** Cases in which data is missing although every remaining byte is valid. */
 describe('a store that has lost what it acknowledged', function () {
@@ -51,7 +51,7 @@ describe('a store that has lost what it acknowledged', function () {
   it('refuses to open if a newly created group is missing', async () => {
     await run(async (storage) => storage.close());
     await rm(crashed, { recursive: true });
-    await run((storage) => storage.write([founding(A)]));
+    await run((storage) => storage.write([bootstrapWrite(A)]));
     await removeLogs();
     const { message } = await refusal(reopenCrashed(), 'CORRUPTION');
     expect(message).to.match(/group a is missing/);
@@ -59,7 +59,7 @@ describe('a store that has lost what it acknowledged', function () {
 
   it('refuses a log that ends below its bound, again and again, and says what is missing', async () => {
     await run(async (storage) => {
-      await storage.write([founding(A)]);
+      await storage.write([bootstrapWrite(A)]);
       await storage.write([{ group: A, entries: [entries(1, 10)] }]);
       await storage.close();
     });
@@ -83,7 +83,7 @@ describe('a store that has lost what it acknowledged', function () {
     beforeEach(async () => {
       // The next opening moves these entries into a table; what follows is in the write-ahead log alone.
       const storage = await RocksStorage.open(directory, QUIET);
-      await storage.write([founding(A)]);
+      await storage.write([bootstrapWrite(A)]);
       await storage.write([{ group: A, entries: [entries(1, 10)] }]);
       await storage.close();
     });
@@ -143,7 +143,7 @@ describe('a store that has lost what it acknowledged', function () {
 
   it('a truncation lowers the bound first, so the store opens after a crash at any point', async () => {
     await run(async (storage) => {
-      await storage.write([founding(A)]);
+      await storage.write([bootstrapWrite(A)]);
       await storage.write([{ group: A, entries: [entries(1, 20)] }]);
       await storage.close();
     });
@@ -160,7 +160,7 @@ describe('a store that has lost what it acknowledged', function () {
 
   it('refuses a hard state file that is older than the log', async () => {
     await run(async (storage) => {
-      await storage.write([founding(A)]);
+      await storage.write([bootstrapWrite(A)]);
       await storage.close();
     });
     const older = path.join(crashed, 'hardstate');
@@ -175,10 +175,10 @@ describe('a store that has lost what it acknowledged', function () {
   });
 
   it('refuses files of two stores in one directory', async () => {
-    await run((storage) => storage.write([founding(A)]));
+    await run((storage) => storage.write([bootstrapWrite(A)]));
     const other = path.join(folder.path, 'other');
     const storage = await RocksStorage.open(other, QUIET);
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.close();
     const copy = path.join(folder.path, 'copy');
     for (const name of ['STORE', 'hardstate', 'db']) {
@@ -194,7 +194,7 @@ describe('a store that has lost what it acknowledged', function () {
   describe('whose database was changed', () => {
     beforeEach(async () => {
       await run(async (storage) => {
-        await storage.write([founding(A), founding(AB)]);
+        await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
         for (const group of [A, AB]) {
           for (let first = 1; first < 40; first += 10) await storage.write([{ group, entries: [entries(first, 10)] }]);
         }
@@ -314,7 +314,7 @@ describe('a store that has lost what it acknowledged', function () {
 
   it('finds damage while it runs, too', async () => {
     await run(async (storage) => {
-      await storage.write([founding(A)]);
+      await storage.write([bootstrapWrite(A)]);
       await storage.write([{ group: A, entries: [entries(1, 10)] }]);
       await storage.write([{ group: A, entries: [entries(11, 10)] }]);
       // RocksDB's memory cannot be corrupted from here, so write an entry with a wrong checksum.

@@ -8,7 +8,7 @@ import { rocksdbFormat, RocksStorage } from '../src/index.js';
 import { Database } from '../src/native/database.js';
 import { QUIET } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, entries, founding } from './support/sample.js';
+import { A, entries, bootstrapWrite } from './support/sample.js';
 
 const FUSE = 0x65735546;
 
@@ -25,7 +25,7 @@ describe('a directory with mounts, symbolic links and descriptor limits', () => 
     directory = path.join(folder.path, 'data');
     database = path.join(directory, 'db');
     const storage = await open();
-    await storage.write([{ ...founding(A), entries: [entries(1, 5)] }]);
+    await storage.write([{ ...bootstrapWrite(A), entries: [entries(1, 5)] }]);
     [local = ''] = await claims();
     await storage.close();
   });

@@ -9,13 +9,13 @@ import type { KeyValue } from '../src/native/database.js';
 import { LogWalk } from '../src/offline/walk-log.js';
 import { QUIET } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './support/sample.js';
+import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './support/sample.js';
 
 const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 
 describe('a walk along a stored log', () => {
   const prefix = groupPrefix(A);
-  const record = { firstIndex: 1, lastIndex: 10, epoch: 1, snapshot: founding(A).snapshot! };
+  const record = { firstIndex: 1, lastIndex: 10, epoch: 1, snapshot: bootstrapWrite(A).snapshot! };
   const block = (batch: EntryBatch, epoch = 1): KeyValue => ({
     key: blockKey(prefix, batch.lastIndex, epoch),
     value: Buffer.from(batch.bytes),
@@ -79,7 +79,7 @@ describe('the data directory of a stopped node', () => {
   async function sample(): Promise<void> {
     await using storage = disposable(await RocksStorage.open(directory, QUIET));
     await storage.bind({ cluster: 'ab'.repeat(16) as never, node: N1 });
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     for (let i = 0; i < 3; i++) await storage.write([{ group: A, entries: [entries(i * 10 + 1, 10)] }]);
     await storage.write([{ ...snapshotAt(A, 10, 1, 5), hardState: { term: 2, votedFor: N2 } }]);
   }

@@ -14,7 +14,7 @@ import { Database } from '../src/native/database.js';
 import { childFile, endChildren, ended, nextMessage, startChild } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, dump, entries, founding, N1, N2 } from './support/sample.js';
+import { A, dump, entries, bootstrapWrite, N1, N2 } from './support/sample.js';
 
 const run = promisify(execFile);
 const NOBODY = 65_534;
@@ -99,7 +99,7 @@ describe('opening a directory', function () {
     for (const at of [directory, path.join(folder.path, 'link'), path.join(directory, '..', 'data')]) {
       expect((await refusal(open(at), 'STORAGE_LOCKED')).message).to.match(/Stop the other one/);
     }
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.close();
     await openAndClose();
   });
@@ -177,7 +177,7 @@ describe('opening a directory', function () {
 
   it('never formats over data, whatever the marker says', async () => {
     const storage = await open();
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.close();
     await rm(path.join(directory, 'STORE'));
     await writeFile(path.join(directory, 'FORMATTING'), '');
@@ -195,7 +195,7 @@ describe('opening a directory', function () {
     const { message } = await refusal(again.bind({ cluster, node: N2 }), 'IDENTITY_MISMATCH');
     expect(message).to.match(/belongs to node n1/);
     // The refusal does not poison the store.
-    await again.write([founding(A)]);
+    await again.write([bootstrapWrite(A)]);
     await again.close();
     expect(await readFile(path.join(directory, 'STORE'), 'utf8')).to.match(
       /^\{"lol":"storage-rocksdb","format":1,"store":"[0-9a-f]{32}"/,
@@ -215,7 +215,7 @@ describe('opening a directory', function () {
 
   it('finishes an interrupted removal of a group', async () => {
     const storage = await open();
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     for (let i = 0; i < 20; i++) await storage.write([{ group: A, entries: [entries(i * 3 + 1, 3)] }]);
     await storage.close();
     // Simulate a crash during removal: the slot is marked, and some blocks are deleted.
@@ -232,7 +232,7 @@ describe('opening a directory', function () {
     await database.close();
     const reopened = await open();
     expect((await reopened.load()).groups).to.deep.equal([]);
-    await reopened.write([founding(A, 7)]);
+    await reopened.write([bootstrapWrite(A, 7)]);
     const [group] = (await reopened.load()).groups;
     expect([group?.hardState.term, group?.lastIndex]).to.deep.equal([7, 0]);
     await reopened.close();
@@ -242,7 +242,7 @@ describe('opening a directory', function () {
   it('opens and closes again and again, and leaves nothing behind', async function () {
     const fds = async (): Promise<number> => (await readdir('/proc/self/fd').catch(() => [])).length;
     const storage = await open();
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.write([{ group: A, entries: [entries(1, 3)] }]);
     const state = await dump(storage);
     await storage.close();

@@ -16,7 +16,7 @@ import { blockKey, groupPrefix, parseKey, recordKey, STORE_KEY } from '../src/lo
 import { BLOCK_BYTES, packBlocks } from '../src/log/pack.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, entries, founding, N1 } from './support/sample.js';
+import { A, entries, bootstrapWrite, N1 } from './support/sample.js';
 
 describe('keys', () => {
   it('are read back, and sort by group, then by index', () => {
@@ -229,7 +229,7 @@ describe('files', function () {
   it('a write-ahead log of records that span blocks: torn at its end, damaged before it', async () => {
     const live = path.join(folder.path, 'live');
     const storage = await RocksStorage.open(live, { ...QUIET, writeBufferBytes: 64 * 1024 * 1024 });
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     for (const first of [1, 2, 3]) await storage.write([{ group: A, entries: [entries(first, 1, 1, 100_000)] }]);
     const copy = path.join(folder.path, 'copy');
     await copyFolder(live, copy);
@@ -238,7 +238,7 @@ describe('files', function () {
     const name = (await readdir(database)).find((each) => each.endsWith('.log')) ?? '';
     const file = path.join(database, name);
     const whole = await readFile(file);
-    const isSound = async (bytes: Buffer): Promise<boolean> => {
+    const isValid = async (bytes: Buffer): Promise<boolean> => {
       await writeFile(file, bytes);
       return checkWriteAheadLogs(database, false).then(
         () => true,
@@ -250,12 +250,12 @@ describe('files', function () {
       change(bytes);
       return bytes;
     };
-    expect(await isSound(whole)).to.equal(true);
+    expect(await isValid(whole)).to.equal(true);
     expect(await checkWriteAheadLogs(database, false), 'nothing is torn').to.equal(undefined);
     const lastStart = whole.length - 100_400;
     // Pages are lost within the last record. Its later fragments exist, but do not count as a new record.
-    expect(await isSound(changed((bytes) => bytes.fill(0, lastStart + 8192, lastStart + 12_288)))).to.equal(true);
-    expect(await isSound(whole.subarray(0, whole.length - 50_000))).to.equal(true);
+    expect(await isValid(changed((bytes) => bytes.fill(0, lastStart + 8192, lastStart + 12_288)))).to.equal(true);
+    expect(await isValid(whole.subarray(0, whole.length - 50_000))).to.equal(true);
     const torn = await checkWriteAheadLogs(database, false);
     expect(torn?.file).to.equal(file);
     expect(torn?.offset).to.be.within(lastStart, whole.length);
@@ -265,19 +265,19 @@ describe('files', function () {
     await writeFile(newer, whole);
     await refusal(checkWriteAheadLogs(database, false), 'CORRUPTION');
     await rm(newer);
-    expect(await isSound(Buffer.concat([whole, Buffer.alloc(40_000)])), 'zeros behind the end').to.equal(true);
+    expect(await isValid(Buffer.concat([whole, Buffer.alloc(40_000)])), 'zeros behind the end').to.equal(true);
     expect(await checkWriteAheadLogs(database, false), 'zeros are no data').to.equal(undefined);
     for (const at of [20, 5000, 40_000, 100_000, lastStart - 20_000]) {
-      expect(await isSound(changed((bytes) => bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at))), `byte ${at}`).to.equal(
+      expect(await isValid(changed((bytes) => bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at))), `byte ${at}`).to.equal(
         false,
       );
-      expect(await isSound(changed((bytes) => bytes.fill(0, at, at + 4096))), `zeros at ${at}`).to.equal(false);
+      expect(await isValid(changed((bytes) => bytes.fill(0, at, at + 4096))), `zeros at ${at}`).to.equal(false);
     }
   });
 
   it('tables of many blocks are read as RocksDB wrote them', async () => {
     let storage = await RocksStorage.open(folder.path, QUIET);
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     for (let i = 0; i < 40; i++) await storage.write([{ group: A, entries: [entries(i * 50 + 1, 50, 1, 2000)] }]);
     await storage.close();
     storage = await RocksStorage.open(folder.path, QUIET);

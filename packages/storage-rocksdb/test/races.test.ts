@@ -9,7 +9,7 @@ import { LowerBounds } from '../src/lower-bounds.js';
 import { Database } from '../src/native/database.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, dump, entries, founding } from './support/sample.js';
+import { A, dump, entries, bootstrapWrite } from './support/sample.js';
 
 const STORE = '0123456789abcdef'.repeat(2) as never;
 
@@ -27,7 +27,7 @@ describe('races with a write', () => {
 
   it('a read finds its entries if their block is split before it is fetched', async () => {
     const storage = await RocksStorage.open(folder.path, QUIET);
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.write([{ group: A, entries: [entries(1, 10)] }]);
     let fetch = (): void => undefined;
     const held = new Promise<void>((resolve) => {
@@ -56,13 +56,13 @@ describe('races with a write', () => {
     log.last = { index: 30, term: 1 };
     const bounds = new LowerBounds(hardStates, new Map([[A, log]]), 1000, () => undefined);
     const plan = { log, next: { hardState }, cut: { index: 7, term: 1 }, hasNewHardState: false } as WritePlan;
-    bounds.beginCut([plan]);
+    bounds.beginTruncation([plan]);
     const change = bounds.changeFor(plan);
     expect(change?.bound).to.deep.equal({ index: 7, term: 1 });
     await hardStates.commit(change === undefined ? [] : [change]);
     await bounds.raise();
     expect(hardStates.get(A)?.bound).to.deep.equal({ index: 7, term: 1 });
-    bounds.endCut();
+    bounds.endTruncation();
     log.last = { index: 9, term: 1 };
     await bounds.raise();
     expect(hardStates.get(A)?.bound).to.deep.equal({ index: 9, term: 1 });
@@ -83,18 +83,18 @@ describe('races with a write', () => {
     // A slow disk: the second begins before the first is written.
     const second = bounds.raise();
     const plan = { log, next: { hardState }, cut: { index: 35, term: 1 }, hasNewHardState: false } as WritePlan;
-    bounds.beginCut([plan]);
+    bounds.beginTruncation([plan]);
     expect(bounds.changeFor(plan)).to.equal(undefined);
     await Promise.all([first, second]);
     log.last = { index: 35, term: 1 };
-    bounds.endCut();
+    bounds.endTruncation();
     expect(hardStates.get(A)?.bound.index).to.be.at.most(35);
     await hardStates.close();
   });
 
   it('a concurrent write is refused, and does not affect the first', async () => {
     const storage = await RocksStorage.open(folder.path, QUIET);
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     const first = storage.write([{ group: A, entries: [entries(1, 10)] }]);
     await refusal(storage.write([{ group: A, entries: [entries(11, 10)] }]), 'INTERNAL');
     await refusal(storage.removeGroup(A), 'INTERNAL');
@@ -107,8 +107,8 @@ describe('races with a write', () => {
   it('a compaction of more blocks than one write deletes takes full effect at once, and survives a crash', async () => {
     const live = path.join(folder.path, 'live');
     const storage = await RocksStorage.open(live, QUIET);
-    await storage.write([founding(A)]);
-    const { snapshot } = founding(A);
+    await storage.write([bootstrapWrite(A)]);
+    const { snapshot } = bootstrapWrite(A);
     for (let index = 1; index <= 2500; index++) await storage.write([{ group: A, entries: [entries(index, 1, 1, 0)] }]);
     if (snapshot === undefined) throw new Error('no record');
     await storage.write([{ group: A, snapshot: { ...snapshot, index: 2450, term: 1 }, compactTo: 2400 }]);

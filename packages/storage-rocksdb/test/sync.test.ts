@@ -7,7 +7,7 @@ import { RocksStorage } from '../src/index.js';
 import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, AB, entries, founding, N2 } from './support/sample.js';
+import { A, AB, entries, bootstrapWrite, N2 } from './support/sample.js';
 import { canTrace, syncedDuring, trace } from './support/trace.js';
 import type { Callback, Handle, Operation } from '../src/native/binding.js';
 
@@ -99,13 +99,13 @@ describe('the disk requests before a call is acknowledged', () => {
 
   it('a sync of each part, the hard state twice and first', async () => {
     const storage = await RocksStorage.open(path.join(folder.path, 'data'), QUIET);
-    await storage.write([founding(A), founding(AB)]);
-    const asks = async (action: Promise<void>): Promise<string[]> => {
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
+    const requestsOf = async (action: Promise<void>): Promise<string[]> => {
       asked.length = 0;
       await action;
       return [...asked];
     };
-    const during = (...writes: Parameters<RocksStorage['write']>[0]) => asks(storage.write(writes));
+    const during = (...writes: Parameters<RocksStorage['write']>[0]) => requestsOf(storage.write(writes));
     expect(await during({ group: A, entries: [entries(1, 5)] })).to.deep.equal(['log']);
     const both = [A, AB].map((group) => ({ group, entries: [entries(group === A ? 6 : 1, 5)] }));
     expect(await during(...both), 'one sync for all groups').to.deep.equal(['log']);
@@ -120,9 +120,9 @@ describe('the disk requests before a call is acknowledged', () => {
     const owner = { cluster: 'ab'.repeat(16) as never, node: N2 };
     // The file, and then its name; Windows has no sync of the latter.
     const syncs = process.platform === 'win32' ? 1 : 2;
-    expect(await asks(storage.bind(owner))).to.deep.equal(Array.from({ length: syncs }, () => 'file or folder'));
+    expect(await requestsOf(storage.bind(owner))).to.deep.equal(Array.from({ length: syncs }, () => 'file or folder'));
     // The intent is recorded before the deletion, so a crash between them still ends in removal.
-    expect(await asks(storage.removeGroup(AB))).to.deep.equal(['hard state', 'hard state', 'log']);
+    expect(await requestsOf(storage.removeGroup(AB))).to.deep.equal(['hard state', 'hard state', 'log']);
     await storage.close();
   });
 });

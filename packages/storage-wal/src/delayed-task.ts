@@ -15,7 +15,7 @@ export class DelayedTask {
     this.#onFailure = onFailure;
   }
 
-  ask(): void {
+  schedule(): void {
     if (this.#timer !== undefined || this.#hasEnded) return;
     this.#timer = setTimeout(() => {
       this.#timer = undefined;

@@ -99,10 +99,10 @@ async function requireStore(directory: DataDirectory, create: boolean): Promise<
 /** The identity file is marked as formatting until the last step, so the next start repeats an interrupted format. */
 async function format(
   directory: DataDirectory,
-  begun: StoreId | undefined,
+  unfinishedId: StoreId | undefined,
   origin: StoreOrigin | undefined,
 ): Promise<IdentityFile> {
-  const store = origin?.store ?? begun ?? storeId(randomBytes(16).toString('hex'));
+  const store = origin?.store ?? unfinishedId ?? storeId(randomBytes(16).toString('hex'));
   const { identityFile, markFile, log, root } = directory;
   await writeIdentityFile(identityFile, { store, identity: undefined, isFormatting: true });
   await rm(log, { recursive: true, force: true });

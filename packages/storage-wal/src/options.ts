@@ -26,13 +26,13 @@ export function checkOptions(options: WalStorageOptions): Required<WalStorageOpt
   checkOptionNames('WalStorage', options, names);
   return {
     create: options.create ?? true,
-    reserveBytes: within('reserveBytes', options.reserveBytes ?? 256 * MIB, 0, Number.MAX_SAFE_INTEGER),
-    segmentBytes: within('segmentBytes', options.segmentBytes ?? DEFAULT_SEGMENT_BYTES, 64 * 1024, 1024 * MIB),
-    markIntervalMs: within('markIntervalMs', options.markIntervalMs ?? 100, 1, 3_600_000),
+    reserveBytes: integerInRange('reserveBytes', options.reserveBytes ?? 256 * MIB, 0, Number.MAX_SAFE_INTEGER),
+    segmentBytes: integerInRange('segmentBytes', options.segmentBytes ?? DEFAULT_SEGMENT_BYTES, 64 * 1024, 1024 * MIB),
+    markIntervalMs: integerInRange('markIntervalMs', options.markIntervalMs ?? 100, 1, 3_600_000),
   };
 }
 
-function within(name: string, value: number, low: number, high: number): number {
+function integerInRange(name: string, value: number, low: number, high: number): number {
   if (Number.isSafeInteger(value) && value >= low && value <= high) return value;
   throw new InvalidArgumentError(`${name} is ${value}: expected a whole number from ${low} to ${high}`);
 }

@@ -42,15 +42,15 @@ export class WalStorage implements RaftStorage {
   readonly #store: OpenStore;
   readonly #failure: Failure;
   readonly #space: SpaceGuard;
-  readonly #marking: DelayedTask;
-  readonly #noting: DelayedTask;
+  readonly #markTask: DelayedTask;
+  readonly #commitTask: DelayedTask;
   /** Reported commit indexes that may not be in the log yet. */
   readonly #commits = new Map<GroupId, number>();
   #identity: StoreIdentity | undefined;
   /** Whether a caller's change is in progress. */
   #isChanging = false;
   /** Settles when the last queued change ends, whether a caller's or a background one. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
 
   private constructor(store: OpenStore, failure: Failure, options: Required<WalStorageOptions>) {
@@ -59,8 +59,8 @@ export class WalStorage implements RaftStorage {
     this.#identity = store.file.identity;
     this.#space = new SpaceGuard(store.directory.root, options.reserveBytes);
     const onFailure = (error: unknown): void => void failure.note(error);
-    this.#marking = new DelayedTask(options.markIntervalMs, () => this.#mark(), onFailure);
-    this.#noting = new DelayedTask(COMMIT_DELAY_MS, () => this.#inTurn(() => this.#writeCommits()), onFailure);
+    this.#markTask = new DelayedTask(options.markIntervalMs, () => this.#mark(), onFailure);
+    this.#commitTask = new DelayedTask(COMMIT_DELAY_MS, () => this.#enqueue(() => this.#writeCommits()), onFailure);
   }
 
   /**
@@ -130,7 +130,7 @@ export class WalStorage implements RaftStorage {
   noteCommit(group: GroupId, index: number): void {
     if (this.#closing !== undefined || this.#failure.error !== undefined) return;
     this.#commits.set(group, index);
-    this.#noting.ask();
+    this.#commitTask.schedule();
   }
 
   async read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
@@ -197,14 +197,14 @@ export class WalStorage implements RaftStorage {
 
   /** @throws {StorageFullError} if the write would use the reserve, even after a step of reclaiming dead space. */
   async #admit(bytes: number): Promise<void> {
-    if (this.#space.takes(bytes) || (await this.#space.takesNow(bytes))) return;
+    if (this.#space.tryAdmit(bytes) || (await this.#space.refreshAndTryAdmit(bytes))) return;
     await this.#store.log.reclaim(this.#space.free);
-    if (!(await this.#space.takesNow(bytes))) throw this.#space.refusal();
+    if (!(await this.#space.refreshAndTryAdmit(bytes))) throw this.#space.refusal();
   }
 
   async #append(changes: readonly StoredChange[]): Promise<void> {
     await this.#store.log.write(changes);
-    this.#marking.ask();
+    this.#markTask.schedule();
   }
 
   async #writeCommits(): Promise<void> {
@@ -226,9 +226,9 @@ export class WalStorage implements RaftStorage {
   }
 
   async #close(): Promise<void> {
-    await this.#noting.end();
-    await this.#turn;
-    await this.#marking.end();
+    await this.#commitTask.end();
+    await this.#queue;
+    await this.#markTask.end();
     try {
       if (this.#failure.error !== undefined) return;
       await this.#store.lock.verify();
@@ -248,7 +248,7 @@ export class WalStorage implements RaftStorage {
     if (this.#isChanging) throw new InternalError('a second write began before the first one had ended');
     this.#isChanging = true;
     try {
-      await this.#inTurn(change);
+      await this.#enqueue(change);
       // Background work may have failed meanwhile. The change is then not known to be durable.
       this.#failure.check();
     } catch (error) {
@@ -259,13 +259,13 @@ export class WalStorage implements RaftStorage {
   }
 
   /** Runs a change after the one before it. Any failure but a refusal stops the store before the next change begins. */
-  #inTurn(change: () => Promise<void>): Promise<void> {
+  #enqueue(change: () => Promise<void>): Promise<void> {
     const begin = (): Promise<void> => {
       this.#failure.check();
       return change();
     };
-    const done = this.#turn.then(() => this.#store.lock.verify()?.then(begin) ?? begin());
-    this.#turn = done.catch((error: unknown) => {
+    const done = this.#queue.then(() => this.#store.lock.verify()?.then(begin) ?? begin());
+    this.#queue = done.catch((error: unknown) => {
       if (!isRefusal(error)) this.#failure.note(error);
     });
     return done;

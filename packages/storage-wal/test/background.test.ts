@@ -10,7 +10,7 @@ import { SyncedFile } from '../src/files/synced-file.js';
 import { WalStorage, type WalStorageOptions } from '../src/index.js';
 import { QUIET, sizeOf } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, founding, snapshotAt } from './support/sample.js';
+import { A, AB, dump, entries, bootstrapWrite, snapshotAt } from './support/sample.js';
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
@@ -64,7 +64,7 @@ describe('the background work of a store', () => {
   describe('after a failure', () => {
     it('a write that waits behind the commit indexes is not carried out', async () => {
       const storage = await open();
-      await storage.write([{ ...founding(A), entries: [entries(1, 1)] }]);
+      await storage.write([{ ...bootstrapWrite(A), entries: [entries(1, 1)] }]);
       const held = holdWrite(() => true);
       storage.noteCommit(A, 1);
       const fail = await held;
@@ -82,7 +82,7 @@ describe('the background work of a store', () => {
     it('a write that waits for preallocation is not carried out', async () => {
       const storage = await open();
       const held = holdWrite((bytes) => bytes.equals(Buffer.alloc(MIB)));
-      await storage.write([{ ...founding(A), entries: [entries(1, 6, 1, 100 * KIB)] }]);
+      await storage.write([{ ...bootstrapWrite(A), entries: [entries(1, 6, 1, 100 * KIB)] }]);
       const fail = await held;
       const writes = countWrites();
       const waiting = storage.write([{ group: A, entries: [entries(7, 6, 1, 100 * KIB)] }]);
@@ -94,7 +94,7 @@ describe('the background work of a store', () => {
 
     it('no segment is deleted after one that could not be deleted', async () => {
       const storage = await open({ segmentBytes: 64 * KIB });
-      await storage.write([founding(A)]);
+      await storage.write([bootstrapWrite(A)]);
       for (let i = 1; i <= 4; i++) await storage.write([{ group: A, entries: [entries(i, 1, 1, 70 * KIB)] }]);
       SegmentFolder.prototype.remove = () => {
         SegmentFolder.prototype.remove = remove;
@@ -109,12 +109,12 @@ describe('the background work of a store', () => {
   });
 
   describe('for a write that is refused', () => {
-    const refuse = (storage: WalStorage) => refusal(storage.write([founding(groupId('new'))]), 'STORAGE_FULL');
+    const refuse = (storage: WalStorage) => refusal(storage.write([bootstrapWrite(groupId('new'))]), 'STORAGE_FULL');
 
     /** Leaves one segment with `live` MiB of group AB, and `dead` MiB that are compacted. */
     async function prepare(live: number, dead: number): Promise<void> {
       const storage = await open();
-      await storage.write([founding(A), founding(AB)]);
+      await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
       await storage.write([{ group: AB, entries: [entries(1, live * 16, 1, 64 * KIB)] }]);
       await storage.write([{ group: A, entries: [entries(1, dead * 16, 1, 64 * KIB)] }]);
       await storage.write([snapshotAt(A, dead * 16, 1, dead * 16)]);
@@ -123,9 +123,9 @@ describe('the background work of a store', () => {
 
     it('the state of many groups does not count as dead bytes, even after a restart', async () => {
       const segmentBytes = 64 * KIB;
-      const groups = Array.from({ length: 1500 }, (_, i): GroupWrite => founding(groupId(`group-${i}`)));
+      const groups = Array.from({ length: 1500 }, (_, i): GroupWrite => bootstrapWrite(groupId(`group-${i}`)));
       let storage = await open({ segmentBytes });
-      await storage.write([...groups, founding(A)]);
+      await storage.write([...groups, bootstrapWrite(A)]);
       await storage.write([{ group: A, entries: [entries(1, 1)] }]);
       await storage.close();
       storage = await open({ segmentBytes, ...FULL });
@@ -179,7 +179,7 @@ describe('the background work of a store', () => {
 
     it('a read and a new segment wait for one', async () => {
       const storage = await open({ segmentBytes: 64 * KIB });
-      await storage.write([{ ...founding(A), entries: [entries(1, 1, 1, 70 * KIB)] }]);
+      await storage.write([{ ...bootstrapWrite(A), entries: [entries(1, 1, 1, 70 * KIB)] }]);
       failOpens(2);
       expect((await storage.read(A, 1, 1, MIB)).count).to.equal(1);
       failOpens(2);
@@ -190,7 +190,7 @@ describe('the background work of a store', () => {
 
     it('a read that times out names the limit, and does not fail the store', async () => {
       const storage = await open();
-      await storage.write([{ ...founding(A), entries: [entries(1, 1)] }]);
+      await storage.write([{ ...bootstrapWrite(A), entries: [entries(1, 1)] }]);
       failOpens(Infinity);
       let now = performance.now();
       performance.now = () => (now += 6000);

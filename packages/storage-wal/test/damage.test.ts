@@ -5,7 +5,7 @@ import { after, afterEach, before, describe, it } from 'mocha';
 import { WalStorage } from '../src/index.js';
 import { DamagedStore, endOfLog, type Opened, QUIET, spread } from './support/damaged-store.js';
 import { copyStore } from './support/folder.js';
-import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './support/sample.js';
+import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './support/sample.js';
 
 const SECTOR = 512;
 
@@ -21,7 +21,7 @@ function expectRefusal(opened: Opened, what: string): void {
 
 /** Every kind of change; the last write is longer than a few sectors, and was acknowledged after the last mark. */
 const WRITES: Parameters<typeof DamagedStore.make>[0] = [
-  [founding(A), founding(AB)],
+  [bootstrapWrite(A), bootstrapWrite(AB)],
   [{ group: A, entries: [entries(1, 20, 1, 100)] }],
   [A, AB].map((group) => ({ group, entries: [entries(group === A ? 21 : 1, 5)] })),
   [{ group: A, truncateFrom: 18, entries: [entries(18, 4)] }],
@@ -129,7 +129,7 @@ describe('a torn write that is longer than the preallocated space', () => {
   it('leaves nothing behind', async () => {
     const options = { ...QUIET, segmentBytes: 64 * 1024 };
     const long = await DamagedStore.make(
-      [[founding(A)], [{ group: A, entries: [entries(1, 40, 1, 10_000)] }]],
+      [[bootstrapWrite(A)], [{ group: A, entries: [entries(1, 40, 1, 10_000)] }]],
       1,
       options,
     );
@@ -160,7 +160,7 @@ describe('the mark of a log', () => {
   }
 
   it('covers each write after a delay and on close, so a log that lost the write is refused', async () => {
-    store = await DamagedStore.make([[founding(A)]], 1);
+    store = await DamagedStore.make([[bootstrapWrite(A)]], 1);
     const directory = await store.copy();
     for (const markIntervalMs of [1, 3_600_000]) {
       const storage = await WalStorage.open(directory, { ...QUIET, markIntervalMs });
@@ -182,7 +182,7 @@ describe('a log of several segments', function () {
   let files: string[];
   const SHORT = { segmentBytes: 64 * 1024 };
   const appends: Parameters<typeof DamagedStore.make>[0] = [
-    [founding(A), founding(AB)],
+    [bootstrapWrite(A), bootstrapWrite(AB)],
     ...Array.from({ length: 14 }, (_, i) => [
       { group: A, entries: [entries(i * 20 + 1, 20, 1, 1000)] },
       { group: AB, entries: [entries(i + 1, 1)] },
@@ -218,7 +218,7 @@ describe('a log of several segments', function () {
     ]);
     // The entry prevents the segment's deletion.
     const voted = await DamagedStore.make(
-      [[founding(A)], [{ group: A, entries: [entries(1, 1)] }], ...votes],
+      [[bootstrapWrite(A)], [{ group: A, entries: [entries(1, 1)] }], ...votes],
       1,
       SHORT,
     );
@@ -239,7 +239,10 @@ describe('a log of several segments', function () {
 
   it('refuses a segment of another store, even as the last one', async () => {
     const other = await DamagedStore.make(
-      [[founding(A), founding(AB)], [{ group: A, entries: [entries(1, 3)], hardState: { term: 2, votedFor: N1 } }]],
+      [
+        [bootstrapWrite(A), bootstrapWrite(AB)],
+        [{ group: A, entries: [entries(1, 3)], hardState: { term: 2, votedFor: N1 } }],
+      ],
       1,
     );
     const [stranger = ''] = await other.files(/^log\/.*log$/);

@@ -9,7 +9,7 @@ import { WalStorage, type WalStorageOptions } from '../src/index.js';
 import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, founding, N1, snapshotAt } from './support/sample.js';
+import { A, AB, dump, entries, bootstrapWrite, N1, snapshotAt } from './support/sample.js';
 import { mountSmallDisk } from './support/small-disk.js';
 
 const run = promisify(execFile);
@@ -45,7 +45,7 @@ describe('a disk that fills up', function () {
 
   it('below the reserve, entries are refused and other writes continue', async () => {
     let storage = await open();
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     await storage.write([{ group: A, entries: [entries(1, 30)] }]);
     await storage.close();
     storage = await open({ reserveBytes: Number.MAX_SAFE_INTEGER });
@@ -58,7 +58,7 @@ describe('a disk that fills up', function () {
       expect(message).to.match(/kept in reserve: free some space/);
       expect(retryable).to.equal(true);
     }
-    await refusal(storage.write([founding('new' as never)]), 'STORAGE_FULL');
+    await refusal(storage.write([bootstrapWrite('new' as never)]), 'STORAGE_FULL');
     await refusal(storage.write([{ group: A, truncateFrom: 20, entries: [entries(20, 1)] }]), 'STORAGE_FULL');
     expect(await dump(storage), 'nothing was written').to.equal(before);
 
@@ -85,7 +85,7 @@ describe('a disk that fills up', function () {
       this.skip();
     }
     const storage = await open({ reserveBytes: 24 * MIB });
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     // These entries are mixed with the others, and stay live.
     await storage.write([{ group: AB, entries: [entries(1, 9)] }]);
     let last = await fill(storage, 1);
@@ -114,7 +114,7 @@ describe('a disk that fills up', function () {
       this.skip();
     }
     const storage = await open();
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.write([{ group: A, entries: [entries(1, 10, 1, 10_000)] }]);
     // Fill the disk unnoticed: the store checks the free space only about once a second.
     const filler = path.join(path.dirname(directory), 'filler');

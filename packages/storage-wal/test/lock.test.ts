@@ -10,7 +10,7 @@ import { mountOf } from '../src/files/mount.js';
 import { WalStorage } from '../src/index.js';
 import { QUIET } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, entries, founding } from './support/sample.js';
+import { A, entries, bootstrapWrite } from './support/sample.js';
 
 const NFS = 0x6969n;
 const EXT4 = 0xef53n;
@@ -93,7 +93,7 @@ describe('the lock of a directory', () => {
 
   it('stops its holder if it is removed, before the next holder writes', async () => {
     const first = await open();
-    await first.write([founding(A)]);
+    await first.write([bootstrapWrite(A)]);
     await rm(lock, { recursive: true });
     const second = await open();
     await second.write([{ group: A, entries: [entries(1, 5)] }]);
@@ -108,7 +108,7 @@ describe('the lock of a directory', () => {
 
   it('keeps a holder that has lost it from writing when it closes', async () => {
     const first = await open();
-    await first.write([{ ...founding(A), entries: [entries(1, 1)] }]);
+    await first.write([{ ...bootstrapWrite(A), entries: [entries(1, 1)] }]);
     first.noteCommit(A, 1);
     await rm(lock, { recursive: true });
     const second = await open();

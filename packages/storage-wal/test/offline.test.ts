@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { walFormat, WalStorage } from '../src/index.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './support/sample.js';
+import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './support/sample.js';
 
 /** The checksum of a record depends on the random id of the store, so no fixed value is sure to change it. */
 function damageHeaderBefore(log: Buffer, at: number): void {
@@ -27,7 +27,7 @@ describe('a damaged directory of a stopped node', () => {
   async function sample(bytes = 30): Promise<void> {
     const storage = await WalStorage.open(directory, { ...QUIET, segmentBytes: 64 * 1024 });
     await storage.bind({ cluster: 'ab'.repeat(16) as never, node: N1 });
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     for (let i = 0; i < 6; i++) {
       await storage.write([{ group: AB, entries: [entries(i * 10 + 1, 10, 1, bytes + 1)] }]);
       await storage.write([{ group: A, entries: [entries(i * 10 + 1, 10, 1, bytes)] }]);
@@ -136,7 +136,7 @@ describe('a damaged directory of a stopped node', () => {
   it('reports entries that a lost truncation had removed', async () => {
     const options = { ...QUIET, segmentBytes: 64 * 1024 };
     const storage = await WalStorage.open(directory, options);
-    await storage.write([founding(A, 2)]);
+    await storage.write([bootstrapWrite(A, 2)]);
     await storage.write([{ group: A, entries: [entries(1, 10)] }]);
     await storage.write([{ group: A, truncateFrom: 6, entries: [entries(6, 5, 2)] }]);
     await storage.write([{ group: A, entries: [entries(11, 1, 2, 70_000)] }]);

@@ -14,7 +14,7 @@ import { WalStorage } from '../src/index.js';
 import { childFile, endChildren, ended, nextMessage, startChild } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, dump, entries, founding, N1, N2 } from './support/sample.js';
+import { A, dump, entries, bootstrapWrite, N1, N2 } from './support/sample.js';
 
 const run = promisify(execFile);
 const NOBODY = 65_534;
@@ -104,7 +104,7 @@ describe('opening a directory', function () {
     for (const at of [directory, path.join(folder.path, 'link'), path.join(directory, '..', 'data')]) {
       expect((await refusal(open(at), 'STORAGE_LOCKED')).message).to.match(/Stop the other one/);
     }
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.close();
     await openAndClose();
   });
@@ -236,7 +236,7 @@ describe('opening a directory', function () {
     const { message } = await refusal(again.bind({ cluster, node: N2 }), 'IDENTITY_MISMATCH');
     expect(message).to.match(/belongs to node n1/);
     // The refusal does not poison the store.
-    await again.write([founding(A)]);
+    await again.write([bootstrapWrite(A)]);
     await again.close();
     expect(await readFile(path.join(directory, 'identity'), 'utf8')).to.match(
       /^\{"lol":"storage-wal","format":1,"store":"[0-9a-f]{32}"/,
@@ -257,7 +257,7 @@ describe('opening a directory', function () {
   it('opens and closes again and again, and leaves nothing behind', async function () {
     const fds = async (): Promise<number> => (await readdir('/proc/self/fd').catch(() => [])).length;
     const storage = await open();
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.write([{ group: A, entries: [entries(1, 3)] }]);
     const state = await dump(storage);
     await storage.close();

@@ -9,12 +9,12 @@ import { WalStorage } from '../src/index.js';
 import { BlockIndex } from '../src/log/block-index.js';
 import { decodeChange, encodeChange, type GroupChange } from '../src/log/group-change.js';
 import { SegmentUsage } from '../src/log/segment-usage.js';
-import { judgeTail } from '../src/log/tail.js';
+import { classifyTail } from '../src/log/tail.js';
 import { Terms } from '../src/log/terms.js';
 import { WriteDraft } from '../src/log/write-draft.js';
 import { QUIET } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
-import { A, AB, entries, founding } from './support/sample.js';
+import { A, AB, entries, bootstrapWrite } from './support/sample.js';
 
 describe('the index of a log', () => {
   it('finds the latest location of each entry, and tracks the live bytes of each segment', () => {
@@ -79,7 +79,7 @@ describe('the terms of a log', () => {
           const last = first + model.length - 1;
           if (kind === 0 && model.length > 0) {
             const cut = first - 1 + (at % (model.length + 1));
-            terms.cut(cut);
+            terms.truncateAfter(cut);
             model = model.slice(0, cut - first + 1);
           } else if (kind === 1 && model.length > 0) {
             const gone = at % model.length;
@@ -149,7 +149,7 @@ describe('the end of a log', () => {
     return { bytes, ends };
   }
   const judge = (bytes: Buffer, start: number, write: number, marked = 0, stop = start) =>
-    judgeTail({ bytes, seed: SEED, start, stop, write }, marked);
+    classifyTail({ bytes, seed: SEED, start, stop, write }, marked);
 
   it('is distinguished from a torn write and from damage', () => {
     const { bytes, ends } = log();
@@ -180,7 +180,7 @@ describe('a write of very many pieces', () => {
     const folder = await temporaryFolder();
     const storage = await WalStorage.open(path.join(folder.path, 'data'), QUIET);
     const groups = Array.from({ length: 1200 }, (_, i) => groupId(`g${i}`));
-    await storage.write(groups.map((group) => founding(group)));
+    await storage.write(groups.map((group) => bootstrapWrite(group)));
     const batch = entries(1, 1, 1, 9000);
     await storage.write(groups.map((group): GroupWrite => ({ group, entries: [batch] })));
     for (const group of groups)

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { WalStorage } from '../src/index.js';
 import { QUIET, sizeOf } from './support/damaged-store.js';
 import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, founding, N1, snapshotAt } from './support/sample.js';
+import { A, AB, dump, entries, bootstrapWrite, N1, snapshotAt } from './support/sample.js';
 
 const KIB = 1024;
 
@@ -37,7 +37,7 @@ describe('the files of the log', function () {
 
   it('are deleted as the log is compacted', async () => {
     const storage = await open(256 * KIB);
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     let largest = 0;
     let last = 0;
     for (let i = 0; i < 20; i++) {
@@ -55,7 +55,7 @@ describe('the files of the log', function () {
 
   it('can be deleted without forgetting removed groups', async () => {
     const storage = await open(256 * KIB);
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     await storage.removeGroup(AB);
     const [first] = await readdir(log);
     await churn(storage, A, 0, 60);
@@ -69,7 +69,10 @@ describe('the files of the log', function () {
   it('are not pinned by quiet groups, whose live entries are rewritten', async () => {
     let storage = await open(256 * KIB);
     const quiet = Array.from({ length: 40 }, (_, i) => groupId(`quiet-${i}`));
-    await storage.write([founding(A), ...quiet.map((group, i) => ({ ...founding(group), notes: Uint8Array.of(i) }))]);
+    await storage.write([
+      bootstrapWrite(A),
+      ...quiet.map((group, i) => ({ ...bootstrapWrite(group), notes: Uint8Array.of(i) })),
+    ]);
     let last = 0;
     // Their entries lie scattered over all the first files.
     for (const [i, group] of quiet.entries()) {
@@ -106,7 +109,7 @@ describe('the files of the log', function () {
 
   it('reads find their entries while these are moved and their old files deleted', async () => {
     const storage = await open(64 * KIB);
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     await storage.write([{ group: AB, entries: [entries(1, 50, 1, 100)] }]);
     const first = (await readdir(log)).sort()[0];
     let isMoved = false;
@@ -122,7 +125,7 @@ describe('the files of the log', function () {
 
   it('hold the right entries if one write moves and truncates them', async () => {
     const storage = await open(64 * KIB);
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     await storage.write([{ group: AB, entries: [entries(1, 60, 1, 100)] }]);
     const terms = Array.from({ length: 60 }, () => 1);
     let term = 1;
@@ -149,7 +152,7 @@ describe('the files of the log', function () {
   it('a segment head with ten thousand groups does not block the event loop for long', async () => {
     let storage = await open(64 * KIB);
     const groups = Array.from({ length: 10_000 }, (_, i) => groupId(`g${i}`));
-    const founded = [A, ...groups].map((group) => founding(group));
+    const founded = [A, ...groups].map((group) => bootstrapWrite(group));
     for (let i = 0; i < founded.length; i += 1000) await storage.write(founded.slice(i, i + 1000));
     let last = 0;
     for (let round = 0; round < 2; round++) {
@@ -169,7 +172,7 @@ describe('the files of the log', function () {
 
   it('a damaged entry affects no others until its segment must be emptied, which stops the store', async () => {
     const storage = await open(64 * KIB);
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     await storage.write([{ group: AB, entries: [entries(1, 5, 1, 100)] }]);
     await storage.write([{ group: A, entries: [entries(1, 5, 1, 100)] }]);
     const { open: openFile } = await import('node:fs/promises');

@@ -9,7 +9,7 @@ import { WalStorage } from '../src/index.js';
 import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
 import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, AB, entries, founding, N2 } from './support/sample.js';
+import { A, AB, entries, bootstrapWrite, N2 } from './support/sample.js';
 import { canTrace, syncedDuring, trace } from './support/trace.js';
 
 /** A kill cannot test syncs, because unsynced writes survive it. So these tests trace system calls. */
@@ -80,7 +80,7 @@ describe('a write or a sync that fails', () => {
 
   it('stops all acknowledgements, even if the next write would succeed', async () => {
     const storage = await WalStorage.open(directory, QUIET);
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     failOnce('any');
     const { message } = await refusal(storage.write([{ group: A, entries: [entries(1, 5)] }]), 'STORAGE_FAILED');
     expect(message).to.match(/EIO.*Check the disk, then start again/);
@@ -96,7 +96,7 @@ describe('a write or a sync that fails', () => {
 
   it('stops the store even if it ran in the background', async () => {
     const storage = await WalStorage.open(directory, { ...QUIET, markIntervalMs: 1 });
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     failOnce('mark');
     let failure: unknown;
     for (let i = 1; failure === undefined; i++) {
@@ -106,13 +106,13 @@ describe('a write or a sync that fails', () => {
       );
     }
     expect(failure).to.be.instanceOf(StorageFailedError);
-    await refusal(storage.write([founding(AB)]), 'STORAGE_FAILED');
+    await refusal(storage.write([bootstrapWrite(AB)]), 'STORAGE_FAILED');
     await storage.close();
   });
 
   it('may leave the last write only in the page cache, so a start rewrites it', async () => {
     const storage = await WalStorage.open(directory, QUIET);
-    await storage.write([founding(A)]);
+    await storage.write([bootstrapWrite(A)]);
     await storage.write([{ group: A, entries: [entries(1, 5)] }]);
     const copy = path.join(folder.path, 'copy');
     await copyStore(directory, copy);

@@ -13,7 +13,7 @@ import {
 } from '@lolraft/transport-kit';
 import { parseAddress } from './address.js';
 import { StreamOpening } from './dial/stream-opening.js';
-import { LINK } from './language.js';
+import { LINK_CODEC } from './language.js';
 import { CONNECT } from './methods.js';
 import { GrpcListener } from './serve/listener.js';
 import { dialOptions, type GrpcSettings } from './settings.js';
@@ -46,7 +46,7 @@ export class GrpcCarrier implements Carrier {
 
   open(address: string, dialler: string, events: OpeningEvents): Opening {
     const channel = { ...this.#channel, 'grpc.primary_user_agent': dialler };
-    const options = { method: CONNECT, language: LINK, channel, closeTimeout: this.#closeTimeout };
+    const options = { method: CONNECT, language: LINK_CODEC, channel, closeTimeout: this.#closeTimeout };
     return new StreamOpening({ ...options, destination: parseAddress(address), tls: this.#tls }, events);
   }
 

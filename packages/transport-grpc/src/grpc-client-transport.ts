@@ -10,12 +10,12 @@ import {
 import {
   Connection,
   dialTls,
-  NOBODY,
+  NO_OWNER,
   PipelinedClient,
   resolveLimits,
   resolveTimings,
-  Turn,
-  whole,
+  FlushScheduler,
+  unfragmentedFraming,
   type ClientTlsOptions,
   type DialTls,
   type TimingOptions,
@@ -24,7 +24,7 @@ import {
 } from '@lolraft/transport-kit';
 import { parseAddress } from './address.js';
 import { StreamOpening, StreamRefused } from './dial/stream-opening.js';
-import { CALLER } from './language.js';
+import { CLIENT_CODEC } from './language.js';
 import { DUPLEX_HEADER, PIPELINE } from './methods.js';
 import { dialOptions, resolveSettings, type GrpcOptions, type GrpcSettings } from './settings.js';
 
@@ -42,7 +42,7 @@ export class GrpcClientTransport implements ClientTransport {
   readonly #timings: TransportTimings;
   readonly #settings: GrpcSettings;
   #tls: DialTls;
-  readonly #turn = new Turn();
+  readonly #flusher = new FlushScheduler();
 
   /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(options: GrpcClientTransportOptions = {}) {
@@ -93,15 +93,15 @@ export class GrpcClientTransport implements ClientTransport {
           destination,
           tls: this.#tls,
           method: PIPELINE,
-          language: CALLER,
+          codec: CLIENT_CODEC,
           channel: dialOptions(this.#limits.maxMessageBytes, this.#settings),
           closeTimeout,
         },
         {
           onOpen: (channel) => {
             settle();
-            const options = { framing: () => whole('server'), closeTimeout };
-            const connection = new Connection(channel, NOBODY, this.#turn, options);
+            const options = { framing: () => unfragmentedFraming('server'), closeTimeout };
+            const connection = new Connection(channel, NO_OWNER, this.#flusher, options);
             const features = { duplex: opening.hasHeader(DUPLEX_HEADER) };
             resolve(new PipelinedClient(connection, this.#limits, this.#timings, features));
           },

@@ -1,7 +1,7 @@
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '@lolraft/raft-wire';
 
 /** Encodes and decodes the messages of a stream. */
-export interface Language {
+export interface StreamCodec {
   frame(frame: Uint8Array): Uint8Array;
   readonly ping: Uint8Array;
   readonly pong: Uint8Array;
@@ -12,7 +12,7 @@ export interface Language {
 }
 
 /** `lol.v1.Link/Connect`: frames between nodes. */
-export const LINK: Language = {
+export const LINK_CODEC: StreamCodec = {
   frame: (frame) => encodeLinkMessage({ type: 'frame', frame }),
   ping: encodeLinkMessage({ type: 'ping' }),
   pong: encodeLinkMessage({ type: 'pong' }),
@@ -20,19 +20,19 @@ export const LINK: Language = {
   read: decodeLinkMessage,
 };
 
-const NOTHING = new Uint8Array();
+const EMPTY = new Uint8Array();
 
 /** The client side of `lol.v1.Raft/Pipeline`. Each message is a complete frame; an empty one is a keep-alive. */
-export const CALLER: Language = {
+export const CLIENT_CODEC: StreamCodec = {
   frame: (frame) => frame,
-  ping: NOTHING,
-  pong: NOTHING,
+  ping: EMPTY,
+  pong: EMPTY,
   goodbye: () => undefined,
   read: (frame) => (frame.length === 0 ? { type: 'pong' } : { type: 'frame', frame }),
 };
 
 /** The node's side of `lol.v1.Raft/Pipeline`. */
-export const SERVER: Language = {
-  ...CALLER,
+export const SERVER_CODEC: StreamCodec = {
+  ...CLIENT_CODEC,
   read: (frame) => (frame.length === 0 ? { type: 'ping' } : { type: 'frame', frame }),
 };

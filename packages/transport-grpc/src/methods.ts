@@ -56,7 +56,7 @@ export interface MethodCodec {
   item(item: StreamItem): Uint8Array;
 }
 
-function misanswered(type: string): InternalError {
+function unexpectedResponse(type: string): InternalError {
   return new InternalError(`a method was answered with a ${type}`);
 }
 
@@ -64,11 +64,11 @@ export function raftCodec(type: MethodType): MethodCodec {
   return {
     request: (bytes) => decodeMethodRequest(type, bytes),
     response: (response) => {
-      if (response.type === 'invoke') throw misanswered(response.type);
+      if (response.type === 'invoke') throw unexpectedResponse(response.type);
       return encodeMethodResponse(response);
     },
     item: (item) => {
-      if (item.type === 'invokeItem') throw misanswered(item.type);
+      if (item.type === 'invokeItem') throw unexpectedResponse(item.type);
       return encodeMethodItem(item);
     },
   };
@@ -85,11 +85,11 @@ export interface ServedMethod {
 export function appMethods({ name: service, methods, duplex = {} }: ServiceDescription): ServedMethod[] {
   const served = (
     name: string,
-    [asks, answers]: readonly [boolean, boolean],
+    [requestStream, responseStream]: readonly [boolean, boolean],
     request: MethodCodec['request'],
   ): ServedMethod => ({
     name,
-    definition: method(`/${service}/${name}`, asks, answers),
+    definition: method(`/${service}/${name}`, requestStream, responseStream),
     codec: { ...PLAIN, request },
   });
   return [
@@ -98,7 +98,7 @@ export function appMethods({ name: service, methods, duplex = {} }: ServiceDescr
         type: kind === 'stream' ? 'invokeStream' : 'invoke',
         service,
         method: name,
-        payload: plain(bytes),
+        payload: asUint8Array(bytes),
       })),
     ),
     ...Object.keys(duplex).map((name) =>
@@ -109,16 +109,16 @@ export function appMethods({ name: service, methods, duplex = {} }: ServiceDescr
 
 const PLAIN: Omit<MethodCodec, 'request'> = {
   response: (response) => {
-    if (response.type !== 'invoke') throw misanswered(response.type);
+    if (response.type !== 'invoke') throw unexpectedResponse(response.type);
     return response.value;
   },
   item: (item) => {
-    if (item.type !== 'invokeItem') throw misanswered(item.type);
+    if (item.type !== 'invokeItem') throw unexpectedResponse(item.type);
     return item.bytes;
   },
 };
 
 /** A plain view of the same bytes for the app, because `Buffer.slice` does not copy as `Uint8Array.slice` does. */
-export function plain(bytes: Uint8Array): Uint8Array {
+export function asUint8Array(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

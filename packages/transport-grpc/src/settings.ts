@@ -39,12 +39,12 @@ export function resolveSettings(options: GrpcOptions): GrpcSettings {
 }
 
 /** The allowance for a message's envelope. */
-const RESERVE = 64 * 1024;
+const MESSAGE_OVERHEAD_BYTES = 64 * 1024;
 
 function common(maxMessageBytes: number, windowBytes: number): ChannelOptions {
   return {
-    'grpc.max_receive_message_length': maxMessageBytes + RESERVE,
-    'grpc.max_send_message_length': maxMessageBytes + RESERVE,
+    'grpc.max_receive_message_length': maxMessageBytes + MESSAGE_OVERHEAD_BYTES,
+    'grpc.max_send_message_length': maxMessageBytes + MESSAGE_OVERHEAD_BYTES,
     'grpc-node.flow_control_window': windowBytes,
     'grpc.enable_channelz': 0,
   };

@@ -82,18 +82,18 @@ const MAX_DETAILS = 1_024;
 function errorTrailer(error: RaftError): Buffer {
   const wire = toWireError(error);
   const bytes = encodeError(wire);
-  const over = bytes.length - MAX_ERROR_BYTES;
-  if (over <= 0) return asBuffer(bytes);
-  const room = Math.max(0, Math.min(Buffer.byteLength(wire.message), MAX_MESSAGE_BYTES) - over);
+  const excess = bytes.length - MAX_ERROR_BYTES;
+  if (excess <= 0) return asBuffer(bytes);
+  const maxBytes = Math.max(0, Math.min(Buffer.byteLength(wire.message), MAX_MESSAGE_BYTES) - excess);
   return asBuffer(
-    encodeError({ ...wire, message: cut(wire.message, room, (character) => Buffer.byteLength(character)) }),
+    encodeError({ ...wire, message: truncate(wire.message, maxBytes, (character) => Buffer.byteLength(character)) }),
   );
 }
 
 /** The longest prefix that fits, without splitting a character. */
-function cut(text: string, room: number, sizeOf: (character: string) => number): string {
+function truncate(text: string, maxBytes: number, sizeOf: (character: string) => number): string {
   let end = 0;
-  let left = room;
+  let left = maxBytes;
   for (const character of text) {
     left -= sizeOf(character);
     if (left < 0) return text.slice(0, end);
@@ -103,7 +103,7 @@ function cut(text: string, room: number, sizeOf: (character: string) => number):
 }
 
 /** The length of a character in `grpc-message`. */
-function percentEncoded(character: string): number {
+function percentEncodedLength(character: string): number {
   return /^[\x20-\x24\x26-\x7e]$/.test(character) ? 1 : 3 * Buffer.byteLength(character);
 }
 
@@ -117,7 +117,7 @@ export function failureOf(error: RaftError): Failure {
   }
   return {
     code: statusOf(error),
-    details: cut(`${error.code}: ${error.message}`, MAX_DETAILS, percentEncoded),
+    details: truncate(`${error.code}: ${error.message}`, MAX_DETAILS, percentEncodedLength),
     metadata,
   };
 }

@@ -1,6 +1,6 @@
 import { securityOf, type Channel, type ChannelEvents, type ChannelSecurity } from '@lolraft/transport-kit';
 import type { Socket } from 'node:net';
-import type { Language } from './language.js';
+import type { StreamCodec } from './language.js';
 
 /** The interface that the client and server sides of a bidirectional stream share. */
 export interface BytesStream {
@@ -20,7 +20,7 @@ export interface StreamSide {
   /** Flushes unsent data and half-closes, or ends the entire stream if no more input is expected. */
   end(code: number, reason: string): void;
   /** Ends this side after the other side's goodbye or half-close. */
-  leave(): void;
+  acknowledgeClose(): void;
   terminate(): void;
 }
 
@@ -30,7 +30,7 @@ export class StreamChannel implements Channel {
   readonly ended: Promise<void>;
   readonly #stream: BytesStream;
   readonly #side: StreamSide;
-  readonly #language: Language;
+  readonly #codec: StreamCodec;
   #events: ChannelEvents | undefined;
   #state: 'open' | 'closing' | 'over' = 'open';
   #unsent = 0;
@@ -40,12 +40,12 @@ export class StreamChannel implements Channel {
   #pongs = 0;
   #isPongUnsent = false;
   /** The code and reason of the other side's goodbye. */
-  #farewell: { readonly code: number; readonly reason: string } | undefined;
+  #remoteClose: { readonly code: number; readonly reason: string } | undefined;
 
-  constructor(stream: BytesStream, side: StreamSide, language: Language) {
+  constructor(stream: BytesStream, side: StreamSide, codec: StreamCodec) {
     this.#stream = stream;
     this.#side = side;
-    this.#language = language;
+    this.#codec = codec;
     this.remote = side.remote;
     this.ended = side.ended;
     stream.on('data', (bytes) => this.#onData(bytes));
@@ -62,7 +62,7 @@ export class StreamChannel implements Channel {
   }
 
   get isOpen(): boolean {
-    return this.#state === 'open' && this.#farewell === undefined;
+    return this.#state === 'open' && this.#remoteClose === undefined;
   }
 
   get unsent(): number {
@@ -82,7 +82,7 @@ export class StreamChannel implements Channel {
   uncork(): void {}
 
   write(frame: Uint8Array): void {
-    this.#write(this.#language.frame(frame));
+    this.#write(this.#codec.frame(frame));
   }
 
   #write(message: Uint8Array, onSent?: () => void): void {
@@ -100,7 +100,7 @@ export class StreamChannel implements Channel {
   ping(): void {
     if (!this.isOpen) return;
     this.#pings++;
-    this.#write(this.#language.ping);
+    this.#write(this.#codec.ping);
   }
 
   /** Pings have no payload here. But each gets at most one pong, so one pong more than earlier pings is a new one. */
@@ -119,13 +119,13 @@ export class StreamChannel implements Channel {
     this.#received += bytes.length;
     if (this.#state === 'over') return;
     try {
-      const message = this.#language.read(bytes);
+      const message = this.#codec.read(bytes);
       if (message.type === 'frame') this.#events?.onFrame(message.frame);
-      else if (message.type === 'ping') this.#answer();
+      else if (message.type === 'ping') this.#sendPong();
       else if (message.type === 'pong') this.#pongs++;
       else {
-        this.#farewell = message;
-        this.#side.leave();
+        this.#remoteClose = message;
+        this.#side.acknowledgeClose();
       }
     } catch (error) {
       this.#events?.onViolation(error instanceof Error ? error.message : String(error));
@@ -133,22 +133,22 @@ export class StreamChannel implements Channel {
   }
 
   /** One unsent pong acknowledges any number of pings. */
-  #answer(): void {
+  #sendPong(): void {
     if (!this.isOpen || this.#isPongUnsent) return;
     this.#isPongUnsent = true;
-    this.#write(this.#language.pong, () => (this.#isPongUnsent = false));
+    this.#write(this.#codec.pong, () => (this.#isPongUnsent = false));
   }
 
   #onEnd(): void {
     if (this.#state === 'over') return;
-    if (this.#state === 'closing' || this.#farewell !== undefined) this.#side.leave();
+    if (this.#state === 'closing' || this.#remoteClose !== undefined) this.#side.acknowledgeClose();
     else this.#events?.onHalfClosed();
   }
 
   close(code: number, reason: string): void {
     if (this.#state !== 'open') return;
     this.#state = 'closing';
-    const goodbye = this.#farewell === undefined ? this.#language.goodbye(code, reason) : undefined;
+    const goodbye = this.#remoteClose === undefined ? this.#codec.goodbye(code, reason) : undefined;
     if (goodbye !== undefined) this.#write(goodbye);
     this.#side.end(code, reason);
   }
@@ -158,11 +158,11 @@ export class StreamChannel implements Channel {
   }
 
   /** Reports that the stream has ended. `reason` is used only if no goodbye was received. */
-  over(reason: string): void {
+  streamEnded(reason: string): void {
     if (this.#state === 'over') return;
     this.#state = 'over';
-    const { code, reason: said } = this.#farewell ?? { code: ABNORMAL, reason };
-    this.#events?.onClosed(code, said);
+    const { code, reason: closeReason } = this.#remoteClose ?? { code: ABNORMAL, reason };
+    this.#events?.onClosed(code, closeReason);
   }
 }
 

@@ -12,7 +12,7 @@ import { ArrivingRequests } from '../src/serve/arriving-requests.js';
 import { MessageBoundaries } from '../src/serve/message-boundaries.js';
 import { Mutex } from '../src/serve/mutex.js';
 import { Node, until } from './support/node.js';
-import { Stranger } from './support/stranger.js';
+import { GenericClient } from './support/stranger.js';
 
 const MIB = 2 ** 20;
 const UNARY = '/lol.v1.Raft/Write';
@@ -100,7 +100,7 @@ describe('requests that arrive over gRPC', () => {
     await until('at most three are left', () => calls.filter(({ stream }) => !stream.closed).length <= 3);
     expect(memory.peak).to.be.within(MIB, MIB + 70_000);
     expect(calls.map(({ code }) => code)).to.include(status.RESOURCE_EXHAUSTED);
-    const other = new Stranger(node.target);
+    const other = new GenericClient(node.target);
     cleanups.push(() => other.close());
     expect((await other.call('write', { group: 'default', payload: Buffer.alloc(500_000) })).error).to.equal(undefined);
     expect(node.calls).to.equal(1);

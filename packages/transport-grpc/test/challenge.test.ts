@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { LINK } from '../src/language.js';
+import { LINK_CODEC } from '../src/language.js';
 import { StreamChannel } from '../src/stream-channel.js';
 
 /** A channel over a stream that never finishes a write. */
@@ -14,7 +14,11 @@ function open() {
     resume: nothing,
   });
   const side = { remote: 'b', socket: undefined, ended: Promise.resolve() };
-  const channel = new StreamChannel(stream, { ...side, end: nothing, leave: nothing, terminate: nothing }, LINK);
+  const channel = new StreamChannel(
+    stream,
+    { ...side, end: nothing, acknowledgeClose: nothing, terminate: nothing },
+    LINK_CODEC,
+  );
   return { channel, written, receive: (bytes: Uint8Array) => stream.emit('data', bytes) };
 }
 
@@ -23,17 +27,17 @@ describe('a challenge over gRPC', () => {
     const { channel, receive } = open();
     channel.ping();
     const hasResponded = channel.challenge();
-    receive(LINK.pong);
+    receive(LINK_CODEC.pong);
     expect(hasResponded()).to.equal(false);
-    receive(LINK.pong);
+    receive(LINK_CODEC.pong);
     expect(hasResponded()).to.equal(true);
   });
 
   it('gets its pong from a node that has unsent frames, and only one pong waits', () => {
     const { channel, written, receive } = open();
     channel.write(Uint8Array.of(1));
-    receive(LINK.ping);
-    receive(LINK.ping);
-    expect(written.slice(1)).to.deep.equal([LINK.pong]);
+    receive(LINK_CODEC.ping);
+    receive(LINK_CODEC.ping);
+    expect(written.slice(1)).to.deep.equal([LINK_CODEC.pong]);
   });
 });

@@ -5,13 +5,13 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { connect, type Socket } from 'node:net';
 import { CloseCode, GrpcClientTransport, type GrpcTransportOptions } from '../src/index.js';
 import { heartbeat, identity, Node, QUERY, until } from './support/node.js';
-import { Stranger } from './support/stranger.js';
+import { GenericClient } from './support/stranger.js';
 
 const KIB = 1024;
 
 /** A raw stream to `lol.v1.Link/Connect`. */
 class Raw {
-  readonly stranger: Stranger;
+  readonly stranger: GenericClient;
   readonly call: any;
   readonly frames: Buffer[] = [];
   pongs = 0;
@@ -19,7 +19,7 @@ class Raw {
   end: { code: number; details: string } | undefined;
 
   constructor(target: string) {
-    this.stranger = new Stranger(target, credentials.createInsecure(), { 'grpc.max_send_message_length': -1 });
+    this.stranger = new GenericClient(target, credentials.createInsecure(), { 'grpc.max_send_message_length': -1 });
     this.call = this.stranger.link['connect']!();
     this.call.on('data', (message: { frame?: Buffer; pong?: object; goodbye?: { code: number; reason: string } }) => {
       if (message.pong) this.pongs++;
@@ -138,7 +138,9 @@ describe('a node that receives untrusted input', () => {
     raw.frame(new Uint8Array(256 * KIB + 1));
     await refusal(raw, CloseCode.Protocol, 'over the limit');
     await restart({ limits: { maxMessageBytes: 2 * KIB * KIB } });
-    const stranger = new Stranger(node.target, credentials.createInsecure(), { 'grpc.max_send_message_length': -1 });
+    const stranger = new GenericClient(node.target, credentials.createInsecure(), {
+      'grpc.max_send_message_length': -1,
+    });
     const { error } = await stranger.call('write', { group: 'main', payload: Buffer.alloc(3 * KIB * KIB) });
     stranger.close();
     expect(error?.code).to.equal(status.RESOURCE_EXHAUSTED);

@@ -18,20 +18,20 @@ import { afterEach, describe, it } from 'mocha';
 import { ERROR_TRAILER, LEADER_ADDRESS_TRAILER, LEADER_ID_TRAILER, type GrpcTransportOptions } from '../src/index.js';
 import { METHODS } from '../src/methods.js';
 import { Node, until } from './support/node.js';
-import { described, Stranger } from './support/stranger.js';
+import { described, GenericClient } from './support/stranger.js';
 
 /** A program that uses only gRPC and the .proto files. */
 describe('a generic gRPC client', () => {
   let node: Node;
-  let stranger: Stranger;
+  let genericClient: GenericClient;
 
   async function start(options: GrpcTransportOptions = {}): Promise<void> {
     node = await Node.start('a', { reflection: false, ...options });
-    stranger = new Stranger(node.target);
+    genericClient = new GenericClient(node.target);
   }
 
   afterEach(async () => {
-    stranger.close();
+    genericClient.close();
     await node.close();
   });
 
@@ -53,12 +53,22 @@ describe('a generic gRPC client', () => {
       if (request.type === 'tune') return { type: 'tune', settings: [{ name: 'a.b', value: Infinity, scope: 'node' }] };
       return { type: 'takeSnapshot', index: 9, size: 10 };
     };
-    const write = await stranger.call('write', { group: 'main', session: 1, sequence: 2, payload: Buffer.from('abc') });
+    const write = await genericClient.call('write', {
+      group: 'main',
+      session: 1,
+      sequence: 2,
+      payload: Buffer.from('abc'),
+    });
     expect(write.response).to.deep.include({ index: 7 });
     expect(write.response.value.toString()).to.equal('cba');
-    expect((await stranger.call('takeSnapshot', { group: 'main' })).response).to.deep.include({ index: 9, size: 10 });
-    expect((await stranger.call('transferLeadership', { group: 'main', target: 'n2' })).response.leader).to.equal('n2');
-    const { response } = await stranger.call('tune', { group: 'main', settings: [{ name: 'a.b', number: 5 }] });
+    expect((await genericClient.call('takeSnapshot', { group: 'main' })).response).to.deep.include({
+      index: 9,
+      size: 10,
+    });
+    expect((await genericClient.call('transferLeadership', { group: 'main', target: 'n2' })).response.leader).to.equal(
+      'n2',
+    );
+    const { response } = await genericClient.call('tune', { group: 'main', settings: [{ name: 'a.b', number: 5 }] });
     expect(response.settings[0].number).to.equal(Infinity);
     expect(asked.map(({ type }) => type)).to.deep.equal(['write', 'takeSnapshot', 'transferLeadership', 'tune']);
   });
@@ -67,7 +77,7 @@ describe('a generic gRPC client', () => {
     await start();
     const fail = async (error: Error) => {
       node.onCallWith = () => Promise.reject(error);
-      return (await stranger.call('query', { group: 'main', linearizable: {} })).error;
+      return (await genericClient.call('query', { group: 'main', linearizable: {} })).error;
     };
     const notLeader = await fail(new NotLeaderError({ id: 'n2', address: 'grpc://h:1' }));
     expect(notLeader?.code).to.equal(status.FAILED_PRECONDITION);
@@ -95,7 +105,7 @@ describe('a generic gRPC client', () => {
       ['unknown', status.UNKNOWN],
     ] as const) {
       node.onCallWith = () => Promise.reject(new UnavailableError('gone', outcome));
-      expect((await stranger.call('write', { group: 'main', payload: Buffer.of(1) })).error?.code).to.equal(code);
+      expect((await genericClient.call('write', { group: 'main', payload: Buffer.of(1) })).error?.code).to.equal(code);
     }
   });
 
@@ -106,12 +116,12 @@ describe('a generic gRPC client', () => {
       calls++;
       return { type: 'write', index: 1, value: new Uint8Array() };
     };
-    const group = await stranger.call('write', { group: 'no group!', payload: Buffer.of(1) });
+    const group = await genericClient.call('write', { group: 'no group!', payload: Buffer.of(1) });
     expect(group.error?.code).to.equal(status.INVALID_ARGUMENT);
-    const level = await stranger.call('query', { group: 'main' });
+    const level = await genericClient.call('query', { group: 'main' });
     expect(level.error?.code).to.equal(status.INVALID_ARGUMENT);
     const metadata = { authorization: `Bearer ${'x'.repeat(17_000)}` };
-    const long = await stranger.call('write', { group: 'main', payload: Buffer.of(1) }, { metadata });
+    const long = await genericClient.call('write', { group: 'main', payload: Buffer.of(1) }, { metadata });
     expect(long.error?.code).to.equal(status.INVALID_ARGUMENT);
     expect(long.error?.message).not.to.include('xxx');
     expect(calls).to.equal(0);
@@ -131,12 +141,12 @@ describe('a generic gRPC client', () => {
       });
     };
     const metadata = { authorization: 'Bearer abc.def', traceparent: '00-1-2-01', tracestate: 'a=1,b=2' };
-    const { error } = await stranger.call('status', { group: 'main' }, { metadata, deadline: 300 });
+    const { error } = await genericClient.call('status', { group: 'main' }, { metadata, deadline: 300 });
     expect(error?.code).to.equal(status.DEADLINE_EXCEEDED);
     expect(seen).to.deep.include({ credential: 'abc.def', traceparent: '00-1-2-01', tracestate: 'a=1,b=2' });
     expect(seen?.remaining).to.be.within(0, 300);
     await until('the handler hears of the deadline', () => aborted === 1);
-    const call = stranger.raft['status']!({ group: 'main' }, () => undefined);
+    const call = genericClient.raft['status']!({ group: 'main' }, () => undefined);
     seen = undefined;
     await until('it is asked', () => seen !== undefined);
     call.cancel();
@@ -149,13 +159,13 @@ describe('a generic gRPC client', () => {
     node.onCallWith = () =>
       new Promise((resolve) => release.push(() => resolve({ type: 'query', index: 1, value: new Uint8Array() })));
     const query = { group: 'main', linearizable: {} };
-    const two = [stranger.call('query', query), stranger.call('query', query)];
+    const two = [genericClient.call('query', query), genericClient.call('query', query)];
     await until('both are asked', () => release.length === 2);
-    expect((await stranger.call('query', query)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
+    expect((await genericClient.call('query', query)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     for (const each of release) each();
     for (const { response } of await Promise.all(two)) expect(response.index).to.equal(1);
     node.onCallWith = async () => ({ type: 'query', index: 2, value: new Uint8Array() });
-    expect((await stranger.call('query', query)).response.index).to.equal(2);
+    expect((await genericClient.call('query', query)).response.index).to.equal(2);
   });
 
   it('is refused above the byte limit of a connection, unless nothing else is in flight', async () => {
@@ -164,12 +174,12 @@ describe('a generic gRPC client', () => {
     node.onCallWith = () =>
       new Promise((resolve) => release.push(() => resolve({ type: 'write', index: 1, value: undefined })));
     const write = { group: 'main', payload: Buffer.alloc(20_000) };
-    const first = stranger.call('write', write);
+    const first = genericClient.call('write', write);
     await until('it is asked', () => release.length === 1);
-    expect((await stranger.call('write', write)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
+    expect((await genericClient.call('write', write)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     release[0]?.();
     expect((await first).response.index).to.equal(1);
-    const second = stranger.call('write', write);
+    const second = genericClient.call('write', write);
     await until('it is asked once there is room', () => release.length === 2);
     release[1]?.();
     await second;
@@ -189,7 +199,7 @@ describe('a generic gRPC client', () => {
         returned = true;
       }
     };
-    const stream = stranger.raft['readSnapshot']!({ group: 'main' });
+    const stream = genericClient.raft['readSnapshot']!({ group: 'main' });
     const offsets: number[] = [];
     stream.on('error', () => undefined);
     await new Promise<void>((resolve) => {
@@ -222,7 +232,7 @@ describe('a generic gRPC client', () => {
       new Promise((resolve) =>
         release.push(() => resolve({ type: 'write', index: 1, value: (request as { payload: Uint8Array }).payload })),
       );
-    const stream = stranger.raft['pipeline']!();
+    const stream = genericClient.raft['pipeline']!();
     const frames: { replies: { id: number; write: { value: Buffer } }[] }[] = [];
     let ended: number | undefined;
     stream.on('data', (frame: (typeof frames)[number]) => frames.push(frame));
@@ -250,7 +260,7 @@ describe('a generic gRPC client', () => {
 
   it('receives the reason for a protocol error on the stream', async () => {
     await start();
-    const stream = stranger.raft['pipeline']!();
+    const stream = genericClient.raft['pipeline']!();
     let end: { code: number; details: string } | undefined;
     stream.on('data', () => undefined);
     stream.on('error', () => undefined);
@@ -267,13 +277,13 @@ describe('a generic gRPC client', () => {
     node.onCallWith = () =>
       new Promise((resolve) => (answer = () => resolve({ type: 'query', index: 5, value: new Uint8Array() })));
     const query = { group: 'main', linearizable: {} };
-    const pending = stranger.call('query', query);
+    const pending = genericClient.call('query', query);
     await until('it is asked', () => answer !== undefined);
     let late = 0;
     const closing = node.close();
     node.onCallWith = async () => ({ type: 'query', index: ++late, value: new Uint8Array() });
     // Later calls are refused or cannot connect. Earlier calls get time to finish.
-    expect((await stranger.call('query', query)).error?.code).to.be.oneOf([
+    expect((await genericClient.call('query', query)).error?.code).to.be.oneOf([
       status.RESOURCE_EXHAUSTED,
       status.UNAVAILABLE,
     ]);
@@ -281,7 +291,7 @@ describe('a generic gRPC client', () => {
     answer?.();
     expect((await pending).response.index).to.equal(5);
     await closing;
-    expect((await stranger.call('query', query)).error?.code).to.equal(status.UNAVAILABLE);
+    expect((await genericClient.call('query', query)).error?.code).to.equal(status.UNAVAILABLE);
   });
 });
 

@@ -5,7 +5,7 @@ import { describe, it } from 'mocha';
 import { ERROR_TRAILER, failureOf } from '../src/status.js';
 
 /** The default header limit of clients, minus space for the other headers. */
-const MOST = 8_192 - 700;
+const MAX_TRAILER_BYTES = 8_192 - 700;
 
 /** As HTTP/2 counts them: names, values and 32 bytes each. */
 function sizeOf({ details, metadata }: ReturnType<typeof failureOf>): number {
@@ -30,7 +30,7 @@ describe('trailers of an error', () => {
         new AppError('FULL', message, { details: new Uint8Array(4_096).fill(7) }),
       ]) {
         const failure = failureOf(error);
-        expect(sizeOf(failure)).to.be.below(MOST);
+        expect(sizeOf(failure)).to.be.below(MAX_TRAILER_BYTES);
         expect(failure.details).to.match(/^[A-Z_]+: ./u);
         expect(told(error).code).to.equal(error.code);
       }

@@ -28,9 +28,9 @@ export function parseListen(
   return checkListen(match[1] ?? match[2] ?? LOOPBACK, Number(match[3]), JSON.stringify(listen));
 }
 
-function checkListen(host: string, port: number, given: string): ListenAddress {
+function checkListen(host: string, port: number, input: string): ListenAddress {
   if (!Number.isInteger(port) || port < 0 || port > 65_535) {
-    throw new InvalidArgumentError(`listen ${given} is not valid: expected a port from 0 to 65535`);
+    throw new InvalidArgumentError(`listen ${input} is not valid: expected a port from 0 to 65535`);
   }
   return { host, port };
 }
@@ -40,13 +40,13 @@ function checkListen(host: string, port: number, given: string): ListenAddress {
  * @param schemes The schemes without and with TLS.
  */
 export function invalidAddress(address: string, [plain, secure]: readonly [string, string]): InvalidArgumentError {
-  const given = JSON.stringify(address);
-  const meant = `${plain}://${address}`;
-  const isMeant = /^[^/\s]+:\d+$/.test(address) && URL.canParse(meant);
+  const input = JSON.stringify(address);
+  const suggestion = `${plain}://${address}`;
+  const lacksOnlyScheme = /^[^/\s]+:\d+$/.test(address) && URL.canParse(suggestion);
   return new InvalidArgumentError(
-    `address ${given} is not valid: ` +
-      (isMeant
-        ? `did you mean ${JSON.stringify(meant)}, or with TLS "${secure}://${address}"?`
+    `address ${input} is not valid: ` +
+      (lacksOnlyScheme
+        ? `did you mean ${JSON.stringify(suggestion)}, or with TLS "${secure}://${address}"?`
         : `expected ${plain}://host:port or ${secure}://host:port`),
   );
 }
@@ -61,7 +61,7 @@ export function formatAddress(scheme: string, host: string, port: number): strin
   return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${String(port)}`;
 }
 
-const HAVE_PORTS = new Set(['ws', 'wss']);
+const SCHEMES_WITH_DEFAULT_PORT = new Set(['ws', 'wss']);
 
 /**
  * Validates a member's address: `scheme://host:port`. WebSocket addresses default to port 80 or 443.
@@ -69,18 +69,22 @@ const HAVE_PORTS = new Set(['ws', 'wss']);
  * @throws {InvalidArgumentError} if the address cannot be dialled. The message shows the correct form.
  */
 export function checkMemberAddress(address: string, schemes: readonly string[]): void {
-  const fail = (why: string): never => {
-    throw new InvalidArgumentError(`nobody can dial ${JSON.stringify(address)}: ${why}`);
+  const fail = (reason: string): never => {
+    throw new InvalidArgumentError(`nobody can dial ${JSON.stringify(address)}: ${reason}`);
   };
   const [scheme = ''] = schemes;
   const known = schemes.map((each) => `${each}:`).join(' or ');
-  const [, given, host = '', port, rest = ''] =
+  const [, inputScheme, host = '', port, rest = ''] =
     /^(?:([a-z][a-z\d+.-]*):\/\/)?(\[[^\]]*\]|[^\s:/?#@[\]]*)(?::(\d+))?(.*)$/is.exec(address) ?? [];
   const plain = host !== '' && rest === '' ? `${host}:${port ?? '7001'}` : 'host:7001';
-  if (given === undefined) fail(`it does not begin with ${known}, as in ${scheme}://${plain}`);
-  else if (!schemes.includes(given.toLowerCase()))
+  if (inputScheme === undefined) fail(`it does not begin with ${known}, as in ${scheme}://${plain}`);
+  else if (!schemes.includes(inputScheme.toLowerCase()))
     fail(`the nodes of this cluster speak ${known}, as in ${scheme}://${plain}`);
-  else if (host === '' || !URL.canParse(`http://${host}`)) fail(`it names no host, as in ${given}://host:7001`);
-  else if (port === undefined ? !HAVE_PORTS.has(given.toLowerCase()) : Number(port) < 1 || Number(port) > 65_535)
-    fail(`it names no port from 1 to 65535, as in ${given}://${host}:7001`);
+  else if (host === '' || !URL.canParse(`http://${host}`)) fail(`it names no host, as in ${inputScheme}://host:7001`);
+  else if (
+    port === undefined
+      ? !SCHEMES_WITH_DEFAULT_PORT.has(inputScheme.toLowerCase())
+      : Number(port) < 1 || Number(port) > 65_535
+  )
+    fail(`it names no port from 1 to 65535, as in ${inputScheme}://${host}:7001`);
 }

@@ -67,7 +67,8 @@ export class Admission {
   arrive(socket: Socket, now: number): Socket | undefined {
     const name = nameOf(socket);
     const address = addressOf(socket.remoteAddress);
-    const victim = this.#pending.size >= this.#limits.maxPendingConnections ? this.#takeFromTheLargest() : undefined;
+    const victim =
+      this.#pending.size >= this.#limits.maxPendingConnections ? this.#evictFromBusiestAddress() : undefined;
     this.#sockets.add(socket);
     this.#arrived.set(name, socket);
     this.#pending.set(name, { socket, address, deadline: now + this.#limits.handshakeTimeout });
@@ -78,20 +79,20 @@ export class Admission {
       this.#sockets.delete(socket);
       if (this.#arrived.get(name) !== socket) return;
       this.#arrived.delete(name);
-      this.#settle(name);
-      this.#leave(name);
+      this.#removePending(name);
+      this.#removeAdmitted(name);
     });
     return victim;
   }
 
-  #takeFromTheLargest(): Socket | undefined {
+  #evictFromBusiestAddress(): Socket | undefined {
     let largest: ReadonlySet<string> | undefined;
     for (const names of this.#pendingOf.values()) if (names.size > (largest?.size ?? 0)) largest = names;
     const [oldest] = largest ?? [];
-    return oldest === undefined ? undefined : this.#settle(oldest)?.socket;
+    return oldest === undefined ? undefined : this.#removePending(oldest)?.socket;
   }
 
-  #settle(name: string): Pending | undefined {
+  #removePending(name: string): Pending | undefined {
     const pending = this.#pending.get(name);
     if (pending === undefined) return undefined;
     this.#pending.delete(name);
@@ -116,14 +117,14 @@ export class Admission {
       if ((this.#clientsOf.get(address) ?? 0) >= maxConnectionsPerAddress)
         return 'too many connections from one address';
     }
-    this.#settle(name);
+    this.#removePending(name);
     this.#admitted.set(name, { as, address });
     this.#counts[as]++;
     if (as === 'client') this.#clientsOf.set(address, (this.#clientsOf.get(address) ?? 0) + 1);
     return undefined;
   }
 
-  #leave(name: string): void {
+  #removeAdmitted(name: string): void {
     const admitted = this.#admitted.get(name);
     if (admitted === undefined) return;
     this.#admitted.delete(name);
@@ -135,11 +136,11 @@ export class Admission {
   }
 
   /** Calls back for each pending connection whose deadline has passed. */
-  expire(now: number, late: (socket: Socket) => void): void {
+  expire(now: number, onExpired: (socket: Socket) => void): void {
     for (const [name, { socket, deadline }] of this.#pending) {
       if (deadline > now) continue;
-      this.#settle(name);
-      late(socket);
+      this.#removePending(name);
+      onExpired(socket);
     }
   }
 

@@ -1,5 +1,5 @@
 import type { QueryRequest, ResponseEnd, ServiceResponse } from '@lolraft/raft-core';
-import { loudly } from './fail-loudly.js';
+import { runIsolated } from './fail-loudly.js';
 import type { ServedCall } from './served-call.js';
 
 const SETTLED = Promise.resolve();
@@ -8,40 +8,40 @@ const SETTLED = Promise.resolve();
  * The settled calls of a connection. A handler responds in the middle of its own work, so responses are collected and
  * delivered together in a microtask.
  */
-export class GivenAnswers {
-  readonly #handOn: (answer: AwaitedAnswer) => void;
-  #given: AwaitedAnswer[] = [];
+export class ResponseQueue {
+  readonly #deliver: (pending: PendingResponse) => void;
+  #settled: PendingResponse[] = [];
 
-  constructor(handOn: (answer: AwaitedAnswer) => void) {
-    this.#handOn = handOn;
+  constructor(deliver: (pending: PendingResponse) => void) {
+    this.#deliver = deliver;
   }
 
-  add(answer: AwaitedAnswer): void {
+  add(pending: PendingResponse): void {
     // Node's `queueMicrotask` costs several times as much.
-    if (this.#given.push(answer) === 1) void SETTLED.then(this.#handOnAll);
+    if (this.#settled.push(pending) === 1) void SETTLED.then(this.#deliverAll);
   }
 
-  readonly #handOnAll = (): void => {
-    const given = this.#given;
-    this.#given = [];
-    for (const answer of given) loudly(() => this.#handOn(answer));
+  readonly #deliverAll = (): void => {
+    const settled = this.#settled;
+    this.#settled = [];
+    for (const pending of settled) runIsolated(() => this.#deliver(pending));
   };
 }
 
 /** Receives a handler's response to one call. As with a promise, only the first result counts. */
-export class AwaitedAnswer implements ResponseEnd {
+export class PendingResponse implements ResponseEnd {
   readonly call: ServedCall;
   /** Kept because a query may have to run again. Other requests are dropped, since they would retain their frame. */
   readonly query: QueryRequest | undefined;
   /** Undefined if the call has failed. */
   response: ServiceResponse | undefined;
   error: unknown;
-  #given: GivenAnswers | undefined;
+  #queue: ResponseQueue | undefined;
 
-  constructor(call: ServedCall, query: QueryRequest | undefined, given: GivenAnswers) {
+  constructor(call: ServedCall, query: QueryRequest | undefined, queue: ResponseQueue) {
     this.call = call;
     this.query = query;
-    this.#given = given;
+    this.#queue = queue;
   }
 
   resolve(response: ServiceResponse): void {
@@ -53,10 +53,10 @@ export class AwaitedAnswer implements ResponseEnd {
   }
 
   #end(response: ServiceResponse | undefined, error: unknown): void {
-    if (this.#given === undefined) return;
+    if (this.#queue === undefined) return;
     this.response = response;
     this.error = error;
-    this.#given.add(this);
-    this.#given = undefined;
+    this.#queue.add(this);
+    this.#queue = undefined;
   }
 }

@@ -26,11 +26,11 @@ export function encodeBatches<T>(
   };
   let from = 0;
   let bytes = 0;
-  for (let at = 0; at < messages.length; at++) {
-    const size = sizeOf(messages[at] as T);
-    if (at > from && (bytes + size > limits.bytes || at - from >= limits.messages)) {
-      flush(messages.slice(from, at));
-      from = at;
+  for (let index = 0; index < messages.length; index++) {
+    const size = sizeOf(messages[index] as T);
+    if (index > from && (bytes + size > limits.bytes || index - from >= limits.messages)) {
+      flush(messages.slice(from, index));
+      from = index;
       bytes = 0;
     }
     bytes += size;

@@ -29,14 +29,14 @@ export class CallTable<T extends { readonly id: number }> {
     return this.#slots[this.#slotOf(id)];
   }
 
-  #ownSlotOf(id: number): number {
+  #homeSlotOf(id: number): number {
     return Math.imul(id, GOLDEN) >>> (32 - this.#bits);
   }
 
   /** The slot that has the call, or would have it. */
   #slotOf(id: number): number {
-    const last = this.#slots.length - 1;
-    for (let slot = this.#ownSlotOf(id); ; slot = (slot + 1) & last) {
+    const mask = this.#slots.length - 1;
+    for (let slot = this.#homeSlotOf(id); ; slot = (slot + 1) & mask) {
       const call = this.#slots[slot];
       if (call === undefined || call.id === id) return slot;
     }
@@ -46,13 +46,13 @@ export class CallTable<T extends { readonly id: number }> {
   delete(id: number): boolean {
     let free = this.#slotOf(id);
     if (this.#slots[free] === undefined) return false;
-    const last = this.#slots.length - 1;
-    for (let slot = (free + 1) & last; ; slot = (slot + 1) & last) {
+    const mask = this.#slots.length - 1;
+    for (let slot = (free + 1) & mask; ; slot = (slot + 1) & mask) {
       const call = this.#slots[slot];
       if (call === undefined) break;
       // Backward-shift deletion: move a call into the gap, unless that would put it before its home slot.
-      const isBehind = ((slot - this.#ownSlotOf(call.id)) & last) >= ((slot - free) & last);
-      if (!isBehind) continue;
+      const canShift = ((slot - this.#homeSlotOf(call.id)) & mask) >= ((slot - free) & mask);
+      if (!canShift) continue;
       this.#slots[free] = call;
       free = slot;
     }

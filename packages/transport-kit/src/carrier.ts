@@ -4,7 +4,7 @@ import type { Admitted } from './admission.js';
 import type { Channel, ChannelSecurity } from './channel.js';
 import type { ClientMemory } from './client-memory.js';
 import type { TransportLimits, TransportTimings } from './limits.js';
-import type { ServiceHandlers, Visitor } from './security/gate.js';
+import type { ServiceHandlers, ConnectionGuard } from './security/gate.js';
 import type { ClientTlsOptions, TlsOptions } from './tls.js';
 
 /** Exactly one callback runs, once and asynchronously. Neither runs after the opening is terminated. */
@@ -38,10 +38,10 @@ export interface ListenerContext {
    * @param admit Admits the connection, or returns the reason for rejecting it.
    */
   visit(
-    shown: { readonly security: ChannelSecurity | undefined },
+    credentials: { readonly security: ChannelSecurity | undefined },
     remote: string,
     admit: () => string | undefined,
-  ): { readonly visitor: Visitor; readonly handlers: ServiceHandlers };
+  ): { readonly visitor: ConnectionGuard; readonly handlers: ServiceHandlers };
   /** The time of the `AwakeClock`, in milliseconds. */
   now(): number;
   /** A channel has opened. The carrier terminates it unless it is admitted within `handshakeTimeout`. */

@@ -9,7 +9,7 @@ import {
   type ServiceRequest,
 } from '@lolraft/raft-core';
 import type { CallMessage, ServerMessage } from '@lolraft/raft-wire';
-import type { Mortal } from './deadlines.js';
+import type { HasDeadline } from './deadlines.js';
 
 /** The longest timeout on the wire. Longer ones are clamped to it. */
 const MAX_TIMEOUT = 2 ** 31 - 1;
@@ -18,7 +18,7 @@ const MAX_TIMEOUT = 2 ** 31 - 1;
 const CALL_BYTES = 256;
 
 /** The client's state of one call or stream. It also serves as the request message. */
-export abstract class ClientCall implements Mortal, CallMessage {
+export abstract class ClientCall implements HasDeadline, CallMessage {
   readonly type = 'call';
   readonly id: number;
   readonly request: AnyRequest;

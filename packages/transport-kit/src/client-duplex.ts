@@ -14,24 +14,24 @@ import { Inbox } from './inbox.js';
 import { Pump } from './pump.js';
 
 /** What a duplex call needs from its connection. */
-export interface DuplexSite {
+export interface DuplexDeps {
   readonly maxMessageBytes: number;
   /** Whether the connection accepts more messages now. If not, it wakes the call later. */
-  hasRoom(call: ClientDuplex): boolean;
+  hasCapacity(call: ClientDuplex): boolean;
   /** Sends a follow-up message for the call. */
-  note(message: ClientMessage): void;
+  send(message: ClientMessage): void;
   /** Fails the call locally, and cancels it at the node. */
   fail(call: ClientDuplex, error: Error): void;
   /** Cancels the call, because its reader has stopped iterating. */
-  leave(call: ClientDuplex): void;
+  cancel(call: ClientDuplex): void;
 }
 
 /** The client side of a duplex call. `ServedDuplex` is the server side, and describes the data flow. */
 export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem> {
-  readonly #site: DuplexSite;
+  readonly #deps: DuplexDeps;
   readonly #messages: AsyncIterable<Uint8Array>;
   readonly #signal: AbortSignal | undefined;
-  readonly #answers: Inbox<InvokeItem>;
+  readonly #responses: Inbox<InvokeItem>;
   readonly #pump: Pump<Uint8Array>;
 
   constructor(
@@ -39,19 +39,19 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
     request: InvokeDuplexRequest,
     messages: AsyncIterable<Uint8Array>,
     options: CallOptions,
-    site: DuplexSite,
+    deps: DuplexDeps,
   ) {
     super(id, request, options);
-    this.#site = site;
+    this.#deps = deps;
     this.#messages = messages;
     this.#signal = options.signal;
-    this.#answers = new Inbox({
+    this.#responses = new Inbox({
       window: STREAM_WINDOW,
       grant: (bytes) => {
-        if (!this.isOver) site.note({ type: 'window', id, bytes });
+        if (!this.isOver) deps.send({ type: 'window', id, bytes });
       },
     });
-    this.#pump = new Pump({ hasRoom: () => site.hasRoom(this), put: (bytes) => this.#put(bytes) });
+    this.#pump = new Pump({ hasCapacity: () => deps.hasCapacity(this), put: (bytes) => this.#put(bytes) });
     this.#pump.grant(STREAM_WINDOW);
   }
 
@@ -65,22 +65,22 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
   async #send(): Promise<void> {
     try {
       const hasEnded = await this.#pump.run(() => this.#messages);
-      if (hasEnded && !this.isOver) this.#site.note({ type: 'input', id: this.id, bytes: undefined });
+      if (hasEnded && !this.isOver) this.#deps.send({ type: 'input', id: this.id, bytes: undefined });
     } catch (error) {
-      if (!this.isOver) this.#site.fail(this, error instanceof Error ? error : new InternalError(String(error)));
+      if (!this.isOver) this.#deps.fail(this, error instanceof Error ? error : new InternalError(String(error)));
     }
   }
 
   #put(bytes: Uint8Array): number {
-    const most = this.#site.maxMessageBytes;
-    if (bytes.length > most) {
+    const maxBytes = this.#deps.maxMessageBytes;
+    if (bytes.length > maxBytes) {
       throw new InvalidArgumentError(
         `a message of ${String(bytes.length)} bytes is larger than what a connection carries: ` +
-          `${String(most)} bytes (see maxMessageBytes)`,
+          `${String(maxBytes)} bytes (see maxMessageBytes)`,
       );
     }
     // Copied, because the message is sent at the end of the turn, and the source may reuse its buffer.
-    this.#site.note({ type: 'input', id: this.id, bytes: copyBytes(bytes) });
+    this.#deps.send({ type: 'input', id: this.id, bytes: copyBytes(bytes) });
     return creditFor(bytes);
   }
 
@@ -92,26 +92,26 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
   next(): Promise<IteratorResult<InvokeItem>> {
     // The abort listener was removed when the node ended the call, but responses may still be unread.
     if (this.isOver && this.#signal?.aborted === true)
-      this.#answers.fail(new AbortedError('unknown', this.#signal.reason));
-    return this.#answers.next();
+      this.#responses.fail(new AbortedError('unknown', this.#signal.reason));
+    return this.#responses.next();
   }
 
   return(): Promise<IteratorResult<InvokeItem>> {
-    if (this.finish()) this.#site.leave(this);
-    return this.#answers.return();
+    if (this.finish()) this.#deps.cancel(this);
+    return this.#responses.return();
   }
 
   override onServerMessage(message: ServerMessage): void {
     if (message.type === 'window') this.#pump.grant(message.bytes);
     else if (message.type === 'item' && message.item.type === 'invokeItem')
-      this.#answers.push(message.item, creditFor(message.item.bytes));
+      this.#responses.push(message.item, creditFor(message.item.bytes));
     else if (message.type !== 'end')
       throw new ProtocolError(`a call that streams both ways was answered with a ${message.type} of another kind`);
-    else if (this.finish()) this.#answers.finish(message.error);
+    else if (this.finish()) this.#responses.finish(message.error);
   }
 
   override fail(error: Error): void {
-    if (this.finish()) this.#answers.fail(error);
+    if (this.finish()) this.#responses.fail(error);
   }
 
   protected override finish(): boolean {

@@ -1,10 +1,10 @@
-import { loudly } from './fail-loudly.js';
+import { runIsolated } from './fail-loudly.js';
 
 /** The time in each event loop turn that is available for starting client calls. */
-const SHARE = 10;
+const TIME_SLICE_MS = 10;
 
 /** Work that runs in small steps. */
-export interface Piecewise {
+export interface IncrementalTask {
   /**
    * Runs the next step.
    * @returns whether more work remains.
@@ -21,11 +21,11 @@ export interface Piecewise {
  * Microtasks run between steps. So the work that handlers do right after a call counts towards the slice, and the
  * output of one turn is still batched.
  */
-export class ClientShare {
+export class ClientScheduler {
   readonly #now: () => number;
-  readonly #waiting: Piecewise[] = [];
+  readonly #waiting: IncrementalTask[] = [];
   /** When this turn's time slice ends; undefined until it is first used. */
-  #end: number | undefined;
+  #sliceEnd: number | undefined;
   #isWorking = false;
 
   /** @param now Milliseconds. */
@@ -34,21 +34,21 @@ export class ClientShare {
   }
 
   /** Runs at once if the queue is empty and time remains. A task must not be added again before it has finished. */
-  add(client: Piecewise): void {
+  add(client: IncrementalTask): void {
     this.#waiting.push(client);
     if (!this.#isWorking) this.#work();
   }
 
   readonly #work = (): void => {
     this.#isWorking = false;
-    if (this.#end === undefined) {
-      this.#end = this.#now() + SHARE;
+    if (this.#sliceEnd === undefined) {
+      this.#sliceEnd = this.#now() + TIME_SLICE_MS;
       setImmediate(this.#nextTurn);
-    } else if (this.#now() >= this.#end) return;
+    } else if (this.#now() >= this.#sliceEnd) return;
     const client = this.#waiting.shift();
     if (client === undefined) return;
     this.#isWorking = true;
-    loudly(() => {
+    runIsolated(() => {
       if (client.work()) this.#waiting.push(client);
     });
     if (this.#waiting.length > 0) queueMicrotask(this.#work);
@@ -56,7 +56,7 @@ export class ClientShare {
   };
 
   readonly #nextTurn = (): void => {
-    this.#end = undefined;
+    this.#sliceEnd = undefined;
     if (this.#waiting.length > 0) this.#work();
   };
 }

@@ -49,7 +49,7 @@ export class ClientStream extends ClientCall implements AsyncIterator<StreamItem
     this.#failure = undefined;
     if (this.finish()) {
       this.#cancel(this);
-      this.#tellAll();
+      this.#endWaiters();
     }
     return Promise.resolve(DONE);
   }
@@ -57,7 +57,7 @@ export class ClientStream extends ClientCall implements AsyncIterator<StreamItem
   override onServerMessage(message: ServerMessage): void {
     if (message.type === 'end') {
       if (message.error !== undefined) this.fail(message.error);
-      else if (this.finish()) this.#tellAll();
+      else if (this.finish()) this.#endWaiters();
       return;
     }
     const waiter = message.type === 'item' ? this.#waiters.shift() : undefined;
@@ -72,10 +72,10 @@ export class ClientStream extends ClientCall implements AsyncIterator<StreamItem
     const waiter = this.#waiters.shift();
     if (waiter === undefined) this.#failure = error;
     else waiter.reject(error);
-    this.#tellAll();
+    this.#endWaiters();
   }
 
-  #tellAll(): void {
+  #endWaiters(): void {
     for (const waiter of this.#waiters.splice(0)) waiter.resolve(DONE);
   }
 }

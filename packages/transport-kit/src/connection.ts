@@ -3,17 +3,17 @@ import type { Channel, ChannelEvents } from './channel.js';
 import { CloseCode, fitReason } from './close-codes.js';
 import type { Framing } from './framing.js';
 import { SendMemory } from './send-memory.js';
-import { Silence, type KeepAliveOptions } from './silence.js';
-import type { Flushable, Turn } from './turn.js';
+import { IdleDetector, type KeepAliveOptions } from './silence.js';
+import type { Flushable, FlushScheduler } from './turn.js';
 
 /**
  * No frame is written to a channel with more unsent bytes than this. With one more frame of 256 KiB, a heartbeat waits
  * behind at most 512 KiB.
  */
-const ENOUGH_UNSENT = 256 * 1024;
-/** An early flush needs at least this many messages, and at least the open calls divided by `HASTY_PARTS`. */
-const HASTY_MESSAGES = 32;
-const HASTY_PARTS = 4;
+const HIGH_WATER_MARK = 256 * 1024;
+/** An early flush needs at least this many messages, and at least the open calls divided by `EARLY_FLUSH_DIVISOR`. */
+const EARLY_FLUSH_MESSAGES = 32;
+const EARLY_FLUSH_DIVISOR = 4;
 
 /** Receives a connection's events. The owner changes when the handshake is complete. */
 export interface ConnectionOwner {
@@ -35,7 +35,7 @@ export interface ConnectionOwner {
 }
 
 /** A placeholder that ignores all events until the real owner takes over. */
-export const NOBODY: ConnectionOwner = {
+export const NO_OWNER: ConnectionOwner = {
   onMessage: () => undefined,
   onFlush: () => undefined,
   onDrain: () => undefined,
@@ -53,22 +53,22 @@ export interface ConnectionOptions {
 export class Connection implements Flushable, ChannelEvents {
   readonly channel: Channel;
   owner: ConnectionOwner;
-  readonly #turn: Turn;
+  readonly #flusher: FlushScheduler;
   readonly #writer: Framing['writer'];
   readonly #reader: Framing['reader'];
-  readonly #silence = new Silence();
+  readonly #idleDetector = new IdleDetector();
   readonly #memory = new SendMemory();
   #scheduled = false;
   #paused = false;
   #failure: { readonly code: number; readonly reason: string } | undefined;
-  #farewell: { readonly code: number; readonly reason: string } | undefined;
-  #cutAfter: NodeJS.Timeout | undefined;
+  #closeRequest: { readonly code: number; readonly reason: string } | undefined;
+  #terminateTimer: NodeJS.Timeout | undefined;
   readonly #closeTimeout: number;
 
-  constructor(channel: Channel, owner: ConnectionOwner, turn: Turn, options: ConnectionOptions) {
+  constructor(channel: Channel, owner: ConnectionOwner, flusher: FlushScheduler, options: ConnectionOptions) {
     this.channel = channel;
     this.owner = owner;
-    this.#turn = turn;
+    this.#flusher = flusher;
     const { writer, reader } = options.framing();
     this.#writer = writer;
     this.#reader = reader;
@@ -94,7 +94,7 @@ export class Connection implements Flushable, ChannelEvents {
   schedule(): void {
     if (this.#scheduled) return;
     this.#scheduled = true;
-    this.#turn.add(this);
+    this.#flusher.add(this);
   }
 
   /** Queues an encoded batch of `count` messages until the end of this turn. The caller must bound the queue. */
@@ -141,7 +141,7 @@ export class Connection implements Flushable, ChannelEvents {
    * @param open The number of open calls on this connection.
    */
   hasten(messages: number, open: number): void {
-    if (messages < HASTY_MESSAGES || messages * HASTY_PARTS < open || this.channel.unsent > 0) return;
+    if (messages < EARLY_FLUSH_MESSAGES || messages * EARLY_FLUSH_DIVISOR < open || this.channel.unsent > 0) return;
     this.#send(true);
   }
 
@@ -161,7 +161,7 @@ export class Connection implements Flushable, ChannelEvents {
 
   /** Whether a message that is offered now can still be sent. */
   get takesMore(): boolean {
-    return this.#farewell === undefined && this.isOpen;
+    return this.#closeRequest === undefined && this.isOpen;
   }
 
   /** @returns whether any frame was written. */
@@ -169,10 +169,10 @@ export class Connection implements Flushable, ChannelEvents {
     if (!this.isOpen) return false;
     const { channel } = this;
     let wrote = false;
-    while (channel.unsent <= ENOUGH_UNSENT) {
+    while (channel.unsent <= HIGH_WATER_MARK) {
       const frame = this.#writer.nextFrame(undefined, this.allocate);
       if (frame === undefined) {
-        if (this.#farewell !== undefined) channel.close(this.#farewell.code, this.#farewell.reason);
+        if (this.#closeRequest !== undefined) channel.close(this.#closeRequest.code, this.#closeRequest.reason);
         break;
       }
       if (!wrote) channel.cork();
@@ -210,14 +210,14 @@ export class Connection implements Flushable, ChannelEvents {
   }
 
   onClosed(code: number, reason: string): void {
-    clearTimeout(this.#cutAfter);
+    clearTimeout(this.#terminateTimer);
     const { code: ownCode, reason: ownReason } = this.#failure ?? { code, reason };
     this.owner.onClosed(ownCode, ownReason === '' ? describe(ownCode) : ownReason);
   }
 
   /** Pauses or resumes reading. Pausing applies backpressure to the remote side. */
   pause(paused: boolean): void {
-    if (paused === this.#paused || (paused && (this.#farewell ?? this.#failure) !== undefined)) return;
+    if (paused === this.#paused || (paused && (this.#closeRequest ?? this.#failure) !== undefined)) return;
     this.#paused = paused;
     this.channel.pause(paused);
   }
@@ -230,23 +230,23 @@ export class Connection implements Flushable, ChannelEvents {
     const { channel } = this;
     // While reading is paused, the only evidence of liveness is that the remote side accepts output.
     const bytes = this.#paused ? channel.taken : channel.received;
-    const verdict = this.#silence.judge(now, bytes, keepAlive);
-    if (verdict === 'dead') {
+    const liveness = this.#idleDetector.judge(now, bytes, keepAlive);
+    if (liveness === 'dead') {
       this.fail(CloseCode.Silent, this.#paused ? 'it does not read' : 'it was silent for too long');
       channel.terminate();
     } else if (!this.isOpen) return;
     else if (this.#paused) {
       // Its pings go unread, so send an unsolicited keep-alive. Unsent data has the same effect.
       if (channel.unsent === 0) channel.ping();
-    } else if (verdict === 'ping') channel.ping();
+    } else if (liveness === 'ping') channel.ping();
   }
 
   /** Flushes, sends the reason, and closes. Input is delivered until then. */
   close(code: CloseCode, reason: string): void {
-    if (this.#farewell !== undefined || this.#failure !== undefined) return;
-    this.#farewell = { code, reason: fitReason(reason) };
+    if (this.#closeRequest !== undefined || this.#failure !== undefined) return;
+    this.#closeRequest = { code, reason: fitReason(reason) };
     this.pause(false);
-    this.#cutAfter = setTimeout(() => this.channel.terminate(), this.#closeTimeout);
+    this.#terminateTimer = setTimeout(() => this.channel.terminate(), this.#closeTimeout);
     this.flush();
   }
 

@@ -1,5 +1,5 @@
 import type { PeerIdentity } from '@lolraft/raft-core';
-import { NOBODY, type Connection } from './connection.js';
+import { NO_OWNER, type Connection } from './connection.js';
 import type { PeerSession } from './peer-session.js';
 import type { KeepAliveOptions } from './silence.js';
 
@@ -40,7 +40,7 @@ export class CopyCheck {
   readonly connection: Connection;
   readonly #peer: PeerIdentity;
   readonly #deps: CopyCheckDeps;
-  readonly #begun: number;
+  readonly #startedAt: number;
   /** When the present wait began, or the connected process last sent anything. */
   #since: number;
   #challenge: Challenge | undefined;
@@ -51,8 +51,8 @@ export class CopyCheck {
     this.connection = connection;
     this.#peer = peer;
     this.#deps = deps;
-    this.#begun = this.#since = deps.now();
-    connection.owner = { ...NOBODY, onClosed: () => (this.#isOver = true) };
+    this.#startedAt = this.#since = deps.now();
+    connection.owner = { ...NO_OWNER, onClosed: () => (this.#isOver = true) };
     connection.accept('peer');
     connection.pause(true);
   }
@@ -98,7 +98,7 @@ export class CopyCheck {
     challenge.received = channel.received;
     if (challenge.hasResponded()) this.#refuse(peer, true);
     else if (this.#hasWaited) this.#admit();
-    else if (now - this.#begun >= this.#deps.keepAlive.timeout) this.#refuse(peer, false);
+    else if (now - this.#startedAt >= this.#deps.keepAlive.timeout) this.#refuse(peer, false);
     // A busy peer may leave a ping without a pong.
     else if (channel.isOpen) channel.ping();
   }

@@ -1,5 +1,5 @@
 /** `deadline` is a time of `performance.now()`, or `Infinity` for none. */
-export interface Mortal {
+export interface HasDeadline {
   readonly deadline: number;
 }
 
@@ -7,7 +7,7 @@ export interface Mortal {
  * One timer for the deadlines of all calls of a connection, set to the earliest one. Calls that finish in time cost
  * nothing. The calls in flight are scanned only when the timer fires, not once per call.
  */
-export class Deadlines<T extends Mortal> {
+export class DeadlineScanner<T extends HasDeadline> {
   readonly #inFlight: () => Iterable<T>;
   readonly #expire: (call: T) => void;
   #timer: NodeJS.Timeout | undefined;
@@ -26,19 +26,19 @@ export class Deadlines<T extends Mortal> {
     clearTimeout(this.#timer);
     this.#due = due;
     this.#timer =
-      due === Infinity ? undefined : setTimeout(this.#walk, Math.max(1, Math.ceil(due - performance.now())));
+      due === Infinity ? undefined : setTimeout(this.#scan, Math.max(1, Math.ceil(due - performance.now())));
   }
 
-  readonly #walk = (): void => {
+  readonly #scan = (): void => {
     const now = performance.now();
-    const over: T[] = [];
+    const expired: T[] = [];
     let next = Infinity;
     for (const call of this.#inFlight()) {
-      if (call.deadline <= now) over.push(call);
+      if (call.deadline <= now) expired.push(call);
       else if (call.deadline < next) next = call.deadline;
     }
     this.#set(next);
-    for (const call of over) this.#expire(call);
+    for (const call of expired) this.#expire(call);
   };
 
   stop(): void {

@@ -4,7 +4,7 @@ import { decodeHelloReply, encodeHello, type FrameType } from '@lolraft/raft-wir
 import type { Opening, OpeningEvents } from './carrier.js';
 import { CloseCode } from './close-codes.js';
 import { Connection, type ConnectionOptions, type ConnectionOwner } from './connection.js';
-import type { Turn } from './turn.js';
+import type { FlushScheduler } from './turn.js';
 
 export interface DialOptions extends ConnectionOptions {
   /** The time limit for connecting and completing the handshake, in milliseconds. */
@@ -31,7 +31,7 @@ export class Dial implements ConnectionOwner {
   #connection: Connection | undefined;
   #settled = false;
 
-  constructor(hello: Hello, turn: Turn, options: DialOptions, events: DialEvents) {
+  constructor(hello: Hello, flusher: FlushScheduler, options: DialOptions, events: DialEvents) {
     this.#events = events;
     this.#opening = options.open({
       onOpen: (channel) => {
@@ -39,7 +39,7 @@ export class Dial implements ConnectionOwner {
           channel.terminate();
           return;
         }
-        this.#connection = new Connection(channel, this, turn, options);
+        this.#connection = new Connection(channel, this, flusher, options);
         this.#connection.accept('helloReply');
         this.#connection.offer('hello', 'control', encodeHello(hello));
         this.#connection.flush();

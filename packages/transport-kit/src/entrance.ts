@@ -11,10 +11,10 @@ import {
 import type { Channel } from './channel.js';
 import { CloseCode } from './close-codes.js';
 import { Connection, type ConnectionOptions, type ConnectionOwner } from './connection.js';
-import { agreeOnProtocol, identityOf, judgeHello, refusal } from './handshake.js';
-import type { Turn } from './turn.js';
+import { agreeOnProtocol, identityOf, checkHello, refusal } from './handshake.js';
+import type { FlushScheduler } from './turn.js';
 
-export interface EntranceEvents {
+export interface HandshakeAcceptorEvents {
   readonly local: LocalIdentity;
   /** This node's advertised address; undefined if it is not known yet. */
   readonly address: string | undefined;
@@ -29,14 +29,14 @@ export interface EntranceEvents {
 }
 
 /** Owns an incoming connection until its handshake is complete. */
-export class Entrance implements ConnectionOwner {
+export class HandshakeAcceptor implements ConnectionOwner {
   readonly connection: Connection;
-  readonly #events: EntranceEvents;
-  #left = false;
+  readonly #events: HandshakeAcceptorEvents;
+  #isSettled = false;
 
-  constructor(channel: Channel, turn: Turn, options: ConnectionOptions, events: EntranceEvents) {
+  constructor(channel: Channel, flusher: FlushScheduler, options: ConnectionOptions, events: HandshakeAcceptorEvents) {
     this.#events = events;
-    this.connection = new Connection(channel, this, turn, options);
+    this.connection = new Connection(channel, this, flusher, options);
     this.connection.accept('hello');
   }
 
@@ -44,12 +44,12 @@ export class Entrance implements ConnectionOwner {
     const { connection } = this;
     const hello = decodeHello(bytes);
     const protocol = agreeOnProtocol(hello);
-    const refused = typeof protocol === 'number' ? this.#judge(hello, connection) : protocol;
+    const refused = typeof protocol === 'number' ? this.#check(hello, connection) : protocol;
     if (typeof protocol !== 'number' || refused !== undefined) {
       if (refused !== undefined) this.#refuse(connection, refused);
       return;
     }
-    this.#left = true;
+    this.#isSettled = true;
     const { local, address } = this.#events;
     const reply: HelloReply =
       hello.type === 'peer'
@@ -63,13 +63,13 @@ export class Entrance implements ConnectionOwner {
     else this.#events.onClient(connection);
   }
 
-  #judge(hello: Hello, connection: Connection): HelloRefused | undefined {
+  #check(hello: Hello, connection: Connection): HelloRefused | undefined {
     if (hello.type === 'peer') {
       const problem = this.#events.certificateProblem(hello.identity, connection);
       if (problem !== undefined) return refusal('unauthenticated', problem);
-      const refused = judgeHello(hello, this.#events.local);
-      const isMeant = hello.target === this.#events.local.node;
-      if (refused?.reason === 'wrong_cluster' && isMeant) this.#events.onOtherCluster?.(hello);
+      const refused = checkHello(hello, this.#events.local);
+      const isTarget = hello.target === this.#events.local.node;
+      if (refused?.reason === 'wrong_cluster' && isTarget) this.#events.onOtherCluster?.(hello);
       if (refused !== undefined) return refused;
     }
     const full = this.#events.admit(hello.type);
@@ -77,7 +77,7 @@ export class Entrance implements ConnectionOwner {
   }
 
   #refuse(connection: Connection, refused: HelloRefused): void {
-    this.#left = true;
+    this.#isSettled = true;
     this.#events.onRefused(refused.message, connection.remote);
     connection.accept();
     connection.offer('helloReply', 'control', encodeHelloReply(refused));
@@ -88,7 +88,7 @@ export class Entrance implements ConnectionOwner {
   onDrain(): void {}
 
   onClosed(_code: number, reason: string): void {
-    if (!this.#left)
+    if (!this.#isSettled)
       this.#events.onRefused(`closed before its handshake was complete: ${reason}`, this.connection.remote);
   }
 }

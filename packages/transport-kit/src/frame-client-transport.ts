@@ -11,7 +11,7 @@ import { PROTOCOL_MAX, PROTOCOL_MIN, type RefusalReason } from '@lolraft/raft-wi
 import type { Opening, OpeningEvents } from './carrier.js';
 import { CloseCode } from './close-codes.js';
 import { Dial } from './dial.js';
-import { piecewise } from './framing.js';
+import { fragmentedFraming } from './framing.js';
 import {
   frameLimitsOf,
   resolveLimits,
@@ -22,7 +22,7 @@ import {
 } from './limits.js';
 import { PipelinedClient } from './pipelined-client.js';
 import { dialTls, type ClientTlsOptions, type DialTls } from './tls.js';
-import { Turn } from './turn.js';
+import { FlushScheduler } from './turn.js';
 
 export interface FrameClientTransportOptions {
   /** For addresses with TLS. */
@@ -53,7 +53,7 @@ export class FrameClientTransport implements ClientTransport {
   readonly #limits: TransportLimits;
   readonly #timings: TransportTimings;
   #tls: DialTls;
-  readonly #turn = new Turn();
+  readonly #flusher = new FlushScheduler();
 
   /** @throws {InvalidArgumentError} if an option is invalid. */
   constructor(carrier: ClientCarrier, options: FrameClientTransportOptions = {}) {
@@ -96,9 +96,9 @@ export class FrameClientTransport implements ClientTransport {
       };
       const dial = new Dial(
         { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX },
-        this.#turn,
+        this.#flusher,
         {
-          framing: () => piecewise(frameLimitsOf(this.#limits)),
+          framing: () => fragmentedFraming(frameLimitsOf(this.#limits)),
           closeTimeout,
           handshakeTimeout,
           open: (events) => this.#carrier.open(address, { maxFrameBytes, closeTimeout, tls: this.#tls }, events),
@@ -123,11 +123,11 @@ export class FrameClientTransport implements ClientTransport {
   }
 }
 
-const TRY_AGAIN: ReadonlySet<RefusalReason> = new Set(['overloaded', 'closing']);
+const RETRYABLE_REFUSALS: ReadonlySet<RefusalReason> = new Set(['overloaded', 'closing']);
 
 function failure(address: string, reason: string, refused: RefusalReason | undefined, cause: unknown): Error {
   const message = `cannot connect to ${address}: ${reason}`;
-  if (refused === undefined ? isUnreachable(cause) : TRY_AGAIN.has(refused))
+  if (refused === undefined ? isUnreachable(cause) : RETRYABLE_REFUSALS.has(refused))
     return new UnavailableError(message, 'not_applied', cause);
   return refused === 'unauthenticated' ? new UnauthenticatedError(message) : new ProtocolError(message, cause);
 }

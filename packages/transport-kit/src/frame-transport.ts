@@ -1,5 +1,5 @@
 import {
-  answererOf,
+  responderOf,
   AwakeClock,
   callHandler,
   ClosedError,
@@ -20,13 +20,13 @@ import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type 
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
 import type { Channel } from './channel.js';
 import type { ClientMemory } from './client-memory.js';
-import { ClientShare } from './client-share.js';
+import { ClientScheduler } from './client-share.js';
 import { CloseCode } from './close-codes.js';
-import { Connection, NOBODY, type ConnectionOptions } from './connection.js';
+import { Connection, NO_OWNER, type ConnectionOptions } from './connection.js';
 import { Dial, type DialEvents } from './dial.js';
-import { Entrance } from './entrance.js';
-import { loudly } from './fail-loudly.js';
-import { piecewise, whole } from './framing.js';
+import { HandshakeAcceptor } from './entrance.js';
+import { runIsolated } from './fail-loudly.js';
+import { fragmentedFraming, unfragmentedFraming } from './framing.js';
 import {
   ENVELOPE_RESERVE,
   frameLimitsOf,
@@ -44,14 +44,14 @@ import { PeerSession } from './peer-session.js';
 import { Peers } from './peers.js';
 import { openRepeatedly } from './repeated-opening.js';
 import { ServedClient } from './served-client.js';
-import { duplexAnswers } from './served-duplex.js';
+import { duplexResponses } from './served-duplex.js';
 import type { AccessPolicy } from './security/access-policy.js';
 import { exposureOf } from './security/exposure.js';
-import { Gate, guarded, Visitor, type ServiceHandlers } from './security/gate.js';
+import { Gate, guarded, ConnectionGuard, type ServiceHandlers } from './security/gate.js';
 import type { NodeName } from './security/node-name.js';
 import { RefusalLog } from './security/refusal-log.js';
 import { nodeNameOf, peerProblem, type TlsOptions } from './tls.js';
-import { Turn } from './turn.js';
+import { FlushScheduler } from './turn.js';
 
 export interface FrameTransportOptions {
   /** `host:port`, `[v6]:port`, a port, or `{ host, port }`; loopback unless a host is named. Default: a free port. */
@@ -109,8 +109,8 @@ export class FrameTransport implements Transport {
   readonly #timings: TransportTimings;
   readonly #carrier: Carrier;
   readonly #connectionOptions: ConnectionOptions;
-  readonly #turn = new Turn();
-  readonly #share = new ClientShare();
+  readonly #flusher = new FlushScheduler();
+  readonly #scheduler = new ClientScheduler();
   readonly #gate: Gate;
   #tls: TlsOptions | undefined;
   #nodes: NodeName;
@@ -126,7 +126,7 @@ export class FrameTransport implements Transport {
   #listener: CarrierListener | undefined;
   #peers: Peers | undefined;
   #wanted: ReadonlyMap<NodeId, string> = new Map();
-  #others: ReadonlyMap<NodeId, string> = new Map();
+  #fallbackAddresses: ReadonlyMap<NodeId, string> = new Map();
   #address: string | undefined;
 
   /** @throws {InvalidArgumentError} if an option is invalid. */
@@ -143,7 +143,7 @@ export class FrameTransport implements Transport {
     this.#timings = resolveTimings(options.timings);
     this.#carrier = carrier(this.#limits, this.#timings);
     const frames = frameLimitsOf(this.#limits);
-    this.#connectionOptions = { framing: () => piecewise(frames), closeTimeout: this.#timings.closeTimeout };
+    this.#connectionOptions = { framing: () => fragmentedFraming(frames), closeTimeout: this.#timings.closeTimeout };
     // No peer can know a port that the system has yet to choose.
     const isDialled = this.#listen.port !== 0 || options.advertise !== undefined;
     this.capabilities = {
@@ -199,8 +199,8 @@ export class FrameTransport implements Transport {
       handlers,
       now,
       clientMemory: this.#options.clientMemory,
-      visit: (shown, remote, admit) => {
-        const visitor = new Visitor(this.#gate, shown, admit);
+      visit: (credentials, remote, admit) => {
+        const visitor = new ConnectionGuard(this.#gate, credentials, admit);
         return { visitor, handlers: guarded(handlers, visitor, remote) };
       },
       onOpen: (channel) => this.#onOpen(identity, handlers, channel),
@@ -208,7 +208,7 @@ export class FrameTransport implements Transport {
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
     });
     this.#listener = listener;
-    this.#peers = new Peers(this.#linkContext(identity, handlers, now), this.#turn);
+    this.#peers = new Peers(this.#linkContext(identity, handlers, now), this.#flusher);
     try {
       const port = await listenWhenResolved(listener, {
         host: this.#listen.host,
@@ -228,12 +228,12 @@ export class FrameTransport implements Transport {
     if (this.#isClosing()) throw new ClosedError('the transport');
     this.#state = 'started';
     this.#warnIfExposed();
-    this.#peers.set(this.#wanted, this.#others);
+    this.#peers.set(this.#wanted, this.#fallbackAddresses);
   }
 
   #warn(text: string, code: string): void {
     const { onWarning = () => process.emitWarning(text, { code }) } = this.#options;
-    loudly(() => onWarning(text));
+    runIsolated(() => onWarning(text));
   }
 
   #warnIfExposed(): void {
@@ -252,19 +252,19 @@ export class FrameTransport implements Transport {
    */
   reload({ tls, access }: ReloadOptions): void {
     if (tls !== undefined) {
-      const former = this.#tls;
-      if (former === undefined) throw new InvalidArgumentError('TLS cannot be switched on while the node runs');
-      if ((tls.require ?? 'peers') !== (former.require ?? 'peers') || tls.nodeName !== former.nodeName)
+      const previous = this.#tls;
+      if (previous === undefined) throw new InvalidArgumentError('TLS cannot be switched on while the node runs');
+      if ((tls.require ?? 'peers') !== (previous.require ?? 'peers') || tls.nodeName !== previous.nodeName)
         throw new InvalidArgumentError('`require` and `nodeName` cannot change while the node runs');
     }
     // Validate before changing anything.
-    const gate = access === undefined ? undefined : this.#gate.prepare(access);
+    const applyPolicy = access === undefined ? undefined : this.#gate.prepare(access);
     if (tls !== undefined) {
       this.#carrier.reload(tls);
       this.#listener?.reload(tls);
       this.#tls = tls;
     }
-    gate?.();
+    applyPolicy?.();
   }
 
   // `close` may be called while `start` waits, which the compiler cannot see.
@@ -277,30 +277,30 @@ export class FrameTransport implements Transport {
    */
   #guard(handlers: TransportHandlers): Required<TransportHandlers> {
     const refusals = new RefusalLog((reason, remote) => handlers.onRefused(reason, remote));
-    const tell = (callback: () => void): void => {
-      if (!this.#isClosing()) loudly(callback);
+    const notify = (callback: () => void): void => {
+      if (!this.#isClosing()) runIsolated(callback);
     };
     return {
       services: handlers.services ?? [],
       roleOf: (request) => handlers.roleOf?.(request) ?? roleOf(request, handlers.services),
       knows: (peer) => {
         let isKnown = false;
-        tell(() => (isKnown = handlers.knows?.(peer) ?? false));
+        notify(() => (isKnown = handlers.knows?.(peer) ?? false));
         return isKnown;
       },
-      onMessages: (from, envelopes) => tell(() => handlers.onMessages(from, envelopes)),
-      onPeerUp: (peer) => tell(() => handlers.onPeerUp(peer)),
-      onPeerDown: (peer, reason) => tell(() => handlers.onPeerDown(peer, reason)),
-      onFound: (node, address) => tell(() => handlers.onFound?.(node, address)),
-      onOtherCluster: (node, address, cluster) => tell(() => handlers.onOtherCluster?.(node, address, cluster)),
-      onDialledByOtherCluster: (peer, address) => tell(() => handlers.onDialledByOtherCluster?.(peer, address)),
-      onOriginalRunning: (peer) => tell(() => handlers.onOriginalRunning?.(peer)),
-      onDropped: (peer, messages) => tell(() => handlers.onDropped(peer, messages)),
-      onRefused: (reason, remote) => tell(() => refusals.add(reason, remote)),
+      onMessages: (from, envelopes) => notify(() => handlers.onMessages(from, envelopes)),
+      onPeerUp: (peer) => notify(() => handlers.onPeerUp(peer)),
+      onPeerDown: (peer, reason) => notify(() => handlers.onPeerDown(peer, reason)),
+      onFound: (node, address) => notify(() => handlers.onFound?.(node, address)),
+      onOtherCluster: (node, address, cluster) => notify(() => handlers.onOtherCluster?.(node, address, cluster)),
+      onDialledByOtherCluster: (peer, address) => notify(() => handlers.onDialledByOtherCluster?.(peer, address)),
+      onOriginalRunning: (peer) => notify(() => handlers.onOriginalRunning?.(peer)),
+      onDropped: (peer, messages) => notify(() => handlers.onDropped(peer, messages)),
+      onRefused: (reason, remote) => notify(() => refusals.add(reason, remote)),
       // An error from these becomes the client's response: see `ServedClient`.
-      onCall: callHandler(answererOf(handlers)),
+      onCall: callHandler(responderOf(handlers)),
       onStream: (request, context) => handlers.onStream(request, context),
-      onDuplex: (request, messages, context) => duplexAnswers(handlers, request, messages, context),
+      onDuplex: (request, messages, context) => duplexResponses(handlers, request, messages, context),
     };
   }
 
@@ -337,7 +337,7 @@ export class FrameTransport implements Transport {
       handshakeTimeout: this.#timings.handshakeTimeout,
       open: (opening: OpeningEvents) => openRepeatedly(open, redialPeriod(this.#timings), opening),
     };
-    const dial = new Dial(hello, this.#turn, options, events);
+    const dial = new Dial(hello, this.#flusher, options, events);
     this.#track(dial.ended);
     return dial;
   }
@@ -349,19 +349,19 @@ export class FrameTransport implements Transport {
 
   /** Starts the handshake on an incoming channel. */
   #onOpen(local: LocalIdentity, handlers: TransportHandlers, channel: Channel): void {
-    const visitor = new Visitor(this.#gate, channel, () => this.#listener?.admit(channel, 'client'));
-    const { connection } = new Entrance(channel, this.#turn, this.#connectionOptions, {
+    const guard = new ConnectionGuard(this.#gate, channel, () => this.#listener?.admit(channel, 'client'));
+    const { connection } = new HandshakeAcceptor(channel, this.#flusher, this.#connectionOptions, {
       local,
       address: this.#advertised,
       certificateProblem: (peer) => peerProblem(this.#tls, this.#nodes, channel.security, peer),
-      admit: (as) => (as === 'client' ? visitor.enter() : this.#listener?.admit(channel, as)),
+      admit: (as) => (as === 'client' ? guard.enter() : this.#listener?.admit(channel, as)),
       onPeer: (from, peer, hello) => {
         const { dialledAddress } = hello;
         if (dialledAddress !== undefined && dialledAddress === this.#advertised)
           handlers.onFound?.(local.node, dialledAddress);
         this.#peers?.accept(from, peer, hello);
       },
-      onClient: (from) => void this.#serve(from, guarded(handlers, visitor, channel.remote)),
+      onClient: (from) => void this.#serve(from, guarded(handlers, guard, channel.remote)),
       onRefused: (reason) => handlers.onRefused(reason, channel.remote),
       onOtherCluster: ({ identity, address }) => handlers.onDialledByOtherCluster?.(identity.node, address),
     });
@@ -371,18 +371,25 @@ export class FrameTransport implements Transport {
 
   /** Serves a client channel that needs no handshake. */
   #onClient(handlers: TransportHandlers, channel: Channel): void {
-    const options = { ...this.#connectionOptions, framing: () => whole('client') };
-    const connection = new Connection(channel, NOBODY, this.#turn, options);
+    const options = { ...this.#connectionOptions, framing: () => unfragmentedFraming('client') };
+    const connection = new Connection(channel, NO_OWNER, this.#flusher, options);
     this.#track(connection.ended);
-    const visitor = new Visitor(this.#gate, channel, () => this.#listener?.admit(channel, 'client'));
-    visitor.enter();
-    const client = this.#serve(connection, guarded(handlers, visitor, channel.remote));
+    const guard = new ConnectionGuard(this.#gate, channel, () => this.#listener?.admit(channel, 'client'));
+    guard.enter();
+    const client = this.#serve(connection, guarded(handlers, guard, channel.remote));
     if (this.#isClosing()) client.close(CloseCode.GoingAway, 'closing');
   }
 
   #serve(connection: Connection, handlers: ServiceHandlers): ServedClient {
     const onEnd = (): void => void this.#clients.delete(client);
-    const client = new ServedClient(connection, this.#limits, handlers, this.#share, onEnd, this.#options.clientMemory);
+    const client = new ServedClient(
+      connection,
+      this.#limits,
+      handlers,
+      this.#scheduler,
+      onEnd,
+      this.#options.clientMemory,
+    );
     this.#clients.add(client);
     return client;
   }
@@ -396,8 +403,8 @@ export class FrameTransport implements Transport {
 
   setPeers(peers: ReadonlyMap<NodeId, string>, others: ReadonlyMap<NodeId, string> = new Map()): void {
     this.#wanted = new Map(peers);
-    this.#others = new Map(others);
-    if (this.#state === 'started') this.#peers?.set(this.#wanted, this.#others);
+    this.#fallbackAddresses = new Map(others);
+    if (this.#state === 'started') this.#peers?.set(this.#wanted, this.#fallbackAddresses);
   }
 
   async isOpen(address: string, node?: NodeId): Promise<boolean> {
@@ -455,8 +462,8 @@ export class FrameTransport implements Transport {
     const closed = this.#listener?.close();
     this.#peers?.close();
     for (const client of this.#clients) client.close(CloseCode.GoingAway, 'closing');
-    const cut = setTimeout(() => this.#listener?.destroyAll(), this.#timings.closeTimeout);
+    const destroyTimer = setTimeout(() => this.#listener?.destroyAll(), this.#timings.closeTimeout);
     await Promise.all([closed, ...this.#ends]);
-    clearTimeout(cut);
+    clearTimeout(destroyTimer);
   }
 }

@@ -9,12 +9,12 @@ export interface Framing {
 }
 
 /** The framing of docs/protocol.md: messages are fragmented, so that one class can overtake another. */
-export function piecewise(limits: FrameLimits): Framing {
+export function fragmentedFraming(limits: FrameLimits): Framing {
   return { writer: new FrameWriter(limits), reader: new FrameReader([], limits) };
 }
 
 /** Each frame is one complete message of a fixed type, in FIFO order. */
-export function whole(received: FrameType): Framing {
+export function unfragmentedFraming(received: FrameType): Framing {
   const waiting: { readonly bytes: Uint8Array; readonly count: number }[] = [];
   let messages = 0;
   let bytes = 0;

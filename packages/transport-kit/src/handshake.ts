@@ -34,7 +34,7 @@ export function agreeOnProtocol(hello: Hello): number | HelloRefused {
  * The refusal for an incoming peer, if any. Checks only cluster and identity, never membership: a voter responds to
  * any node (rule 8), and the logs determine membership.
  */
-export function judgeHello(hello: PeerHello, local: LocalIdentity): HelloRefused | undefined {
+export function checkHello(hello: PeerHello, local: LocalIdentity): HelloRefused | undefined {
   const { identity, target } = hello;
   if (identity.cluster !== local.cluster) {
     if (local.cluster === NO_CLUSTER) return refusal('wrong_cluster', `${local.node} has no cluster yet`);
@@ -45,8 +45,8 @@ export function judgeHello(hello: PeerHello, local: LocalIdentity): HelloRefused
   }
   if (identity.node === local.node) return refusal('same_node', sameNode(identity, local));
   if (target !== undefined && target !== local.node) {
-    const wish = target === identity.node ? 'asked which node has this address' : `meant to reach ${target}`;
-    return { ...refusal('wrong_node', `${identity.node} ${wish}, and reached ${local.node}`), node: local.node };
+    const intent = target === identity.node ? 'asked which node has this address' : `meant to reach ${target}`;
+    return { ...refusal('wrong_node', `${identity.node} ${intent}, and reached ${local.node}`), node: local.node };
   }
   return undefined;
 }
@@ -57,7 +57,7 @@ export function clusterOfRefusal(message: string): string | undefined {
 }
 
 /** Checks that a dial has reached `target`. Returns the reason if it has not. */
-export function judgeReply(reply: PeerAccepted, target: NodeId, local: LocalIdentity): string | undefined {
+export function checkHelloReply(reply: PeerAccepted, target: NodeId, local: LocalIdentity): string | undefined {
   const { identity } = reply;
   if (identity.cluster !== local.cluster) {
     return `${identity.node} belongs to cluster ${identity.cluster}, ${local.node} to cluster ${local.cluster}`;

@@ -25,7 +25,7 @@ const DONE: IteratorResult<never> = { done: true, value: undefined };
 export class Inbox<T> implements AsyncIterableIterator<T> {
   readonly #options: InboxOptions;
   readonly #waiters: Waiter<T>[] = [];
-  #kept: { readonly message: T; readonly credit: number }[] = [];
+  #buffered: { readonly message: T; readonly credit: number }[] = [];
   /** The sender's remaining credit. */
   #credit: number;
   /** Credit for consumed messages that has not been returned yet. Grants are batched. */
@@ -56,7 +56,7 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
     if (this.#credit <= 0) throw new ProtocolError('a stream brought more than it had credit for');
     this.#credit -= credit;
     const waiter = this.#waiters.shift();
-    if (waiter === undefined) this.#kept.push({ message, credit });
+    if (waiter === undefined) this.#buffered.push({ message, credit });
     else {
       waiter.resolve({ done: false, value: message });
       this.#read(credit);
@@ -74,7 +74,7 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
   }
 
   next(): Promise<IteratorResult<T>> {
-    const first = this.#kept.shift();
+    const first = this.#buffered.shift();
     if (first !== undefined) {
       this.#read(first.credit);
       return Promise.resolve({ done: false, value: first.message });
@@ -117,7 +117,7 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
   }
 
   #drop(): void {
-    for (const { credit } of this.#kept) this.#options.onFreed?.(credit);
-    this.#kept = [];
+    for (const { credit } of this.#buffered) this.#options.onFreed?.(credit);
+    this.#buffered = [];
   }
 }

@@ -12,10 +12,10 @@ export { BATCH_LIMITS, encodeBatches } from './batching.js';
 export type { Carrier, CarrierListener, ListenerContext, Opening, OpeningEvents } from './carrier.js';
 export type { Channel, ChannelEvents, ChannelSecurity } from './channel.js';
 export { CloseCode, fitReason } from './close-codes.js';
-export { Connection, NOBODY, type ConnectionOptions, type ConnectionOwner } from './connection.js';
-export { Deadlines, type Mortal } from './deadlines.js';
+export { Connection, NO_OWNER, type ConnectionOptions, type ConnectionOwner } from './connection.js';
+export { DeadlineScanner, type HasDeadline } from './deadlines.js';
 export { Dial, type DialEvents, type DialOptions } from './dial.js';
-export { loudly } from './fail-loudly.js';
+export { runIsolated } from './fail-loudly.js';
 export {
   FrameClientTransport,
   type ClientCarrier,
@@ -24,8 +24,8 @@ export {
 } from './frame-client-transport.js';
 export type { ClientMemory } from './client-memory.js';
 export { FRAME_OPTIONS, FrameTransport, type FrameTransportOptions, type ReloadOptions } from './frame-transport.js';
-export { piecewise, whole, type Framing } from './framing.js';
-export { agreeOnProtocol, identityOf, judgeHello, judgeReply } from './handshake.js';
+export { fragmentedFraming, unfragmentedFraming, type Framing } from './framing.js';
+export { agreeOnProtocol, identityOf, checkHello, checkHelloReply } from './handshake.js';
 export {
   DEFAULT_LIMITS,
   DEFAULT_TIMINGS,
@@ -42,17 +42,17 @@ export { PeerLink, type LinkContext } from './peer-link.js';
 export { PeerSession } from './peer-session.js';
 export { PipelinedClient, type ClientLimits, type NodeFeatures } from './pipelined-client.js';
 export { costOf, ServedCall } from './served-call.js';
-export { duplexAnswers, ServedDuplex } from './served-duplex.js';
+export { duplexResponses, ServedDuplex } from './served-duplex.js';
 export { describeFault, toCallerError, tooLarge } from './served-error.js';
 export { ServedStream, type StreamSink } from './served-stream.js';
-export { Silence, type KeepAliveOptions } from './silence.js';
+export { IdleDetector, type KeepAliveOptions } from './silence.js';
 export { remoteOf } from './remote.js';
 export { formatToken, narrowPolicy, parseAccessFile } from './security/access-file.js';
 export { checkPolicy, checkRole, type AccessPolicy, type CertificateRule } from './security/access-policy.js';
-export { Authenticator, type Caller, type Shown } from './security/authenticator.js';
+export { Authenticator, type Caller, type ConnectionCredentials } from './security/authenticator.js';
 export { isOutOfDate, namesOf } from './security/certificate-names.js';
 export { exposureOf, isLoopback } from './security/exposure.js';
-export { Gate, guarded, Visitor, type ServiceHandlers } from './security/gate.js';
+export { Gate, guarded, ConnectionGuard, type ServiceHandlers } from './security/gate.js';
 export { DEFAULT_NODE_NAME, NodeName } from './security/node-name.js';
 export { RefusalLog } from './security/refusal-log.js';
 export { createToken, TokenTable, type TokenRecord } from './security/token.js';
@@ -69,4 +69,52 @@ export {
   type Pem,
   type TlsOptions,
 } from './tls.js';
-export { Turn, type Flushable } from './turn.js';
+export { FlushScheduler, type Flushable } from './turn.js';
+
+// Former names.
+export {
+  /** @deprecated Use `NO_OWNER`. */
+  NO_OWNER as NOBODY,
+} from './connection.js';
+export {
+  /** @deprecated Use `HasDeadline`. */
+  type HasDeadline as Mortal,
+  /** @deprecated Use `DeadlineScanner`. */
+  DeadlineScanner as Deadlines,
+} from './deadlines.js';
+export {
+  /** @deprecated Use `runIsolated`. */
+  runIsolated as loudly,
+} from './fail-loudly.js';
+export {
+  /** @deprecated Use `fragmentedFraming`. */
+  fragmentedFraming as piecewise,
+  /** @deprecated Use `unfragmentedFraming`. */
+  unfragmentedFraming as whole,
+} from './framing.js';
+export {
+  /** @deprecated Use `checkHello`. */
+  checkHello as judgeHello,
+  /** @deprecated Use `checkHelloReply`. */
+  checkHelloReply as judgeReply,
+} from './handshake.js';
+export type {
+  /** @deprecated Use `ConnectionCredentials`. */
+  ConnectionCredentials as Shown,
+} from './security/authenticator.js';
+export {
+  /** @deprecated Use `ConnectionGuard`. */
+  ConnectionGuard as Visitor,
+} from './security/gate.js';
+export {
+  /** @deprecated Use `duplexResponses`. */
+  duplexResponses as duplexAnswers,
+} from './served-duplex.js';
+export {
+  /** @deprecated Use `IdleDetector`. */
+  IdleDetector as Silence,
+} from './silence.js';
+export {
+  /** @deprecated Use `FlushScheduler`. */
+  FlushScheduler as Turn,
+} from './turn.js';

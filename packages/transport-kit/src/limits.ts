@@ -126,16 +126,16 @@ export function resolveLimits(limits: Partial<TransportLimits> = {}): TransportL
 const MAX_TIMER = 2 ** 31 - 1;
 
 /** @throws {InvalidArgumentError} */
-export function resolveTimings(given: TimingOptions = {}): TransportTimings {
-  checkOptionNames('timings', given, DEFAULT_TIMINGS);
+export function resolveTimings(options: TimingOptions = {}): TransportTimings {
+  checkOptionNames('timings', options, DEFAULT_TIMINGS);
   const all: TransportTimings = {
-    handshakeTimeout: given.handshakeTimeout ?? DEFAULT_TIMINGS.handshakeTimeout,
-    keepAlive: { ...DEFAULT_TIMINGS.keepAlive, ...given.keepAlive },
-    clientKeepAlive: { ...DEFAULT_TIMINGS.clientKeepAlive, ...given.clientKeepAlive },
-    reconnect: { ...DEFAULT_TIMINGS.reconnect, ...given.reconnect },
-    idleTimeout: given.idleTimeout ?? DEFAULT_TIMINGS.idleTimeout,
-    closeTimeout: given.closeTimeout ?? DEFAULT_TIMINGS.closeTimeout,
-    resolveTimeout: given.resolveTimeout ?? DEFAULT_TIMINGS.resolveTimeout,
+    handshakeTimeout: options.handshakeTimeout ?? DEFAULT_TIMINGS.handshakeTimeout,
+    keepAlive: { ...DEFAULT_TIMINGS.keepAlive, ...options.keepAlive },
+    clientKeepAlive: { ...DEFAULT_TIMINGS.clientKeepAlive, ...options.clientKeepAlive },
+    reconnect: { ...DEFAULT_TIMINGS.reconnect, ...options.reconnect },
+    idleTimeout: options.idleTimeout ?? DEFAULT_TIMINGS.idleTimeout,
+    closeTimeout: options.closeTimeout ?? DEFAULT_TIMINGS.closeTimeout,
+    resolveTimeout: options.resolveTimeout ?? DEFAULT_TIMINGS.resolveTimeout,
   };
   checkNumbers('timings', all, 1, MAX_TIMER);
   return all;

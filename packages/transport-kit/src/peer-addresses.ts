@@ -1,14 +1,14 @@
 /** The addresses at which a peer may respond, and which one to dial next. */
 export class PeerAddresses {
   /** The peer's address in this node's startup options. */
-  other: string | undefined;
+  fallback: string | undefined;
   /** The address that the peer advertises. */
-  stated: string | undefined;
+  advertised: string | undefined;
   #configured: string | undefined;
   /** The address at which the peer responded last, or that is to be tried next. */
   #current: string | undefined;
   /** Whether the last dial to the configured address failed. */
-  #isAway = false;
+  #hasConfiguredFailed = false;
 
   /** The address in the configuration; undefined if no connection needs to be kept. */
   get configured(): string | undefined {
@@ -21,18 +21,18 @@ export class PeerAddresses {
   }
 
   /** Whether the peer's advertised address differs from the configured one. */
-  get statesOther(): boolean {
-    return this.stated !== undefined && this.stated !== this.#configured;
+  get advertisesOther(): boolean {
+    return this.advertised !== undefined && this.advertised !== this.#configured;
   }
 
   get #all(): string[] {
-    const all = [this.#configured, this.stated, this.other].filter((address) => address !== undefined);
+    const all = [this.#configured, this.advertised, this.fallback].filter((address) => address !== undefined);
     return this.#configured === undefined ? [] : [...new Set(all)];
   }
 
   configure(address: string | undefined): void {
     this.#configured = address;
-    this.#isAway = false;
+    this.#hasConfiguredFailed = false;
     this.rewind();
   }
 
@@ -42,21 +42,21 @@ export class PeerAddresses {
   }
 
   /** Whether a response at `address` shows that the peer has left its configured address. */
-  isInstead(address: string): boolean {
-    return this.#isAway && address !== this.#configured;
+  indicatesMove(address: string): boolean {
+    return this.#hasConfiguredFailed && address !== this.#configured;
   }
 
   /** @returns whether another address is left to try in this round. */
   failed(address: string): boolean {
-    if (address === this.#configured) this.#isAway = true;
+    if (address === this.#configured) this.#hasConfiguredFailed = true;
     const all = this.#all;
     this.#current = all[all.indexOf(address) + 1];
     return this.#current !== undefined;
   }
 
-  responded(address: string, stated: string | undefined): void {
+  responded(address: string, advertised: string | undefined): void {
     this.#current = address;
-    this.stated = stated;
-    if (address === this.#configured) this.#isAway = false;
+    this.advertised = advertised;
+    if (address === this.#configured) this.#hasConfiguredFailed = false;
   }
 }

@@ -5,7 +5,7 @@ import { CloseCode } from './close-codes.js';
 import type { Connection } from './connection.js';
 import { CopyCheck } from './copy-check.js';
 import type { Dial, DialEvents } from './dial.js';
-import { clusterOfRefusal, identityOf, judgeReply } from './handshake.js';
+import { clusterOfRefusal, identityOf, checkHelloReply } from './handshake.js';
 import type { TransportTimings } from './limits.js';
 import { PeerAddresses } from './peer-addresses.js';
 import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-session.js';
@@ -39,7 +39,7 @@ export interface LinkContext {
 }
 
 /** Any other refusal is likely to repeat, so it is retried with the maximum backoff. */
-const MAY_WORK_SOON: ReadonlySet<RefusalReason> = new Set(['closing', 'overloaded', 'duplicate']);
+const TRANSIENT_REFUSALS: ReadonlySet<RefusalReason> = new Set(['closing', 'overloaded', 'duplicate']);
 
 const REPLACED = 'another connection of yours has replaced this one';
 
@@ -106,19 +106,19 @@ export class PeerLink implements PeerSessionEvents {
 
   /**
    * Sets the address to stay connected to; undefined if no connection is needed.
-   * @param other The address to try if the peer does not respond at `address`.
+   * @param fallback The address to try if the peer does not respond at `address`.
    */
-  setAddress(address: string | undefined, other?: string): void {
+  setAddress(address: string | undefined, fallback?: string): void {
     const addresses = this.#addresses;
-    addresses.other = other;
+    addresses.fallback = fallback;
     if (address === addresses.configured) return;
     const hasMoved = addresses.configured !== undefined;
-    const reached = this.#primary?.outgoing === true ? addresses.current : this.#primary && addresses.stated;
+    const reached = this.#primary?.outgoing === true ? addresses.current : this.#primary && addresses.advertised;
     addresses.configure(address);
     // The peer was found at this address before the configuration named it.
     if (hasMoved && address !== undefined && address === reached) return;
     // The advertised address may be stale. But a new member is dialled by its leader before it has a configuration.
-    if (hasMoved || this.#primary?.outgoing !== false) addresses.stated = undefined;
+    if (hasMoved || this.#primary?.outgoing !== false) addresses.advertised = undefined;
     this.#responder = undefined;
     clearTimeout(this.#retry);
     this.#retry = undefined;
@@ -128,7 +128,7 @@ export class PeerLink implements PeerSessionEvents {
     if (this.#primary === undefined) this.#goDown('the address has changed');
     if (address === undefined) return;
     if (this.#primary?.outgoing === true) this.#primary.close(CloseCode.GoingAway, 'the address has changed');
-    else if (this.#primary === undefined || hasMoved || this.#isAstray) this.#connect();
+    else if (this.#primary === undefined || hasMoved || this.#mayHaveMoved) this.#connect();
   }
 
   /** @returns the number of dropped messages. Without a connection, the caller must report them. */
@@ -156,7 +156,7 @@ export class PeerLink implements PeerSessionEvents {
       token: undefined,
       knowsCopies: true,
       ...(own === undefined ? undefined : { address: own }),
-      ...(this.#addresses.isInstead(address) ? { dialledAddress: address } : undefined),
+      ...(this.#addresses.indicatesMove(address) ? { dialledAddress: address } : undefined),
     };
     this.#dialledAt = this.#context.now();
     try {
@@ -165,7 +165,7 @@ export class PeerLink implements PeerSessionEvents {
         onFailed: (reason, refused) => {
           this.#dial = undefined;
           if (refused === 'wrong_cluster') this.#context.onOtherCluster?.(this.id, address, clusterOfRefusal(reason));
-          if (refused !== undefined && !MAY_WORK_SOON.has(refused)) this.#backoff.exhaust();
+          if (refused !== undefined && !TRANSIENT_REFUSALS.has(refused)) this.#backoff.exhaust();
           this.#onDialFailed(`dialling ${this.id} failed: ${reason}`, address);
         },
       });
@@ -197,7 +197,7 @@ export class PeerLink implements PeerSessionEvents {
   /** Whether there is no connection, or it is not known yet at which address the connected process responds. */
   get #needsDial(): boolean {
     if (this.#primary === undefined) return true;
-    return this.#isAstray && !isSameProcess(this.#primary.peer, this.#responder);
+    return this.#mayHaveMoved && !isSameProcess(this.#primary.peer, this.#responder);
   }
 
   #abortDial(code: CloseCode, reason: string): void {
@@ -207,8 +207,8 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   /** Whether the peer has dialled us, and advertises an address other than its configured one. */
-  get #isAstray(): boolean {
-    return this.#primary?.outgoing === false && this.#addresses.statesOther;
+  get #mayHaveMoved(): boolean {
+    return this.#primary?.outgoing === false && this.#addresses.advertisesOther;
   }
 
   #onAccepted(address: string, connection: Connection, reply: Exclude<HelloReply, { readonly type: 'refused' }>): void {
@@ -220,14 +220,15 @@ export class PeerLink implements PeerSessionEvents {
     if (reply.identity.cluster !== this.#context.local.cluster)
       this.#context.onOtherCluster?.(this.id, address, reply.identity.cluster);
     const problem =
-      judgeReply(reply, this.id, this.#context.local) ?? this.#context.certificateProblem(reply.identity, connection);
+      checkHelloReply(reply, this.id, this.#context.local) ??
+      this.#context.certificateProblem(reply.identity, connection);
     if (problem !== undefined) {
       this.#refuse(address, connection, problem);
       return;
     }
     // The process that has dialled us is the newer one: a hung process may still respond at the old address.
     if (
-      this.#isAstray &&
+      this.#mayHaveMoved &&
       this.#primary !== undefined &&
       !isSameProcess(this.#primary.peer, identityOf(reply.identity))
     ) {
@@ -236,7 +237,7 @@ export class PeerLink implements PeerSessionEvents {
     }
     this.#addresses.responded(address, reply.address);
     this.#responder = reply.identity;
-    if (this.#addresses.isInstead(address) && address === reply.address) this.#context.onFound(this.id, address);
+    if (this.#addresses.indicatesMove(address) && address === reply.address) this.#context.onFound(this.id, address);
     this.#establish(this.#context.session(identityOf(reply.identity), connection, true, this));
     this.#advanceChecks();
   }
@@ -250,19 +251,19 @@ export class PeerLink implements PeerSessionEvents {
 
   /**
    * Accepts a connection that the peer has dialled, after our reply has been queued on it.
-   * @param stated The peer's advertised address.
+   * @param advertised The peer's advertised address.
    * @param knowsCopies See `PeerHello.knowsCopies`.
    */
-  accept(connection: Connection, peer: PeerIdentity, stated?: string, knowsCopies = false): void {
+  accept(connection: Connection, peer: PeerIdentity, advertised?: string, knowsCopies = false): void {
     const check = new CopyCheck(connection, peer, {
       keepAlive: this.#context.timings.keepAlive,
       now: this.#context.now,
       current: () => this.#primary,
-      dial: () => this.#lookForOriginal(peer),
+      dial: () => this.#dialOriginal(peer),
       isDialling: () => this.#dial !== undefined && !isSameProcess(peer, this.#last),
-      admit: () => this.#admit(connection, peer, stated),
+      admit: () => this.#admit(connection, peer, advertised),
       refuse: (original, isProven) => {
-        const isCopy = isProven && knowsCopies && !this.#mayBeOriginal(peer, stated, original);
+        const isCopy = isProven && knowsCopies && !this.#mayBeOriginal(peer, advertised, original);
         const reason = `another process runs as ${this.id} with the same data directory, or with a copy of it`;
         connection.fail(isCopy ? CloseCode.Copy : CloseCode.Refused, reason);
         this.#context.onRefused(reason, connection.remote);
@@ -278,7 +279,7 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   /** Restarts a dial that has not sent its hello: it may have been hanging since before the peer started. */
-  #lookForOriginal(peer: PeerIdentity): void {
+  #dialOriginal(peer: PeerIdentity): void {
     if (isSameProcess(peer, this.#last) || this.#dial?.greeted === true) return;
     this.#abortDial(CloseCode.Superseded, 'you have dialled too');
     this.#addresses.rewind();
@@ -289,15 +290,15 @@ export class PeerLink implements PeerSessionEvents {
    * Whether a refused process may be the original, which was replaced while it did not respond. It must not mark its
    * directory as a copy.
    */
-  #mayBeOriginal(peer: PeerIdentity, stated: string | undefined, connected: PeerIdentity): boolean {
+  #mayBeOriginal(peer: PeerIdentity, advertised: string | undefined, connected: PeerIdentity): boolean {
     if (isSameProcess(peer, this.#former) || connected.history?.includes(peer.incarnation) === true) return true;
-    return this.#isAstray && stated === this.#addresses.configured;
+    return this.#mayHaveMoved && advertised === this.#addresses.configured;
   }
 
-  #admit(connection: Connection, peer: PeerIdentity, stated: string | undefined): void {
-    this.#addresses.stated = stated;
+  #admit(connection: Connection, peer: PeerIdentity, advertised: string | undefined): void {
+    this.#addresses.advertised = advertised;
     this.#establish(this.#context.session(peer, connection, false, this));
-    if (!this.#isAstray) return;
+    if (!this.#mayHaveMoved) return;
     this.#responder = undefined;
     this.#connect();
   }
@@ -309,31 +310,31 @@ export class PeerLink implements PeerSessionEvents {
     this.#retry = undefined;
     const current = this.#primary;
     if (current === undefined) {
-      if (!session.outgoing && this.#mustWaitForDial()) this.#putBy(session);
+      if (!session.outgoing && this.#mustWaitForDial()) this.#setStandby(session);
       else this.#promote(session);
-    } else if (this.#isStranger(current.peer, session.peer)) {
+    } else if (this.#isUnknownStore(current.peer, session.peer)) {
       const reason = `the cluster knows another data directory under the id ${this.id}, and is connected with it`;
       session.close(CloseCode.Refused, reason);
       this.#context.onRefused(reason, session.connection.remote);
     } else if (!isSameProcess(current.peer, session.peer)) this.#replace(session, 'it has restarted');
     else if (current.outgoing === session.outgoing || this.#isOld(current)) {
       this.#replace(session, 'it has opened a newer connection');
-    } else this.#settlePair(current, session);
+    } else this.#resolveSimultaneousDial(current, session);
   }
 
   /** Whether a store that the cluster does not know would displace the one that it knows. */
-  #isStranger(current: PeerIdentity, other: PeerIdentity): boolean {
+  #isUnknownStore(current: PeerIdentity, other: PeerIdentity): boolean {
     return current.store !== other.store && this.#context.knows(current) && !this.#context.knows(other);
   }
 
-  get #isLarger(): boolean {
+  get #hasLargerId(): boolean {
     return this.#context.local.node > this.id;
   }
 
   /** Called after the peer's dial has succeeded. Whether our dial may have succeeded too, and would win. */
   #mustWaitForDial(): boolean {
     if (this.#dial === undefined) return false;
-    if (!this.#isLarger && this.#dial.greeted) return true;
+    if (!this.#hasLargerId && this.#dial.greeted) return true;
     this.#abortDial(CloseCode.Superseded, 'you have dialled too');
     return false;
   }
@@ -344,18 +345,18 @@ export class PeerLink implements PeerSessionEvents {
   }
 
   /** Chooses between two simultaneous connections, one dialled by each side. */
-  #settlePair(current: PeerSession, session: PeerSession): void {
+  #resolveSimultaneousDial(current: PeerSession, session: PeerSession): void {
     const [ours, theirs] = session.outgoing ? [session, current] : [current, session];
-    if (this.#isLarger) {
+    if (this.#hasLargerId) {
       this.#primary = theirs;
       ours.close(CloseCode.Superseded, 'you have dialled too');
     } else {
       this.#primary = ours;
-      this.#putBy(theirs);
+      this.#setStandby(theirs);
     }
   }
 
-  #putBy(session: PeerSession): void {
+  #setStandby(session: PeerSession): void {
     this.#standby?.connection.fail(CloseCode.Replaced, REPLACED);
     this.#standby = session;
   }

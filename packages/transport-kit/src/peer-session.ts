@@ -12,7 +12,7 @@ import { decodePeerBatch, writePeerBatch, type FrameType } from '@lolraft/raft-w
 import { BATCH_LIMITS, encodeBatches } from './batching.js';
 import type { CloseCode } from './close-codes.js';
 import type { Connection, ConnectionOwner } from './connection.js';
-import { loudly } from './fail-loudly.js';
+import { runIsolated } from './fail-loudly.js';
 import type { TransportLimits } from './limits.js';
 
 /** The traffic counters of a peer, over all its connections. */
@@ -33,10 +33,10 @@ const MEMBER_BYTES = 160;
 const REMOVED_BYTES = 64;
 
 function sizeOf({ message }: PeerEnvelope): number {
-  return ENVELOPE_BYTES + contentOf(message);
+  return ENVELOPE_BYTES + contentBytes(message);
 }
 
-function contentOf(message: PeerMessage): number {
+function contentBytes(message: PeerMessage): number {
   switch (message.type) {
     case 'append':
       return message.entries?.byteLength ?? 0;
@@ -58,7 +58,7 @@ function contentOf(message: PeerMessage): number {
 type ByClass<T> = Record<MessageClass, T>;
 /** The message classes, in sending order. */
 const CLASSES = ['control', 'bulk', 'background'] as const satisfies readonly MessageClass[];
-const nothing = (): ByClass<PeerEnvelope[]> => ({ control: [], bulk: [], background: [] });
+const emptyQueues = (): ByClass<PeerEnvelope[]> => ({ control: [], bulk: [], background: [] });
 const noBytes = (): ByClass<number> => ({ control: 0, bulk: 0, background: 0 });
 
 /** A connection with a peer that has passed its handshake. */
@@ -71,8 +71,8 @@ export class PeerSession implements ConnectionOwner {
   readonly since: number;
   readonly #limits: TransportLimits;
   readonly #events: PeerSessionEvents;
-  #turn = nothing();
-  #turnBytes = noBytes();
+  #queues = emptyQueues();
+  #queuedBytes = noBytes();
   #dropped = 0;
   #traffic = 0;
 
@@ -103,32 +103,32 @@ export class PeerSession implements ConnectionOwner {
   send(envelopes: readonly PeerEnvelope[]): number {
     const takesMore = this.connection.takesMore;
     let dropped = 0;
-    for (const envelope of envelopes) if (!takesMore || !this.#queue(envelope)) dropped++;
+    for (const envelope of envelopes) if (!takesMore || !this.#enqueue(envelope)) dropped++;
     this.#dropped += dropped;
     this.#traffic += envelopes.length;
     this.connection.schedule();
     return dropped;
   }
 
-  #queue(envelope: PeerEnvelope): boolean {
+  #enqueue(envelope: PeerEnvelope): boolean {
     const cls = classOf(envelope.message);
     const size = sizeOf(envelope);
     if (size > this.#limits.maxMessageBytes) return false;
-    const messages = this.connection.pendingMessages(cls) + this.#turn[cls].length;
-    const bytes = this.connection.pendingBytes(cls) + this.#turnBytes[cls];
+    const messages = this.connection.pendingMessages(cls) + this.#queues[cls].length;
+    const bytes = this.connection.pendingBytes(cls) + this.#queuedBytes[cls];
     const { maxQueuedMessages, maxQueuedBytes, maxQueuedBackgroundBytes } = this.#limits;
     const maxBytes = cls === 'background' ? maxQueuedBackgroundBytes : maxQueuedBytes;
     if (messages > 0 && (messages >= maxQueuedMessages || bytes + size > maxBytes)) return false;
-    this.#turn[cls].push(envelope);
-    this.#turnBytes[cls] += size;
+    this.#queues[cls].push(envelope);
+    this.#queuedBytes[cls] += size;
     return true;
   }
 
   onFlush(): void {
-    const turn = this.#turn;
-    this.#turn = nothing();
-    this.#turnBytes = noBytes();
-    for (const cls of CLASSES) this.#offer(cls, turn[cls]);
+    const queues = this.#queues;
+    this.#queues = emptyQueues();
+    this.#queuedBytes = noBytes();
+    for (const cls of CLASSES) this.#offer(cls, queues[cls]);
     this.#reportDropped();
   }
 
@@ -148,7 +148,7 @@ export class PeerSession implements ConnectionOwner {
       (_envelope, error) => {
         // A local bug: the message cannot be encoded.
         this.#dropped++;
-        loudly(() => {
+        runIsolated(() => {
           throw error;
         });
       },
@@ -174,8 +174,8 @@ export class PeerSession implements ConnectionOwner {
   onDrain(): void {}
 
   onClosed(code: number, reason: string): void {
-    for (const cls of CLASSES) this.#dropped += this.#turn[cls].length;
-    this.#turn = nothing();
+    for (const cls of CLASSES) this.#dropped += this.#queues[cls].length;
+    this.#queues = emptyQueues();
     this.#dropped += this.connection.pendingMessages();
     this.#reportDropped();
     this.#events.onClosed(this, code, reason);

@@ -2,28 +2,28 @@ import type { NodeId, PeerEnvelope, PeerIdentity, PeerTraffic } from '@lolraft/r
 import type { PeerHello } from '@lolraft/raft-wire';
 import type { Connection } from './connection.js';
 import { PeerLink, type LinkContext } from './peer-link.js';
-import type { Flushable, Turn } from './turn.js';
+import type { Flushable, FlushScheduler } from './turn.js';
 
 /** The links to all peers: those that we keep connections to, and those that have dialled us. */
 export class Peers implements Flushable {
   readonly #context: LinkContext;
-  readonly #turn: Turn;
+  readonly #flusher: FlushScheduler;
   readonly #links = new Map<NodeId, PeerLink>();
   #wanted: ReadonlyMap<NodeId, string> | undefined;
-  #others: ReadonlyMap<NodeId, string> = new Map();
+  #fallbackAddresses: ReadonlyMap<NodeId, string> = new Map();
   /** For each unconnected peer, the number of messages dropped in this turn. */
   #dropped = new Map<NodeId, number>();
   #scheduled = false;
 
-  constructor(context: LinkContext, turn: Turn) {
+  constructor(context: LinkContext, flusher: FlushScheduler) {
     this.#context = context;
-    this.#turn = turn;
+    this.#flusher = flusher;
   }
 
   /** Takes effect at the end of the turn, so that nothing is reported from within the call. */
-  set(peers: ReadonlyMap<NodeId, string>, others: ReadonlyMap<NodeId, string>): void {
+  set(peers: ReadonlyMap<NodeId, string>, fallbackAddresses: ReadonlyMap<NodeId, string>): void {
     this.#wanted = new Map(peers);
-    this.#others = others;
+    this.#fallbackAddresses = fallbackAddresses;
     this.#schedule();
   }
 
@@ -62,7 +62,7 @@ export class Peers implements Flushable {
   #schedule(): void {
     if (this.#scheduled) return;
     this.#scheduled = true;
-    this.#turn.add(this);
+    this.#flusher.add(this);
   }
 
   flush(): void {
@@ -79,7 +79,7 @@ export class Peers implements Flushable {
     if (wanted === undefined) return;
     for (const [id, link] of this.#links) if (!wanted.has(id)) link.setAddress(undefined);
     for (const [id, address] of wanted)
-      if (id !== this.#context.local.node) this.#link(id).setAddress(address, this.#others.get(id));
+      if (id !== this.#context.local.node) this.#link(id).setAddress(address, this.#fallbackAddresses.get(id));
   }
 
   tick(): void {

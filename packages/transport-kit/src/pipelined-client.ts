@@ -8,7 +8,7 @@ import {
   MethodNotFoundError,
   OverloadedError,
   ProtocolError,
-  tellEnd,
+  settleEnd,
   UnavailableError,
   type AnyRequest,
   type CallOptions,
@@ -26,15 +26,15 @@ import { decodeServerFrame, writeClientFrame, type ClientMessage, type FrameType
 import { BATCH_LIMITS, encodeBatches } from './batching.js';
 import { CallTable } from './call-table.js';
 import { rejectSoon, UnaryCall, type ClientCall } from './client-call.js';
-import { ClientDuplex, type DuplexSite } from './client-duplex.js';
+import { ClientDuplex, type DuplexDeps } from './client-duplex.js';
 import { ClientStream } from './client-stream.js';
 import { CloseCode } from './close-codes.js';
 import type { Connection, ConnectionOwner } from './connection.js';
-import { Deadlines } from './deadlines.js';
+import { DeadlineScanner } from './deadlines.js';
 import { ENVELOPE_RESERVE, tickPeriod, type TransportLimits, type TransportTimings } from './limits.js';
 
 /** Limit on encoded calls that wait for the socket. Further calls stay unencoded, and so are known to be unsent. */
-const ENCODED_BYTES = 256 * 1024;
+const MAX_ENCODED_BYTES = 256 * 1024;
 
 export type ClientLimits = Pick<TransportLimits, 'maxQueuedBytes' | 'maxMessageBytes'>;
 
@@ -53,7 +53,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   readonly #clock: AwakeClock;
   /** Calls and streams that have not ended. */
   readonly #calls = new CallTable<ClientCall>();
-  readonly #deadlines = new Deadlines<ClientCall>(
+  readonly #deadlines = new DeadlineScanner<ClientCall>(
     () => this.#calls.values(),
     (call) => this.#end(call, new DeadlineExceededError(call.outcome)),
   );
@@ -61,13 +61,13 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   #waiting: ClientCall[] = [];
   #waitingBytes = 0;
   /** Queued `pull`, `window`, `input` and `cancel` messages. */
-  #notes: ClientMessage[] = [];
-  #noteBytes = 0;
+  #followUps: ClientMessage[] = [];
+  #followUpBytes = 0;
   /** Duplex calls that are blocked by backpressure. */
-  readonly #crowded = new Set<ClientDuplex>();
+  readonly #blocked = new Set<ClientDuplex>();
   #lastId = 0;
   /** Set once the connection is closed. Creates the error for new calls. */
-  #over: (() => RaftError) | undefined;
+  #closedError: (() => RaftError) | undefined;
 
   constructor(connection: Connection, limits: ClientLimits, timings: TransportTimings, features: NodeFeatures = {}) {
     this.#connection = connection;
@@ -91,7 +91,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   callThen(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {
     // If `call` was overridden, for tracing for example, the override must see every call.
     if (this.call === PipelinedClient.prototype.call) this.#call(request, options, end);
-    else tellEnd(this.call(request, options), end);
+    else settleEnd(this.call(request, options), end);
   }
 
   #call(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void {
@@ -109,8 +109,8 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       ++this.#lastId,
       copyRequest(request),
       options,
-      ({ id }) => this.#note({ type: 'pull', id, count: 1 }),
-      (ended) => this.#forget(ended),
+      ({ id }) => this.#sendFollowUp({ type: 'pull', id, count: 1 }),
+      (ended) => this.#cancel(ended),
     );
     const problem = this.#problem(request, options);
     if (problem === undefined) this.#begin(stream);
@@ -125,7 +125,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   ): AsyncIterable<InvokeItem> {
     return {
       [Symbol.asyncIterator]: () => {
-        const call = new ClientDuplex(++this.#lastId, copyRequest(request), messages, options, this.#site);
+        const call = new ClientDuplex(++this.#lastId, copyRequest(request), messages, options, this.#deps);
         const problem = this.#problem(request, options);
         if (problem === undefined) this.#begin(call);
         else call.fail(problem);
@@ -134,39 +134,39 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     };
   }
 
-  get #site(): DuplexSite {
+  get #deps(): DuplexDeps {
     return {
       maxMessageBytes: this.#limits.maxMessageBytes - ENVELOPE_RESERVE,
-      hasRoom: (call) => {
-        if (this.#hasRoom()) return true;
-        this.#crowded.add(call);
+      hasCapacity: (call) => {
+        if (this.#hasCapacity()) return true;
+        this.#blocked.add(call);
         return false;
       },
-      note: (message) => this.#note(message),
+      send: (message) => this.#sendFollowUp(message),
       fail: (call, error) => this.#end(call, error),
-      leave: (call) => this.#forget(call),
+      cancel: (call) => this.#cancel(call),
     };
   }
 
-  #hasRoom(): boolean {
-    return this.#connection.pendingBytes() + this.#noteBytes <= ENCODED_BYTES;
+  #hasCapacity(): boolean {
+    return this.#connection.pendingBytes() + this.#followUpBytes <= MAX_ENCODED_BYTES;
   }
 
   /** The error that prevents a call from starting, if any. */
   #problem(request: AnyRequest, { signal, timeout }: CallOptions): RaftError | undefined {
-    if (this.#over !== undefined) return this.#over();
+    if (this.#closedError !== undefined) return this.#closedError();
     if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
     if (timeout !== undefined && !(timeout > 0)) return new DeadlineExceededError('not_applied');
     if (request.type === 'invokeDuplex' && this.#features.duplex !== true) {
-      const why = 'its build is older than calls that stream both ways; upgrade it';
-      return new MethodNotFoundError(request.service, request.method, why);
+      const reason = 'its build is older than calls that stream both ways; upgrade it';
+      return new MethodNotFoundError(request.service, request.method, reason);
     }
     const bytes = 'payload' in request ? request.payload.length : 0;
-    const most = this.#limits.maxMessageBytes - ENVELOPE_RESERVE;
-    if (bytes > most) {
+    const maxBytes = this.#limits.maxMessageBytes - ENVELOPE_RESERVE;
+    if (bytes > maxBytes) {
       return new InvalidArgumentError(
         `a request of ${String(bytes)} bytes is larger than what a connection carries: ` +
-          `${String(most)} bytes (see maxMessageBytes)`,
+          `${String(maxBytes)} bytes (see maxMessageBytes)`,
       );
     }
     if (this.#waitingBytes > 0 && this.#waitingBytes + bytes > this.#limits.maxQueuedBytes) {
@@ -192,18 +192,18 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     const wasSent = call.isSent;
     this.#calls.delete(call.id);
     call.fail(error);
-    if (wasSent) this.#note({ type: 'cancel', id: call.id });
+    if (wasSent) this.#sendFollowUp({ type: 'cancel', id: call.id });
   };
 
   /** Cancels a stream whose reader has stopped iterating. */
-  #forget(stream: ClientCall): void {
-    if (this.#calls.delete(stream.id)) this.#note({ type: 'cancel', id: stream.id });
+  #cancel(stream: ClientCall): void {
+    if (this.#calls.delete(stream.id)) this.#sendFollowUp({ type: 'cancel', id: stream.id });
   }
 
-  #note(message: ClientMessage): void {
-    if (this.#over !== undefined) return;
-    this.#notes.push(message);
-    this.#noteBytes += sizeOf(message);
+  #sendFollowUp(message: ClientMessage): void {
+    if (this.#closedError !== undefined) return;
+    this.#followUps.push(message);
+    this.#followUpBytes += sizeOf(message);
     this.#connection.schedule();
   }
 
@@ -213,7 +213,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     const now = performance.now();
     let taken = 0;
     for (const call of this.#waiting) {
-      if (bytes > ENCODED_BYTES) break;
+      if (bytes > MAX_ENCODED_BYTES) break;
       taken++;
       this.#waitingBytes -= call.size;
       if (call.isOver) continue;
@@ -223,14 +223,14 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     }
     this.#waiting = taken === this.#waiting.length ? [] : this.#waiting.slice(taken);
     // A follow-up must come after its call, so it stays queued while the call is unsent.
-    this.#notes = this.#notes.filter((note) => {
-      const call = this.#calls.get(note.id);
+    this.#followUps = this.#followUps.filter((followUp) => {
+      const call = this.#calls.get(followUp.id);
       if (call !== undefined && !call.isSent) return true;
-      messages.push(note);
+      messages.push(followUp);
       return false;
     });
-    this.#noteBytes = 0;
-    for (const note of this.#notes) this.#noteBytes += sizeOf(note);
+    this.#followUpBytes = 0;
+    for (const note of this.#followUps) this.#followUpBytes += sizeOf(note);
     encodeBatches(
       messages,
       sizeOf,
@@ -247,11 +247,11 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   }
 
   onDrain(): void {
-    if (this.#waiting.length > 0 && this.#connection.pendingBytes() <= ENCODED_BYTES) this.#connection.schedule();
-    if (this.#crowded.size === 0 || !this.#hasRoom()) return;
-    const crowded = [...this.#crowded];
-    this.#crowded.clear();
-    for (const call of crowded) call.wake();
+    if (this.#waiting.length > 0 && this.#connection.pendingBytes() <= MAX_ENCODED_BYTES) this.#connection.schedule();
+    if (this.#blocked.size === 0 || !this.#hasCapacity()) return;
+    const blocked = [...this.#blocked];
+    this.#blocked.clear();
+    for (const call of blocked) call.wake();
   }
 
   onMessage(_type: FrameType, bytes: Uint8Array): void {
@@ -271,7 +271,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   onClosed(_code: number, reason: string): void {
     this.#clock.stop();
     this.#deadlines.stop();
-    this.#over ??= () => new UnavailableError(`the connection is gone: ${reason}`, 'not_applied');
+    this.#closedError ??= () => new UnavailableError(`the connection is gone: ${reason}`, 'not_applied');
     this.#failAll((call) => new UnavailableError(`the connection broke: ${reason}`, call.outcome));
   }
 
@@ -280,15 +280,15 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     this.#calls.clear();
     this.#waiting = [];
     this.#waitingBytes = 0;
-    this.#notes = [];
-    this.#noteBytes = 0;
-    this.#crowded.clear();
+    this.#followUps = [];
+    this.#followUpBytes = 0;
+    this.#blocked.clear();
     for (const call of calls) call.fail(error(call));
   }
 
   close(): Promise<void> {
-    if (this.#over === undefined) {
-      this.#over = () => new ClosedError('the connection');
+    if (this.#closedError === undefined) {
+      this.#closedError = () => new ClosedError('the connection');
       this.#failAll((call) => new ClosedError('the connection', call.outcome));
       this.#connection.close(CloseCode.GoingAway, 'closed by the client');
     }

@@ -1,21 +1,21 @@
 /** Receives the items of a `Pump`. */
-export interface Outlet<T> {
+export interface PumpSink<T> {
   /** Whether the connection accepts more now. After returning false, the sink must call `Pump.wake` later. */
-  hasRoom(): boolean;
+  hasCapacity(): boolean;
   /** @returns the credit that the item consumes. */
   put(item: T): number;
 }
 
 /** Moves items from a source to a sink. Pulls an item only if there is credit and the connection has capacity. */
 export class Pump<T> {
-  readonly #outlet: Outlet<T>;
+  readonly #sink: PumpSink<T>;
   #credit = 0;
   #iterator: AsyncIterator<T> | undefined;
   #wake: (() => void) | undefined;
   #isStopped = false;
 
-  constructor(outlet: Outlet<T>) {
-    this.#outlet = outlet;
+  constructor(sink: PumpSink<T>) {
+    this.#sink = sink;
   }
 
   /**
@@ -30,7 +30,7 @@ export class Pump<T> {
     try {
       for (;;) {
         if (this.#hasStopped()) return false;
-        if (this.#credit <= 0 || !this.#outlet.hasRoom()) {
+        if (this.#credit <= 0 || !this.#sink.hasCapacity()) {
           await new Promise<void>((resolve) => {
             this.#wake = resolve;
           });
@@ -41,7 +41,7 @@ export class Pump<T> {
           this.#iterator = undefined;
           return true;
         }
-        if (!this.#hasStopped()) this.#credit -= this.#outlet.put(result.value);
+        if (!this.#hasStopped()) this.#credit -= this.#sink.put(result.value);
       }
     } catch (error) {
       this.#iterator = undefined;

@@ -1,6 +1,6 @@
 import type { CallContext } from '@lolraft/raft-core';
 import type { CallMessage } from '@lolraft/raft-wire';
-import type { Mortal } from './deadlines.js';
+import type { HasDeadline } from './deadlines.js';
 
 /** The memory of a call in addition to its payload. */
 const CALL_BYTES = 256;
@@ -11,7 +11,7 @@ export function costOf({ request }: CallMessage): number {
 }
 
 /** The server side of a client's call, and the context that its handler receives. */
-export class ServedCall implements CallContext, Mortal {
+export class ServedCall implements CallContext, HasDeadline {
   readonly id: number;
   readonly cost: number;
   readonly deadline: number;
@@ -24,7 +24,7 @@ export class ServedCall implements CallContext, Mortal {
   room?: () => Promise<void> | undefined;
   /** The bytes that the connection has reserved for the response. */
   reservedBytes = 0;
-  #over: Error | undefined;
+  #endReason: Error | undefined;
   #controller: AbortController | undefined;
 
   /** @param now `performance.now()` */
@@ -43,7 +43,7 @@ export class ServedCall implements CallContext, Mortal {
   get signal(): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
-      if (this.#over !== undefined) this.#controller.abort(this.#over);
+      if (this.#endReason !== undefined) this.#controller.abort(this.#endReason);
     }
     return this.#controller.signal;
   }
@@ -54,13 +54,13 @@ export class ServedCall implements CallContext, Mortal {
 
   /** Whether the client has stopped waiting for the response. */
   isOver(): boolean {
-    return this.#over !== undefined;
+    return this.#endReason !== undefined;
   }
 
   /** Abandons the call, and aborts its signal with `reason`. */
   end(reason: Error): void {
-    if (this.#over !== undefined) return;
-    this.#over = reason;
+    if (this.#endReason !== undefined) return;
+    this.#endReason = reason;
     this.#controller?.abort(reason);
   }
 }

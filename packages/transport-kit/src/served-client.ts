@@ -1,7 +1,7 @@
 import {
   AbortedError,
-  answererOf,
-  type CallAnswerer,
+  responderOf,
+  type CallResponder,
   copyBytes,
   DeadlineExceededError,
   OverloadedError,
@@ -29,18 +29,18 @@ import {
   type FrameType,
   type ServerMessage,
 } from '@lolraft/raft-wire';
-import { AwaitedAnswer, GivenAnswers } from './awaited-answer.js';
+import { PendingResponse, ResponseQueue } from './awaited-answer.js';
 import { BATCH_LIMITS, encodeBatches } from './batching.js';
 import { type ClientMemory, HeldBytes } from './client-memory.js';
-import type { ClientShare, Piecewise } from './client-share.js';
+import type { ClientScheduler, IncrementalTask } from './client-share.js';
 import { CloseCode } from './close-codes.js';
 import { CallTable } from './call-table.js';
 import type { Connection, ConnectionOwner } from './connection.js';
-import { Deadlines } from './deadlines.js';
+import { DeadlineScanner } from './deadlines.js';
 import { Inbox } from './inbox.js';
 import type { TransportLimits } from './limits.js';
 import { costOf, ServedCall } from './served-call.js';
-import { duplexAnswers, ServedDuplex } from './served-duplex.js';
+import { duplexResponses, ServedDuplex } from './served-duplex.js';
 import { describeFault, toCallerError, tooLarge } from './served-error.js';
 import { ServedStream, type StreamSink } from './served-stream.js';
 import type { ServiceHandlers } from './security/gate.js';
@@ -48,44 +48,44 @@ import type { KeepAliveOptions } from './silence.js';
 import { WriteReservations } from './write-reservations.js';
 
 /** The size of a response in addition to its value. */
-const ANSWER_BYTES = 96;
+const RESPONSE_BYTES = 96;
 /** The estimated size of a status, which can list many peers. */
 const STATUS_BYTES = 2048;
 /** Messages that are handled before another connection gets its turn. */
-const PIECE = 16;
+const MESSAGES_PER_STEP = 16;
 /** Responses up to this size are exempt from the budget: backpressure limits them, and a refusal saves little. */
 const SMALL_BYTES = 16 * 1024;
 /** With a budget, a message has to arrive within this time, since its first part holds memory (milliseconds). */
-const ARRIVAL_MS = 60_000;
+const ARRIVAL_TIMEOUT_MS = 60_000;
 const NO_MEMORY = 'the node has no memory left for its clients';
 
 function sizeOf(message: ServerMessage): number {
   if (message.type === 'item')
-    return message.item.type === 'status' ? STATUS_BYTES : ANSWER_BYTES + message.item.bytes.length;
-  if (message.type !== 'reply') return ANSWER_BYTES;
+    return message.item.type === 'status' ? STATUS_BYTES : RESPONSE_BYTES + message.item.bytes.length;
+  if (message.type !== 'reply') return RESPONSE_BYTES;
   if (message.response.type === 'status') return STATUS_BYTES;
-  return ANSWER_BYTES + ('value' in message.response ? (message.response.value?.length ?? 0) : 0);
+  return RESPONSE_BYTES + ('value' in message.response ? (message.response.value?.length ?? 0) : 0);
 }
 
 /** The server side of a client connection. */
-export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
+export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTask {
   readonly connection: Connection;
   readonly #limits: TransportLimits;
   readonly #handlers: ServiceHandlers;
-  readonly #answerer: CallAnswerer;
-  readonly #given = new GivenAnswers((answer) => this.#answered(answer));
-  readonly #share: ClientShare;
+  readonly #dispatch: CallResponder;
+  readonly #settled = new ResponseQueue((pending) => this.#onSettled(pending));
+  readonly #scheduler: ClientScheduler;
   readonly #onEnd: () => void;
   /** Frames that wait for the scheduler. Reading pauses meanwhile, so they are bounded by one read plus one frame. */
   #frames: { readonly bytes: Uint8Array; readonly at: number }[] = [];
   /** The remaining messages of the current frame. */
   #messages: Iterator<ClientMessage> = [].values();
   /** When the current frame arrived. The deadlines of its calls count from then. */
-  #cameAt = 0;
-  #isBehind = false;
+  #receivedAt = 0;
+  #hasBacklog = false;
   readonly #calls = new CallTable<ServedCall>();
   readonly #streams = new Set<ServedStream>();
-  readonly #deadlines = new Deadlines<ServedCall>(
+  readonly #deadlines = new DeadlineScanner<ServedCall>(
     () => this.#calls.values(),
     (call) => call.end(new DeadlineExceededError('unknown')),
   );
@@ -100,14 +100,14 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   /** Bytes of input that duplex handlers have not read. */
   #unread = 0;
   /** Calls that are paused until there is capacity for their responses, oldest first. */
-  #withoutRoom: { readonly call: ServedCall; readonly resolve: () => void }[] = [];
+  #awaitingCapacity: { readonly call: ServedCall; readonly resolve: () => void }[] = [];
   /** The messages produced in this turn. */
-  #answers: ServerMessage[] = [];
-  #answerBytes = 0;
+  #outgoing: ServerMessage[] = [];
+  #outgoingBytes = 0;
   /** No more calls are passed to the handlers. */
   #closing = false;
   /** The client has half-closed. The connection closes after the last response. */
-  #lastAsked = false;
+  #isHalfClosed = false;
   /** No more responses can be sent. */
   #closed = false;
 
@@ -115,7 +115,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     connection: Connection,
     limits: TransportLimits,
     handlers: ServiceHandlers,
-    share: ClientShare,
+    scheduler: ClientScheduler,
     onEnd: () => void,
     memory?: ClientMemory,
   ) {
@@ -126,12 +126,12 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#responses = new HeldBytes(memory, 'responses', evict);
     this.#memory = memory;
     const maxBytes = limits.maxAnswerBytes / 4;
-    this.#writes = new WriteReservations({ memory, share, maxBytes, hasRoom: () => this.hasRoom() });
+    this.#writes = new WriteReservations({ memory, scheduler, maxBytes, hasCapacity: () => this.hasRoom() });
     this.connection = connection;
     this.#limits = limits;
     this.#handlers = handlers;
-    this.#answerer = answererOf(handlers);
-    this.#share = share;
+    this.#dispatch = responderOf(handlers);
+    this.#scheduler = scheduler;
     this.#onEnd = onEnd;
     connection.owner = this;
     connection.accept('client');
@@ -140,10 +140,10 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   onMessage(_type: FrameType, bytes: Uint8Array): void {
     if (this.#closing) return;
     this.#frames.push({ bytes, at: performance.now() });
-    if (this.#isBehind) return;
-    this.#isBehind = true;
-    this.#share.add(this);
-    this.#regulate();
+    if (this.#hasBacklog) return;
+    this.#hasBacklog = true;
+    this.#scheduler.add(this);
+    this.#applyBackpressure();
   }
 
   onUnfinished(bytes: number): void {
@@ -157,51 +157,51 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   /** Disconnects a client that is silent, or does not finish its message. @param now The time of the `AwakeClock`. */
   tick(now: number, keepAlive: KeepAliveOptions): void {
     this.connection.tick(now, keepAlive);
-    const isArriving = this.#unfinished.bytes > 0 && !this.#isBehind && this.hasRoom();
+    const isArriving = this.#unfinished.bytes > 0 && !this.#hasBacklog && this.hasRoom();
     this.#unfinishedSince = isArriving ? (this.#unfinishedSince ?? now) : undefined;
-    if (now - (this.#unfinishedSince ?? now) > ARRIVAL_MS)
-      this.connection.fail(CloseCode.Silent, `a message has not arrived within ${String(ARRIVAL_MS)} ms`);
+    if (now - (this.#unfinishedSince ?? now) > ARRIVAL_TIMEOUT_MS)
+      this.connection.fail(CloseCode.Silent, `a message has not arrived within ${String(ARRIVAL_TIMEOUT_MS)} ms`);
   }
 
   work(): boolean {
     try {
-      this.#isBehind = this.#handleSome();
+      this.#hasBacklog = this.#handleSome();
     } catch (error) {
-      this.#forgetFrames();
+      this.#dropBacklog();
       this.connection.fail(CloseCode.Protocol, error instanceof Error ? error.message : String(error));
     }
-    if (this.#isBehind) return true;
-    this.#regulate();
-    if (this.#lastAsked) this.connection.schedule();
+    if (this.#hasBacklog) return true;
+    this.#applyBackpressure();
+    if (this.#isHalfClosed) this.connection.schedule();
     return false;
   }
 
   /** @returns whether more messages may remain. */
   #handleSome(): boolean {
-    for (let left = PIECE; left > 0; left--) {
+    for (let left = MESSAGES_PER_STEP; left > 0; left--) {
       const next = this.#messages.next();
       if (next.done !== true) {
-        this.#onClientMessage(next.value, this.#cameAt);
+        this.#onClientMessage(next.value, this.#receivedAt);
         continue;
       }
       const frame = this.#frames.shift();
       if (frame === undefined) return false;
       this.#messages = decodeClientFrame(frame.bytes).values();
-      this.#cameAt = frame.at;
+      this.#receivedAt = frame.at;
     }
     return true;
   }
 
-  #forgetFrames(): void {
+  #dropBacklog(): void {
     this.#frames = [];
     this.#messages = [].values();
-    this.#isBehind = false;
+    this.#hasBacklog = false;
   }
 
   /** Pauses reading while the client has a backlog of calls, or does not read its responses. */
-  #regulate(): void {
+  #applyBackpressure(): void {
     this.#countResponses();
-    this.connection.pause(this.#isBehind || !this.hasRoom());
+    this.connection.pause(this.#hasBacklog || !this.hasRoom());
   }
 
   #onClientMessage(message: ClientMessage, now: number): void {
@@ -237,14 +237,14 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     if (problem !== undefined) {
       const error = new OverloadedError(problem);
       const isStream = request.type === 'invokeDuplex' || isStreamRequest(request);
-      this.#answer(isStream ? { type: 'end', id, error } : { type: 'failure', id, error });
+      this.#send(isStream ? { type: 'end', id, error } : { type: 'failure', id, error });
     } else if (request.type === 'invokeDuplex') {
       this.#duplex(message, request, now);
     } else if (isStreamRequest(request)) {
       this.#stream(new ServedStream(message, now, this.connection.remote), request);
     } else {
       const call = new ServedCall(message, now, this.connection.remote);
-      if (request.type === 'query' || request.type === 'invoke') call.room = () => this.#room(call);
+      if (request.type === 'query' || request.type === 'invoke') call.room = () => this.#waitForCapacity(call);
       this.#begin(call);
       if (request.type === 'write') this.#write(call, request);
       else this.#handle(call, request);
@@ -273,7 +273,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
 
   /** Bytes of responses that wait for the client. Brings their account up to date. */
   #countResponses(): number {
-    const waiting = this.connection.pendingBytes() + this.#answerBytes;
+    const waiting = this.connection.pendingBytes() + this.#outgoingBytes;
     this.#responses.set(waiting);
     return waiting;
   }
@@ -285,7 +285,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     this.#cost -= call.cost;
     this.#writes.release(call);
     this.#countRequests();
-    if (this.#lastAsked) this.connection.schedule();
+    if (this.#isHalfClosed) this.connection.schedule();
     return !call.isOver();
   }
 
@@ -300,22 +300,26 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   }
 
   #handle(call: ServedCall, request: ServiceRequest): void {
-    this.#answerer(request, call, new AwaitedAnswer(call, request.type === 'query' ? request : undefined, this.#given));
+    this.#dispatch(
+      request,
+      call,
+      new PendingResponse(call, request.type === 'query' ? request : undefined, this.#settled),
+    );
   }
 
-  #answered({ call, query, response, error }: AwaitedAnswer): void {
+  #onSettled({ call, query, response, error }: PendingResponse): void {
     if (response !== undefined) {
       this.#reply(call, query, response);
       return;
     }
     const failure = this.#toError(error, call);
-    if (this.#end(call)) this.#answer({ type: 'failure', id: call.id, error: failure });
+    if (this.#end(call)) this.#send({ type: 'failure', id: call.id, error: failure });
   }
 
   /** Queries admitted together may exceed the capacity with their responses. Such a query runs again later. */
   #handleLater(call: ServedCall, request: ServiceRequest): void {
     if (this.#calls.get(call.id) !== call) return;
-    this.#withoutRoom.push({
+    this.#awaitingCapacity.push({
       call,
       resolve: () => {
         this.#handle(call, request);
@@ -325,8 +329,8 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
 
   #reply(call: ServedCall, query: QueryRequest | undefined, response: ServiceResponse): void {
     const { id } = call;
-    const answer: ServerMessage = { type: 'reply', id, response };
-    const size = sizeOf(answer);
+    const reply: ServerMessage = { type: 'reply', id, response };
+    const size = sizeOf(reply);
     const { maxMessageBytes, maxAnswerBytes } = this.#limits;
     const waiting = this.#countResponses();
     const isReserved = size <= call.reservedBytes;
@@ -341,7 +345,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       problem = 'too many bytes of answers wait to be read on one connection';
     } else if (!hasMemory) problem = NO_MEMORY;
     if (!this.#end(call)) return;
-    this.#answer(problem === undefined ? answer : { type: 'failure', id, error: tooLarge(response, problem) });
+    this.#send(problem === undefined ? reply : { type: 'failure', id, error: tooLarge(response, problem) });
   }
 
   #toError(error: unknown, call?: ServedCall): RaftError {
@@ -365,7 +369,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     const messages = new Inbox<Uint8Array>({
       window: STREAM_WINDOW,
       grant: (bytes) => {
-        if (this.#calls.get(id) === stream) this.#answer({ type: 'window', id, bytes });
+        if (this.#calls.get(id) === stream) this.#send({ type: 'window', id, bytes });
       },
       onFreed: (bytes) => {
         this.#unread -= bytes;
@@ -375,7 +379,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     const stream = new ServedDuplex(message, now, this.connection.remote, messages);
     this.#begin(stream);
     this.#streams.add(stream);
-    void stream.run(() => duplexAnswers(this.#handlers, request, messages, stream), this);
+    void stream.run(() => duplexResponses(this.#handlers, request, messages, stream), this);
   }
 
   /** Handles the client's next message of a duplex call. Undefined marks the end of its input. */
@@ -388,11 +392,11 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     const { maxCallBytes } = this.#limits;
     if (this.#unread > 0 && this.#cost + this.#unread + size > maxCallBytes) {
       const problem = `more than ${String(maxCallBytes)} bytes of requests in flight on one connection`;
-      this.#breakOff(stream, new OverloadedError(problem, 'unknown'));
+      this.#abortStream(stream, new OverloadedError(problem, 'unknown'));
       return;
     }
     if (!this.#requests.allows(size)) {
-      this.#breakOff(stream, new OverloadedError(NO_MEMORY, 'unknown'));
+      this.#abortStream(stream, new OverloadedError(NO_MEMORY, 'unknown'));
       return;
     }
     this.#unread += size;
@@ -401,8 +405,8 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
   }
 
   /** Ends a stream from the server side. */
-  #breakOff(stream: ServedStream, error: RaftError): void {
-    this.#answer({ type: 'end', id: stream.id, error });
+  #abortStream(stream: ServedStream, error: RaftError): void {
+    this.#send({ type: 'end', id: stream.id, error });
     stream.end(error);
   }
 
@@ -410,18 +414,18 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     return this.#countResponses() <= this.#limits.maxUnreadBytes && this.#responses.allows(0);
   }
 
-  #room(call: ServedCall): Promise<void> | undefined {
+  #waitForCapacity(call: ServedCall): Promise<void> | undefined {
     if (this.hasRoom()) return undefined;
     return new Promise((resolve) => {
-      this.#withoutRoom.push({ call, resolve });
+      this.#awaitingCapacity.push({ call, resolve });
     });
   }
 
   /** Resumes one call at a time, since its response may use all capacity. The next follows once that is flushed. */
-  #admit(): void {
+  #resumeNext(): void {
     if (!this.hasRoom()) return;
     this.#writes.resume();
-    for (let next = this.#withoutRoom.shift(); next !== undefined; next = this.#withoutRoom.shift()) {
+    for (let next = this.#awaitingCapacity.shift(); next !== undefined; next = this.#awaitingCapacity.shift()) {
       if (this.#calls.get(next.call.id) !== next.call) continue;
       next.resolve();
       return;
@@ -432,51 +436,51 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
     const { id } = stream;
     const size = sizeOf({ type: 'item', id, item });
     if (size > this.#limits.maxMessageBytes) {
-      this.#breakOff(
+      this.#abortStream(
         stream,
         new OverloadedError(`an item of ${String(size)} bytes is over the limit`, outcomeOf(item)),
       );
       return;
     }
     if (size > SMALL_BYTES && !this.#responses.allows(size)) {
-      this.#breakOff(stream, new OverloadedError(NO_MEMORY, outcomeOf(item)));
+      this.#abortStream(stream, new OverloadedError(NO_MEMORY, outcomeOf(item)));
       return;
     }
     // Copied, because the item is sent at the end of the turn, and the method may reuse its buffer.
     const kept = item.type === 'invokeItem' ? { ...item, bytes: copyBytes(item.bytes) } : item;
-    this.#answer({ type: 'item', id, item: kept });
+    this.#send({ type: 'item', id, item: kept });
   }
 
   end(stream: ServedStream, error: unknown): void {
     this.#streams.delete(stream);
     const failure = error === undefined ? undefined : this.#toError(error, stream);
-    if (this.#end(stream)) this.#answer({ type: 'end', id: stream.id, error: failure });
+    if (this.#end(stream)) this.#send({ type: 'end', id: stream.id, error: failure });
   }
 
   // Writing
 
-  #answer(message: ServerMessage): void {
+  #send(message: ServerMessage): void {
     if (this.#closed) return;
-    this.#answers.push(message);
-    this.#answerBytes += sizeOf(message);
+    this.#outgoing.push(message);
+    this.#outgoingBytes += sizeOf(message);
     this.#countResponses();
     this.connection.schedule();
-    this.connection.hasten(this.#answers.length, this.#calls.size);
+    this.connection.hasten(this.#outgoing.length, this.#calls.size);
   }
 
   onFlush(): void {
-    this.#flushAnswers();
-    if (this.#lastAsked && !this.#isBehind && this.#calls.size === 0)
+    this.#flushOutgoing();
+    if (this.#isHalfClosed && !this.#hasBacklog && this.#calls.size === 0)
       this.close(CloseCode.GoingAway, 'everything is answered');
   }
 
-  #flushAnswers(): void {
-    if (this.#answers.length === 0) return;
-    const answers = this.#answers;
-    this.#answers = [];
-    this.#answerBytes = 0;
+  #flushOutgoing(): void {
+    if (this.#outgoing.length === 0) return;
+    const outgoing = this.#outgoing;
+    this.#outgoing = [];
+    this.#outgoingBytes = 0;
     encodeBatches(
-      answers,
+      outgoing,
       sizeOf,
       BATCH_LIMITS,
       (batch) => writeServerFrame(batch, this.connection.allocate),
@@ -484,54 +488,54 @@ export class ServedClient implements ConnectionOwner, StreamSink, Piecewise {
       (message, error) => {
         const failure = this.#toError(error);
         const { id } = message;
-        const instead: ServerMessage =
+        const replacement: ServerMessage =
           message.type === 'item' || message.type === 'end'
             ? { type: 'end', id, error: failure }
             : { type: 'failure', id, error: failure };
         if (message.type === 'item') this.#calls.get(id)?.end(failure);
-        this.connection.offer('server', 'service', encodeServerFrame([instead]));
+        this.connection.offer('server', 'service', encodeServerFrame([replacement]));
       },
     );
-    this.#regulate();
-    this.#admit();
+    this.#applyBackpressure();
+    this.#resumeNext();
   }
 
   onDrain(): void {
-    this.#regulate();
+    this.#applyBackpressure();
     if (!this.hasRoom()) return;
-    this.#admit();
+    this.#resumeNext();
     for (const stream of this.#streams) stream.wake();
   }
 
   /** Flushes the finished responses, and closes. */
   close(code: CloseCode, reason: string): void {
     this.#closing = true;
-    this.#forgetFrames();
+    this.#dropBacklog();
     this.#writes.close();
     this.connection.close(code, reason);
   }
 
   onHalfClosed(): void {
-    this.#lastAsked = true;
+    this.#isHalfClosed = true;
     this.connection.schedule();
   }
 
   onClosed(_code: number, reason: string): void {
     this.#closing = true;
     this.#closed = true;
-    this.#forgetFrames();
+    this.#dropBacklog();
     this.#deadlines.stop();
     const calls = this.#calls.values();
     this.#calls.clear();
-    this.#withoutRoom = [];
+    this.#awaitingCapacity = [];
     this.#streams.clear();
     this.#cost = 0;
     for (const held of [this.#unfinished, this.#requests, this.#responses, this.#writes]) held.close();
     // All calls share one error, because capturing thousands of stack traces is slow.
     const error = new UnavailableError(`the connection of the caller is gone: ${reason}`, 'unknown');
-    this.#share.add({
+    this.#scheduler.add({
       work: () => {
-        for (const call of calls.splice(0, PIECE)) call.end(error);
+        for (const call of calls.splice(0, MESSAGES_PER_STEP)) call.end(error);
         return calls.length > 0;
       },
     });

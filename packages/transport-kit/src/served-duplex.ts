@@ -51,13 +51,13 @@ export class ServedDuplex extends ServedStream {
  * Starts a duplex call, and returns its responses.
  * @throws {MethodNotFoundError} if the node has no duplex handler.
  */
-export function duplexAnswers(
+export function duplexResponses(
   handlers: Pick<TransportHandlers, 'onDuplex'>,
   request: InvokeDuplexRequest,
   messages: AsyncIterable<Uint8Array>,
   context: CallContext,
 ): AsyncIterable<InvokeItem> {
-  const answers = handlers.onDuplex?.(request, messages, context);
-  if (answers === undefined) throw new MethodNotFoundError(request.service, request.method);
-  return answers;
+  const responses = handlers.onDuplex?.(request, messages, context);
+  if (responses === undefined) throw new MethodNotFoundError(request.service, request.method);
+  return responses;
 }

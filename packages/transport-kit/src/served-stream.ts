@@ -22,7 +22,7 @@ export class ServedStream extends ServedCall {
   constructor(message: CallMessage, now: number, remote?: string) {
     super(message, now, remote);
     this.#pump = new Pump({
-      hasRoom: () => this.#sink?.hasRoom() ?? true,
+      hasCapacity: () => this.#sink?.hasRoom() ?? true,
       put: (item) => {
         this.#sink?.item(this, item);
         return this.creditFor(item);

@@ -6,10 +6,10 @@ export interface KeepAliveOptions {
 }
 
 /** What to do about a connection now. */
-export type Verdict = 'fine' | 'ping' | 'dead';
+export type Liveness = 'fine' | 'ping' | 'dead';
 
 /** Detects an idle connection by polling a byte counter, which adds no cost to receiving. */
-export class Silence {
+export class IdleDetector {
   #bytes = -1;
   #since = 0;
   #pinged = false;
@@ -18,16 +18,16 @@ export class Silence {
    * @param now The time of the `AwakeClock`, in milliseconds.
    * @param bytes A counter that grows with any activity of the remote side.
    */
-  judge(now: number, bytes: number, { interval, timeout }: KeepAliveOptions): Verdict {
+  judge(now: number, bytes: number, { interval, timeout }: KeepAliveOptions): Liveness {
     if (bytes !== this.#bytes) {
       this.#bytes = bytes;
       this.#since = now;
       this.#pinged = false;
       return 'fine';
     }
-    const silent = now - this.#since;
-    if (silent >= timeout) return 'dead';
-    if (this.#pinged || silent < interval) return 'fine';
+    const idleTime = now - this.#since;
+    if (idleTime >= timeout) return 'dead';
+    if (this.#pinged || idleTime < interval) return 'fine';
     this.#pinged = true;
     return 'ping';
   }

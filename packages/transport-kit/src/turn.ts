@@ -1,6 +1,6 @@
-import { loudly } from './fail-loudly.js';
+import { runIsolated } from './fail-loudly.js';
 
-/** `flush` is called once, soon after `Turn.add`. */
+/** `flush` is called once, soon after `FlushScheduler.add`. */
 export interface Flushable {
   flush(): void;
 }
@@ -10,12 +10,12 @@ export interface Flushable {
  * together. The node already batches its output per event loop turn, so waiting for another turn would only add
  * latency.
  */
-export class Turn {
+export class FlushScheduler {
   #waiting: Flushable[] = [];
   readonly #run = (): void => {
     const waiting = this.#waiting;
     this.#waiting = [];
-    for (const each of waiting) loudly(() => each.flush());
+    for (const each of waiting) runIsolated(() => each.flush());
   };
 
   /** A writer must not be added again before it has been flushed. */

@@ -1,14 +1,14 @@
 import { type ClientMemory, HeldBytes } from './client-memory.js';
-import type { ClientShare, Piecewise } from './client-share.js';
+import type { ClientScheduler, IncrementalTask } from './client-share.js';
 import type { ServedCall } from './served-call.js';
 
 interface ReservationsDeps {
   readonly memory: ClientMemory | undefined;
-  readonly share: ClientShare;
+  readonly scheduler: ClientScheduler;
   /** Limit on the total reservations of the connection. A single write may exceed it. */
   readonly maxBytes: number;
   /** Whether the client has read enough of earlier responses. */
-  readonly hasRoom: () => boolean;
+  readonly hasCapacity: () => boolean;
 }
 
 interface WaitingWrite {
@@ -21,7 +21,7 @@ interface WaitingWrite {
  * Runs the writes of a connection in order, each when there is memory for its response. A read is repeated if its
  * response does not fit. A write cannot be repeated, and a session keeps only a few MiB of responses.
  */
-export class WriteReservations implements Piecewise {
+export class WriteReservations implements IncrementalTask {
   readonly #deps: ReservationsDeps;
   readonly #account: HeldBytes;
   #waiting: WaitingWrite[] = [];
@@ -35,7 +35,7 @@ export class WriteReservations implements Piecewise {
 
   /** Reserves the bytes for a write that may run now. @returns false if it has to `wait`. */
   reserve(call: ServedCall, bytes: number): boolean {
-    return this.#waiting.length === 0 && this.#take(call, bytes);
+    return this.#waiting.length === 0 && this.#tryReserve(call, bytes);
   }
 
   /** Calls `run` once the bytes are reserved, or the call has been abandoned. */
@@ -43,11 +43,11 @@ export class WriteReservations implements Piecewise {
     this.#waiting.push({ call, bytes, run });
   }
 
-  #take(call: ServedCall, bytes: number): boolean {
+  #tryReserve(call: ServedCall, bytes: number): boolean {
     if (bytes === 0) return true;
     const hasMemory = this.#account.allows(bytes);
     if (this.#bytes > 0 && (!hasMemory || this.#bytes + bytes > this.#deps.maxBytes)) return false;
-    if (!this.#deps.hasRoom()) return false;
+    if (!this.#deps.hasCapacity()) return false;
     // If other clients hold the budget, one write at a time runs without a reservation: its response may be short.
     call.reservedBytes = hasMemory ? bytes : 1;
     this.#count(call.reservedBytes);
@@ -70,12 +70,12 @@ export class WriteReservations implements Piecewise {
   resume(): void {
     if (this.#isScheduled || this.#waiting.length === 0) return;
     this.#isScheduled = true;
-    queueMicrotask(() => this.#deps.share.add(this));
+    queueMicrotask(() => this.#deps.scheduler.add(this));
   }
 
   work(): boolean {
     const [next] = this.#waiting;
-    this.#isScheduled = next !== undefined && (next.call.isOver() || this.#take(next.call, next.bytes));
+    this.#isScheduled = next !== undefined && (next.call.isOver() || this.#tryReserve(next.call, next.bytes));
     if (!this.#isScheduled) return false;
     this.#waiting.shift()?.run();
     return true;

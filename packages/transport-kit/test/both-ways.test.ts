@@ -85,7 +85,7 @@ describe('a pump', () => {
       out.push(value);
       return 2;
     };
-    return { pump: new Pump({ hasRoom: () => state.room, put }), out, state };
+    return { pump: new Pump({ hasCapacity: () => state.room, put }), out, state };
   }
   const source = (state: { asked: number; returned: number }, end = Infinity): AsyncIterable<number> => ({
     [Symbol.asyncIterator]: () => ({

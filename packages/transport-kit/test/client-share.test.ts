@@ -9,13 +9,13 @@ import { decodeServerFrame, encodeClientFrame, type ClientMessage } from '@lolra
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Channel, ChannelEvents } from '../src/channel.js';
-import { ClientShare, type Piecewise } from '../src/client-share.js';
+import { ClientScheduler, type IncrementalTask } from '../src/client-share.js';
 import { CloseCode } from '../src/close-codes.js';
-import { Connection, NOBODY } from '../src/connection.js';
-import { whole } from '../src/framing.js';
+import { Connection, NO_OWNER } from '../src/connection.js';
+import { unfragmentedFraming } from '../src/framing.js';
 import { resolveLimits } from '../src/limits.js';
 import { ServedClient } from '../src/served-client.js';
-import { Turn } from '../src/turn.js';
+import { FlushScheduler } from '../src/turn.js';
 
 /** Waits for the next event loop turn, after everything that is already scheduled. */
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -23,13 +23,13 @@ const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 /** A clock that only simulated work advances. */
 class Time {
   now = 0;
-  readonly share = new ClientShare(() => this.now);
+  readonly share = new ClientScheduler(() => this.now);
 }
 
 describe('the time slice for clients', () => {
-  /** A task with `pieces` steps, each of which takes `milliseconds`. */
-  function worker(time: Time, done: string[], name: string, pieces: number, milliseconds: number): Piecewise {
-    let left = pieces;
+  /** A task with `steps` steps, each of which takes `milliseconds`. */
+  function worker(time: Time, done: string[], name: string, steps: number, milliseconds: number): IncrementalTask {
+    let left = steps;
     return {
       work: () => {
         time.now += milliseconds;
@@ -90,7 +90,7 @@ describe('the time slice for clients', () => {
 });
 
 /** A channel that only records its calls. */
-class Quiet implements Channel {
+class RecordingChannel implements Channel {
   readonly remote = 'somebody';
   readonly security = undefined;
   readonly unsent = 0;
@@ -138,13 +138,13 @@ describe('a client that sends a burst of calls', () => {
   /** Records the client and id of each call to a handler that takes 1 ms. */
   class Served {
     readonly time = new Time();
-    readonly turn = new Turn();
+    readonly turn = new FlushScheduler();
     readonly handled: string[] = [];
 
-    client(name: string, onCall?: (context: CallContext) => void): { channel: Quiet; served: ServedClient } {
-      const channel = new Quiet();
-      const options = { framing: () => whole('client'), closeTimeout: 100 };
-      const connection = new Connection(channel, NOBODY, this.turn, options);
+    client(name: string, onCall?: (context: CallContext) => void): { channel: RecordingChannel; served: ServedClient } {
+      const channel = new RecordingChannel();
+      const options = { framing: () => unfragmentedFraming('client'), closeTimeout: 100 };
+      const connection = new Connection(channel, NO_OWNER, this.turn, options);
       let calls = 0;
       const handlers = {
         onCall: (_request: ServiceRequest, context: CallContext): Promise<ServiceResponse> => {
@@ -163,7 +163,7 @@ describe('a client that sends a burst of calls', () => {
     }
   }
 
-  const answered = (channel: Quiet): number[] =>
+  const answered = (channel: RecordingChannel): number[] =>
     channel.written.flatMap((frame) => decodeServerFrame(frame).map(({ id }) => id));
 
   it('has its calls started at once and in order, without monopolizing a turn', async () => {

@@ -2,7 +2,7 @@ import { nodeId, storeId, type LocalIdentity } from '@lolraft/raft-core';
 import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { agreeOnProtocol, judgeHello, judgeReply } from '../src/handshake.js';
+import { agreeOnProtocol, checkHello, checkHelloReply } from '../src/handshake.js';
 
 const local: LocalIdentity = {
   cluster: 'a'.repeat(32) as LocalIdentity['cluster'],
@@ -18,7 +18,7 @@ const stranger: LocalIdentity = { ...peer, cluster: 'b'.repeat(32) as LocalIdent
 /** Each side checks for itself: the other may run another build, or not be a node at all. */
 describe('the peer handshake', () => {
   const hello = (identity: LocalIdentity, target?: string) =>
-    judgeHello(
+    checkHello(
       {
         type: 'peer',
         protocolMin: PROTOCOL_MIN,
@@ -30,12 +30,12 @@ describe('the peer handshake', () => {
       local,
     )?.reason;
   const reply = (identity: LocalIdentity, target = 'n2') =>
-    judgeReply({ type: 'peer', protocol: PROTOCOL_MAX, identity }, nodeId(target), local);
+    checkHelloReply({ type: 'peer', protocol: PROTOCOL_MAX, identity }, nodeId(target), local);
 
   it('refuses all peers, without naming a cluster, while the node waits for its bootstrap', () => {
     const waiting = { ...local, cluster: '0'.repeat(32) as LocalIdentity['cluster'] };
     const versions = { protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };
-    const refusal = judgeHello(
+    const refusal = checkHello(
       { type: 'peer', ...versions, identity: peer, target: undefined, token: undefined },
       waiting,
     );

@@ -2,9 +2,9 @@ import { FrameReader, FrameWriter } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Channel } from '../src/channel.js';
-import { Connection, NOBODY } from '../src/connection.js';
-import { piecewise } from '../src/framing.js';
-import { Turn } from '../src/turn.js';
+import { Connection, NO_OWNER } from '../src/connection.js';
+import { fragmentedFraming } from '../src/framing.js';
+import { FlushScheduler } from '../src/turn.js';
 
 /** A connection whose channel keeps each frame without copying. A stuck channel reports the frames as unsent. */
 function sender({ freesFrames = true, isStuck = false } = {}) {
@@ -17,13 +17,13 @@ function sender({ freesFrames = true, isStuck = false } = {}) {
       if (isStuck) this.unsent += frame.length;
     },
   };
-  const options = { framing: () => piecewise(new FrameWriter().limits), closeTimeout: 1 };
-  const connection = new Connection(channel as unknown as Channel, NOBODY, new Turn(), options);
+  const options = { framing: () => fragmentedFraming(new FrameWriter().limits), closeTimeout: 1 };
+  const connection = new Connection(channel as unknown as Channel, NO_OWNER, new FlushScheduler(), options);
   const send = (byte: number, size = 100): void => {
     const onFlush = (): void => connection.offer('client', 'service', connection.allocate(size).fill(byte));
-    connection.owner = { ...NOBODY, onFlush };
+    connection.owner = { ...NO_OWNER, onFlush };
     connection.flush();
-    connection.owner = NOBODY;
+    connection.owner = NO_OWNER;
   };
   const received = (): string[] => {
     const reader = new FrameReader(['client']);

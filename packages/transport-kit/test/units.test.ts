@@ -5,9 +5,9 @@ import { checkMemberAddress, formatAddress, parseListen } from '../src/address.j
 import { Backoff } from '../src/backoff.js';
 import { encodeBatches } from '../src/batching.js';
 import { fitReason } from '../src/close-codes.js';
-import { Deadlines } from '../src/deadlines.js';
-import { whole } from '../src/framing.js';
-import { Silence } from '../src/silence.js';
+import { DeadlineScanner } from '../src/deadlines.js';
+import { unfragmentedFraming } from '../src/framing.js';
+import { IdleDetector } from '../src/silence.js';
 
 /** Resolves once the condition holds; fails after eight seconds. */
 async function until(what: string, condition: () => boolean): Promise<void> {
@@ -78,7 +78,7 @@ describe('addresses', () => {
 
 describe('unfragmented messages', () => {
   it('are sent one by one in order, and are counted while queued', () => {
-    const { writer, reader } = whole('client');
+    const { writer, reader } = unfragmentedFraming('client');
     expect(writer.nextFrame()).to.equal(undefined);
     const messages = [Uint8Array.of(1), Uint8Array.of(2, 3)];
     for (const [i, bytes] of messages.entries()) writer.offer('server', 'service', bytes, i + 1);
@@ -108,7 +108,7 @@ describe('back-off', () => {
 
 describe('the idle detector', () => {
   it('pings once and then times out, and any byte resets it', () => {
-    const silence = new Silence();
+    const silence = new IdleDetector();
     const judge = (now: number, bytes: number): string => silence.judge(now, bytes, { interval: 100, timeout: 300 });
     expect(judge(0, 0)).to.equal('fine');
     expect(judge(99, 0)).to.equal('fine');
@@ -124,7 +124,7 @@ describe('deadlines', () => {
   it('expire each call on time, in whatever order they were added', async () => {
     const calls = new Set<{ deadline: number }>();
     const late: number[] = [];
-    const deadlines = new Deadlines(
+    const deadlines = new DeadlineScanner(
       () => calls,
       (call) => {
         calls.delete(call);

@@ -70,8 +70,8 @@ export class Listener implements CarrierListener {
     try {
       await once(this.#server.listen(port, host), 'listening');
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${why}`, 'not_applied', error);
+      const reason = error instanceof Error ? error.message : String(error);
+      throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
     // Such as EMFILE at accept: the connection is lost, the listener is not.
     this.#server.on('error', (error) => this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'));

@@ -9,7 +9,7 @@ import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
 import { overview } from './modes/overview.js';
 import { profile } from './modes/profile.js';
-import { print, say } from './modes/say.js';
+import { print, logProgress } from './modes/say.js';
 import { shards } from './modes/shards.js';
 import { soak } from './modes/soak.js';
 import { start } from './modes/start.js';
@@ -21,7 +21,7 @@ import { parseOptions, USAGE, type BenchOptions, type TargetName } from './optio
 function available(options: BenchOptions): TargetName[] {
   const hasEtcd = etcdVersion() !== undefined;
   if (!hasEtcd && options.targets.includes('etcd')) {
-    say('etcd is not installed here (in Debian: etcd-server): going on without it');
+    logProgress('etcd is not installed here (in Debian: etcd-server): going on without it');
   }
   const targets = options.targets.filter((target) => target !== 'etcd' || hasEtcd);
   if (targets.length === 0) throw new UsageError('nothing is left to measure');
@@ -35,7 +35,7 @@ async function main(): Promise<void> {
   else if (options.state !== undefined) state(options, options.state);
   else {
     const warning = diskWarning(options.data);
-    if (warning !== undefined) say(`warning: ${warning}`);
+    if (warning !== undefined) logProgress(`warning: ${warning}`);
     if (options.groups !== undefined) await groups(options, options.groups);
     else if (options.appRows !== undefined) await appRows(options, options.appRows);
     else if (options.start !== undefined) await start(options, options.start);
@@ -60,7 +60,7 @@ for (const [signal, code] of [
 }
 
 main().catch((error: unknown) => {
-  if (error instanceof UsageError) say(`${error.message}\n\n${USAGE}`);
-  else say(error instanceof Error ? (error.stack ?? error.message) : String(error));
+  if (error instanceof UsageError) logProgress(`${error.message}\n\n${USAGE}`);
+  else logProgress(error instanceof Error ? (error.stack ?? error.message) : String(error));
   process.exitCode = error instanceof UsageError ? 2 : 1;
 });

@@ -9,7 +9,7 @@ import type { TargetName } from './options.js';
 import type { Job, WorkerMessage } from './worker/job.js';
 
 /** One process's resource use in a window. A field is undefined if the system does not report it. */
-export interface Used {
+export interface ResourceUse {
   /** Seconds of CPU. */
   readonly cpu: number | undefined;
   /** Bytes of resident memory at the end. */
@@ -27,9 +27,9 @@ export interface Measurement {
   readonly throughput: number;
   readonly latency: LatencySummary;
   readonly errors: Readonly<Record<string, number>>;
-  readonly leader: Used;
-  readonly followers: readonly Used[];
-  readonly client: Used;
+  readonly leader: ResourceUse;
+  readonly followers: readonly ResourceUse[];
+  readonly client: ResourceUse;
   /** CPUs that unrelated processes kept busy during the window. A high value makes the result unreliable. */
   readonly others: number | undefined;
 }
@@ -58,7 +58,7 @@ export async function measure(
   const before = new Map<ClusterNode, ProcessUsage | undefined>();
   const after = new Map<ClusterNode, ProcessUsage | undefined>();
   const busy: (number | undefined)[] = [];
-  const look = (into: Map<ClusterNode, ProcessUsage | undefined>): void => {
+  const sample = (into: Map<ClusterNode, ProcessUsage | undefined>): void => {
     for (const node of cluster.nodes) into.set(node, processUsage(node.pid));
     busy.push(machineBusy());
   };
@@ -70,13 +70,13 @@ export async function measure(
   };
   const { result, cpu, rss } = await runWorker(job, profile, {
     begin: () => {
-      look(before);
+      sample(before);
     },
     end: () => {
-      look(after);
+      sample(after);
     },
   });
-  const used = (node: ClusterNode): Used => {
+  const used = (node: ClusterNode): ResourceUse => {
     const [from, to] = [before.get(node), after.get(node)];
     return { cpu: from && to && to.cpu - from.cpu, rss: to?.rss };
   };

@@ -52,14 +52,14 @@ const COMMON = {
 };
 
 /** Copies a file or folder of another package into `folder`, and returns its relative path. */
-function bring(target, folder) {
+function copyAsset(target, folder) {
   const name = path.join('files', path.relative(root, target).replaceAll(path.sep, '-'));
   cpSync(target, path.join(folder, name), { recursive: true });
   return name;
 }
 
 /** An esbuild plugin that rewrites URLs relative to `import.meta.url`, and stubs the unused `long` package. */
-const modules = (app, folder) => ({
+const modulesPlugin = (app, folder) => ({
   name: 'modules',
   setup(bundler) {
     bundler.onResolve({ filter: /^long$/ }, () => ({ path: 'long', namespace: 'nothing' }));
@@ -69,7 +69,7 @@ const modules = (app, folder) => ({
         /new URL\('(\.[^']*)', import\.meta\.url\)/g,
         (_, name) => {
           const target = path.resolve(path.dirname(file), name);
-          const found = target.startsWith(app + path.sep) ? path.relative(folder, target) : bring(target, folder);
+          const found = target.startsWith(app + path.sep) ? path.relative(folder, target) : copyAsset(target, folder);
           return `new URL(${JSON.stringify(found.replaceAll(path.sep, '/') + (name.endsWith('/') ? '/' : ''))}, import.meta.url)`;
         },
       );
@@ -99,9 +99,9 @@ function checkDeclared(app, outputs) {
   )) {
     const [scope, rest] = name.split('/');
     const wanted = name.startsWith('@') ? `${scope}/${rest}` : scope;
-    const isThere =
+    const isAvailable =
       name.startsWith('.') || builtinModules.includes(name.replace(/^node:/, '')) || name === 'utf-8-validate';
-    if (!isThere && !(wanted in { ...dependencies, ...optionalDependencies }))
+    if (!isAvailable && !(wanted in { ...dependencies, ...optionalDependencies }))
       throw new Error(`${path.relative(root, app)}/package.json must have ${wanted}: its bundles load it`);
   }
 }
@@ -118,11 +118,11 @@ function stateOf(files, folder) {
 const MARK = 'dist/tsconfig.tsbuildinfo';
 
 /** Records the inputs of a bundle. Not needed for an installed build, which has no tsbuildinfo and never changes. */
-function remember(local, name, inputs) {
-  const modules = [...OWN, ...inputs.map((input) => path.join(root, input))];
+function recordInputs(local, name, inputs) {
+  const moduleFiles = [...OWN, ...inputs.map((input) => path.join(root, input))];
   const projects = new Set(inputs.flatMap((input) => /^(packages|apps)\/[^/]+/.exec(input)?.[0] ?? []));
   const marks = [...OWN, INSTALLED, ...[...projects].map((project) => path.join(root, project, MARK))];
-  for (const [kind, files] of Object.entries({ marks, modules }))
+  for (const [kind, files] of Object.entries({ marks, modules: moduleFiles }))
     writeFileSync(path.join(local, `${name}.${kind}.json`), JSON.stringify(stateOf(files, local)));
 }
 
@@ -158,7 +158,7 @@ async function bundle(app, esbuild) {
       ...more,
       entryPoints,
       outfile,
-      plugins: [modules(app, folder)],
+      plugins: [modulesPlugin(app, folder)],
     });
     checkDeclared(app, metafile.outputs);
     return Object.keys(metafile.inputs).filter((input) => existsSync(path.join(root, input)));
@@ -179,7 +179,7 @@ async function bundle(app, esbuild) {
     if (existsSync(path.join(app, MARK))) {
       const local = path.join(app, 'dist/local');
       mkdirSync(local);
-      for (const [name, files] of Object.entries(inputs)) remember(local, name, files);
+      for (const [name, files] of Object.entries(inputs)) recordInputs(local, name, files);
     }
     renameSync(folder, path.join(app, 'dist/program'));
   } finally {
@@ -188,7 +188,7 @@ async function bundle(app, esbuild) {
 }
 
 /** Updates the recorded state of the files. Returns whether any has changed. */
-function noteTimes(local, name) {
+function refreshRecordedState(local, name) {
   const file = path.join(local, name);
   const before = readFileSync(file, 'utf8');
   const now = JSON.stringify(JSON.parse(before).map((input) => stateOf([path.join(local, input.name)], local)[0]));
@@ -204,7 +204,8 @@ function isFresh(app) {
   if (!existsSync(path.join(app, 'dist/program')) || !names.every((name) => isCurrent(name, local))) return false;
   // A cache restore or a rebuild may have touched unchanged modules. Record their times, or each command would hash
   // them.
-  for (const name of names) if (noteTimes(local, `${name}.marks.json`)) noteTimes(local, `${name}.modules.json`);
+  for (const name of names)
+    if (refreshRecordedState(local, `${name}.marks.json`)) refreshRecordedState(local, `${name}.modules.json`);
   return true;
 }
 

@@ -65,15 +65,15 @@ describe('references', function () {
     const known = new Set(files);
     for (const file of files) for (let at = file; at !== '.'; ) known.add((at = path.posix.dirname(at)));
     // A test may be named without its suffix.
-    const isThere = (name) => known.has(name) || known.has(`${name}.test.ts`);
+    const exists = (name) => known.has(name) || known.has(`${name}.test.ts`);
     const faults = [];
     for (const page of pages)
       for (const [, name] of read(page).matchAll(/`((?:packages|apps|tools|docs|examples)\/[\w./-]+?)\/?`/g))
-        if (!isThere(name) && !/\bdist\b/.test(name)) faults.push(`${page}: ${name}`);
+        if (!exists(name) && !/\bdist\b/.test(name)) faults.push(`${page}: ${name}`);
     for (const source of sources)
       for (const comment of commentsOf(read(source)))
         for (const [, name] of comment.matchAll(/(?<![\w/.-])(docs\/[\w/-]+\.md)\b/g))
-          if (!isThere(name)) faults.push(`${source}: ${name}`);
+          if (!exists(name)) faults.push(`${source}: ${name}`);
     expect(faults).to.deep.equal([]);
   });
 

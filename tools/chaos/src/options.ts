@@ -56,33 +56,33 @@ export interface CliOptions extends RunOptions {
 export function parseOptions(args: readonly string[]): CliOptions | 'help' {
   const values = parseOptionsOnly(args, OPTIONS);
   if (values.help === true) return 'help';
-  const whole = (
+  const integer = (
     name: 'seconds' | 'seed' | 'nodes' | 'shards' | 'callers' | 'watchers',
-    standard: number,
+    fallback: number,
     min: number,
     max: number,
   ): number => {
     const text = values[name];
-    return text === undefined ? standard : numberIn(`--${name}`, text, { min, max, whole: true });
+    return text === undefined ? fallback : numberIn(`--${name}`, text, { min, max, whole: true });
   };
-  const shards = whole('shards', 0, 1, 1_000);
+  const shards = integer('shards', 0, 1, 1_000);
   const { expensive } = values;
   if (expensive !== undefined && expensive !== 'ws' && expensive !== 'grpc')
     throw new UsageError(`--expensive takes ws or grpc, not ${expensive}`);
   if (expensive !== undefined && (shards > 0 || (values.released ?? values['node-versions']) !== undefined))
     throw new UsageError('--expensive does not go with --shards, --released or --node-versions');
-  const standard = shards === 0 ? DEFAULTS : SHARDED_DEFAULTS;
-  const reads = values.reads === undefined ? standard.reads : values.reads.split(',').map(readKind);
+  const defaults = shards === 0 ? DEFAULTS : SHARDED_DEFAULTS;
+  const reads = values.reads === undefined ? defaults.reads : values.reads.split(',').map(readKind);
   if (shards > 0 && reads.includes('local'))
     throw new UsageError('a store with shards has no local reads that ask for an index');
   return {
-    ...standard,
-    seed: whole('seed', Math.floor(Date.now() / 1_000), 0, 2 ** 31),
-    seconds: whole('seconds', DEFAULTS.seconds, 1, 1_000_000),
-    nodes: whole('nodes', standard.nodes, 3, 7),
+    ...defaults,
+    seed: integer('seed', Math.floor(Date.now() / 1_000), 0, 2 ** 31),
+    seconds: integer('seconds', DEFAULTS.seconds, 1, 1_000_000),
+    nodes: integer('nodes', defaults.nodes, 3, 7),
     shards,
-    callers: whole('callers', DEFAULTS.callers, 1, 100),
-    watchers: whole('watchers', standard.watchers, 0, 100),
+    callers: integer('callers', DEFAULTS.callers, 1, 100),
+    watchers: integer('watchers', defaults.watchers, 0, 100),
     reads,
     serve: [...DEFAULTS.serve, ...(values.serve?.split(/\s+/).filter((part) => part !== '') ?? [])],
     nodeVersions: values['node-versions']?.split(',').map(nodeVersion) ?? [],

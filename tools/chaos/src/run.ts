@@ -8,11 +8,11 @@ import { Caller, type ReadKind, type Tally } from './load/caller.js';
 import { epochKeys, spread } from './load/epoch-keys.js';
 import { Epochs } from './load/epochs.js';
 import { KeyWatcher } from './load/key-watcher.js';
-import { LeaseBook } from './load/lease-book.js';
+import { LeaseTracker } from './load/lease-book.js';
 import { LeaseHolder } from './load/lease-holder.js';
-import { PatientCounter } from './load/patient-counter.js';
+import { ExactCounter } from './load/patient-counter.js';
 import { checkLastValues } from './load/last-values.js';
-import { ToldChanges } from './load/told-changes.js';
+import { ObservedChanges } from './load/told-changes.js';
 import { Watcher } from './load/watcher.js';
 import { type Moved, Mover } from './shards/mover.js';
 import { ShardedStore } from './shards/sharded-store.js';
@@ -93,7 +93,7 @@ const COUNTERS = 3;
 const MOVERS = 3;
 
 /** A task that runs while faults are injected. */
-interface Part {
+interface Task {
   run(signal: AbortSignal): Promise<void>;
 }
 
@@ -101,17 +101,17 @@ interface Part {
  * Runs load and faults for `seconds`, then heals the cluster and checks it.
  * @throws {HistoryViolation} or another error that names the broken guarantee.
  */
-export async function run(options: RunOptions, tell: (line: string) => void): Promise<RunResult> {
+export async function run(options: RunOptions, log: (line: string) => void): Promise<RunResult> {
   const { seed, seconds, nodes, shards, callers, watchers, serve } = options;
   const runtimes = await prepareRuntimes(options.nodeVersions, options.released);
-  const begun = performance.now();
+  const startedAt = performance.now();
   const epochs = new Epochs();
-  const told = new ToldChanges();
-  const leases = new LeaseBook(shards === 0);
+  const observed = new ObservedChanges();
+  const leases = new LeaseTracker(shards === 0);
   const tally: Tally = { writes: 0, reads: 0, ranges: 0, localReads: 0, refused: 0, unknown: 0 };
   const moved: Moved = {};
-  const say = (line: string): void => {
-    tell(`${((performance.now() - begun) / 1_000).toFixed(1).padStart(8)} s  ${line}`);
+  const logTimed = (line: string): void => {
+    log(`${((performance.now() - startedAt) / 1_000).toFixed(1).padStart(8)} s  ${line}`);
   };
   await using cluster = await ChaosCluster.start({
     nodes,
@@ -125,69 +125,69 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
   await using store = shards === 0 ? undefined : new ShardedStore(cluster);
   // Half of the runs start the load while the new store is still being split into shards.
   if (store !== undefined && seed % 2 === 0) {
-    await store.rest(shards, MOVES);
-    say(`there are ${String(shards)} shards`);
+    await store.waitUntilStable(shards, MOVES);
+    logTimed(`there are ${String(shards)} shards`);
   }
   const several = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i));
   const drawn = (i: number): Random => new Random(seed + 1_000 + i);
   const calling = several(
     callers,
-    (i) => new Caller(`c${String(i)}`, i, cluster, new Random(seed + 1 + i), epochs, told, tally, options),
+    (i) => new Caller(`c${String(i)}`, i, cluster, new Random(seed + 1 + i), epochs, observed, tally, options),
   );
   const watching = several(
     shards === 0 ? watchers : 0,
-    (i) => new Watcher(`w${String(i)}`, cluster, drawn(i), told, leases),
+    (i) => new Watcher(`w${String(i)}`, cluster, drawn(i), observed, leases),
   );
   const following = several(shards === 0 ? 0 : watchers, (i) => new KeyWatcher(cluster, drawn(i), leases));
   const holding = several(
     watchers,
-    (i) => new LeaseHolder(`h${String(i)}`, cluster, drawn(watchers + i), leases, told),
+    (i) => new LeaseHolder(`h${String(i)}`, cluster, drawn(watchers + i), leases, observed),
   );
   const counting = several(
     COUNTERS,
-    (i) => new PatientCounter(`${spread(callers + i)}/patient`, cluster, drawn(2_000 + i)),
+    (i) => new ExactCounter(`${spread(callers + i)}/patient`, cluster, drawn(2_000 + i)),
   );
   const clients = [...calling, ...watching, ...following, ...holding, ...counting];
   const keys = (): string[] => [...epochKeys(epochs.current), ...counting.map(({ key }) => key)];
   const moving =
     store === undefined
       ? []
-      : several(MOVERS, (i) => new Mover(cluster, store, drawn(3_000 + i), { shards, keys, moved, tell: say }));
-  const parts: Part[] = [...clients, ...moving, ...(store === undefined ? [] : [store])];
+      : several(MOVERS, (i) => new Mover(cluster, store, drawn(3_000 + i), { shards, keys, moved, log: logTimed }));
+  const tasks: Task[] = [...clients, ...moving, ...(store === undefined ? [] : [store])];
   try {
     const over = AbortSignal.timeout(seconds * 1_000);
     const counts = (): number[] => counting.map(({ count }) => count);
-    const faults = await underFaults(parts, epochs, over, (signal) =>
-      runNemesis(cluster, new Random(seed), counts, signal, say),
+    const faults = await underFaults(tasks, epochs, over, (signal) =>
+      runNemesis(cluster, new Random(seed), counts, signal, logTimed),
     );
     await cluster.heal();
-    say('all faults are healed');
+    logTimed('all faults are healed');
     // Wait for leases to expire first. Otherwise keys could vanish between the reads of two nodes.
     await Promise.all(holding.map((holder) => holder.expectNone(RECOVERY)));
-    await store?.rest(1, MOVES);
+    await store?.waitUntilStable(1, MOVES);
     await store?.checkAll();
     const baseline = await takeBaseline(cluster);
     const revision = await checkAgreement(cluster, RECOVERY);
     await Promise.all(watching.map((watcher) => watcher.watchAll(revision, AbortSignal.timeout(RECOVERY))));
-    told.check();
+    observed.check();
     for (const client of [...calling, ...counting]) await client.checkCount();
     epochs.next();
     epochs.check();
     await checkLastValues(cluster, epochs.last);
-    say('all responses are checked');
+    logTimed('all responses are checked');
     await checkComparisons(cluster, RECOVERY, baseline);
-    say('the replicas are compared');
+    logTimed('the replicas are compared');
     return {
       seed,
       seconds,
       faults,
       checked: epochs.checked,
-      watched: following.reduce((sum, { count }) => sum + count, told.count),
+      watched: following.reduce((sum, { count }) => sum + count, observed.count),
       counted: counting.reduce((sum, { count }) => sum + count, 0),
       leases: holding.reduce((sum, { count }) => sum + count, 0),
       ...tally,
       moved,
-      looks: store?.looks ?? 0,
+      looks: store?.ownershipChecks ?? 0,
       comparisons: cluster.comparisons,
       ran: cluster.ran,
     };
@@ -198,7 +198,7 @@ export async function run(options: RunOptions, tell: (line: string) => void): Pr
 
 /** Runs the tasks under faults, and returns the number of faults. The first failure stops all tasks. */
 async function underFaults(
-  parts: readonly Part[],
+  tasks: readonly Task[],
   epochs: Epochs,
   over: AbortSignal,
   nemesis: (signal: AbortSignal) => Promise<number>,
@@ -206,9 +206,9 @@ async function underFaults(
   const stop = new AbortController();
   const signal = AbortSignal.any([over, stop.signal]);
   const failures: unknown[] = [];
-  const guard = async <T>(part: Promise<T>): Promise<T | undefined> => {
+  const guard = async <T>(task: Promise<T>): Promise<T | undefined> => {
     try {
-      return await part;
+      return await task;
     } catch (error) {
       failures.push(error);
       stop.abort();
@@ -217,14 +217,14 @@ async function underFaults(
   };
   const [faults] = await Promise.all([
     guard(nemesis(signal)),
-    guard(turnEpochs(epochs, signal)),
-    ...parts.map((part) => guard(part.run(signal))),
+    guard(rotateEpochs(epochs, signal)),
+    ...tasks.map((task) => guard(task.run(signal))),
   ]);
   if (failures.length > 0) throw failures[0];
   return faults ?? 0;
 }
 
-async function turnEpochs(epochs: Epochs, signal: AbortSignal): Promise<void> {
+async function rotateEpochs(epochs: Epochs, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     await sleep(EPOCH, undefined, { signal }).catch(() => undefined);
     epochs.next();

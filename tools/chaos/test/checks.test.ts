@@ -1,13 +1,13 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Epochs, HistoryViolation } from '../src/load/epochs.js';
-import { LeaseBook } from '../src/load/lease-book.js';
+import { LeaseTracker } from '../src/load/lease-book.js';
 import { checkLocalRead } from '../src/load/local-reads.js';
 import { LastValues } from '../src/load/last-values.js';
 import type { MapOperation } from '../src/load/map-operation.js';
-import { ToldChanges } from '../src/load/told-changes.js';
+import { ObservedChanges } from '../src/load/told-changes.js';
 import { checkWriteCount } from '../src/load/write-count.js';
-import { checkOwners, checkWhole, type Look } from '../src/shards/owners.js';
+import { checkOwners, checkMatchesMap, type OwnershipReport } from '../src/shards/owners.js';
 
 const put = (value: string, called: number, returned: number): MapOperation => ({
   input: { type: 'put', key: 'k', value },
@@ -108,7 +108,11 @@ describe('the checks of a run', () => {
 
   it('a key that two groups serve is found, but a key that is moving is accepted', () => {
     const [low, high, all] = [{ from: '', to: 'm' }, { from: 'm' }, { from: '' }];
-    const has = (group: string, last: number, ...held: Look['held']): Look => ({ group, last, held });
+    const has = (group: string, last: number, ...held: OwnershipReport['held']): OwnershipReport => ({
+      group,
+      last,
+      held,
+    });
     checkOwners([has('a', 1, low), has('b', 1, high)], [has('a', 1, low), has('b', 1, high)]);
     // The keys from m on moved from a to b between two reports.
     checkOwners([has('a', 2, all), has('b', 2, high)], [has('a', 2, low), has('b', 2, high)]);
@@ -126,12 +130,12 @@ describe('the checks of a run', () => {
         { from: 'm', group: 'b' },
       ],
     };
-    const has = (group: string, ...held: Look['held']): Look => ({ group, last: 1, held });
+    const has = (group: string, ...held: OwnershipReport['held']): OwnershipReport => ({ group, last: 1, held });
     const a = has('a', { from: '', to: 'm' });
-    checkWhole(map, [a, has('b', { from: 'm' })]);
+    checkMatchesMap(map, [a, has('b', { from: 'm' })]);
     for (const looks of [[a], [a, has('b', { from: 'n' })], [a, has('b'), has('c', { from: 'm' })]])
-      expect(() => checkWhole(map, looks)).to.throw('b does not serve the keys from "m" to the end');
-    expect(() => checkWhole(map, [a, has('b', { from: 'k' })])).to.throw(/both serve the keys from "k" to "m"/);
+      expect(() => checkMatchesMap(map, looks)).to.throw('b does not serve the keys from "m" to the end');
+    expect(() => checkMatchesMap(map, [a, has('b', { from: 'k' })])).to.throw(/both serve the keys from "k" to "m"/);
   });
 
   it('a local read older than its minIndex is found', () => {
@@ -157,7 +161,7 @@ describe('the checks of a run', () => {
   });
 
   it('a key that vanishes before its lease has ended, or without the others, is found', () => {
-    const book = new LeaseBook(true);
+    const book = new LeaseTracker(true);
     let isOver = false;
     book.attach('lease 1', ['a', 'b'], () => isOver);
     expect(() => book.deleted('a', 7)).to.throw(/lease 1 is alive/);
@@ -169,7 +173,7 @@ describe('the checks of a run', () => {
   });
 
   it('an acknowledged change that a watch does not deliver is found', () => {
-    const told = new ToldChanges();
+    const told = new ObservedChanges();
     told.put(5, 'k', 'v');
     told.watched({ name: 'w1', first: 4, last: 5, changes: [{ revision: 5, key: 'k', value: 'v' }] });
     told.check();

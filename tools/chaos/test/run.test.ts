@@ -10,10 +10,10 @@ const SECONDS = IN_CI ? 20 : 10;
 /** With shards. More nodes and shards, for longer: `npm run soak`. */
 const SHARDED_SECONDS = 10;
 /** An upper bound: a stale read is found much sooner. */
-const PATIENCE = 120;
+const MAX_SECONDS = 120;
 
 /** Runs chaos, and adds the log of faults to a failure. */
-async function told(options: RunOptions): ReturnType<typeof run> {
+async function runLogged(options: RunOptions): ReturnType<typeof run> {
   const story: string[] = [];
   try {
     return await run(options, (line) => story.push(line));
@@ -26,7 +26,7 @@ async function told(options: RunOptions): ReturnType<typeof run> {
 describe('real processes under kills, pauses and cuts', () => {
   it('keep the guarantees of every call', async () => {
     const seed = Math.floor(Date.now() / 1_000);
-    const result = await told({ ...DEFAULTS, seed, seconds: SECONDS });
+    const result = await runLogged({ ...DEFAULTS, seed, seconds: SECONDS });
     expect(result.faults).to.be.above(0);
     expect(result.checked).to.be.above(0);
     expect(result.watched).to.be.above(0);
@@ -36,7 +36,14 @@ describe('real processes under kills, pauses and cuts', () => {
 
   it('keep the guarantees while shards are moved, split and merged', async () => {
     const seed = Math.floor(Date.now() / 1_000);
-    const result = await told({ ...SHARDED_DEFAULTS, seed, seconds: SHARDED_SECONDS, nodes: 3, shards: 6, callers: 4 });
+    const result = await runLogged({
+      ...SHARDED_DEFAULTS,
+      seed,
+      seconds: SHARDED_SECONDS,
+      nodes: 3,
+      shards: 6,
+      callers: 4,
+    });
     expect(result.faults).to.be.above(0);
     expect(result.checked).to.be.above(0);
     expect(result.counted).to.be.above(0);
@@ -56,8 +63,8 @@ describe('real processes under kills, pauses and cuts', () => {
   }).timeout(600_000);
 
   it('stale reads are detected', async () => {
-    const options: RunOptions = { ...DEFAULTS, seconds: PATIENCE, reads: ['stale'], watchers: 0 };
+    const options: RunOptions = { ...DEFAULTS, seconds: MAX_SECONDS, reads: ['stale'], watchers: 0 };
     const failure = await run(options, () => undefined).catch((error: unknown) => error);
     expect(failure).to.be.instanceOf(HistoryViolation);
-  }).timeout((PATIENCE + 120) * 1_000);
+  }).timeout((MAX_SECONDS + 120) * 1_000);
 });

@@ -41,7 +41,7 @@ const message = messages(2);
 const hex = (writer) => Buffer.from(writer.finish()).toString('hex');
 
 /** The result of decoding some bytes. @param {protobuf.Type} type @param {Uint8Array} bytes */
-function verdict(type, bytes) {
+function decodeResult(type, bytes) {
   let decoded;
   try {
     decoded = type.decode(bytes);
@@ -69,7 +69,7 @@ describe('generated code', () => {
       fc.property(fc.array(message, { maxLength: 2 }), damage, (row, changes) => {
         const bytes = Buffer.concat(row.map((one) => Library.encode(one).finish()));
         for (const [at, byte] of changes) bytes[at % bytes.length] = byte;
-        expect(verdict(All, bytes)).to.equal(verdict(Library, bytes));
+        expect(decodeResult(All, bytes)).to.equal(decodeResult(Library, bytes));
       }),
       { numRuns: 500 },
     );

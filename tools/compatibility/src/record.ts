@@ -33,12 +33,12 @@ async function recordData(checkout: string, service: Service, storage: string, i
   await cluster.save(`${file}.tgz`);
 }
 
-const [, , given] = process.argv;
-if (given === undefined) {
+const [, , checkoutArg] = process.argv;
+if (checkoutArg === undefined) {
   console.error('usage: node tools/compatibility/dist/src/record.js BUILT_CHECKOUT');
   process.exit(2);
 }
-const checkout = path.resolve(given);
+const checkout = path.resolve(checkoutArg);
 const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: checkout, encoding: 'utf8' }).slice(0, 7);
 const data = path.join(FIXTURES, commit, 'data');
 mkdirSync(data, { recursive: true });

@@ -17,7 +17,7 @@ interface Node {
 }
 
 /** An in-process cluster that grows from one initial member. */
-class Crowd implements AsyncDisposable {
+class GrowingCluster implements AsyncDisposable {
   readonly nodes: Node[] = [];
   readonly acknowledged: string[] = [];
   readonly #network = new MemoryNetwork();
@@ -26,13 +26,13 @@ class Crowd implements AsyncDisposable {
   #writing = true;
   #writes: Promise<void> | undefined;
 
-  static async found(): Promise<Crowd> {
-    const crowd = new Crowd();
-    const { host } = await crowd.#start(FOUNDER);
-    crowd.#cluster = host.clusterId;
-    await crowd.leader();
-    crowd.#writes = crowd.#write();
-    return crowd;
+  static async found(): Promise<GrowingCluster> {
+    const cluster = new GrowingCluster();
+    const { host } = await cluster.#start(FOUNDER);
+    cluster.#cluster = host.clusterId;
+    await cluster.leader();
+    cluster.#writes = cluster.#write();
+    return cluster;
   }
 
   async #start(id: string): Promise<Node> {
@@ -151,14 +151,14 @@ describe('a hundred nodes in one process', function () {
       await Promise.resolve();
       const before = resources();
       {
-        await using crowd = await Crowd.found();
+        await using cluster = await GrowingCluster.found();
         const votes = new Set([FOUNDER, ...ids].slice(0, voters));
         for (let i = 0; i < ids.length; i += size)
-          await crowd.join(ids.slice(i, i + size), (id) => (votes.has(id) ? 'voter' : 'learner'));
-        const { membership } = (await crowd.leader()).group.status();
+          await cluster.join(ids.slice(i, i + size), (id) => (votes.has(id) ? 'voter' : 'learner'));
+        const { membership } = (await cluster.leader()).group.status();
         expect(membership.members.filter(({ role }) => role === 'voter')).to.have.lengthOf(voters);
         expect(membership.members).to.have.lengthOf(100);
-        await crowd.agree();
+        await cluster.agree();
       }
       await until(() => resources().length <= before.length, `only ${before.join(', ')} is left`);
       expect(resources()).to.deep.equal(before);

@@ -63,7 +63,7 @@ describe('the counter from its parts', () => {
   let program = '';
   let counters: Counter[] = [];
   /** Killed nodes, whose output still counts. */
-  const past: Counter[] = [];
+  const killed: Counter[] = [];
   const transport = new WsClientTransport();
 
   beforeEach(async () => {
@@ -78,7 +78,7 @@ describe('the counter from its parts', () => {
     writeFileSync(PROGRAM, outputText.replaceAll('7000', String(base)));
     // tools/packaging runs it as it is.
     program = await changedProgram(PROGRAM, (_, text) => text);
-    past.length = 0;
+    killed.length = 0;
     start();
   });
 
@@ -102,7 +102,7 @@ describe('the counter from its parts', () => {
   }
 
   /** Calls one specific node, retrying until it responds. */
-  async function ask<T extends ServiceResponse['type']>(
+  async function callNode<T extends ServiceResponse['type']>(
     id: number,
     request: ServiceRequest & { readonly type: T },
   ): Promise<ServiceResponse & { readonly type: T }> {
@@ -115,7 +115,7 @@ describe('the counter from its parts', () => {
   }
 
   const takeSnapshot = async (id: number): Promise<number> =>
-    (await ask(id, { type: 'takeSnapshot', group: DEFAULT_GROUP })).index;
+    (await callNode(id, { type: 'takeSnapshot', group: DEFAULT_GROUP })).index;
 
   /** Index and total of a node's newest snapshot, as it is stored. */
   async function stored(id: number): Promise<{ index: number; total: number }> {
@@ -137,7 +137,7 @@ describe('the counter from its parts', () => {
   /** The counter value at `index`, from the leaders' output. Known once a later write is printed. */
   function printedAt(index: number): Promise<number> {
     return until(`a write after ${index} is printed`, () => {
-      const all = [...past, ...counters].flatMap(({ written }) => written).sort(([a], [b]) => a - b);
+      const all = [...killed, ...counters].flatMap(({ written }) => written).sort(([a], [b]) => a - b);
       if (!all.some(([at]) => at > index)) return undefined;
       return all.findLast(([at]) => at <= index)?.[1] ?? 0;
     });
@@ -148,7 +148,7 @@ describe('the counter from its parts', () => {
   const applied = (id: number, least: number): Promise<NodeStatus> =>
     until(`n${id} has applied ${least}`, async () => {
       try {
-        const { status } = await ask(id, { type: 'status', group: DEFAULT_GROUP });
+        const { status } = await callNode(id, { type: 'status', group: DEFAULT_GROUP });
         return status.appliedIndex >= least ? status : undefined;
       } catch (error) {
         if (error instanceof RaftError && error.code === 'UNAVAILABLE') return undefined;
@@ -199,7 +199,7 @@ describe('the counter from its parts', () => {
     }
 
     await Promise.all(counters.map((counter) => counter.kill()));
-    past.push(...counters);
+    killed.push(...counters);
     start();
     await until('one leads again', () => counters.find((c) => c.value > 0));
     for (const id of nodes) {
@@ -207,7 +207,7 @@ describe('the counter from its parts', () => {
       expect(snapshotIndex, `n${id} has started from its second snapshot`).to.equal(second.get(id));
       const level = { type: 'local', minIndex: lastPrinted() } as const;
       const payload = new TextEncoder().encode('"total"');
-      const { index, value } = await ask(id, { type: 'query', group: DEFAULT_GROUP, level, payload });
+      const { index, value } = await callNode(id, { type: 'query', group: DEFAULT_GROUP, level, payload });
       expect(Number(new TextDecoder().decode(value)), `the counter of n${id}`).to.equal(await printedAt(index));
     }
   });

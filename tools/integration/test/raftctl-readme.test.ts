@@ -16,7 +16,7 @@ function walkThrough(): string {
   return block;
 }
 
-const PATIENCE_MS = 270_000;
+const TIMEOUT_MS = 270_000;
 
 describe('the walk-through of raftctl', function () {
   this.timeout(300_000);
@@ -31,7 +31,7 @@ describe('the walk-through of raftctl', function () {
   it('works as written', async () => {
     const base = (await freePortRange(4)) - 1;
     const script = walkThrough().replaceAll(/\b700(\d)\b/g, (_, n: string) => String(base + Number(n)));
-    const { code, out, err } = await runShell(script, folder, PATIENCE_MS);
+    const { code, out, err } = await runShell(script, folder, TIMEOUT_MS);
     expect(code, `${out}\n${err}`).to.equal(0);
     expect(out)
       .to.match(/done: the membership is that of index/)

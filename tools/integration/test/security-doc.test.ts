@@ -12,7 +12,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { linkPrograms, ROOT } from './support/shell.js';
 
 const DOC = readFileSync(fileURLToPath(new URL('docs/security.md', ROOT)), 'utf8');
-const PATIENCE_MS = 270_000;
+const TIMEOUT_MS = 270_000;
 
 /** Ends what a script has left running. */
 function endGroup({ pid }: ChildProcess): void {
@@ -52,7 +52,7 @@ describe('docs/security.md', function () {
     shell.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
     shell.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
     const closed = once(shell, 'close');
-    const tooLong = setTimeout(() => endGroup(shell), PATIENCE_MS);
+    const tooLong = setTimeout(() => endGroup(shell), TIMEOUT_MS);
     await once(shell, 'exit');
     clearTimeout(tooLong);
     endGroup(shell);

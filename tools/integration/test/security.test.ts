@@ -5,11 +5,11 @@ import { reloadScenarios } from './security/reload.js';
 import { roleScenarios } from './security/roles.js';
 import { SITES } from './security/site.js';
 
-for (const site of SITES) {
-  describe(`security over ${site.name}`, () => {
-    identityScenarios(site);
-    roleScenarios(site);
-    reloadScenarios(site);
-    abuseScenarios(site);
+for (const adapter of SITES) {
+  describe(`security over ${adapter.name}`, () => {
+    identityScenarios(adapter);
+    roleScenarios(adapter);
+    reloadScenarios(adapter);
+    abuseScenarios(adapter);
   });
 }

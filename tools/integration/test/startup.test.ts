@@ -31,13 +31,13 @@ const LOADER = `export async function load(url, context, next) {
   return next(url, context);
 }`;
 /** Prints the loaded files and Node modules to stderr. */
-const TELL = `import { createRequire, register } from 'node:module';
+const REPORT_LOADS = `import { createRequire, register } from 'node:module';
 register('data:text/javascript,' + encodeURIComponent(${JSON.stringify(LOADER)}));
 const { cache } = createRequire(import.meta.resolve('file:///'));
 process.on('exit', () => {
   for (const name of [...Object.keys(cache), ...process.moduleLoadList]) process._rawDebug('loaded ' + name);
 });`;
-const HOOK = `data:text/javascript,${encodeURIComponent(TELL)}`;
+const HOOK = `data:text/javascript,${encodeURIComponent(REPORT_LOADS)}`;
 
 /** Node modules that a client command must not load. */
 const HEAVY = ['tls', 'https', 'child_process', 'zlib', 'readline'].map((name) => `NativeModule ${name}`);
@@ -140,9 +140,9 @@ describe('a command', function () {
 
   it('gives a newer Node a private folder for compiled code, or none', async () => {
     const home = mkdtempSync(path.join(folder, 'home-'));
-    const tell = path.join(home, 'tell.cjs');
-    writeFileSync(tell, "require('node:module').enableCompileCache = (folder) => process._rawDebug(folder);");
-    const args = ['--require', tell, path.join(folder, 'apps/kvs/bin/kvs.cjs'), '--version'];
+    const reporter = path.join(home, 'tell.cjs');
+    writeFileSync(reporter, "require('node:module').enableCompileCache = (folder) => process._rawDebug(folder);");
+    const args = ['--require', reporter, path.join(folder, 'apps/kvs/bin/kvs.cjs'), '--version'];
     const used = async (): Promise<string> => (await run(process.execPath, args, { env: { HOME: home } })).stderr;
     const cache = path.join(home, '.cache/lolraft');
     expect(await used()).to.equal(`${cache}\n`);
@@ -168,9 +168,9 @@ describe('a command', function () {
       await ended;
     }
     // V8 rejects cached code made with other flags, and a node changes a flag after it starts.
-    const tell = path.join(folder, 'tell.cjs');
-    writeFileSync(tell, TELL_REJECTED);
+    const reporter = path.join(folder, 'tell.cjs');
+    writeFileSync(reporter, TELL_REJECTED);
     const again = [path.join(app, 'bin/kvs.cjs'), 'serve', ...members, '--check-config'];
-    expect((await run(process.execPath, ['--require', tell, ...again])).stderr).to.equal('rejected: false\n');
+    expect((await run(process.execPath, ['--require', reporter, ...again])).stderr).to.equal('rejected: false\n');
   });
 });

@@ -47,21 +47,21 @@ function isTestChanged(test: string, files: ReadonlySet<string>): boolean {
  * The mutants that a change affects. First come those whose file or killing test has changed, and those with no known
  * kill. Then come the other mutants of the changed projects, which a time budget may cut.
  */
-export function concerned(mutants: readonly Mutant[], files: ReadonlySet<string>, record: KillRecord): Mutant[] {
+export function affectedMutants(mutants: readonly Mutant[], files: ReadonlySet<string>, record: KillRecord): Mutant[] {
   const projects = new Set<string>();
   for (const file of files) {
     const project = /^((?:packages|apps|tools)\/[^/]+)\/(?:src|test)\//.exec(file)?.[1];
     if (project !== undefined) projects.add(project);
   }
-  const closely = (mutant: Mutant): boolean => {
+  const isDirectlyAffected = (mutant: Mutant): boolean => {
     const kill = record.get(mutant.name)?.kills['tests'];
     if ((kill === undefined || kill === null) && projects.has('tools/mutants')) return true;
     if (kill?.by === 'test' && isTestChanged(`${kill.project}/test/${kill.file}`, files)) return true;
     return mutant.edits.some(({ file }) => files.has(file));
   };
-  const first = mutants.filter(closely);
-  const rest = mutants.filter((mutant) => !first.includes(mutant) && projects.has(projectOf(mutant)));
-  return [...fastestFirst(first, record), ...fastestFirst(rest, record)];
+  const first = mutants.filter(isDirectlyAffected);
+  const others = mutants.filter((mutant) => !first.includes(mutant) && projects.has(projectOf(mutant)));
+  return [...fastestFirst(first, record), ...fastestFirst(others, record)];
 }
 
 const SAMPLE_PER_PROJECT = 3;

@@ -13,7 +13,7 @@ export class Compiler {
   readonly #service: ts.LanguageService;
   /** The changed texts and the virtual files, by absolute path. Each change increments `#version`. */
   #changed: ReadonlyMap<string, string> = new Map();
-  #imagined: readonly string[] = [];
+  #virtualFiles: readonly string[] = [];
   #version = 0;
 
   /** @param projects The project folders. The first project's compiler options apply to all. */
@@ -41,7 +41,7 @@ export class Compiler {
       .filter((name) => name.includes(`${path.sep}src${path.sep}`));
     const host: ts.LanguageServiceHost = {
       getCompilationSettings: () => this.#options,
-      getScriptFileNames: () => [...sources, ...this.#imagined],
+      getScriptFileNames: () => [...sources, ...this.#virtualFiles],
       getScriptVersion: (name) => (this.#changed.has(path.resolve(name)) ? String(this.#version) : '0'),
       getScriptSnapshot: (name) => {
         const text = this.#changed.get(path.resolve(name)) ?? ts.sys.readFile(name);
@@ -67,7 +67,7 @@ export class Compiler {
    */
   compile(changed: ReadonlyMap<string, string>): Map<string, string> {
     this.#changed = changed;
-    this.#imagined = [];
+    this.#virtualFiles = [];
     this.#version++;
     const compiled = new Map<string, string>();
     const problemIn = this.#problems();
@@ -91,7 +91,7 @@ export class Compiler {
   check(variants: readonly { readonly file: string; readonly text: string }[]): (string | undefined)[] {
     const names = variants.map(({ file }, i) => file.replace(/\.ts$/, `.variant-${String(i)}.ts`));
     this.#changed = new Map(variants.map(({ text }, i) => [names[i] ?? '', text]));
-    this.#imagined = names;
+    this.#virtualFiles = names;
     this.#version++;
     return names.map(this.#problems());
   }

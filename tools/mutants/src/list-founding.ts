@@ -7,7 +7,7 @@ const rocks = mutantsOf('packages/storage-rocksdb/src');
 const transport = mutantsOf('packages/transport-kit/src');
 
 /** Faults in the handling of data directories that are lost, stale or from another cluster. */
-export const FOUNDING: readonly Mutant[] = [
+export const BOOTSTRAP: readonly Mutant[] = [
   core(
     'a-node-without-a-record-campaigns',
     'rule 21',

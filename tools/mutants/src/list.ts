@@ -13,7 +13,7 @@ import { GRPC } from './list-grpc.js';
 import { CLIENT, WIRE, WS } from './list-network.js';
 import { LOCK } from './list-lock.js';
 import { ETCD } from './list-etcd.js';
-import { FOUNDING } from './list-founding.js';
+import { BOOTSTRAP } from './list-founding.js';
 import { GROUPS } from './list-groups.js';
 import { HISTORIES } from './list-histories.js';
 import { HTTP } from './list-http.js';
@@ -85,7 +85,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...KVS_LEASES,
   ...HISTORIES,
   ...HTTP,
-  ...FOUNDING,
+  ...BOOTSTRAP,
   ...SIZE,
   ...TURNS,
   ...COMPARISON,

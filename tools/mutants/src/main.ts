@@ -2,7 +2,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError } from 'commander';
-import { changedFiles, concerned, sample } from './changed.js';
+import { changedFiles, affectedMutants, sample } from './changed.js';
 import { MUTANTS } from './list.js';
 import type { Mutant } from './mutant.js';
 import { KillRecord, type Recorded } from './kill-record.js';
@@ -74,7 +74,7 @@ const program = new Command('mutants')
     '\nExit code: 0 if every mutant that was run is killed, 1 if one survives, 2 if one does not match the code or a test fails without a mutant.',
   );
 
-const say = (line: string): void => {
+const logProgress = (line: string): void => {
   process.stderr.write(`${line}\n`);
 };
 
@@ -88,18 +88,18 @@ function choose(options: Options, record: KillRecord): readonly Mutant[] {
   if (options.changed === undefined) return named;
   const files = changedFiles(REPO, options.changed === true ? undefined : options.changed);
   if (files === undefined) {
-    say('the history does not say what has changed: a sample of each project');
+    logProgress('the history does not say what has changed: a sample of each project');
     return sample(named, record);
   }
-  return concerned(named, files, record);
+  return affectedMutants(named, files, record);
 }
 
 /**
  * Runs a suite on a mutant, and returns the kill, if any. Confirms that the killing test passes without the mutant.
  */
-async function judge(workspace: Workspace, mutant: Mutant, suite: Suite, before: Kill | undefined) {
+async function runSuite(workspace: Workspace, mutant: Mutant, suite: Suite, before: Kill | undefined) {
   const kill = await workspace.with(mutant, () => suite.run(mutant, before));
-  const fault = kill && (await suite.fault(kill));
+  const fault = kill && (await suite.baselineFailure(kill));
   if (kill !== undefined && fault !== undefined)
     throw new Error(`${describeKill(kill)}: fails without any mutant too. Build, and make it pass first. ${fault}`);
   return kill;
@@ -109,14 +109,20 @@ function killsOf({ kills }: Recorded): Kill[] {
   return Object.values(kills).filter((kill) => kill !== null);
 }
 
-async function meet(workspace: Workspace, mutant: Mutant, suites: readonly Suite[], all: boolean, record: KillRecord) {
+async function runSuites(
+  workspace: Workspace,
+  mutant: Mutant,
+  suites: readonly Suite[],
+  all: boolean,
+  record: KillRecord,
+) {
   const kills: Record<string, Kill | null> = {};
   let fastest: number | undefined;
   for (const suite of suites) {
-    if (!suite.concerns(mutant)) continue;
-    const begun = performance.now();
-    const kill = await judge(workspace, mutant, suite, record.get(mutant.name)?.kills[suite.name] ?? undefined);
-    const took = Math.round(performance.now() - begun);
+    if (!suite.covers(mutant)) continue;
+    const startedAt = performance.now();
+    const kill = await runSuite(workspace, mutant, suite, record.get(mutant.name)?.kills[suite.name] ?? undefined);
+    const took = Math.round(performance.now() - startedAt);
     kills[suite.name] = kill ?? null;
     if (kill === undefined) continue;
     if (suite.name === 'tests') fastest = took;
@@ -126,7 +132,7 @@ async function meet(workspace: Workspace, mutant: Mutant, suites: readonly Suite
 }
 
 async function main(options: Options): Promise<number> {
-  const begun = performance.now();
+  const startedAt = performance.now();
   const record = new KillRecord(RECORD);
   const chosen = choose(options, record);
   if (options.list) {
@@ -134,7 +140,7 @@ async function main(options: Options): Promise<number> {
     return 0;
   }
   if (chosen.length === 0) {
-    say('no mutant is affected');
+    logProgress('no mutant is affected');
     return 0;
   }
   os.setPriority(NICENESS);
@@ -148,24 +154,26 @@ async function main(options: Options): Promise<number> {
   const found: ({ readonly name: string; readonly breaks: string } & Recorded)[] = [];
   for (const mutant of chosen) {
     const { name, breaks } = mutant;
-    if (options.budget !== undefined && performance.now() - begun >= options.budget * 1000) break;
-    if (!suites.some((suite) => suite.concerns(mutant))) continue;
-    const result = await meet(workspace, mutant, suites, options.all, record);
+    if (options.budget !== undefined && performance.now() - startedAt >= options.budget * 1000) break;
+    if (!suites.some((suite) => suite.covers(mutant))) continue;
+    const result = await runSuites(workspace, mutant, suites, options.all, record);
     record.merge(name, result);
     found.push({ name, breaks, ...result });
     const by = killsOf(result).map(describeKill);
-    say(`${String(found.length)}/${String(chosen.length)} ${name}: ${by.length > 0 ? by.join('; ') : 'SURVIVED'}`);
+    logProgress(
+      `${String(found.length)}/${String(chosen.length)} ${name}: ${by.length > 0 ? by.join('; ') : 'SURVIVED'}`,
+    );
     if (options.write) record.write(MUTANTS);
   }
   if (options.write) updateTrackRecord(TABLE, MUTANTS, record);
   if (options.json) console.log(JSON.stringify(found, undefined, 2));
   const survivors = found.filter((each) => killsOf(each).length === 0);
   const left = chosen.length - found.length;
-  say(
+  logProgress(
     `${String(found.length - survivors.length)} of ${String(found.length)} mutants killed in ` +
-      `${((performance.now() - begun) / 1000).toFixed(0)} s${left > 0 ? `; ${String(left)} more were not run` : ''}`,
+      `${((performance.now() - startedAt) / 1000).toFixed(0)} s${left > 0 ? `; ${String(left)} more were not run` : ''}`,
   );
-  for (const { name, breaks } of survivors) say(`SURVIVED: ${name} (${breaks})`);
+  for (const { name, breaks } of survivors) logProgress(`SURVIVED: ${name} (${breaks})`);
   return survivors.length === 0 ? 0 : SURVIVOR;
 }
 
@@ -174,6 +182,6 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => 
 try {
   process.exitCode = await main(program.parse().opts<Options>());
 } catch (error) {
-  say(error instanceof Error ? error.message : String(error));
+  logProgress(error instanceof Error ? error.message : String(error));
   process.exitCode = ERROR;
 }

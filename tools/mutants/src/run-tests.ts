@@ -13,7 +13,7 @@ const EVENTS = 3;
  */
 const TIMEOUT_MS = 10_000;
 
-function tell(event: TestEvent): void {
+function emit(event: TestEvent): void {
   writeSync(EVENTS, `${JSON.stringify(event)}\n`);
 }
 
@@ -32,16 +32,16 @@ guard.unref();
 const mocha = new Mocha({ bail: true, timeout: TIMEOUT_MS, reporter: Silent });
 for (const file of process.argv.slice(2)) mocha.addFile(file);
 await mocha.loadFilesAsync();
-tell({ type: 'loaded' });
+emit({ type: 'loaded' });
 const runner = mocha.run((failures) => {
-  tell({ type: 'end' });
+  emit({ type: 'end' });
   process.exit(failures === 0 ? 0 : 1);
 });
 runner.on('test', (test) => {
-  tell({ type: 'begin', file: test.file ?? '', title: test.fullTitle() });
+  emit({ type: 'begin', file: test.file ?? '', title: test.fullTitle() });
 });
 runner.on('fail', (test, error: Error & { code?: string }) => {
-  tell({
+  emit({
     type: 'fail',
     file: test.file ?? '',
     title: test.fullTitle(),

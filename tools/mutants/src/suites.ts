@@ -33,7 +33,7 @@ export interface SeedKill {
 export interface Suite {
   readonly name: string;
   /** Whether the suite covers the mutant's project. */
-  concerns(mutant: Mutant): boolean;
+  covers(mutant: Mutant): boolean;
   /**
    * Runs with the mutant applied. Returns the kill, or undefined if the mutant survives.
    * @param before The previous kill, which is tried first.
@@ -43,7 +43,7 @@ export interface Suite {
    * Reruns the killing test without the mutant. Returns its failure, or undefined if it passes, as it must. A test
    * that fails anyway, or times out on a slow machine, has killed nothing.
    */
-  fault(kill: Kill): Promise<string | undefined>;
+  baselineFailure(kill: Kill): Promise<string | undefined>;
 }
 
 interface Stage {
@@ -213,7 +213,7 @@ export class Tests implements Suite {
     this.#stages = stages;
   }
 
-  concerns(mutant: Mutant): boolean {
+  covers(mutant: Mutant): boolean {
     return this.#stages === STAGES || projectOf(mutant) in this.#stages;
   }
 
@@ -233,7 +233,7 @@ export class Tests implements Suite {
     return undefined;
   }
 
-  async fault(kill: Kill): Promise<string | undefined> {
+  async baselineFailure(kill: Kill): Promise<string | undefined> {
     if (kill.by !== 'test') return undefined;
     const key = `${kill.project} ${kill.file}`;
     // Never use the cache for a hang: the machine may just be slow right now.
@@ -288,7 +288,7 @@ export class Simulator implements Suite {
     this.#countAll = countAll;
   }
 
-  concerns(mutant: Mutant): boolean {
+  covers(mutant: Mutant): boolean {
     return projectOf(mutant) === 'packages/raft-core';
   }
 
@@ -296,7 +296,7 @@ export class Simulator implements Suite {
     return this.#run(`1..${String(this.#seeds)}`);
   }
 
-  async fault(kill: Kill): Promise<string | undefined> {
+  async baselineFailure(kill: Kill): Promise<string | undefined> {
     if (kill.by !== 'seeds') return undefined;
     const failed = await this.#run(`${String(kill.first)}..${String(kill.first)}`);
     return failed && `seed ${String(kill.first)} fails`;

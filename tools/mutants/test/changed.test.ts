@@ -2,7 +2,7 @@ import path from 'node:path';
 import { tmpdir } from 'node:os';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { concerned, sample } from '../src/changed.js';
+import { affectedMutants, sample } from '../src/changed.js';
 import { KillRecord } from '../src/kill-record.js';
 import { mutantsOf, projectOf } from '../src/mutant.js';
 
@@ -28,7 +28,7 @@ function record(): KillRecord {
 }
 
 function names(...files: string[]): string[] {
-  return concerned(MUTANTS, new Set(files), record()).map(({ name }) => name);
+  return affectedMutants(MUTANTS, new Set(files), record()).map(({ name }) => name);
 }
 
 describe('the mutants that a change affects', () => {

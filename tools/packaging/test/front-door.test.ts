@@ -10,7 +10,7 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
 import { publishedPackages, root } from '../src/workspace.js';
-import { cloneOfNow } from './support/clone.js';
+import { cloneWorkingTree } from './support/clone.js';
 import { Counters } from './support/counters.js';
 import { programsOf, shellBlocks, withGitUrl } from './support/pages.js';
 import { Project, USER_ENV as env } from './support/project.js';
@@ -30,7 +30,7 @@ describe('a first install', function () {
 
   before(() => {
     folder = mkdtempSync(path.join(tmpdir(), 'lol-front-'));
-    clone = cloneOfNow(path.join(folder, 'clone'));
+    clone = cloneWorkingTree(path.join(folder, 'clone'));
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -49,7 +49,7 @@ describe('a first install', function () {
     });
     expect(problems).to.equal('');
     await using counters = new Counters(where, 'counter.mjs', env);
-    await counters.say('the counter is 2\n', AbortSignal.timeout(120_000));
+    await counters.waitForOutput('the counter is 2\n', AbortSignal.timeout(120_000));
     const { stdout } = await run(process.execPath, ['client.mjs'], { cwd: where, env, timeout: 60_000 });
     const [written = 0, read = 0] = stdout.split(' ').map(Number);
     // The three nodes keep counting meanwhile.

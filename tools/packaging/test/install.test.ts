@@ -62,7 +62,7 @@ describe('packages in an empty project', () => {
     writeFileSync(path.join(where, 'counter.mjs'), outputText);
     const env = { ...process.env, S3_ENDPOINT: `http://127.0.0.1:${String(bucket?.port)}` };
     await using counters = new Counters(where, 'counter.mjs', env);
-    await counters.say('the counter is 2', AbortSignal.timeout(COUNT_TIMEOUT));
+    await counters.waitForOutput('the counter is 2', AbortSignal.timeout(COUNT_TIMEOUT));
   }
 
   // Copies take a moment, and still show that each package declares what it imports.
@@ -90,12 +90,12 @@ describe('packages in an empty project', () => {
     let acknowledged: number;
     {
       await using counters = new Counters(project.folder, 'node.mjs', project.env);
-      await counters.say('the counter is 8\n', AbortSignal.timeout(COUNT_TIMEOUT));
+      await counters.waitForOutput('the counter is 8\n', AbortSignal.timeout(COUNT_TIMEOUT));
       await until(hasSnapshots, 'each node has a snapshot in the bucket');
       acknowledged = Math.max(...values(counters));
     }
     await using restarted = new Counters(project.folder, 'node.mjs', project.env);
-    await restarted.say('the counter is', AbortSignal.timeout(COUNT_TIMEOUT));
+    await restarted.waitForOutput('the counter is', AbortSignal.timeout(COUNT_TIMEOUT));
     expect(values(restarted)[0]).to.be.above(acknowledged);
   });
 });

@@ -3,7 +3,7 @@ import { freePort } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { publishedPackages } from '../src/workspace.js';
-import { cloneOfNow } from './support/clone.js';
+import { cloneWorkingTree } from './support/clone.js';
 import { MANAGERS, Managers } from './support/managers.js';
 import { shellBlocks, withGitUrl } from './support/pages.js';
 import { Project } from './support/project.js';
@@ -91,7 +91,7 @@ describe('package managers', () => {
     before(async () => {
       source = new Project();
       printed = await source.sh(`npm run pack --prefix ../lol -- vendor ${PACKAGES}`);
-      cloneOfNow(source.path('clone'));
+      cloneWorkingTree(source.path('clone'));
     });
     after(() => source[Symbol.dispose]());
 

@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 const LOWEST = 15_000;
 const HIGHEST = 32_000;
 
-const given = new Set<number>();
+const allocated = new Set<number>();
 
 function isFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
@@ -22,8 +22,8 @@ function isFree(port: number): Promise<boolean> {
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = LOWEST + Math.floor(Math.random() * (HIGHEST - LOWEST));
-    if (given.has(port)) continue;
-    given.add(port);
+    if (allocated.has(port)) continue;
+    allocated.add(port);
     if (await isFree(port)) return port;
   }
 }
@@ -33,9 +33,9 @@ export async function freePortRange(count: number): Promise<number> {
   for (;;) {
     const first = await freePort();
     const others = Array.from({ length: count - 1 }, (_, i) => first + 1 + i);
-    if (others.some((port) => given.has(port))) continue;
+    if (others.some((port) => allocated.has(port))) continue;
     if (!(await Promise.all(others.map(isFree))).every(Boolean)) continue;
-    for (const port of others) given.add(port);
+    for (const port of others) allocated.add(port);
     return first;
   }
 }

@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Plugin } from 'esbuild';
 
 /** Not bundled: native code, packages that load their own files, and rarely used ones. */
-const AS_THEY_ARE = [
+const EXTERNAL = [
   'rocksdb',
   'bufferutil',
   'utf-8-validate',
@@ -35,7 +35,7 @@ const modules = (change: Change): Plugin => ({
   },
 });
 
-async function inFewFiles(program: string, change: Change): Promise<string> {
+async function bundleProgram(program: string, change: Change): Promise<string> {
   mkdirSync(CACHE, { recursive: true });
   const folder = mkdtempSync(path.join(CACHE, 'program-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -51,7 +51,7 @@ async function inFewFiles(program: string, change: Change): Promise<string> {
     platform: 'node',
     format: 'esm',
     target: 'node20',
-    external: AS_THEY_ARE,
+    external: EXTERNAL,
     banner: { js: REQUIRE },
     plugins: [modules(change)],
     logLevel: 'error',
@@ -59,7 +59,7 @@ async function inFewFiles(program: string, change: Change): Promise<string> {
   return path.join(folder, `${name}.mjs`);
 }
 
-const made = new Map<string, Promise<string>>();
+const bundles = new Map<string, Promise<string>>();
 
 /**
  * Bundles a compiled program for tests that start it many times. Node loads the bundle in less than half the CPU time.
@@ -69,12 +69,12 @@ export function quickProgram(program: URL): Promise<string> {
   const file = fileURLToPath(program);
   // Coverage is counted by module.
   if (process.env['NODE_V8_COVERAGE'] !== undefined) return Promise.resolve(file);
-  let quick = made.get(file);
-  if (quick === undefined) made.set(file, (quick = inFewFiles(file, (_, text) => text)));
+  let quick = bundles.get(file);
+  if (quick === undefined) bundles.set(file, (quick = bundleProgram(file, (_, text) => text)));
   return quick;
 }
 
 /** Like `quickProgram`, but transforms the modules first, to simulate a different build. */
 export function changedProgram(program: URL, change: Change): Promise<string> {
-  return inFewFiles(fileURLToPath(program), change);
+  return bundleProgram(fileURLToPath(program), change);
 }

@@ -51,7 +51,7 @@ export type Lessor = (
 export const CALL_MS = 10_000;
 
 /** The options of a write. */
-export interface ChangeTerms {
+export interface ChangeOptions {
   readonly guard: Guard | undefined;
   /** The client session, as the caller names it. */
   readonly session: string | undefined;
@@ -61,24 +61,27 @@ export interface ChangeTerms {
 
 const NEVER = new AbortController().signal;
 /** The retry delay of a write that waits for a higher cluster version. */
-const PAUSE_MS = 50;
+const RETRY_DELAY_MS = 50;
 /** The largest range that `randomInt` accepts. */
 const MAX_RANDOM = 2 ** 48 - 1;
 
-type Answered<T extends Result['type']> = Promise<{
+type ResultPromise<T extends Result['type']> = Promise<{
   readonly revision: number;
   readonly result: ResultOf<T>;
 }>;
 
 /** A longer response is decoded in slices (bytes). */
-const MAX_WHOLE_BYTES = 256 * 1024;
+const MAX_UNSLICED_BYTES = 256 * 1024;
 
-function readResult<T extends Result['type']>(type: T, bytes: Uint8Array): Answered<T> | Awaited<Answered<T>> {
-  return bytes.length <= MAX_WHOLE_BYTES ? resultOf(type, bytes) : new Turns().complete(resultInSteps(type, bytes));
+function readResult<T extends Result['type']>(
+  type: T,
+  bytes: Uint8Array,
+): ResultPromise<T> | Awaited<ResultPromise<T>> {
+  return bytes.length <= MAX_UNSLICED_BYTES ? resultOf(type, bytes) : new Turns().complete(resultInSteps(type, bytes));
 }
 
 /** The first command of a new kind makes the leader raise the cluster version. This retries it until that is done. */
-export async function untilRaised<T>(write: () => Promise<T>): Promise<T> {
+export async function retryUntilVersionRaised<T>(write: () => Promise<T>): Promise<T> {
   const end = performance.now() + CALL_MS;
   for (;;) {
     try {
@@ -86,23 +89,23 @@ export async function untilRaised<T>(write: () => Promise<T>): Promise<T> {
     } catch (error) {
       if (!(error instanceof ChangeInProgressError) || performance.now() > end) throw error;
     }
-    await sleep(PAUSE_MS);
+    await sleep(RETRY_DELAY_MS);
   }
 }
 
 /** @throws {InvalidArgumentError} */
-export function numberOf(session: string): number {
+export function parseSessionNumber(session: string): number {
   if (/^\d{1,16}$/.test(session)) return Number(session);
   throw new InvalidArgumentError(`a session id must be an integer, not ${JSON.stringify(session)}`);
 }
 
 /** The store of a group on this node, for one caller. */
-export class StoreCalls {
+export class LocalStore {
   readonly #name: string;
   readonly #group: KvsGroup;
   readonly #lessor: Lessor;
   readonly #signal: AbortSignal;
-  readonly #terms: CallerOptions;
+  readonly #options: CallerOptions;
 
   /**
    * @param name The name of the group.
@@ -114,41 +117,43 @@ export class StoreCalls {
     this.#group = group;
     this.#lessor = lessor;
     this.#signal = signal ?? NEVER;
-    this.#terms = { signal, credential, timeout: CALL_MS };
+    this.#options = { signal, credential, timeout: CALL_MS };
   }
 
   /** @throws {RaftError | KvsError} */
   async change<T extends GuardedRequest['change']['type']>(
     change: GuardedRequest['change'] & { readonly type: T },
-    { guard, session, sequence }: ChangeTerms,
-  ): Answered<T> {
+    { guard, session, sequence }: ChangeOptions,
+  ): ResultPromise<T> {
     const command: Command = guard === undefined ? change : { type: 'guarded', guard, change };
-    const place = sequence === undefined ? {} : { sequence };
-    if (session === undefined) return readResult<T>(change.type, await this.#append(command, place));
+    const sessionOptions = sequence === undefined ? {} : { sequence };
+    if (session === undefined) return readResult<T>(change.type, await this.#append(command, sessionOptions));
     const { number, group } = this.homeOf(session);
-    return readResult<T>(change.type, await this.#append(command, { ...place, session: number }, group));
+    return readResult<T>(change.type, await this.#append(command, { ...sessionOptions, session: number }, group));
   }
 
   /** The group that receives the writes of a session. @throws {InvalidArgumentError} */
   protected homeOf(session: string): SessionHome {
-    return { number: numberOf(session), group: this.#group };
+    return { number: parseSessionNumber(session), group: this.#group };
   }
 
   /** @throws {RaftError | KvsError} */
-  async write<T extends Exclude<Command['type'], 'guarded'>>(command: Command & { readonly type: T }): Answered<T> {
+  async write<T extends Exclude<Command['type'], 'guarded'>>(
+    command: Command & { readonly type: T },
+  ): ResultPromise<T> {
     return readResult<T>(command.type, await this.#append(command));
   }
 
   async #append(
     command: Command,
-    place: Pick<WriteOptions, 'session' | 'sequence'> = {},
+    sessionOptions: Pick<WriteOptions, 'session' | 'sequence'> = {},
     group = this.#group,
   ): Promise<Uint8Array> {
     // A short command uses Node's buffer pool, since allocating an array takes longer than the encoding. A long
     // command has its own memory, and the group copies it in a later turn.
-    const payload = lendCommand(command, (bytes) => (bytes.length > MAX_WHOLE_BYTES ? bytes : Buffer.from(bytes)));
-    if (payload.length > MAX_WHOLE_BYTES) await new Turns().next();
-    return (await untilRaised(() => group.write(payload, { ...this.#terms, ...place }))).value;
+    const payload = lendCommand(command, (bytes) => (bytes.length > MAX_UNSLICED_BYTES ? bytes : Buffer.from(bytes)));
+    if (payload.length > MAX_UNSLICED_BYTES) await new Turns().next();
+    return (await retryUntilVersionRaised(() => group.write(payload, { ...this.#options, ...sessionOptions }))).value;
   }
 
   /** @throws {RaftError | KvsError} */
@@ -168,14 +173,14 @@ export class StoreCalls {
 
   /** As `renewLease`, for 1 to `MAX_KEPT_LEASES` leases in one call. */
   async renewLeases(ids: readonly number[]): Promise<readonly number[]> {
-    return decodeTtls(await this.#lessor('KeepAlive', this.#named(ids), this.#signal));
+    return decodeTtls(await this.#lessor('KeepAlive', this.#encodeLeases(ids), this.#signal));
   }
 
   async leaseTime(id: number): Promise<LeaseTime | undefined> {
-    return decodeLeaseTimes(await this.#lessor('TimeToLive', this.#named([id]), this.#signal))[0];
+    return decodeLeaseTimes(await this.#lessor('TimeToLive', this.#encodeLeases([id]), this.#signal))[0];
   }
 
-  #named(leases: readonly number[]): Uint8Array {
+  #encodeLeases(leases: readonly number[]): Uint8Array {
     return encodeNamedLeases({ group: this.#name, leases });
   }
 
@@ -183,9 +188,9 @@ export class StoreCalls {
   async read<T extends Query['type']>(
     query: Query & { readonly type: T },
     level: ReadLevel['type'] = 'linearizable',
-  ): Answered<T> {
+  ): ResultPromise<T> {
     // Spreading the options would slow every read.
-    const { signal, credential, timeout } = this.#terms;
+    const { signal, credential, timeout } = this.#options;
     const { value } = await this.#group.read(encodeQuery(query), { signal, credential, timeout, level });
     return readResult<T>(query.type, value);
   }

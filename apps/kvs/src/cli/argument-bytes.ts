@@ -11,9 +11,9 @@ const REPLACEMENT = '\ufffd';
 export function argumentBytes(text: string, what: string): Buffer {
   const bytes = Buffer.from(text);
   if (!text.includes(REPLACEMENT)) return bytes;
-  const given = commandLine().filter((argument) => argument.toString() === text);
-  const [first] = given;
-  if (first === undefined || given.some((other) => !other.equals(first)))
+  const matches = commandLine().filter((argument) => argument.toString() === text);
+  const [first] = matches;
+  if (first === undefined || matches.some((other) => !other.equals(first)))
     throw new InvalidArgumentError(`${what} is no UTF-8: give it by --hex or --base64, or a value by standard input`);
   return first;
 }
@@ -26,8 +26,8 @@ function commandLine(): Buffer[] {
     // Only Linux has this file.
     return [];
   }
-  const given: Buffer[] = [];
+  const args: Buffer[] = [];
   for (let from = 0, to = all.indexOf(0); to >= 0; from = to + 1, to = all.indexOf(0, from))
-    given.push(all.subarray(from, to));
-  return given;
+    args.push(all.subarray(from, to));
+  return args;
 }

@@ -5,7 +5,7 @@ import type { Change } from '@lolraft/kvs-client';
 import { encodeText, type Encoding, isBinary } from './io.js';
 
 /** Size limit of an environment variable, in bytes. Linux allows 128 KiB, including the name. */
-const MAX_VARIABLE = 100_000;
+const MAX_ENV_BYTES = 100_000;
 
 /** The command of `watch --exec` failed or could not be started. */
 export class ChangeCommandError extends Error {
@@ -14,18 +14,18 @@ export class ChangeCommandError extends Error {
   readonly outcome = 'not_applied';
   readonly retryable = false;
 
-  constructor(how: string, revision: number, canGoOn: boolean) {
-    const next = canGoOn ? `; to go on from there, say --from-revision ${revision}` : '';
+  constructor(how: string, revision: number, canResume: boolean) {
+    const next = canResume ? `; to go on from there, say --from-revision ${revision}` : '';
     super(`the command ${how} for a change of revision ${revision}${next}`);
     this.name = 'ChangeCommandError';
   }
 }
 
 /** Undefined if the bytes cannot be stored in an environment variable. */
-function variable(bytes: Uint8Array | undefined, encoding: Encoding): string | undefined {
+function envValue(bytes: Uint8Array | undefined, encoding: Encoding): string | undefined {
   if (bytes === undefined || (encoding === 'utf8' && (isBinary(bytes) || !isUtf8(bytes)))) return undefined;
   const text = encodeText(bytes, encoding);
-  return Buffer.byteLength(text) > MAX_VARIABLE ? undefined : text;
+  return Buffer.byteLength(text) > MAX_ENV_BYTES ? undefined : text;
 }
 
 /**
@@ -39,7 +39,7 @@ export async function runForChange(
   change: Change,
   input: string | undefined,
   encoding: Encoding,
-  canGoOn: boolean,
+  canResume: boolean,
 ): Promise<void> {
   const { type, revision, key, prevKv } = change;
   const value = type === 'put' ? change.value : new Uint8Array(0);
@@ -47,9 +47,9 @@ export async function runForChange(
     ...process.env,
     LOL_WATCH_TYPE: type,
     LOL_WATCH_REVISION: String(revision),
-    LOL_WATCH_KEY: variable(key, encoding),
-    LOL_WATCH_VALUE: type === 'put' ? variable(value, encoding) : undefined,
-    LOL_WATCH_PREVIOUS: variable(prevKv?.value, encoding),
+    LOL_WATCH_KEY: envValue(key, encoding),
+    LOL_WATCH_VALUE: type === 'put' ? envValue(value, encoding) : undefined,
+    LOL_WATCH_PREVIOUS: envValue(prevKv?.value, encoding),
   };
   const child = spawn(command, { shell: true, env, stdio: ['pipe', 'inherit', 'inherit'] });
   const ended = new Promise<string | undefined>((resolve) => {
@@ -63,5 +63,5 @@ export async function runForChange(
   child.stdin.on('error', () => undefined);
   child.stdin.end(input === undefined ? value : `${input}\n`);
   const failure = await ended;
-  if (failure !== undefined) throw new ChangeCommandError(failure, revision, canGoOn);
+  if (failure !== undefined) throw new ChangeCommandError(failure, revision, canResume);
 }

@@ -21,7 +21,7 @@ import {
   printRaw,
   readStdin,
   readValueFile,
-  shown,
+  displayBytes,
   TAB,
 } from './io.js';
 import { leaseId, timeToLive } from './lease-commands.js';
@@ -117,13 +117,17 @@ function put(): Command {
       await withClient(options, async (client) => {
         const encoding = encodingOf(options);
         const { lease, keepLease = false } = options;
-        const terms = { ...guardOptions(options), keepLease, ...(lease !== undefined && { lease: leaseId(lease) }) };
+        const putOptions = {
+          ...guardOptions(options),
+          keepLease,
+          ...(lease !== undefined && { lease: leaseId(lease) }),
+        };
         const ttl = options.ttl === undefined ? undefined : timeToLive(options.ttl);
         const name = decodeText(key, encoding, 'the key');
         const bytes = await valueOf(value, options);
         // The lease begins after the value is read, which may take long. If the put fails, the lease expires unused.
         const granted = ttl === undefined ? undefined : { lease: (await client.leases.grant(ttl)).id };
-        const { revision } = await client.put(name, bytes, { ...terms, ...granted });
+        const { revision } = await client.put(name, bytes, { ...putOptions, ...granted });
         print(options.json === true ? JSON.stringify({ revision, ...granted }) : `revision ${String(revision)}`);
         return EXIT.ok;
       });
@@ -162,7 +166,7 @@ function get(): Command {
         if (options.json === true) print(JSON.stringify(kv === undefined ? null : jsonOf(kv, encoding)));
         else if (kv !== undefined && (options.raw === true || (encoding === 'utf8' && isBinary(kv.value))))
           await printRaw(kv.value);
-        else if (kv !== undefined) await printBytes(shown(kv.value, encoding));
+        else if (kv !== undefined) await printBytes(displayBytes(kv.value, encoding));
         return kv === undefined ? EXIT.no : EXIT.ok;
       });
     });
@@ -235,8 +239,8 @@ function rangeOf(from: string | undefined, { prefix, to }: RangeFlags, encoding:
 
 function rowOf(kv: KeyValue, { json, keysOnly }: RangeFlags, encoding: Encoding): Uint8Array[] {
   if (json === true) return [Buffer.from(JSON.stringify(jsonOf(kv, encoding)))];
-  const key = shown(kv.key, encoding);
-  return keysOnly === true ? [key] : [key, TAB, shown(kv.value, encoding)];
+  const key = displayBytes(kv.key, encoding);
+  return keysOnly === true ? [key] : [key, TAB, displayBytes(kv.value, encoding)];
 }
 
 /** @returns how many keys it has printed. */
@@ -284,7 +288,7 @@ interface CasFlags extends ClientOptions {
 }
 
 function expectationOf({ expect, expectRevision, expectAbsent }: CasFlags, encoding: Encoding): Expectation {
-  if ([expect, expectRevision, expectAbsent].filter((given) => given !== undefined).length !== 1) {
+  if ([expect, expectRevision, expectAbsent].filter((flag) => flag !== undefined).length !== 1) {
     throw new InvalidArgumentError('name one of --expect, --expect-revision and --expect-absent');
   }
   if (expect !== undefined) return { value: decodeText(expect, encoding, 'the expected value') };
@@ -324,9 +328,9 @@ function cas(): Command {
 }
 
 /** @returns the compacted revision, or 0 for a sharded store, in which each shard has its own revisions. */
-async function compactStore(client: KvsClient, given: number | undefined): Promise<number> {
-  await client.compact(given);
-  return given ?? (await client.stats().catch(unlessSharded))?.compactRevision ?? 0;
+async function compactStore(client: KvsClient, revision: number | undefined): Promise<number> {
+  await client.compact(revision);
+  return revision ?? (await client.stats().catch(unlessSharded))?.compactRevision ?? 0;
 }
 
 function unlessSharded(error: unknown): undefined {
@@ -336,9 +340,9 @@ function unlessSharded(error: unknown): undefined {
 function compact(): Command {
   return addClientOptions(new Command('compact').description('drop old revisions of all keys, to free memory'))
     .argument('[revision]', 'oldest revision to keep (default: the newest)')
-    .action(async (given: string | undefined, options: ClientOptions) => {
+    .action(async (text: string | undefined, options: ClientOptions) => {
       await withClient(options, async (client) => {
-        const revision = await compactStore(client, given === undefined ? undefined : wholeNumber(given, 'revision'));
+        const revision = await compactStore(client, text === undefined ? undefined : wholeNumber(text, 'revision'));
         if (options.json === true) print(JSON.stringify({ revision }));
         else print(revision === 0 ? 'compacted every shard' : `compacted up to revision ${String(revision)}`);
         return EXIT.ok;

@@ -11,11 +11,11 @@ interface Flags extends ClientOptions {
 
 const ALL = 'all';
 
-function boundOf(text: string, what: string): number {
+function parseBound(text: string, what: string): number {
   return text === ALL ? Number.MAX_SAFE_INTEGER : wholeNumber(text, what);
 }
 
-function shownBound(bound: number): string {
+function formatBound(bound: number): string {
   // Shards use `MAX_SAFE_INTEGER - 1` for unlimited revisions.
   return bound >= Number.MAX_SAFE_INTEGER - 1 ? ALL : String(bound);
 }
@@ -23,8 +23,8 @@ function shownBound(bound: number): string {
 async function retain(client: KvsClient, { revisions, bytes }: Flags): Promise<void> {
   if (revisions === undefined && bytes === undefined) return;
   await client.setRetention({
-    ...(revisions !== undefined && { revisions: boundOf(revisions, 'revisions') }),
-    ...(bytes !== undefined && { bytes: boundOf(bytes, 'bytes') }),
+    ...(revisions !== undefined && { revisions: parseBound(revisions, 'revisions') }),
+    ...(bytes !== undefined && { bytes: parseBound(bytes, 'bytes') }),
   });
 }
 
@@ -36,13 +36,13 @@ function tableOf(stores: readonly ShardStats[], encoding: Encoding): string {
       ['KEYS FROM', 'REVISIONS', 'BYTES', 'AT MOST'],
       ...stores.map((one, i) => [
         ...[i === 0 ? '' : inlineText(one.range.key, encoding), revisionsOf(one)],
-        ...[String(one.historyBytes), shownBound(one.retention.bytes)],
+        ...[String(one.historyBytes), formatBound(one.retention.bytes)],
       ]),
     ]);
   const { historyBytes, retention } = first;
   return table([
-    ['revisions', revisionsOf(first), `at most ${shownBound(retention.revisions)}`],
-    ['bytes', String(historyBytes), `at most ${shownBound(retention.bytes)}`],
+    ['revisions', revisionsOf(first), `at most ${formatBound(retention.revisions)}`],
+    ['bytes', String(historyBytes), `at most ${formatBound(retention.bytes)}`],
   ]);
 }
 

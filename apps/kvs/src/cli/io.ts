@@ -12,8 +12,8 @@ export function decodeText(text: string, encoding: Encoding, what: string): Uint
   const bytes = encoding === 'utf8' ? argumentBytes(text, what) : Buffer.from(text, encoding);
   const pattern =
     encoding === 'hex' ? /^([0-9a-f]{2})*$/i : encoding === 'base64' ? /^[A-Za-z0-9+/]*={0,2}$/ : undefined;
-  const isCut = encoding === 'base64' && text.replace(/=+$/, '').length % 4 === 1;
-  if (isCut || (pattern !== undefined && !pattern.test(text)))
+  const isTruncated = encoding === 'base64' && text.replace(/=+$/, '').length % 4 === 1;
+  if (isTruncated || (pattern !== undefined && !pattern.test(text)))
     throw new InvalidArgumentError(`${what} is not valid ${encoding}`);
   return new Uint8Array(bytes);
 }
@@ -77,7 +77,7 @@ const NEWLINE = Buffer.from('\n');
 export const TAB = Buffer.from('\t');
 
 /** Bytes for display: unchanged, unless the user chose hex or base64. */
-export function shown(bytes: Uint8Array, encoding: Encoding): Uint8Array {
+export function displayBytes(bytes: Uint8Array, encoding: Encoding): Uint8Array {
   return encoding === 'utf8' ? bytes : Buffer.from(encodeText(bytes, encoding));
 }
 

@@ -5,7 +5,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import { hasShards } from '../shards/gathering.js';
 import { countOnShards } from '../shards/revoked-keys.js';
-import { jsonBytes, printBytes, shown } from './io.js';
+import { jsonBytes, printBytes, displayBytes } from './io.js';
 import { addClientOptions, type ClientOptions, encodingOf, withClient } from './session.js';
 
 const ID = 'number of the lease';
@@ -65,7 +65,12 @@ function revoke(): Command {
 }
 
 /** Renews the lease until it ends or the process is interrupted. @returns false if the lease has ended. */
-async function keepAlive(client: KvsClient, id: number, once: boolean, tell: (ttl: number) => void): Promise<boolean> {
+async function keepAlive(
+  client: KvsClient,
+  id: number,
+  once: boolean,
+  onRenewed: (ttl: number) => void,
+): Promise<boolean> {
   const interrupted = new AbortController();
   const end = (): void => interrupted.abort();
   process.once('SIGINT', end);
@@ -74,7 +79,7 @@ async function keepAlive(client: KvsClient, id: number, once: boolean, tell: (tt
     for (;;) {
       const ttl = await client.leases.renew(id, { signal: interrupted.signal });
       if (ttl === 0) return false;
-      tell(ttl);
+      onRenewed(ttl);
       if (once) return true;
       await pause(ttl / 3, interrupted.signal);
     }
@@ -106,11 +111,11 @@ function keep(): Command {
     .action(async (text: string, options: ClientOptions & { readonly once?: true }) => {
       await withClient(options, async (client) => {
         const id = leaseId(text);
-        const isThere = await keepAlive(client, id, options.once === true, (ttl) => {
+        const isAlive = await keepAlive(client, id, options.once === true, (ttl) => {
           print(options.json === true ? JSON.stringify({ lease: id, ttl }) : `lease ${id} lives for ${seconds(ttl)}`);
         });
-        if (!isThere && options.json !== true) processTerminal.note(`kvs: there is no lease ${id}, or not any more`);
-        return isThere ? EXIT.ok : EXIT.no;
+        if (!isAlive && options.json !== true) processTerminal.note(`kvs: there is no lease ${id}, or not any more`);
+        return isAlive ? EXIT.ok : EXIT.no;
       });
     });
 }
@@ -139,7 +144,7 @@ async function listKeys(client: KvsClient, id: number, options: ClientOptions): 
   const encoding = encodingOf(options);
   for await (const key of client.leases.keys(id)) {
     if (options.json === true) print(JSON.stringify({ key: jsonBytes(key, encoding) }));
-    else await printBytes(shown(key, encoding));
+    else await printBytes(displayBytes(key, encoding));
   }
   return EXIT.ok;
 }

@@ -4,7 +4,7 @@ import {
   type ConnectionOptions,
   processTerminal,
   runCommand,
-  tellingWaits,
+  withWaitReports,
 } from '@lolraft/cli-kit';
 import { KvsClient } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
@@ -44,7 +44,7 @@ export async function withClient(options: ClientOptions, run: (client: KvsClient
     await using client = new KvsClient(connection);
     // Programs parse the error output of --json, so it gets no progress messages.
     if (options.json === true) return await run(client);
-    return await tellingWaits(
+    return await withWaitReports(
       client,
       connection.endpoints,
       (line) => processTerminal.note(`kvs: ${line}`),

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   connectionOf,
   EXIT,
-  plainAnswer,
+  responseToJson,
   print,
   processTerminal,
   serviceStatus,
@@ -19,7 +19,7 @@ import { addClientOptions, type ClientOptions, reportFailure } from './session.j
 
 function show(found: Survey, json: boolean): void {
   if (!json) print(statusTable(found));
-  else for (const answer of found.answers) print(JSON.stringify(plainAnswer(answer)));
+  else for (const response of found.answers) print(JSON.stringify(responseToJson(response)));
 }
 
 const INTERVAL_MS = 500;

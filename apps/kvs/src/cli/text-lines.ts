@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 
 const LF = 0x0a;
 const CR = 0x0d;
-const MARK_BYTES = 2;
+const BOM_BYTES = 2;
 /** The largest value is 32 MiB, of which JSON may write each byte as six. */
 const MAX_LINE_BYTES = 256 * 1024 * 1024;
 
@@ -44,7 +44,7 @@ async function* asUtf8(source: AsyncIterable<unknown>): AsyncGenerator<Buffer, v
       continue;
     }
     head = Buffer.concat([head, chunk as Buffer]);
-    if (head.length < MARK_BYTES) continue;
+    if (head.length < BOM_BYTES) continue;
     convert = converterFor(head);
     yield convert(head);
   }
@@ -55,7 +55,7 @@ async function* asUtf8(source: AsyncIterable<unknown>): AsyncGenerator<Buffer, v
 type Converter = (bytes?: Buffer) => Buffer;
 
 function converterFor(head: Buffer): Converter {
-  const mark = head.toString('hex', 0, MARK_BYTES);
+  const mark = head.toString('hex', 0, BOM_BYTES);
   if (mark !== 'fffe' && mark !== 'feff') return (bytes) => bytes ?? Buffer.alloc(0);
   const decoder = new TextDecoder(mark === 'fffe' ? 'utf-16le' : 'utf-16be', { fatal: true });
   return (bytes) => {

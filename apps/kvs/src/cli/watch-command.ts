@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import { changeView } from '../json/views.js';
 import { runForChange } from './change-command.js';
-import { decodeText, type Encoding, jsonBytes, printBytes, shown, TAB } from './io.js';
+import { decodeText, type Encoding, jsonBytes, printBytes, displayBytes, TAB } from './io.js';
 import { addClientOptions, type ClientOptions, encodingOf, withClient } from './session.js';
 
 const HELP = `
@@ -41,10 +41,10 @@ function keysOf(key: string | undefined, { prefix, to }: WatchFlags, encoding: E
 }
 
 function lineOf(change: Change, hasPrevious: boolean, encoding: Encoding): Uint8Array[] {
-  const parts = [Buffer.from(change.type), TAB, shown(change.key, encoding)];
-  if (change.type === 'put') parts.push(TAB, shown(change.value, encoding));
+  const parts = [Buffer.from(change.type), TAB, displayBytes(change.key, encoding)];
+  if (change.type === 'put') parts.push(TAB, displayBytes(change.value, encoding));
   else if (hasPrevious) parts.push(TAB);
-  if (hasPrevious) parts.push(TAB, shown(change.prevKv?.value ?? new Uint8Array(0), encoding));
+  if (hasPrevious) parts.push(TAB, displayBytes(change.prevKv?.value ?? new Uint8Array(0), encoding));
   return parts;
 }
 

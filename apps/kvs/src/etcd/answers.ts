@@ -1,6 +1,6 @@
 import type { KeyValue } from '@lolraft/kvs-client';
 import type { Pages } from './long/pages.js';
-import type { Found } from './range.js';
+import type { FoundKeys } from './range.js';
 import type { proto } from './wire.js';
 
 export function keyValueOf(kv: KeyValue): proto.KeyValue.$Properties {
@@ -15,10 +15,10 @@ export interface RangeBody {
   readonly count: number;
 }
 
-export function rangeAnswer({ kvs, more, count }: Found): RangeBody {
+export function rangeBodyOf({ kvs, more, count }: FoundKeys): RangeBody {
   return { kvs: kvs.map(keyValueOf), more, count };
 }
 
-export function previous(kv: KeyValue | undefined): proto.KeyValue.$Properties | null {
+export function prevKvOf(kv: KeyValue | undefined): proto.KeyValue.$Properties | null {
   return kv === undefined ? null : keyValueOf(kv);
 }

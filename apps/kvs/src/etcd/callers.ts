@@ -1,5 +1,5 @@
 import { withBackpressure } from '../api/large-writes.js';
-import { Effort, Slices } from '@lolraft/app-kit';
+import { WorkBudget, TimeSlicer } from '@lolraft/app-kit';
 import { decodeNamedLeases } from '@lolraft/kvs-client';
 import type { AppSecurity, HttpCaller } from '@lolraft/node-kit';
 import {
@@ -12,19 +12,19 @@ import {
 } from '@lolraft/raft-core';
 import type { PeerCertificate } from 'node:tls';
 import { GrpcStatus } from '../grpc/status.js';
-import { type KvsGroup, type Lessor, StoreCalls, untilRaised } from '../api/store-calls.js';
+import { type KvsGroup, type Lessor, LocalStore, retryUntilVersionRaised } from '../api/store-calls.js';
 import { USERS_SINCE } from '../state/commands-since.js';
 import type { Bounds } from '../state/keys.js';
 import type { Store } from '../state/store.js';
-import { voucherOf } from '../users/asked.js';
-import { decodeUserAnswer, encodeEnvelope, type Voucher } from '../users/envelope.js';
+import { proofOf } from '../users/asked.js';
+import { decodeUserResponse, encodeEnvelope, type UserProof } from '../users/envelope.js';
 import { Passwords } from '../users/passwords.js';
 import { mayReadLeasedKeys, mayTouchKeysOf } from '../users/rights.js';
 import { Tokens } from '../users/tokens.js';
 import type { UserChange } from '../users/user-change.js';
 import { FIRST_REVISION, NODE, type Users } from '../users/users.js';
 import { CertifiedUser, type Credential, tokenOf } from './credential.js';
-import { EtcdError, isAboutCaller, refusal } from './errors.js';
+import { EtcdError, isAuthError, etcdError } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { STATS_QUERY } from '../state/stats-query.js';
 
@@ -32,7 +32,7 @@ import { STATS_QUERY } from '../state/stats-query.js';
 const MAX_TRIES = 5;
 const CHANGE_MS = 10_000;
 
-export interface CallersSite {
+export interface AuthenticatorDeps {
   readonly group: RaftGroup;
   /** The state of the group on this node. */
   readonly state: () => Store;
@@ -47,30 +47,30 @@ export interface CallersSite {
  * This node's state may lag. The state machine checks again the calls that the node accepts. Before the node rejects a
  * call, it catches up with the leader.
  */
-export class Callers {
-  readonly #site: CallersSite;
+export class Authenticator {
+  readonly #deps: AuthenticatorDeps;
   readonly #group: KvsGroup;
   readonly #tokens: Tokens;
   /** A cache for the certificates of open connections. */
   readonly #certified = new WeakMap<PeerCertificate, CertifiedUser>();
   readonly passwords = new Passwords();
   /** Shared by all callers without credentials, since creating it takes as long as a short call. */
-  readonly #open: StoreCalls;
+  readonly #anonymous: LocalStore;
 
-  constructor(site: CallersSite) {
-    this.#site = site;
-    this.#group = site.group;
-    this.#open = new StoreCalls(DEFAULT_GROUP, withBackpressure(this.#group), site.lessor());
-    this.#tokens = new Tokens(() => site.state().users);
+  constructor(deps: AuthenticatorDeps) {
+    this.#deps = deps;
+    this.#group = deps.group;
+    this.#anonymous = new LocalStore(DEFAULT_GROUP, withBackpressure(this.#group), deps.lessor());
+    this.#tokens = new Tokens(() => deps.state().users);
   }
 
   get users(): Users {
-    return this.#site.state().users;
+    return this.#deps.state().users;
   }
 
   /** Whether callers have to authenticate. */
-  get haveNames(): boolean {
-    return this.users.areEnabled || this.#site.security.hasPolicy();
+  get requiresAuthentication(): boolean {
+    return this.users.areEnabled || this.#deps.security.hasPolicy();
   }
 
   /** Whether a method needs no login. Unlike etcd 3.7, this holds for the members: Patroni asks before it logs in. */
@@ -84,16 +84,16 @@ export class Callers {
    * @throws {EtcdError | RaftError}
    */
   async checkCompaction(credential: Credential | undefined): Promise<void> {
-    if (this.#mayHaveUsers) await this.lookUp();
-    if (this.users.areEnabled && !this.users.isRoot(this.userOf(credential))) throw refusal('permissionDenied');
+    if (this.#mayHaveUsers) await this.catchUp();
+    if (this.users.areEnabled && !this.users.isRoot(this.userOf(credential))) throw etcdError('permissionDenied');
   }
 
   /** As with etcd, a user lists leases only if it may read all keys that have one. @throws {EtcdError | RaftError} */
   async checkLeaseList(credential: Credential | undefined): Promise<void> {
-    if (this.#mayHaveUsers) await this.lookUp();
+    if (this.#mayHaveUsers) await this.catchUp();
     if (!this.users.areEnabled) return;
-    const work = mayReadLeasedKeys(this.#site.state().clone(), this.userOf(credential), new Effort());
-    if (!(await new Slices().complete(work))) throw refusal('permissionDenied');
+    const work = mayReadLeasedKeys(this.#deps.state().clone(), this.userOf(credential), new WorkBudget());
+    if (!(await new TimeSlicer().complete(work))) throw etcdError('permissionDenied');
   }
 
   /**
@@ -101,7 +101,7 @@ export class Callers {
    * knows that the names it signs identify users.
    */
   userIn({ certificate }: Pick<HttpCaller, 'certificate'>): CertifiedUser | undefined {
-    if (this.#site.security.tls?.require !== 'everybody' || certificate === undefined) return undefined;
+    if (this.#deps.security.tls?.require !== 'everybody' || certificate === undefined) return undefined;
     let user = this.#certified.get(certificate);
     if (user === undefined) {
       user = new CertifiedUser(certificate);
@@ -112,32 +112,32 @@ export class Callers {
 
   /** @throws {EtcdError | RaftError} @returns the caller's name in the access file, unless users are enabled. */
   authorize(role: AccessRole, caller: HttpCaller, credential: Credential | undefined): string | undefined {
-    const { security } = this.#site;
+    const { security } = this.#deps;
     if (!this.users.areEnabled) return security.authorize(role, caller);
     const user = this.userOf(credential);
-    if (role === 'admin' && !this.users.isRoot(user)) throw refusal('permissionDenied');
+    if (role === 'admin' && !this.users.isRoot(user)) throw etcdError('permissionDenied');
     return undefined;
   }
 
   /** The name of the caller, while users are enabled. @throws {EtcdError} */
   userOf(credential: Credential | undefined): string {
-    if (credential === undefined) throw refusal('userEmpty');
+    if (credential === undefined) throw etcdError('userEmpty');
     if (typeof credential !== 'string') return this.#userNamed(credential);
     const token = credential;
     const user = this.#tokens.userOf(token) ?? (this.#administratorOf(token) === undefined ? undefined : NODE);
-    if (user === undefined) throw refusal('invalidToken');
+    if (user === undefined) throw etcdError('invalidToken');
     return user;
   }
 
-  #userNamed({ name, until }: CertifiedUser): string {
-    if (Date.now() > until) throw refusal('userEmpty');
-    if (!this.users.users.has(name)) throw refusal('permissionDenied');
+  #userNamed({ name, expiresAt }: CertifiedUser): string {
+    if (Date.now() > expiresAt) throw etcdError('userEmpty');
+    if (!this.users.users.has(name)) throw etcdError('permissionDenied');
     return name;
   }
 
   /** The name of a token in the access file, if it belongs to an administrator. */
   #administratorOf(token: string): string | undefined {
-    const { security } = this.#site;
+    const { security } = this.#deps;
     if (!security.hasPolicy()) return undefined;
     try {
       return security.authorize('admin', { headers: { authorization: `Bearer ${token}` }, certificate: undefined });
@@ -150,79 +150,79 @@ export class Callers {
   /** @returns the token of a user; undefined if users are not enabled. @throws {EtcdError | RaftError} */
   async logIn(name: string, password: string): Promise<string | undefined> {
     if (!this.#mayHaveUsers) return undefined;
-    await this.lookUp();
+    await this.catchUp();
     if (!this.users.areEnabled) return undefined;
     const user = this.users.users.get(name);
-    if (user?.password === null) throw refusal('noPasswordUser');
-    const isRight = await this.passwords.isRight(password, user?.password ?? '');
+    if (user?.password === null) throw etcdError('noPasswordUser');
+    const matches = await this.passwords.verify(password, user?.password ?? '');
     // The password may have changed during the check.
-    if (isRight && this.users.users.get(name)?.since === user?.since) return this.#tokens.issue(name);
+    if (matches && this.users.users.get(name)?.since === user?.since) return this.#tokens.issue(name);
     if (this.#administratorOf(password) === `token ${name}`) return password;
-    throw refusal('authenticationFailed');
+    throw etcdError('authenticationFailed');
   }
 
   /** Whether there may be users: known here, or at the leader. */
   get #mayHaveUsers(): boolean {
-    return this.users.revision > FIRST_REVISION || this.#site.group.status().clusterVersion >= USERS_SINCE;
+    return this.users.revision > FIRST_REVISION || this.#deps.group.status().clusterVersion >= USERS_SINCE;
   }
 
   /** Waits until this node has caught up with the leader. @throws {RaftError} @returns the store's revision then. */
-  async lookUp(): Promise<number> {
-    await this.#site.group.read(STATS_QUERY);
-    return this.#site.state().revision;
+  async catchUp(): Promise<number> {
+    await this.#deps.group.read(STATS_QUERY);
+    return this.#deps.state().revision;
   }
 
   /** Whether a rejection may be caused by stale state on this node. */
-  mayBeOld(error: unknown): boolean {
-    return isAboutCaller(asEtcdError(error)) && this.#mayHaveUsers;
+  mayBeStale(error: unknown): boolean {
+    return isAuthError(asEtcdError(error)) && this.#mayHaveUsers;
   }
 
   /** The store, for this caller. */
-  store(credential?: Credential): StoreCalls {
-    const { lessor } = this.#site;
+  store(credential?: Credential): LocalStore {
+    const { lessor } = this.#deps;
     const group = withBackpressure(this.#group);
     // A caller without credentials can still make the requests that need no login.
-    if (credential === undefined) return this.#open;
+    if (credential === undefined) return this.#anonymous;
     const token = tokenOf(credential);
-    if (!this.users.areEnabled) return new StoreCalls(DEFAULT_GROUP, group, lessor(token), undefined, token);
-    const vouched: KvsGroup = {
+    if (!this.users.areEnabled) return new LocalStore(DEFAULT_GROUP, group, lessor(token), undefined, token);
+    const asUser: KvsGroup = {
       write: (payload, options) =>
-        this.#vouch(credential, (voucher) => group.write(encodeEnvelope({ voucher }, payload), options)),
+        this.#sendAsUser(credential, (voucher) => group.write(encodeEnvelope({ voucher }, payload), options)),
       read: (payload, options) =>
-        this.#vouch(credential, (voucher) => group.read(encodeEnvelope({ voucher }, payload), options)),
+        this.#sendAsUser(credential, (voucher) => group.read(encodeEnvelope({ voucher }, payload), options)),
     };
-    return new StoreCalls(DEFAULT_GROUP, vouched, this.#lessorFor(credential));
+    return new LocalStore(DEFAULT_GROUP, asUser, this.#lessorFor(credential));
   }
 
   /** Whether a caller may still read a range; for watches. @throws {EtcdError} */
   checkRead(credential: Credential | undefined, bounds: Bounds): void {
     if (this.users.areEnabled && !this.users.permits(this.userOf(credential), 'read', bounds))
-      throw refusal('permissionDenied');
+      throw etcdError('permissionDenied');
   }
 
   /** Changes users or roles, for this caller. @throws {EtcdError | RaftError} @returns the store's revision. */
   async change(credential: Credential | undefined, change: UserChange): Promise<number> {
     const write = (payload: Uint8Array, caller?: string): Promise<WriteResult> =>
-      untilRaised(() => this.#group.write(payload, { credential: caller, timeout: CHANGE_MS }));
+      retryUntilVersionRaised(() => this.#group.write(payload, { credential: caller, timeout: CHANGE_MS }));
     const { value } = this.users.areEnabled
-      ? await this.#vouch(credential, (voucher) => write(encodeEnvelope({ voucher, change })))
+      ? await this.#sendAsUser(credential, (voucher) => write(encodeEnvelope({ voucher, change })))
       : await write(encodeEnvelope({ change }), tokenOf(credential));
-    const { revision, refused } = decodeUserAnswer(value) ?? missing();
-    if (refused !== undefined) throw refusal(refused);
+    const { revision, refused } = decodeUserResponse(value) ?? unexpectedResponse();
+    if (refused !== undefined) throw etcdError(refused);
     return revision;
   }
 
   /** Sends a request on behalf of a user. Retries if users or roles changed while it was in flight. */
-  async #vouch<T extends { readonly value: Uint8Array }>(
+  async #sendAsUser<T extends { readonly value: Uint8Array }>(
     credential: Credential | undefined,
-    send: (voucher: Voucher) => Promise<T>,
+    send: (voucher: UserProof) => Promise<T>,
   ): Promise<T> {
     for (let tries = 1; ; tries++) {
-      const done = await send(voucherOf(this.users, this.userOf(credential))).catch(explain);
-      const refused = decodeUserAnswer(done.value)?.refused;
-      if (refused === undefined) return done;
-      if (refused !== 'oldRevision' || tries === MAX_TRIES) throw refusal(refused);
-      await this.lookUp();
+      const result = await send(proofOf(this.users, this.userOf(credential))).catch(rethrowLeaderError);
+      const refused = decodeUserResponse(result.value)?.refused;
+      if (refused === undefined) return result;
+      if (refused !== 'oldRevision' || tries === MAX_TRIES) throw etcdError(refused);
+      await this.catchUp();
     }
   }
 
@@ -230,25 +230,25 @@ export class Callers {
   #lessorFor(credential: Credential | undefined): Lessor {
     return async (method, request, signal) => {
       const user = this.userOf(credential);
-      const store = this.#site.state().clone();
-      const slices = new Slices();
+      const store = this.#deps.state().clone();
+      const slicer = new TimeSlicer();
       if (method === 'KeepAlive')
         for (const lease of decodeNamedLeases(request).leases)
-          if (!(await slices.complete(mayTouchKeysOf(store, user, lease, 'write', new Effort()))))
-            throw refusal('permissionDenied');
-      return this.#site.lessor()(method, request, signal);
+          if (!(await slicer.complete(mayTouchKeysOf(store, user, lease, 'write', new WorkBudget()))))
+            throw etcdError('permissionDenied');
+      return this.#deps.lessor()(method, request, signal);
     };
   }
 }
 
 /** An UNAUTHENTICATED from the leader refers to this node, not to the user, so it gets another status and text. */
-function explain(error: unknown): never {
+function rethrowLeaderError(error: unknown): never {
   if (!(error instanceof RaftError) || error.code !== 'UNAUTHENTICATED') throw error;
   const text = 'the leader does not know who this node is: with an access file, nodes need certificates';
   throw new EtcdError(GrpcStatus.FAILED_PRECONDITION, text, { cause: error });
 }
 
-function missing(): never {
+function unexpectedResponse(): never {
   throw new InternalError('a change of users was answered with something else');
 }
 

@@ -5,9 +5,9 @@ import type { Call } from '../api/call.js';
 import type { Credential } from './credential.js';
 
 /** A response without its header, and the revision for that header. */
-export interface Answered<T> {
+export interface MethodResult<T> {
   readonly revision: number;
-  readonly answer: T;
+  readonly body: T;
 }
 
 /** The credentials of a call. They are read only if needed. */
@@ -25,16 +25,16 @@ export interface EtcdCall extends Call {
   /** Undefined if the call does not identify its caller. */
   readonly credential: Credential | undefined;
   /** The token for requests that are forwarded to another node; undefined if it would mean nothing there. */
-  readonly passedOn: string | undefined;
+  readonly forwardedToken: string | undefined;
   /** Whether the call fails if this node knows no leader. */
   readonly needsLeader: boolean;
   /** @throws {RaftError} unless the caller has this role. */
-  needs(role: AccessRole): void;
+  requireRole(role: AccessRole): void;
   /** @returns the token for the caller's later calls. @throws {EtcdError | RaftError} */
   logIn(name: string, password: string): Promise<string>;
 }
 
-export type Handle<Q, A> = (request: Q, call: EtcdCall) => Promise<Answered<A>>;
+export type Handler<Q, A> = (request: Q, call: EtcdCall) => Promise<MethodResult<A>>;
 
 export interface MethodDescription {
   readonly service: string;
@@ -49,7 +49,7 @@ export interface MethodDescription {
 }
 
 /** Sends the responses of a stream to the client. */
-export interface EtcdReader {
+export interface EtcdSink {
   /** @returns false for backpressure, until `drained` is called. */
   send(response: object): boolean;
   /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
@@ -60,7 +60,7 @@ export interface EtcdReader {
 }
 
 /** The server's handler of one stream. */
-export interface EtcdConversation {
+export interface EtcdStreamHandler {
   receive(request: object): void;
   /** The client has half-closed the stream: it sends no more requests, but still reads. */
   heardAll?(): void;
@@ -71,7 +71,7 @@ export interface EtcdConversation {
 
 /** A streaming method. */
 export interface EtcdStream extends MethodDescription {
-  readonly open: (call: EtcdCall, reader: EtcdReader) => EtcdConversation;
+  readonly open: (call: EtcdCall, sink: EtcdSink) => EtcdStreamHandler;
 }
 
 /** A unary method. */
@@ -79,5 +79,5 @@ export interface EtcdMethod extends MethodDescription {
   /** The role that callers need; undefined if the method is open to all. */
   readonly role: AccessRole | undefined;
   /** @returns the response without its header. */
-  readonly handle: Handle<object, object>;
+  readonly handle: Handler<object, object>;
 }

@@ -11,14 +11,14 @@ export class CertifiedUser {
   /** Empty if the certificate has no common name. */
   readonly name: string;
   /** When the certificate expires (milliseconds since 1970). A connection may outlive it. */
-  readonly until: number;
+  readonly expiresAt: number;
 
   constructor(certificate: PeerCertificate) {
     this.name =
       namesOf(certificate)
         .find((name) => name.startsWith(COMMON_NAME))
         ?.slice(COMMON_NAME.length) ?? '';
-    this.until = Date.parse(certificate.valid_to);
+    this.expiresAt = Date.parse(certificate.valid_to);
   }
 }
 

@@ -1,5 +1,5 @@
 import { scalars } from '@lolraft/proto-kit';
-import { refusal } from './errors.js';
+import { etcdError } from './errors.js';
 import { proto } from './wire.js';
 
 const { DowngradeAction } = proto.DowngradeRequest;
@@ -13,10 +13,10 @@ export function downgrade(request: proto.DowngradeRequest.$Properties): never {
   switch (action) {
     case DowngradeAction.VALIDATE:
     case DowngradeAction.ENABLE:
-      throw refusal(VERSION.test(version) ? 'invalidDowngrade' : 'wrongDowngradeVersion');
+      throw etcdError(VERSION.test(version) ? 'invalidDowngrade' : 'wrongDowngradeVersion');
     case DowngradeAction.CANCEL:
-      throw refusal('noDowngrade');
+      throw etcdError('noDowngrade');
     default:
-      throw refusal('unknownMethod');
+      throw etcdError('unknownMethod');
   }
 }

@@ -3,7 +3,7 @@ import { GrpcStatus } from '../grpc/status.js';
 /**
  * etcd's error texts, which its clients compare. The codes are etcd's too, even if gRPC conventions suggest others.
  */
-const REFUSALS = {
+const ETCD_ERRORS = {
   emptyKey: [GrpcStatus.INVALID_ARGUMENT, 'key is not provided'],
   keyNotFound: [GrpcStatus.INVALID_ARGUMENT, 'key not found'],
   valueProvided: [GrpcStatus.INVALID_ARGUMENT, 'value is provided'],
@@ -55,38 +55,38 @@ const REFUSALS = {
   noLeaderKey: [GrpcStatus.UNKNOWN, '"leader" field must be provided', ''],
 } as const satisfies Readonly<Record<string, readonly [code: GrpcStatus, text: string, speaker?: string]>>;
 
-export type RefusalName = keyof typeof REFUSALS;
+export type EtcdErrorName = keyof typeof ETCD_ERRORS;
 
 /** An error as a client of etcd's API receives it. */
 export class EtcdError extends Error {
   readonly code: GrpcStatus;
 
-  /** @param speaker The etcd component that prefixes the message; empty for no prefix. */
-  constructor(code: GrpcStatus, text: string, options?: ErrorOptions, speaker = 'etcdserver') {
-    super(speaker === '' ? text : `${speaker}: ${text}`, options);
+  /** @param component The etcd component that prefixes the message; empty for no prefix. */
+  constructor(code: GrpcStatus, text: string, options?: ErrorOptions, component = 'etcdserver') {
+    super(component === '' ? text : `${component}: ${text}`, options);
     this.name = 'EtcdError';
     this.code = code;
   }
 }
 
 /** Whether this is an authentication or authorization error. */
-export function isAboutCaller({ message }: EtcdError): boolean {
-  return ABOUT_CALLERS.has(message);
+export function isAuthError({ message }: EtcdError): boolean {
+  return AUTH_MESSAGES.has(message);
 }
 
 /** The reason for a canceled watch. Auth errors have the format of Go's gRPC, because etcd's clients compare it. */
 export function cancelReason(error: EtcdError): string {
   const { code, message } = error;
-  if (!isAboutCaller(error)) return message;
+  if (!isAuthError(error)) return message;
   const [name = ''] = Object.entries(GrpcStatus).find(([, number]) => number === code) ?? [];
   const words = name.toLowerCase().split('_');
   const camelCase = words.map((word) => `${word.charAt(0).toUpperCase()}${word.slice(1)}`).join('');
   return `rpc error: code = ${camelCase} desc = ${message}`;
 }
 
-export function refusal(name: RefusalName, cause?: unknown): EtcdError {
-  const [code, text, speaker]: readonly [GrpcStatus, string, string?] = REFUSALS[name];
-  return new EtcdError(code, text, { cause }, speaker);
+export function etcdError(name: EtcdErrorName, cause?: unknown): EtcdError {
+  const [code, text, component]: readonly [GrpcStatus, string, string?] = ETCD_ERRORS[name];
+  return new EtcdError(code, text, { cause }, component);
 }
 
 /** The error for a feature of etcd that this server lacks. The text names an alternative. */
@@ -94,6 +94,6 @@ export function unsupported(text: string): EtcdError {
   return new EtcdError(GrpcStatus.UNIMPLEMENTED, text);
 }
 
-const ABOUT_CALLERS: ReadonlySet<string> = new Set(
-  (['userEmpty', 'invalidToken', 'permissionDenied'] as const).map((name) => refusal(name).message),
+const AUTH_MESSAGES: ReadonlySet<string> = new Set(
+  (['userEmpty', 'invalidToken', 'permissionDenied'] as const).map((name) => etcdError(name).message),
 );

@@ -1,9 +1,9 @@
 import { GrpcStatus } from '../grpc/status.js';
 import { asKvsError, KvsError, type KvsErrorCode } from '@lolraft/kvs-client';
 import { type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
-import { EtcdError, refusal, type RefusalName } from './errors.js';
+import { EtcdError, etcdError, type EtcdErrorName } from './errors.js';
 
-const OF_STORE: Partial<Readonly<Record<KvsErrorCode, RefusalName>>> = {
+const STORE_ERRORS: Partial<Readonly<Record<KvsErrorCode, EtcdErrorName>>> = {
   COMPACTED: 'compacted',
   FUTURE_REVISION: 'futureRevision',
   QUOTA_EXCEEDED: 'noSpace',
@@ -13,7 +13,7 @@ const OF_STORE: Partial<Readonly<Record<KvsErrorCode, RefusalName>>> = {
 };
 
 /** As in etcd, a call that timed out is "unavailable" but may have taken effect. Clients do not retry such writes. */
-const OF_CLUSTER: Partial<Readonly<Record<ErrorCode, RefusalName>>> = {
+const CLUSTER_ERRORS: Partial<Readonly<Record<ErrorCode, EtcdErrorName>>> = {
   ENTRY_TOO_LARGE: 'requestTooLarge',
   OVERLOADED: 'tooManyRequests',
   LEADERSHIP_LOST: 'leaderChanged',
@@ -38,19 +38,20 @@ export function asEtcdError(error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
   const known = asKvsError(error);
   if (known instanceof KvsError) {
-    const name = OF_STORE[known.code];
-    if (name !== undefined) return refusal(name, error);
+    const name = STORE_ERRORS[known.code];
+    if (name !== undefined) return etcdError(name, error);
     // etcd has no such limits, so no client compares these texts, and they can name the limit.
     const isLimit = known.code === 'TOO_MANY_KEYS' || known.code === 'RESPONSE_TOO_LARGE';
     const text = isLimit ? `request is too large: ${known.message}` : known.message;
     return new EtcdError(GrpcStatus.INVALID_ARGUMENT, text, { cause: error });
   }
-  if (error instanceof NotLeaderError) return refusal(error.leader === undefined ? 'noLeader' : 'leaderChanged', error);
+  if (error instanceof NotLeaderError)
+    return etcdError(error.leader === undefined ? 'noLeader' : 'leaderChanged', error);
   if (error instanceof RaftError) {
-    const name = OF_CLUSTER[error.code];
-    if (name !== undefined) return refusal(name, error);
-    const isWrong = error.code === 'INVALID_ARGUMENT' || error.code === 'PROTOCOL';
-    if (isWrong) return new EtcdError(GrpcStatus.INVALID_ARGUMENT, error.message, { cause: error });
+    const name = CLUSTER_ERRORS[error.code];
+    if (name !== undefined) return etcdError(name, error);
+    const isInvalid = error.code === 'INVALID_ARGUMENT' || error.code === 'PROTOCOL';
+    if (isInvalid) return new EtcdError(GrpcStatus.INVALID_ARGUMENT, error.message, { cause: error });
     if (error.code !== 'INTERNAL')
       return new EtcdError(GrpcStatus.FAILED_PRECONDITION, error.message, { cause: error });
   }

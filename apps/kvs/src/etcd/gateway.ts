@@ -2,13 +2,19 @@ import type { Writable } from 'node:stream';
 import { complete, type Stepwise } from '@lolraft/app-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
-import { type HttpAnswer, type HttpError, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import {
+  type HttpResponse,
+  type HttpError,
+  type HttpRequest,
+  jsonHttpResponse,
+  type Route,
+} from '@lolraft/service-kit';
 import { CHUNK_BYTES } from '../api/response-size.js';
 import { Turns } from '../api/turns.js';
 import { ResponseBody } from '../http2/http-call.js';
 import { quoteLargeNumbers } from '../json/large-numbers.js';
 import { parseJsonValues, parseJsonValuesInSteps } from '../json/scan.js';
-import { type EtcdError, refusal } from './errors.js';
+import { type EtcdError, etcdError } from './errors.js';
 import { grpcStatusOf, httpStatusOf } from './http-status.js';
 import { fromJsonInSteps } from './json.js';
 import { JsonStream } from './json-stream.js';
@@ -20,8 +26,8 @@ import { countedWriter } from './unread-lines.js';
 
 const CALL_MS = 30_000;
 /** These methods block without a limit. Their timeout is the maximum of a timer, about 25 days. */
-const WAITING: ReadonlySet<string> = new Set(['Lock', 'Campaign']);
-const WAITING_MS = 0x7fff_ffff;
+const BLOCKING_METHODS: ReadonlySet<string> = new Set(['Lock', 'Campaign']);
+const BLOCKING_TIMEOUT_MS = 0x7fff_ffff;
 /** The requests of a stream in one body, or in one message of a WebSocket (bytes). */
 export const MAX_STREAM_REQUEST = 256 * 1024;
 
@@ -31,12 +37,18 @@ export function gatewayRoutes(service: EtcdService, maxRequestBytes: number): Ro
   const maxBodyBytes = 2 * maxRequestBytes;
   const routes = service.methods.flatMap((method) =>
     pathsOf(method).map((path): Route => {
-      const handle = (request: HttpRequest): Promise<HttpAnswer> => answer(service, method, request);
-      return { method: 'POST', path, maxBodyBytes, timeout: WAITING.has(method.name) ? WAITING_MS : CALL_MS, handle };
+      const handle = (request: HttpRequest): Promise<HttpResponse> => serveUnary(service, method, request);
+      return {
+        method: 'POST',
+        path,
+        maxBodyBytes,
+        timeout: BLOCKING_METHODS.has(method.name) ? BLOCKING_TIMEOUT_MS : CALL_MS,
+        handle,
+      };
     }),
   );
   const streams = service.streams.flatMap((stream) => {
-    const handle = (request: HttpRequest): Promise<HttpAnswer> => converse(service, stream, request);
+    const handle = (request: HttpRequest): Promise<HttpResponse> => serveStream(service, stream, request);
     const limits = { maxBodyBytes: MAX_STREAM_REQUEST, timeout: CALL_MS };
     return pathsOf(stream).map((path): Route => ({ method: 'POST', path, ...limits, handle }));
   });
@@ -50,26 +62,26 @@ export function pathsOf({ path }: MethodDescription): readonly string[] {
   return [...new Set([path, former])].flatMap((each) => [each, each.replace('/v3/', '/v3beta/')]);
 }
 
-async function answer(service: EtcdService, method: EtcdMethod, request: HttpRequest): Promise<HttpAnswer> {
+async function serveUnary(service: EtcdService, method: EtcdMethod, request: HttpRequest): Promise<HttpResponse> {
   try {
     const caller = callerOf(request);
     const reading = readRequest(method, request.body);
     const message = request.body.length > CHUNK_BYTES ? await new Turns().complete(reading) : complete(reading);
     const bytes = Math.ceil((responseBound(service.memory, method.name, message) * 4) / 3);
-    if (bytes > 0 && (await request.reserve?.(bytes)) === false) throw refusal('tooManyRequests');
-    const answered = await service.answer(method, message, caller);
-    return jsonResponse(service, method, answered, caller);
+    if (bytes > 0 && (await request.reserve?.(bytes)) === false) throw etcdError('tooManyRequests');
+    const response = await service.handle(method, message, caller);
+    return jsonResponse(service, method, response, caller);
   } catch (error) {
     return failure(service.failureOf(error));
   }
 }
 
 /** The requests of a stream are all in its body. Its responses are lines. */
-async function converse(service: EtcdService, stream: EtcdStream, request: HttpRequest): Promise<HttpAnswer> {
+async function serveStream(service: EtcdService, stream: EtcdStream, request: HttpRequest): Promise<HttpResponse> {
   try {
     const caller = callerOf(request);
     const requests = streamRequests(stream, request.body);
-    if (caller.gone.aborted) throw refusal('stopped');
+    if (caller.gone.aborted) throw etcdError('stopped');
     const call = new JsonStream(service, stream, caller);
     call.receive(() => requests);
     call.heardAll();
@@ -122,10 +134,10 @@ export function streamRequests(stream: EtcdStream, bytes: Uint8Array): object[] 
 
 /** @throws {RaftError} if the JSON is not a request of this method. */
 function* messageOf({ request, requestName }: MethodDescription, json: unknown): Stepwise<object> {
-  const given = yield* fromJsonInSteps(requestName, json);
+  const input = yield* fromJsonInSteps(requestName, json);
   yield;
   // Encoding and decoding fills in the defaults of omitted fields.
-  const message = decodeMessage(requestName, request, encodeMessage(request, given));
+  const message = decodeMessage(requestName, request, encodeMessage(request, input));
   yield;
   return message;
 }
@@ -136,10 +148,10 @@ export function bearer(authorization: string | undefined): string | undefined {
 }
 
 /** Gives the HTTP server's own errors the same form as all others. */
-export function httpFailure({ status, message }: HttpError): HttpAnswer {
-  return jsonAnswer({ error: message, code: grpcStatusOf(status), message }, status);
+export function httpFailure({ status, message }: HttpError): HttpResponse {
+  return jsonHttpResponse({ error: message, code: grpcStatusOf(status), message }, status);
 }
 
-function failure({ code, message }: EtcdError): HttpAnswer {
-  return jsonAnswer({ error: message, code, message }, httpStatusOf(code));
+function failure({ code, message }: EtcdError): HttpResponse {
+  return jsonHttpResponse({ error: message, code, message }, httpStatusOf(code));
 }

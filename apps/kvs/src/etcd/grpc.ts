@@ -5,7 +5,7 @@ import { GrpcServer } from '../grpc/server.js';
 import { GrpcError } from '../grpc/status.js';
 import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
 import { grpcResponse } from './long/encode-response.js';
-import { refusal } from './errors.js';
+import { etcdError } from './errors.js';
 import { isReadOnly } from './requests.js';
 import { responseBound } from './response-bound.js';
 import type { EtcdService } from './service.js';
@@ -25,7 +25,7 @@ export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault:
     maxRequestBytes,
     memory: service.memory.budget,
     failureOf: (error) => (error instanceof GrpcError ? error : service.failureOf(error)),
-    stopped: () => refusal('stopped'),
+    stopped: () => etcdError('stopped'),
     onFault,
   });
 }
@@ -41,13 +41,13 @@ function decodeRequest(name: string, type: MessageType<object, object>, bytes: U
 function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
   const { request, requestName } = method;
   return {
-    answer: async (message, caller, reserve) => {
-      const asked = decodeRequest(requestName, request, message);
+    handle: async (message, caller, reserve) => {
+      const decoded = decodeRequest(requestName, request, message);
       // A range needs no reservation: it has backpressure, or is repeated if its response does not fit.
-      const bytes = method.name === 'Range' ? 0 : responseBound(service.memory, method.name, asked);
+      const bytes = method.name === 'Range' ? 0 : responseBound(service.memory, method.name, decoded);
       if (bytes > 0) await reserve(bytes);
-      const answered = await service.answer(method, asked, new ServedCaller(caller));
-      return grpcResponse(service, method, answered, caller);
+      const response = await service.handle(method, decoded, new ServedCaller(caller));
+      return grpcResponse(service, method, response, caller);
     },
     isRepeatable: (message) =>
       method.name === 'Range' || (method.name === 'Txn' && isReadOnly(decodeRequest(requestName, request, message))),
@@ -57,20 +57,20 @@ function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
 function streaming(service: EtcdService, stream: EtcdStream): GrpcStreamMethod {
   const { request, response, requestName } = stream;
   return {
-    open: (caller, reader) => {
+    open: (caller, sink) => {
       const send = (message: object): boolean =>
-        reader.send(message instanceof EventsResponse ? message.encode() : encodeMessage(response, message));
-      const conversation = service.open(stream, new ServedCaller(caller), {
+        sink.send(message instanceof EventsResponse ? message.encode() : encodeMessage(response, message));
+      const handler = service.open(stream, new ServedCaller(caller), {
         send,
-        pauseIfFull: () => reader.pauseIfFull?.() === true,
-        end: () => reader.end(),
-        fail: (error) => reader.fail(error),
+        pauseIfFull: () => sink.pauseIfFull?.() === true,
+        end: () => sink.end(),
+        fail: (error) => sink.fail(error),
       });
       return {
-        receive: (message) => conversation.receive(decodeRequest(requestName, request, message)),
-        heardAll: () => conversation.heardAll?.(),
-        drained: () => conversation.drained(),
-        end: () => conversation.end(),
+        receive: (message) => handler.receive(decodeRequest(requestName, request, message)),
+        inputEnded: () => handler.heardAll?.(),
+        drained: () => handler.drained(),
+        end: () => handler.end(),
       };
     },
   };

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { nextKey, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
-import type { StoreCalls } from '../api/store-calls.js';
-import type { Answered } from './contract.js';
+import type { LocalStore } from '../api/store-calls.js';
+import type { MethodResult } from './contract.js';
 import { STATS } from './requests.js';
 import type { proto } from './wire.js';
 
@@ -14,11 +14,11 @@ const ALL = new Uint8Array(1);
  * @throws {KvsError | RaftError}
  */
 export async function hashKv(
-  store: StoreCalls,
-  { revision: given }: proto.HashKVRequest.$Properties,
-): Promise<Answered<proto.HashKVResponse.$Properties>> {
+  store: LocalStore,
+  { revision: requested }: proto.HashKVRequest.$Properties,
+): Promise<MethodResult<proto.HashKVResponse.$Properties>> {
   const { revision: now, result: stats } = await store.read(STATS, 'local');
-  const revision = given || now;
+  const revision = requested || now;
   const hash = createHash('sha256');
   const numbers = new Float64Array(6);
   for (let key: Uint8Array | undefined = FIRST_KEY; key !== undefined; ) {
@@ -39,7 +39,7 @@ export async function hashKv(
     const last = result.kvs.at(-1);
     key = result.more && last !== undefined ? nextKey(last.key) : undefined;
   }
-  const answer = { hash: hash.digest().readUInt32BE(), hash_revision: revision };
+  const body = { hash: hash.digest().readUInt32BE(), hash_revision: revision };
   // etcd has -1 until the first compaction.
-  return { revision: now, answer: { ...answer, compact_revision: stats.compactRevision || -1 } };
+  return { revision: now, body: { ...body, compact_revision: stats.compactRevision || -1 } };
 }

@@ -1,5 +1,5 @@
 import { RaftError, type RaftGroup } from '@lolraft/raft-core';
-import { type HttpAnswer, type HttpRequest, jsonAnswer, type Route } from '@lolraft/service-kit';
+import { type HttpResponse, type HttpRequest, jsonHttpResponse, type Route } from '@lolraft/service-kit';
 import { ETCD_VERSION, STORAGE_VERSION } from './methods.js';
 import type { Readiness } from '../api/readiness.js';
 import { STATS_QUERY } from '../state/stats-query.js';
@@ -25,9 +25,9 @@ export function healthRoutes(group: RaftGroup, readiness: Readiness, isFull: () 
     const failure = await (isSerializable ? local : linearizable)();
     return failure === undefined ? '' : `RANGE ERROR:${failure}`;
   };
-  const health = async (request: HttpRequest): Promise<HttpAnswer> => {
+  const health = async (request: HttpRequest): Promise<HttpResponse> => {
     const reason = await problem(request);
-    return jsonAnswer({ health: String(reason === ''), reason }, reason === '' ? 200 : 503);
+    return jsonHttpResponse({ health: String(reason === ''), reason }, reason === '' ? 200 : 503);
   };
   const version = { etcdserver: ETCD_VERSION, etcdcluster: ETCD_VERSION, storage: STORAGE_VERSION };
   const corruption: Check = () => Promise.resolve(group.status().divergence?.message);
@@ -37,7 +37,7 @@ export function healthRoutes(group: RaftGroup, readiness: Readiness, isFull: () 
     return Promise.resolve(isLearner ? 'not supported for learner' : undefined);
   };
   return [
-    { ...GET, path: '/version', handle: () => jsonAnswer(version) },
+    { ...GET, path: '/version', handle: () => jsonHttpResponse(version) },
     { ...GET, path: '/health', handle: health },
     // A node that installs a snapshot cannot read for a while, and a restart would not help it.
     ...probeRoutes('/livez', { serializable_read: () => Promise.resolve(group.failure?.message) }),
@@ -69,7 +69,7 @@ function probeRoutes(path: string, checks: Readonly<Record<string, Check>>): Rou
 }
 
 function probeRoute(path: string, checks: Readonly<Record<string, Check>>): Route {
-  const handle = async ({ query }: HttpRequest): Promise<HttpAnswer> => {
+  const handle = async ({ query }: HttpRequest): Promise<HttpResponse> => {
     const wanted = Object.entries(checks).filter(([name]) => !query.getAll('exclude').includes(name));
     const failures = await Promise.all(wanted.map(([, check]) => check()));
     const lines = wanted

@@ -1,6 +1,6 @@
 import { STATUS_CODES } from 'node:http';
 import { readVarint, varintLength } from '../state/bytes.js';
-import type { Caller, EtcdConversation, EtcdReader, EtcdStream } from './contract.js';
+import type { Caller, EtcdStreamHandler, EtcdSink, EtcdStream } from './contract.js';
 import type { EtcdError } from './errors.js';
 import { httpStatusOf } from './http-status.js';
 import { toJson } from './json.js';
@@ -14,7 +14,7 @@ const SLICE_BYTES = 16 * 1024;
 export interface TextOutput {
   /** @returns false for backpressure, until `JsonStream.drained` is called. */
   write(text: string, endsMessage: boolean): boolean;
-  /** See `EtcdReader.pauseIfFull`. */
+  /** See `EtcdSink.pauseIfFull`. */
   pauseIfFull(): boolean;
   end(): void;
 }
@@ -22,13 +22,13 @@ export interface TextOutput {
 type Slices = Generator<string, string>;
 
 /** One streaming call whose responses are JSON. A large response is encoded in slices, as its client reads them. */
-export class JsonStream implements EtcdReader {
+export class JsonStream implements EtcdSink {
   /** Resolves at the first response, or the end: with the error, if that came first. */
   readonly firstError: Promise<EtcdError | undefined>;
   readonly #service: Pick<EtcdService, 'open' | 'failureOf'>;
   readonly #stream: EtcdStream;
   #begin: (error?: EtcdError) => void = () => undefined;
-  #conversation: EtcdConversation | undefined;
+  #handler: EtcdStreamHandler | undefined;
   #output: TextOutput | undefined;
   /** The responses that wait begin at `#head`. */
   #queue: (string | Slices | undefined)[] = [];
@@ -43,7 +43,7 @@ export class JsonStream implements EtcdReader {
     this.#stream = stream;
     this.firstError = new Promise((resolve) => (this.#begin = resolve));
     try {
-      this.#conversation = service.open(stream, caller, this);
+      this.#handler = service.open(stream, caller, this);
     } catch (error) {
       this.fail(error);
     }
@@ -65,7 +65,7 @@ export class JsonStream implements EtcdReader {
   /** @param read Returns the requests. If it throws, the stream fails. */
   receive(read: () => readonly object[]): void {
     try {
-      for (const request of read()) if (this.#state === 'open') this.#conversation?.receive(request);
+      for (const request of read()) if (this.#state === 'open') this.#handler?.receive(request);
     } catch (error) {
       this.fail(error);
     }
@@ -73,7 +73,7 @@ export class JsonStream implements EtcdReader {
 
   /** The client sends no more requests. */
   heardAll(): void {
-    if (this.#state === 'open') this.#conversation?.heardAll?.();
+    if (this.#state === 'open') this.#handler?.heardAll?.();
   }
 
   send(response: object): boolean {
@@ -106,7 +106,7 @@ export class JsonStream implements EtcdReader {
     this.#begin();
     if (this.#state === 'open') {
       this.#state = 'ending';
-      this.#conversation?.end();
+      this.#handler?.end();
     }
     this.#flush();
   }
@@ -116,7 +116,7 @@ export class JsonStream implements EtcdReader {
     if (this.#isScheduled) return;
     this.#isBlocked = false;
     this.#flush();
-    if (this.#isReady) this.#conversation?.drained();
+    if (this.#isReady) this.#handler?.drained();
   }
 
   get #isReady(): boolean {

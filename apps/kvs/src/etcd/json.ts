@@ -67,24 +67,24 @@ export function fromJsonInSteps(name: string, json: unknown): Stepwise<object> {
   return messageFromJson(shapeOf(name) ?? {}, json, name);
 }
 
-function* messageFromJson(shape: Shape, json: unknown, where: string): Stepwise<object> {
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) return wrong(where, 'an object');
+function* messageFromJson(shape: Shape, json: unknown, path: string): Stepwise<object> {
+  if (typeof json !== 'object' || json === null || Array.isArray(json)) return invalid(path, 'an object');
   const message: Record<string, unknown> = {};
-  for (const [given, value] of Object.entries(json)) {
-    const found = fieldsByName(shape).get(given);
+  for (const [key, value] of Object.entries(json)) {
+    const found = fieldsByName(shape).get(key);
     if (found === undefined || value === null) continue;
     const [name, field] = found;
-    const place = `${where}.${name}`;
-    if (field.rule !== 'repeated') message[name] = yield* valueFromJson(field, value, shape, place);
+    const fieldPath = `${path}.${name}`;
+    if (field.rule !== 'repeated') message[name] = yield* valueFromJson(field, value, shape, fieldPath);
     else if (Array.isArray(value)) {
       const items: unknown[] = [];
-      for (const each of value) items.push(yield* valueFromJson(field, each, shape, place));
+      for (const each of value) items.push(yield* valueFromJson(field, each, shape, fieldPath));
       message[name] = items;
-    } else wrong(place, 'a list');
+    } else invalid(fieldPath, 'a list');
   }
   for (const { oneof } of Object.values(shape.oneofs ?? {})) {
     const chosen = oneof.filter((name) => name in message);
-    if (chosen.length > 1) wrong(where, `given only one of ${chosen.join(' and ')}`);
+    if (chosen.length > 1) invalid(path, `given only one of ${chosen.join(' and ')}`);
   }
   return message;
 }
@@ -102,53 +102,53 @@ function fieldsByName(shape: Shape): ReadonlyMap<string, readonly [string, Field
   return fields;
 }
 
-function* valueFromJson({ type }: Field, value: unknown, scope: Shape, where: string): Stepwise<unknown> {
+function* valueFromJson({ type }: Field, value: unknown, scope: Shape, path: string): Stepwise<unknown> {
   switch (type) {
     case 'int64':
     case 'uint64':
-      return integerOf(type, value, where);
+      return integerOf(type, value, path);
     case 'bytes':
-      return typeof value === 'string' ? yield* bytesOf(value, where) : wrong(where, 'a text of base64');
+      return typeof value === 'string' ? yield* bytesOf(value, path) : invalid(path, 'a text of base64');
     case 'bool':
-      return typeof value === 'boolean' ? value : wrong(where, 'true or false');
+      return typeof value === 'boolean' ? value : invalid(path, 'true or false');
     case 'string':
-      return typeof value === 'string' ? value : wrong(where, 'a text');
+      return typeof value === 'string' ? value : invalid(path, 'a text');
   }
   const shape = shapeOf(type, scope);
-  if (shape?.values === undefined) return yield* messageFromJson(shape ?? {}, value, where);
+  if (shape?.values === undefined) return yield* messageFromJson(shape ?? {}, value, path);
   const number = typeof value === 'string' ? shape.values[value] : value;
-  return Number.isSafeInteger(number) ? number : wrong(where, `one of ${Object.keys(shape.values).join(', ')}`);
+  return Number.isSafeInteger(number) ? number : invalid(path, `one of ${Object.keys(shape.values).join(', ')}`);
 }
 
 /** A JSON number beyond 2^53 - 1 has lost digits, so it must come as a string: see `quoteLargeNumbers`. */
-function integerOf(type: 'int64' | 'uint64', value: unknown, where: string): Int64 {
+function integerOf(type: 'int64' | 'uint64', value: unknown, path: string): Int64 {
   const exact = typeof value === 'string' || Number.isSafeInteger(value) ? parseInteger(String(value)) : undefined;
-  if (exact === undefined) return wrong(where, 'a whole number');
+  if (exact === undefined) return invalid(path, 'a whole number');
   const fitted = type === 'int64' ? BigInt.asIntN(64, exact) : BigInt.asUintN(64, exact);
-  if (fitted !== exact) return wrong(where, `a whole number within the range of ${type}`);
+  if (fitted !== exact) return invalid(path, `a whole number within the range of ${type}`);
   return Number.isSafeInteger(Number(exact)) ? Number(exact) : exact;
 }
 
 function parseInteger(text: string): bigint | undefined {
-  const [, whole, fraction = '', exponent = '0'] = NUMBER.exec(text) ?? [];
-  if (whole === undefined) return undefined;
-  const scaled = BigInt(whole + fraction) * 10n ** BigInt(exponent);
+  const [, integer, fraction = '', exponent = '0'] = NUMBER.exec(text) ?? [];
+  if (integer === undefined) return undefined;
+  const scaled = BigInt(integer + fraction) * 10n ** BigInt(exponent);
   const divisor = 10n ** BigInt(fraction.length);
   return scaled % divisor === 0n ? scaled / divisor : undefined;
 }
 
 /** Decodes standard or URL-safe base64. Padding and line breaks are optional. */
-function* bytesOf(text: string, where: string): Stepwise<Uint8Array> {
+function* bytesOf(text: string, path: string): Stepwise<Uint8Array> {
   const joined = text.includes('\n') || text.includes('\r') ? text.replaceAll(/[\r\n]+/g, '') : text;
   const padding = joined.endsWith('==') ? 2 : Number(joined.endsWith('='));
-  const letters = joined.slice(0, joined.length - padding);
+  const characters = joined.slice(0, joined.length - padding);
   // `Buffer.from` would drop a leftover character.
-  const hasValidLength = letters.length % 4 !== 1 && (padding === 0 || joined.length % 4 === 0);
-  if (!hasValidLength) return wrong(where, 'a text of base64');
-  const bytes = Buffer.allocUnsafe(Math.floor((letters.length * 3) / 4));
-  for (let at = 0; at < letters.length; at += BASE64_STEP) {
-    const step = letters.slice(at, at + BASE64_STEP);
-    if (/[^A-Za-z0-9+/_-]/.test(step)) return wrong(where, 'a text of base64');
+  const hasValidLength = characters.length % 4 !== 1 && (padding === 0 || joined.length % 4 === 0);
+  if (!hasValidLength) return invalid(path, 'a text of base64');
+  const bytes = Buffer.allocUnsafe(Math.floor((characters.length * 3) / 4));
+  for (let at = 0; at < characters.length; at += BASE64_STEP) {
+    const step = characters.slice(at, at + BASE64_STEP);
+    if (/[^A-Za-z0-9+/_-]/.test(step)) return invalid(path, 'a text of base64');
     bytes.write(step, (at / 4) * 3, 'base64');
     if (step.length === BASE64_STEP) yield;
   }
@@ -159,6 +159,6 @@ function camelCase(name: string): string {
   return name.replaceAll(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
 }
 
-function wrong(where: string, expected: string): never {
-  throw new InvalidArgumentError(`${where} must be ${expected}`);
+function invalid(path: string, expected: string): never {
+  throw new InvalidArgumentError(`${path} must be ${expected}`);
 }

@@ -2,12 +2,12 @@ import { KvsError, type TxnRequest } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
 import type { Call } from '../api/call.js';
 import { GrpcStatus } from '../grpc/status.js';
-import type { ChangeTerms, StoreCalls } from '../api/store-calls.js';
+import type { ChangeOptions, LocalStore } from '../api/store-calls.js';
 import { writes } from '../state/check.js';
 import { boundsOf } from '../state/keys.js';
-import { keyValueOf, previous, rangeAnswer, type RangeBody } from './answers.js';
-import type { Answered } from './contract.js';
-import { EtcdError, refusal } from './errors.js';
+import { keyValueOf, prevKvOf, rangeBodyOf, type RangeBody } from './answers.js';
+import type { MethodResult } from './contract.js';
+import { EtcdError, etcdError } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { LongRange } from './long/long-range.js';
 import { type MaybePaged, Pages, VIEW } from './long/pages.js';
@@ -18,14 +18,14 @@ import type { View, Views } from '../api/views.js';
 import { proto } from './wire.js';
 
 /** The options of a write without a guard or a session. */
-export const NO_TERMS: ChangeTerms = { guard: undefined, session: undefined, sequence: undefined };
+export const NO_OPTIONS: ChangeOptions = { guard: undefined, session: undefined, sequence: undefined };
 /** The maximum number of attempts of a long read, if the history that it needs is compacted meanwhile. */
 const MAX_TRIES = 5;
 /** The first page of a sorted or filtered range. It is short, since it is of no use if the range has more keys. */
 const PROBE_KEYS = 256;
 
-export interface ReadSite {
-  readonly store: StoreCalls;
+export interface ReadDeps {
+  readonly store: LocalStore;
   readonly views: Views;
 }
 
@@ -34,35 +34,35 @@ export interface ReadSite {
  * @throws {EtcdError | KvsError | RaftError} as all functions here.
  */
 export async function range(
-  { store, views }: ReadSite,
+  { store, views }: ReadDeps,
   request: proto.RangeRequest.$Properties,
   call: Call,
-): Promise<Answered<RangeBody & MaybePaged>> {
+): Promise<MethodResult<RangeBody & MaybePaged>> {
   const wanted = new EtcdRange(request);
   const query = wanted.needsAll ? { ...wanted.request, limit: PROBE_KEYS } : wanted.request;
   for (let tries = 1; ; tries++) {
     const { revision, result } = await store.read(query, wanted.isSerializable ? 'local' : 'linearizable');
-    if (wanted.isAnsweredBy(result)) return { revision, answer: rangeAnswer(wanted.answer(result)) };
+    if (wanted.isCoveredBy(result)) return { revision, body: rangeBodyOf(wanted.select(result)) };
     // The closure below must not keep the first page in memory.
     const { count } = result;
     const view = await views.pin(call);
     if (query.revision === 0 && mayRetry(view, revision, tries)) continue;
     const segment = { bounds: boundsOf(query), revision: query.revision || revision };
     const body = await closeOnFailure(view, () => new LongRange(view, wanted, [segment]).evaluate(count, true));
-    if (body.kvs instanceof Pages) return { revision, answer: { ...body, [VIEW]: view } };
+    if (body.kvs instanceof Pages) return { revision, body: { ...body, [VIEW]: view } };
     view.close();
-    return { revision, answer: body };
+    return { revision, body };
   }
 }
 
 /** The first key of a range, in its order. */
 export async function first(
-  site: ReadSite & Call,
+  deps: ReadDeps & Call,
   request: proto.RangeRequest.$Properties,
 ): Promise<{ readonly revision: number; readonly first: proto.KeyValue.$Properties | undefined }> {
-  const { revision, answer } = await range(site, new proto.RangeRequest({ ...request, limit: 1 }), site);
-  if (answer.kvs instanceof Pages) throw new InternalError('a range of one key has pages');
-  return { revision, first: answer.kvs[0] };
+  const { revision, body } = await range(deps, new proto.RangeRequest({ ...request, limit: 1 }), deps);
+  if (body.kvs instanceof Pages) throw new InternalError('a range of one key has pages');
+  return { revision, first: body.kvs[0] };
 }
 
 /** Whether to read again because the revision of the first read is compacted by now. If so, it closes the view. */
@@ -82,53 +82,53 @@ async function closeOnFailure<T>(view: View, work: () => Promise<T>): Promise<T>
 }
 
 export async function put(
-  store: StoreCalls,
+  store: LocalStore,
   request: proto.PutRequest.$Properties,
-): Promise<Answered<proto.PutResponse.$Properties>> {
-  const { revision, result } = await store.change(putOf(request), NO_TERMS);
-  return { revision, answer: { prev_kv: previous(result.prevKv) } };
+): Promise<MethodResult<proto.PutResponse.$Properties>> {
+  const { revision, result } = await store.change(putOf(request), NO_OPTIONS);
+  return { revision, body: { prev_kv: prevKvOf(result.prevKv) } };
 }
 
 export async function deleteRange(
-  store: StoreCalls,
+  store: LocalStore,
   request: proto.DeleteRangeRequest.$Properties,
-): Promise<Answered<proto.DeleteRangeResponse.$Properties>> {
+): Promise<MethodResult<proto.DeleteRangeResponse.$Properties>> {
   const deletion = deletionOf(request);
-  const { revision, result } = await store.change(deletion, NO_TERMS).catch((error: unknown) => {
+  const { revision, result } = await store.change(deletion, NO_OPTIONS).catch((error: unknown) => {
     if (!(error instanceof KvsError) || error.code !== 'TOO_MANY_KEYS') throw error;
     // The first attempt lacks `unbounded`: older members do not know it, and most deletions are small.
-    return store.change({ ...deletion, unbounded: true }, NO_TERMS);
+    return store.change({ ...deletion, unbounded: true }, NO_OPTIONS);
   });
-  return { revision, answer: { deleted: result.deleted, prev_kvs: result.prevKvs.map(keyValueOf) } };
+  return { revision, body: { deleted: result.deleted, prev_kvs: result.prevKvs.map(keyValueOf) } };
 }
 
 export async function txn(
-  site: ReadSite,
+  deps: ReadDeps,
   request: proto.TxnRequest.$Properties,
   call: Call,
-): Promise<Answered<TxnBody & MaybePaged>> {
+): Promise<MethodResult<TxnBody & MaybePaged>> {
   const wanted = txnOf(request);
-  if (writes(wanted)) return await writingTxn(site, request, wanted, call);
+  if (writes(wanted)) return await writingTxn(deps, request, wanted, call);
   for (let tries = 1; ; tries++) {
-    const { revision, result } = await site.store.read(wanted, isSerializable(request) ? 'local' : 'linearizable');
+    const { revision, result } = await deps.store.read(wanted, isSerializable(request) ? 'local' : 'linearizable');
     const response = new TxnResponse(request, result, revision);
-    if (!response.isCut) return { revision, answer: response.body };
-    const view = await site.views.pin(call);
-    if (!mayRetry(view, revision, tries)) return { revision, answer: await completed(response, view) };
+    if (!response.isCut) return { revision, body: response.body };
+    const view = await deps.views.pin(call);
+    if (!mayRetry(view, revision, tries)) return { revision, body: await completed(response, view) };
   }
 }
 
 async function writingTxn(
-  { store, views }: ReadSite,
+  { store, views }: ReadDeps,
   request: proto.TxnRequest.$Properties,
   wanted: TxnRequest,
   call: Call,
-): Promise<Answered<TxnBody & MaybePaged>> {
-  const { revision, result } = await store.change(wanted, NO_TERMS);
+): Promise<MethodResult<TxnBody & MaybePaged>> {
+  const { revision, result } = await store.change(wanted, NO_OPTIONS);
   const response = new TxnResponse(request, result, revision);
-  if (!response.isCut) return { revision, answer: response.body };
+  if (!response.isCut) return { revision, body: response.body };
   try {
-    return { revision, answer: await completed(response, await views.pin(call)) };
+    return { revision, body: await completed(response, await views.pin(call)) };
   } catch (error) {
     // The original error could make this node or the client repeat a transaction that is applied.
     const { code, message } = asEtcdError(error);
@@ -145,10 +145,10 @@ async function completed(response: TxnResponse, view: View): Promise<TxnBody & M
 
 /** Frees the memory at once, whether or not the request sets `physical`. */
 export async function compact(
-  store: StoreCalls,
+  store: LocalStore,
   { revision = 0 }: proto.CompactionRequest.$Properties,
-): Promise<Answered<proto.CompactionResponse.$Properties>> {
-  if ((revision ?? 0) < 0) throw refusal('compacted');
+): Promise<MethodResult<proto.CompactionResponse.$Properties>> {
+  if ((revision ?? 0) < 0) throw etcdError('compacted');
   const done = await store.write({ type: 'compact', revision: revision ?? 0 });
-  return { revision: done.revision, answer: {} };
+  return { revision: done.revision, body: {} };
 }

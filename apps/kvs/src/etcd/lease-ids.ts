@@ -1,5 +1,5 @@
 import { GrpcStatus } from '../grpc/status.js';
-import type { StoreCalls } from '../api/store-calls.js';
+import type { LocalStore } from '../api/store-calls.js';
 import { FIRST_ALIASED_ID, leaseIdOf } from '../state/lease-aliases.js';
 import type { Store } from '../state/store.js';
 import { EtcdError, unsupported } from './errors.js';
@@ -20,9 +20,9 @@ export function mayCollide(id: Int64): boolean {
 /** Checks that the lease ids of a request do not name another lease, which has the same native id. */
 export class LeaseIds {
   readonly #state: () => Store;
-  readonly #store: Pick<StoreCalls, 'read'>;
+  readonly #store: Pick<LocalStore, 'read'>;
 
-  constructor(state: () => Store, store: Pick<StoreCalls, 'read'>) {
+  constructor(state: () => Store, store: Pick<LocalStore, 'read'>) {
     this.#state = state;
     this.#store = store;
   }

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { MAX_KEPT_LEASES } from '@lolraft/kvs-client';
 import { RaftError, UnavailableError } from '@lolraft/raft-core';
-import type { StoreCalls } from '../api/store-calls.js';
-import type { EtcdConversation, EtcdReader } from './contract.js';
-import { refusal } from './errors.js';
+import type { LocalStore } from '../api/store-calls.js';
+import type { EtcdStreamHandler, EtcdSink } from './contract.js';
+import { etcdError } from './errors.js';
 import { type LeaseIds, mayCollide, nativeId } from './lease-ids.js';
 import type { Int64, proto } from './wire.js';
 
@@ -12,19 +12,19 @@ export const MAX_QUEUED_RENEWALS = 2 ** 18;
 const SECOND = 1_000;
 
 export interface LeaseRenewalsDeps {
-  readonly store: Pick<StoreCalls, 'renewLeases'>;
+  readonly store: Pick<LocalStore, 'renewLeases'>;
   readonly ids: Pick<LeaseIds, 'colliding'>;
   readonly header: () => proto.ResponseHeader.$Properties;
   /** Repeats an attempt for a while if it fails because there is no leader. */
-  readonly patiently: <T>(attempt: () => Promise<T>) => Promise<T>;
+  readonly retryWithoutLeader: <T>(attempt: () => Promise<T>) => Promise<T>;
 }
 
 /**
  * A keep-alive stream: one response for each request, in order. It renews the queued leases in batches, with one call
  * of the lessor in flight, so that a burst neither overloads the lessor nor blocks the event loop.
  */
-export class LeaseRenewals implements EtcdConversation {
-  readonly #reader: EtcdReader;
+export class LeaseRenewals implements EtcdStreamHandler {
+  readonly #sink: EtcdSink;
   readonly #deps: LeaseRenewalsDeps;
   #queue: Int64[] = [];
   #isRunning = false;
@@ -33,15 +33,15 @@ export class LeaseRenewals implements EtcdConversation {
   /** Set while the client's backpressure holds the responses. */
   #resume: (() => void) | undefined;
 
-  constructor(reader: EtcdReader, deps: LeaseRenewalsDeps) {
-    this.#reader = reader;
+  constructor(sink: EtcdSink, deps: LeaseRenewalsDeps) {
+    this.#sink = sink;
     this.#deps = deps;
   }
 
   receive({ ID }: proto.LeaseKeepAliveRequest.$Properties): void {
     if (this.#hasEnded) return;
     if (this.#queue.length >= MAX_QUEUED_RENEWALS) {
-      this.#fail(refusal('tooManyRequests'));
+      this.#fail(etcdError('tooManyRequests'));
       return;
     }
     this.#queue.push(ID ?? 0);
@@ -75,12 +75,12 @@ export class LeaseRenewals implements EtcdConversation {
       // The other requests of this turn join the batch, and other clients are served between two batches.
       await nextTurn();
       const ids = this.#queue.splice(0, MAX_KEPT_LEASES);
-      await this.#respond(ids, await this.#deps.patiently(() => this.#renew(ids)));
+      await this.#respond(ids, await this.#deps.retryWithoutLeader(() => this.#renew(ids)));
     }
     this.#isRunning = false;
     if (!this.#hasAllRequests || this.#hasEnded) return;
     this.end();
-    this.#reader.end();
+    this.#sink.end();
   }
 
   /** @returns the milliseconds that each lease lives from now on, by its id. */
@@ -104,7 +104,7 @@ export class LeaseRenewals implements EtcdConversation {
     const header = this.#deps.header();
     for (const id of ids) {
       if (this.#hasEnded) return;
-      if (this.#reader.send({ header, ID: id, TTL: Math.floor((ttls.get(id) ?? 0) / SECOND) })) continue;
+      if (this.#sink.send({ header, ID: id, TTL: Math.floor((ttls.get(id) ?? 0) / SECOND) })) continue;
       await this.#drain();
     }
   }
@@ -120,6 +120,6 @@ export class LeaseRenewals implements EtcdConversation {
   #fail(error: Error): void {
     if (this.#hasEnded) return;
     this.end();
-    this.#reader.fail(error);
+    this.#sink.fail(error);
   }
 }

@@ -1,10 +1,10 @@
 import { KvsError } from '@lolraft/kvs-client';
 import { CHUNK_BYTES, sizeOf } from '../api/response-size.js';
-import type { StoreCalls } from '../api/store-calls.js';
+import type { LocalStore } from '../api/store-calls.js';
 import type { View } from '../api/views.js';
 import { isAlias } from '../state/lease-aliases.js';
-import type { Answered } from './contract.js';
-import { refusal } from './errors.js';
+import type { MethodResult } from './contract.js';
+import { etcdError } from './errors.js';
 import { type LeaseIds, nativeId } from './lease-ids.js';
 import { type MaybePaged, Pages, VIEW } from './long/pages.js';
 import { STATS } from './requests.js';
@@ -19,20 +19,20 @@ const FIRST_ITEMS = 1_000;
 
 /** @throws {EtcdError | KvsError | RaftError} as all functions here. */
 export async function grant(
-  store: StoreCalls,
+  store: LocalStore,
   { TTL = 0, ID = 0 }: proto.LeaseGrantRequest.$Properties,
-): Promise<Answered<proto.LeaseGrantResponse.$Properties>> {
-  if ((TTL ?? 0) > MAX_TTL) throw refusal('leaseTooLong');
+): Promise<MethodResult<proto.LeaseGrantResponse.$Properties>> {
+  if ((TTL ?? 0) > MAX_TTL) throw etcdError('leaseTooLong');
   const seconds = Math.max(MIN_TTL, TTL ?? 0);
   if (ID && isAlias(BigInt(ID))) {
     const command = { type: 'leaseGrant', id: nativeId(ID), ttl: seconds * SECOND, alias: String(ID) } as const;
-    return { revision: (await store.write(command)).revision, answer: { ID, TTL: seconds } };
+    return { revision: (await store.write(command)).revision, body: { ID, TTL: seconds } };
   }
   const chosen = ID ? nativeId(ID) : undefined;
   for (;;) {
     try {
       const { id, revision } = await store.grantLease(seconds * SECOND, chosen);
-      return { revision, answer: { ID: id, TTL: seconds } };
+      return { revision, body: { ID: id, TTL: seconds } };
     } catch (error) {
       if (chosen !== undefined || !(error instanceof KvsError) || error.code !== 'LEASE_EXISTS') throw error;
     }
@@ -40,22 +40,22 @@ export async function grant(
 }
 
 export async function revoke(
-  store: StoreCalls,
+  store: LocalStore,
   { ID }: proto.LeaseRevokeRequest.$Properties,
-): Promise<Answered<proto.LeaseRevokeResponse.$Properties>> {
+): Promise<MethodResult<proto.LeaseRevokeResponse.$Properties>> {
   const { revision } = await store.write({ type: 'leaseRevoke', id: leaseOf(ID) });
-  return { revision, answer: {} };
+  return { revision, body: {} };
 }
 
 /** No lease has the id 0. @throws {EtcdError} */
 function leaseOf(id: Int64 | null | undefined): number {
-  if (!id) throw refusal('leaseNotFound');
+  if (!id) throw etcdError('leaseNotFound');
   return nativeId(id);
 }
 
 /** A list that is longer than a page is read from a view while it is sent. */
-export interface LeaseListSite {
-  readonly store: StoreCalls;
+export interface LeaseListDeps {
+  readonly store: LocalStore;
   readonly pin: () => Promise<View>;
 }
 
@@ -65,20 +65,20 @@ type TimeToLiveBody = Omit<proto.LeaseTimeToLiveResponse.$Properties, 'keys'> & 
 
 /** @param checkRead Throws if the caller may not read the key. */
 export async function timeToLive(
-  { store, pin }: LeaseListSite,
+  { store, pin }: LeaseListDeps,
   { ID, keys }: proto.LeaseTimeToLiveRequest.$Properties,
   checkRead: (key: Uint8Array) => void,
-): Promise<Answered<TimeToLiveBody & MaybePaged>> {
-  const given = ID ?? 0;
-  const id = nativeId(given);
+): Promise<MethodResult<TimeToLiveBody & MaybePaged>> {
+  const etcdId = ID ?? 0;
+  const id = nativeId(etcdId);
   // No lease has the id 0, and etcd responds to it as to any other unknown id.
-  if (id === 0) return { revision: (await store.read(STATS)).revision, answer: { ID: given, TTL: -1 } };
+  if (id === 0) return { revision: (await store.read(STATS)).revision, body: { ID: etcdId, TTL: -1 } };
   const time = await store.leaseTime(id);
   const limit = keys === true ? FIRST_ITEMS : 0;
   const { revision, result } = await store.read({ type: 'lease', id, limit, after: new Uint8Array(0) });
-  if (time === undefined || result.lease === undefined) return { revision, answer: { ID: given, TTL: -1 } };
-  const answer = { ID: given, TTL: Math.floor(time.left / SECOND), grantedTTL: Math.floor(time.ttl / SECOND) };
-  if (!result.more) return { revision, answer: { ...answer, keys: [...result.keys] } };
+  if (time === undefined || result.lease === undefined) return { revision, body: { ID: etcdId, TTL: -1 } };
+  const body = { ID: etcdId, TTL: Math.floor(time.left / SECOND), grantedTTL: Math.floor(time.ttl / SECOND) };
+  if (!result.more) return { revision, body: { ...body, keys: [...result.keys] } };
   const view = await pin();
   function* attached(): Generator<Uint8Array> {
     const { leases, live, revision: now } = view.store;
@@ -88,26 +88,26 @@ export async function timeToLive(
       yield key;
     }
   }
-  return { revision: view.store.revision, answer: { ...answer, keys: pagesOf(view, attached), [VIEW]: view } };
+  return { revision: view.store.revision, body: { ...body, keys: pagesOf(view, attached), [VIEW]: view } };
 }
 
 type LeaseStatus = proto.LeaseStatus.$Properties;
 
 export async function list(
-  { store, pin }: LeaseListSite,
+  { store, pin }: LeaseListDeps,
   ids: LeaseIds,
-): Promise<Answered<{ readonly leases: LeaseStatus[] | Pages<LeaseStatus> } & MaybePaged>> {
+): Promise<MethodResult<{ readonly leases: LeaseStatus[] | Pages<LeaseStatus> } & MaybePaged>> {
   const { revision, result } = await store.read({ type: 'leases', after: 0, limit: FIRST_ITEMS });
   if (!result.more) {
     const listed = result.leases.map(({ id }) => ids.listed(id));
-    return { revision, answer: { leases: listed.flatMap((ID) => (ID === undefined ? [] : [{ ID }])) } };
+    return { revision, body: { leases: listed.flatMap((ID) => (ID === undefined ? [] : [{ ID }])) } };
   }
   const view = await pin();
   function* all(): Generator<LeaseStatus> {
     const { leases } = view.store;
     for (const [id] of leases.after(0)) yield { ID: leases.aliases.get(id) ?? id };
   }
-  return { revision: view.store.revision, answer: { leases: pagesOf(view, all), [VIEW]: view } };
+  return { revision: view.store.revision, body: { leases: pagesOf(view, all), [VIEW]: view } };
 }
 
 function pagesOf<T>(view: View, items: () => Iterable<T>): Pages<T> {

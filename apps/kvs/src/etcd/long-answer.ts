@@ -1,32 +1,32 @@
-import type { EtcdConversation, EtcdReader } from './contract.js';
+import type { EtcdStreamHandler, EtcdSink } from './contract.js';
 
 /** Sends the responses to one request. */
-export interface Listener {
+export interface ResponseWriter {
   /** Aborts when the client has gone. */
   readonly gone: AbortSignal;
   /** Resolves when the client has capacity for more. Rejects if the client has gone. */
-  tell(response: object): Promise<void>;
+  send(response: object): Promise<void>;
 }
 
 /** Responds to the first request of a stream with many messages. It follows backpressure, and buffers none of them. */
-export class LongAnswer<Q extends object> implements EtcdConversation, Listener {
-  readonly #reader: EtcdReader;
-  readonly #answer: (request: Q, listener: Listener) => Promise<void>;
+export class ServerStream<Q extends object> implements EtcdStreamHandler, ResponseWriter {
+  readonly #sink: EtcdSink;
+  readonly #respond: (request: Q, writer: ResponseWriter) => Promise<void>;
   readonly #ended = new AbortController();
   #hasBegun = false;
   /** Called when the backpressure ends, or the client has gone. */
-  #go: (() => void) | undefined;
+  #resume: (() => void) | undefined;
 
-  /** @param answer Sends all responses, and then resolves. */
-  constructor(reader: EtcdReader, answer: (request: Q, listener: Listener) => Promise<void>) {
-    this.#reader = reader;
-    this.#answer = answer;
+  /** @param respond Sends all responses, and then resolves. */
+  constructor(sink: EtcdSink, respond: (request: Q, writer: ResponseWriter) => Promise<void>) {
+    this.#sink = sink;
+    this.#respond = respond;
   }
 
   receive(request: object): void {
     if (this.#hasBegun) return;
     this.#hasBegun = true;
-    void this.#tellAll(request as Q);
+    void this.#run(request as Q);
   }
 
   /** A stream without a request, which the gateway allows, counts as having an empty one. */
@@ -34,12 +34,12 @@ export class LongAnswer<Q extends object> implements EtcdConversation, Listener 
     this.receive({});
   }
 
-  async #tellAll(request: Q): Promise<void> {
+  async #run(request: Q): Promise<void> {
     try {
-      await this.#answer(request, this);
-      if (!this.gone.aborted) this.#reader.end();
+      await this.#respond(request, this);
+      if (!this.gone.aborted) this.#sink.end();
     } catch (error) {
-      if (!this.gone.aborted) this.#reader.fail(error instanceof Error ? error : new Error(String(error)));
+      if (!this.gone.aborted) this.#sink.fail(error instanceof Error ? error : new Error(String(error)));
     }
   }
 
@@ -47,17 +47,17 @@ export class LongAnswer<Q extends object> implements EtcdConversation, Listener 
     return this.#ended.signal;
   }
 
-  async tell(response: object): Promise<void> {
-    if (!this.#reader.send(response)) await new Promise<void>((resolve) => (this.#go = resolve));
+  async send(response: object): Promise<void> {
+    if (!this.#sink.send(response)) await new Promise<void>((resolve) => (this.#resume = resolve));
     this.gone.throwIfAborted();
   }
 
   drained(): void {
-    this.#go?.();
+    this.#resume?.();
   }
 
   end(): void {
     this.#ended.abort();
-    this.#go?.();
+    this.#resume?.();
   }
 }

@@ -5,7 +5,7 @@ import { unsupported } from './errors.js';
 import type { proto } from './wire.js';
 
 /** A numeric id from 1 to 2^48 for a name: etcd identifies members and clusters by numbers. */
-export function numberOf(name: string): number {
+export function numericIdOf(name: string): number {
   return createHash('sha256').update(name).digest().readUIntBE(0, 6) || 1;
 }
 
@@ -26,11 +26,11 @@ export function addressFrom(urls: readonly string[] | null | undefined, { member
  */
 export class ClientUrls {
   readonly #own: () => URL;
-  readonly #given: ReadonlyMap<string, string>;
+  readonly #configured: ReadonlyMap<string, string>;
 
-  constructor(own: () => URL, given: ReadonlyMap<string, string>) {
+  constructor(own: () => URL, configured: ReadonlyMap<string, string>) {
     this.#own = own;
-    this.#given = given;
+    this.#configured = configured;
   }
 
   list({ id: self, membership: { members } }: NodeStatus): proto.Member.$Properties[] {
@@ -39,9 +39,9 @@ export class ClientUrls {
     const { protocol, port, origin } = this.#own();
     return members.map(({ id, address, role }, i) => {
       const guess = isSpread ? `${protocol}//${hosts[i] ?? ''}:${port}` : undefined;
-      const url = this.#given.get(hostOfReplica(id)) ?? guess ?? (id === self ? origin : undefined);
+      const url = this.#configured.get(hostOfReplica(id)) ?? guess ?? (id === self ? origin : undefined);
       return {
-        ID: numberOf(id),
+        ID: numericIdOf(id),
         name: id,
         peerURLs: [address],
         clientURLs: url === undefined ? [] : [url],

@@ -1,5 +1,5 @@
 import type { AccessRole } from '@lolraft/raft-core';
-import type { EtcdMethod, Handle, MethodDescription } from './contract.js';
+import type { EtcdMethod, Handler, MethodDescription } from './contract.js';
 import { proto } from './wire.js';
 
 /** The protobuf packages of the services outside `etcdserverpb`. */
@@ -14,12 +14,12 @@ export function method<Q extends object, A extends object>(
   path: string | undefined,
   [requestName, responseName]: readonly [MessageName, MessageName],
   role: AccessRole | undefined,
-  handle: Handle<Q, A>,
+  handle: Handler<Q, A>,
 ): EtcdMethod {
   return {
     ...describe(service, name, path, requestName, responseName),
     role,
-    handle: handle as unknown as Handle<object, object>,
+    handle: handle as unknown as Handler<object, object>,
   };
 }
 

@@ -1,28 +1,28 @@
 import { singleKey } from '@lolraft/kvs-client';
 import { type MemberChange, type NodeId, type RaftGroup, RaftError } from '@lolraft/raft-core';
-import type { StoreCalls } from '../api/store-calls.js';
+import type { LocalStore } from '../api/store-calls.js';
 import { checkNotInRepair } from '../repair.js';
 import { boundsOf } from '../state/keys.js';
 import type { Store } from '../state/store.js';
-import { tellSnapshot } from './backup/tell-snapshot.js';
-import type { Callers } from './callers.js';
-import type { Answered, EtcdCall, EtcdMethod, EtcdStream } from './contract.js';
+import { streamSnapshot } from './backup/tell-snapshot.js';
+import type { Authenticator } from './callers.js';
+import type { MethodResult, EtcdCall, EtcdMethod, EtcdStream } from './contract.js';
 import type { Credential } from './credential.js';
 import { downgrade } from './downgrade.js';
-import { refusal } from './errors.js';
+import { etcdError } from './errors.js';
 import * as kv from './kv.js';
 import { LeaseIds, leasesOf, mayCollide } from './lease-ids.js';
 import { LeaseRenewals } from './lease-renewals.js';
 import * as leases from './leases.js';
 import { hashKv } from './hash.js';
-import { type Listener, LongAnswer } from './long-answer.js';
-import { addressFrom, type ClientUrls, numberOf } from './members.js';
+import { type ResponseWriter, ServerStream } from './long-answer.js';
+import { addressFrom, type ClientUrls, numericIdOf } from './members.js';
 import { describe, method } from './method.js';
 import * as ownership from './ownership.js';
-import type { QueueSite } from './queue.js';
-import { type RangeStreamSite, tellRange } from './range-stream.js';
+import type { QueueDeps } from './queue.js';
+import { type RangeStreamDeps, streamRange } from './range-stream.js';
 import { isReadOnly, STATS } from './requests.js';
-import { ShownLeases } from './shown-leases.js';
+import { AliasRewriter } from './shown-leases.js';
 import { userMethods } from './user-methods.js';
 import type { Views } from '../api/views.js';
 import type { Int64, proto } from './wire.js';
@@ -37,36 +37,36 @@ const MEMBERSHIP_MS = 10_000;
 /** Values of `AlarmAction` and `AlarmType`. */
 const ALARM = { get: 0, any: 0, noSpace: 1 } as const;
 
-export interface EtcdSite {
+export interface EtcdDeps {
   readonly group: RaftGroup;
   /** This node's state of the group. */
   readonly state: () => Store;
   /** Whether the store has reached its quota: etcd's alarm NOSPACE. */
   readonly isFull: () => boolean;
   /** The store, for a caller. */
-  readonly store: (credential?: Credential) => StoreCalls;
+  readonly store: (credential?: Credential) => LocalStore;
   readonly views: Views;
   readonly urls: ClientUrls;
   /** The id of the node that waits at an address to join. @throws {EtcdError | RaftError} */
-  readonly nameAt: (address: string, call: EtcdCall) => Promise<NodeId>;
-  readonly callers: Callers;
+  readonly nodeIdAt: (address: string, call: EtcdCall) => Promise<NodeId>;
+  readonly callers: Authenticator;
   readonly watch: EtcdStream['open'];
   /** Waits until this node has applied a matching change, or the caller has gone. */
-  readonly changed: QueueSite['changed'];
+  readonly changed: QueueDeps['changed'];
   /** Retries an attempt for a while if it fails for lack of a leader, unless the call requires a leader. */
-  readonly patiently: <T>(call: Pick<EtcdCall, 'needsLeader'>, attempt: () => Promise<T>) => Promise<T>;
+  readonly retryWithoutLeader: <T>(call: Pick<EtcdCall, 'needsLeader'>, attempt: () => Promise<T>) => Promise<T>;
   readonly header: (revision: number) => proto.ResponseHeader.$Properties;
 }
 
 /** The methods of etcd's API over one store. */
-export function methodsOf(site: EtcdSite): readonly EtcdMethod[] {
+export function methodsOf(deps: EtcdDeps): readonly EtcdMethod[] {
   return [
-    ...keyMethods(site),
-    ...leaseMethods(site),
-    ...clusterMethods(site),
-    ...maintenanceMethods(site),
-    ...userMethods(site.callers, () => site.state().revision),
-    ...ownershipMethods(site),
+    ...keyMethods(deps),
+    ...leaseMethods(deps),
+    ...clusterMethods(deps),
+    ...maintenanceMethods(deps),
+    ...userMethods(deps.callers, () => deps.state().revision),
+    ...ownershipMethods(deps),
   ];
 }
 
@@ -79,65 +79,65 @@ export function streamsOf({
   store,
   views,
   changed,
-  patiently,
+  retryWithoutLeader,
   header,
-}: EtcdSite): readonly EtcdStream[] {
+}: EtcdDeps): readonly EtcdStream[] {
   const renewals = ['LeaseKeepAliveRequest', 'LeaseKeepAliveResponse'] as const;
   return [
     { ...describe('Watch', 'Watch', '/v3/watch', 'WatchRequest', 'WatchResponse'), open: watch },
     {
       ...describe('KV', 'RangeStream', undefined, 'RangeRequest', 'RangeStreamResponse'),
-      open: (call, reader) => {
-        call.needs('read');
-        const site: RangeStreamSite = {
+      open: (call, sink) => {
+        call.requireRole('read');
+        const deps: RangeStreamDeps = {
           store: store(call.credential),
           header,
-          patiently: (attempt) => patiently(call, attempt),
+          retryWithoutLeader: (attempt) => retryWithoutLeader(call, attempt),
         };
-        return new LongAnswer<proto.RangeRequest.$Properties>(reader, (request, to) =>
-          tellRange(site, request, showingLeases(state, to)),
+        return new ServerStream<proto.RangeRequest.$Properties>(sink, (request, writer) =>
+          streamRange(deps, request, withLeaseAliases(state, writer)),
         );
       },
     },
     {
       ...describe('Lease', 'LeaseKeepAlive', '/v3/lease/keepalive', ...renewals),
-      open: (call, reader) => {
-        call.needs('write');
-        return new LeaseRenewals(reader, {
+      open: (call, sink) => {
+        call.requireRole('write');
+        return new LeaseRenewals(sink, {
           store: store(call.credential),
           ids: idsOf({ state, store }, call),
           header: () => header(state().revision),
           // etcd's Go client always requires a leader here, and etcd still keeps its stream through an election.
-          patiently: (attempt) => patiently({ needsLeader: false }, attempt),
+          retryWithoutLeader: (attempt) => retryWithoutLeader({ needsLeader: false }, attempt),
         });
       },
     },
     {
       ...describe('Election', 'Observe', '/v3/election/observe', 'LeaderRequest', 'LeaderResponse'),
-      open: (call, reader) => {
-        call.needs('read');
-        const site = { store: store(call.credential), ids: idsOf({ state, store }, call), views, changed };
-        return new LongAnswer<proto.LeaderRequest.$Properties>(reader, (request, to) =>
-          ownership.observe(site, header, request, showingLeases(state, to)),
+      open: (call, sink) => {
+        call.requireRole('read');
+        const deps = { store: store(call.credential), ids: idsOf({ state, store }, call), views, changed };
+        return new ServerStream<proto.LeaderRequest.$Properties>(sink, (request, writer) =>
+          ownership.observe(deps, header, request, withLeaseAliases(state, writer)),
         );
       },
     },
     {
       ...describe('Maintenance', 'Snapshot', '/v3/maintenance/snapshot', 'SnapshotRequest', 'SnapshotResponse'),
-      open: (call, reader) =>
-        new LongAnswer(reader, async (_, to) => {
-          await patiently(call, async () => call.needs('admin'));
+      open: (call, sink) =>
+        new ServerStream(sink, async (_, writer) => {
+          await retryWithoutLeader(call, async () => call.requireRole('admin'));
           checkNotInRepair(group);
           // Catch up, so that the backup has all acknowledged writes. Without a leader, back up the local state.
-          await patiently(call, () => callers.lookUp()).catch(ignoreCluster);
+          await retryWithoutLeader(call, () => callers.catchUp()).catch(ignoreRaftError);
           // Catching up may have enabled or changed users.
-          call.needs('admin');
-          await tellSnapshot(state, STORAGE_VERSION, {
-            gone: to.gone,
-            tell: (response) => {
+          call.requireRole('admin');
+          await streamSnapshot(state, STORAGE_VERSION, {
+            gone: writer.gone,
+            send: (response) => {
               // A repair may begin while the backup is sent.
               checkNotInRepair(group);
-              return to.tell(response);
+              return writer.send(response);
             },
           });
         }),
@@ -145,26 +145,26 @@ export function streamsOf({
   ];
 }
 
-function idsOf({ state, store }: Pick<EtcdSite, 'state' | 'store'>, { credential }: EtcdCall): LeaseIds {
+function idsOf({ state, store }: Pick<EtcdDeps, 'state' | 'store'>, { credential }: EtcdCall): LeaseIds {
   return new LeaseIds(state, store(credential));
 }
 
-function showingLeases(state: () => Store, listener: Listener): Listener {
-  const shown = new ShownLeases(state);
-  return { gone: listener.gone, tell: (response) => listener.tell(shown.show(response)) };
+function withLeaseAliases(state: () => Store, writer: ResponseWriter): ResponseWriter {
+  const aliases = new AliasRewriter(state);
+  return { gone: writer.gone, send: (response) => writer.send(aliases.rewrite(response)) };
 }
 
 /** Runs a request that names a lease. Most ids need no check, and do not wait for one. */
-function withLease<T>(site: EtcdSite, call: EtcdCall, id: Int64 | null | undefined, run: () => Promise<T>): Promise<T> {
-  return id && mayCollide(id) ? idsOf(site, call).check([id]).then(run) : run();
+function withLease<T>(deps: EtcdDeps, call: EtcdCall, id: Int64 | null | undefined, run: () => Promise<T>): Promise<T> {
+  return id && mayCollide(id) ? idsOf(deps, call).check([id]).then(run) : run();
 }
 
-function ignoreCluster(error: unknown): void {
+function ignoreRaftError(error: unknown): void {
   if (!(error instanceof RaftError)) throw error;
 }
 
-function leaseMethods(site: EtcdSite): EtcdMethod[] {
-  const store = ({ credential }: EtcdCall): StoreCalls => site.store(credential);
+function leaseMethods(deps: EtcdDeps): EtcdMethod[] {
+  const store = ({ credential }: EtcdCall): LocalStore => deps.store(credential);
   return [
     method(
       ['Lease', 'LeaseGrant'],
@@ -179,7 +179,7 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       ['LeaseRevokeRequest', 'LeaseRevokeResponse'],
       'write',
       (request: proto.LeaseRevokeRequest.$Properties, call) =>
-        withLease(site, call, request.ID, () => leases.revoke(store(call), request)),
+        withLease(deps, call, request.ID, () => leases.revoke(store(call), request)),
     ),
     method(
       ['Lease', 'LeaseTimeToLive'],
@@ -187,9 +187,9 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       ['LeaseTimeToLiveRequest', 'LeaseTimeToLiveResponse'],
       'read',
       (request: proto.LeaseTimeToLiveRequest.$Properties, call) =>
-        withLease(site, call, request.ID, () =>
-          leases.timeToLive(listSite(site, call), request, (key) =>
-            site.callers.checkRead(call.credential, boundsOf(singleKey(key))),
+        withLease(deps, call, request.ID, () =>
+          leases.timeToLive(listDeps(deps, call), request, (key) =>
+            deps.callers.checkRead(call.credential, boundsOf(singleKey(key))),
           ),
         ),
     ),
@@ -199,23 +199,23 @@ function leaseMethods(site: EtcdSite): EtcdMethod[] {
       ['LeaseLeasesRequest', 'LeaseLeasesResponse'],
       'read',
       async (_, call) => {
-        await site.callers.checkLeaseList(call.credential);
-        return leases.list(listSite(site, call), idsOf(site, call));
+        await deps.callers.checkLeaseList(call.credential);
+        return leases.list(listDeps(deps, call), idsOf(deps, call));
       },
     ),
   ];
 }
 
-function listSite(site: EtcdSite, call: EtcdCall): leases.LeaseListSite {
-  return { store: site.store(call.credential), pin: () => site.views.pin(call) };
+function listDeps(deps: EtcdDeps, call: EtcdCall): leases.LeaseListDeps {
+  return { store: deps.store(call.credential), pin: () => deps.views.pin(call) };
 }
 
-function keyMethods(site: EtcdSite): EtcdMethod[] {
-  const store = ({ credential }: EtcdCall): StoreCalls => site.store(credential);
-  const shown = (): ShownLeases => new ShownLeases(site.state);
+function keyMethods(deps: EtcdDeps): EtcdMethod[] {
+  const store = ({ credential }: EtcdCall): LocalStore => deps.store(credential);
+  const aliases = (): AliasRewriter => new AliasRewriter(deps.state);
   return [
     method(['KV', 'Range'], '/v3/kv/range', ['RangeRequest', 'RangeResponse'], 'read', (request, call) =>
-      shown().answer(kv.range({ store: store(call), views: site.views }, request, call)),
+      aliases().rewriteResult(kv.range({ store: store(call), views: deps.views }, request, call)),
     ),
     method(
       ['KV', 'Put'],
@@ -223,8 +223,10 @@ function keyMethods(site: EtcdSite): EtcdMethod[] {
       ['PutRequest', 'PutResponse'],
       'write',
       (request: proto.PutRequest.$Properties, call) =>
-        withLease(site, call, request.lease, () =>
-          request.prev_kv === true ? shown().answer(kv.put(store(call), request)) : kv.put(store(call), request),
+        withLease(deps, call, request.lease, () =>
+          request.prev_kv === true
+            ? aliases().rewriteResult(kv.put(store(call), request))
+            : kv.put(store(call), request),
         ),
     ),
     method(
@@ -232,7 +234,7 @@ function keyMethods(site: EtcdSite): EtcdMethod[] {
       '/v3/kv/deleterange',
       ['DeleteRangeRequest', 'DeleteRangeResponse'],
       'write',
-      (request, call) => shown().answer(kv.deleteRange(store(call), request)),
+      (request, call) => aliases().rewriteResult(kv.deleteRange(store(call), request)),
     ),
     method(
       ['KV', 'Txn'],
@@ -240,10 +242,10 @@ function keyMethods(site: EtcdSite): EtcdMethod[] {
       ['TxnRequest', 'TxnResponse'],
       'read',
       async (request: proto.TxnRequest.$Properties, call) => {
-        if (!isReadOnly(request)) call.needs('write');
+        if (!isReadOnly(request)) call.requireRole('write');
         const found = leasesOf(request);
-        if (found.named.length + found.bounds.length > 0) await idsOf(site, call).checkTxn(found);
-        return await shown().answer(kv.txn({ store: store(call), views: site.views }, request, call));
+        if (found.named.length + found.bounds.length > 0) await idsOf(deps, call).checkTxn(found);
+        return await aliases().rewriteResult(kv.txn({ store: store(call), views: deps.views }, request, call));
       },
     ),
     method(
@@ -252,24 +254,24 @@ function keyMethods(site: EtcdSite): EtcdMethod[] {
       ['CompactionRequest', 'CompactionResponse'],
       'write',
       async (request, call) => {
-        await site.callers.checkCompaction(call.credential);
+        await deps.callers.checkCompaction(call.credential);
         return kv.compact(store(call), request);
       },
     ),
   ];
 }
 
-function clusterMethods({ group, urls, nameAt }: EtcdSite): EtcdMethod[] {
+function clusterMethods({ group, urls, nodeIdAt }: EtcdDeps): EtcdMethod[] {
   /** @throws {EtcdError} */
   const change = async (
-    { passedOn: credential }: EtcdCall,
+    { forwardedToken: credential }: EtcdCall,
     ID: Int64 | null | undefined,
     changeOf: (id: NodeId) => MemberChange,
-  ): Promise<Answered<{ readonly members: proto.Member.$Properties[] }>> => {
-    const member = group.status().membership.members.find(({ id }) => numberOf(id) === ID);
-    if (member === undefined) throw refusal('memberNotFound');
+  ): Promise<MethodResult<{ readonly members: proto.Member.$Properties[] }>> => {
+    const member = group.status().membership.members.find(({ id }) => numericIdOf(id) === ID);
+    if (member === undefined) throw etcdError('memberNotFound');
     await group.changeMembership([changeOf(member.id)], { credential, timeout: MEMBERSHIP_MS });
-    return { revision: 0, answer: { members: urls.list(group.status()) } };
+    return { revision: 0, body: { members: urls.list(group.status()) } };
   };
   return [
     method(
@@ -280,13 +282,13 @@ function clusterMethods({ group, urls, nameAt }: EtcdSite): EtcdMethod[] {
       async ({ peerURLs, isLearner }: proto.MemberAddRequest.$Properties, call) => {
         const status = group.status();
         const address = addressFrom(peerURLs, status);
-        if (status.membership.members.some((member) => member.address === address)) throw refusal('addressTaken');
-        const id = await nameAt(address, call);
+        if (status.membership.members.some((member) => member.address === address)) throw etcdError('addressTaken');
+        const id = await nodeIdAt(address, call);
         const role = isLearner === true ? 'learner' : 'voter';
-        const { passedOn: credential } = call;
+        const { forwardedToken: credential } = call;
         await group.changeMembership([{ type: 'add', id, address, role }], { credential, timeout: MEMBERSHIP_MS });
         const members = urls.list(group.status());
-        return { revision: 0, answer: { member: members.find(({ ID }) => ID === numberOf(id)) ?? null, members } };
+        return { revision: 0, body: { member: members.find(({ ID }) => ID === numericIdOf(id)) ?? null, members } };
       },
     ),
     method(
@@ -323,7 +325,7 @@ function clusterMethods({ group, urls, nameAt }: EtcdSite): EtcdMethod[] {
   ];
 }
 
-function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite): EtcdMethod[] {
+function maintenanceMethods({ group, state, store, isFull, callers }: EtcdDeps): EtcdMethod[] {
   return [
     method(
       ['Maintenance', 'Status'],
@@ -334,16 +336,16 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite):
         const { revision, result } = await store().read(STATS, 'local');
         const { leader, term, commitIndex, appliedIndex, membership, id, failure } = group.status();
         const size = result.bytes + result.historyBytes;
-        const alarm = isFull() ? `memberID:${numberOf(id)} alarm:NOSPACE ` : [];
+        const alarm = isFull() ? `memberID:${numericIdOf(id)} alarm:NOSPACE ` : [];
         const errors = [leader === undefined ? 'etcdserver: no leader' : [], failure ?? [], alarm].flat();
         return {
           revision,
-          answer: {
+          body: {
             version: ETCD_VERSION,
             dbSize: size,
             dbSizeInUse: size,
             errors,
-            leader: leader === undefined ? 0 : numberOf(leader),
+            leader: leader === undefined ? 0 : numericIdOf(leader),
             raftIndex: commitIndex,
             raftTerm: term,
             raftAppliedIndex: appliedIndex,
@@ -360,10 +362,10 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite):
       'read',
       (request: proto.AlarmRequest.$Properties, call) => {
         const action: number = request.action ?? ALARM.get;
-        if (action !== ALARM.get && callers.users.areEnabled) call.needs('admin');
+        if (action !== ALARM.get && callers.users.areEnabled) call.requireRole('admin');
         const type: number = request.alarm ?? ALARM.any;
         const isListed = action === ALARM.get && (type === ALARM.any || type === ALARM.noSpace) && isFull();
-        const alarms = isListed ? [{ memberID: numberOf(group.status().id), alarm: ALARM.noSpace }] : [];
+        const alarms = isListed ? [{ memberID: numericIdOf(group.status().id), alarm: ALARM.noSpace }] : [];
         return Promise.resolve({ revision: state().revision, answer: { alarms } });
       },
     ),
@@ -393,11 +395,11 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite):
       'admin',
       async ({ targetID }: proto.MoveLeaderRequest.$Properties) => {
         const { role, membership } = group.status();
-        if (role !== 'leader') throw refusal('notLeader');
-        const target = membership.members.find(({ id }) => numberOf(id) === targetID);
-        if (target === undefined || target.role === 'learner') throw refusal('badTransferee');
+        if (role !== 'leader') throw etcdError('notLeader');
+        const target = membership.members.find(({ id }) => numericIdOf(id) === targetID);
+        if (target === undefined || target.role === 'learner') throw etcdError('badTransferee');
         await group.transferLeadership(target.id, { timeout: TRANSFER_MS });
-        return { revision: 0, answer: {} };
+        return { revision: 0, body: {} };
       },
     ),
     method(
@@ -410,8 +412,8 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdSite):
   ];
 }
 
-function ownershipMethods({ state, store, views, changed }: EtcdSite): EtcdMethod[] {
-  const site = ({ credential, gone, connection }: EtcdCall): QueueSite => ({
+function ownershipMethods({ state, store, views, changed }: EtcdDeps): EtcdMethod[] {
+  const deps = ({ credential, gone, connection }: EtcdCall): QueueDeps => ({
     connection,
     views,
     store: store(credential),
@@ -421,38 +423,38 @@ function ownershipMethods({ state, store, views, changed }: EtcdSite): EtcdMetho
   });
   return [
     method(['Lock', 'Lock'], '/v3/lock/lock', ['LockRequest', 'LockResponse'], 'write', (request, call) =>
-      ownership.lock(site(call), request),
+      ownership.lock(deps(call), request),
     ),
     method(['Lock', 'Unlock'], '/v3/lock/unlock', ['UnlockRequest', 'UnlockResponse'], 'write', (request, call) =>
-      ownership.unlock(site(call), request),
+      ownership.unlock(deps(call), request),
     ),
     method(
       ['Election', 'Campaign'],
       '/v3/election/campaign',
       ['CampaignRequest', 'CampaignResponse'],
       'write',
-      (request, call) => ownership.campaign(site(call), request),
+      (request, call) => ownership.campaign(deps(call), request),
     ),
     method(
       ['Election', 'Proclaim'],
       '/v3/election/proclaim',
       ['ProclaimRequest', 'ProclaimResponse'],
       'write',
-      (request, call) => ownership.proclaim(site(call), request),
+      (request, call) => ownership.proclaim(deps(call), request),
     ),
     method(
       ['Election', 'Leader'],
       '/v3/election/leader',
       ['LeaderRequest', 'LeaderResponse'],
       'read',
-      (request, call) => new ShownLeases(state).answer(ownership.leader(site(call), request)),
+      (request, call) => new AliasRewriter(state).rewriteResult(ownership.leader(deps(call), request)),
     ),
     method(
       ['Election', 'Resign'],
       '/v3/election/resign',
       ['ResignRequest', 'ResignResponse'],
       'write',
-      (request, call) => ownership.resign(site(call), request),
+      (request, call) => ownership.resign(deps(call), request),
     ),
   ];
 }

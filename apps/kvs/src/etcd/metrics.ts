@@ -1,5 +1,5 @@
 import type { RaftGroup, RaftHost } from '@lolraft/raft-core';
-import { type HttpAnswer, type HttpRequest, MetricsPage, type Route } from '@lolraft/service-kit';
+import { type HttpResponse, type HttpRequest, MetricsPage, type Route } from '@lolraft/service-kit';
 import { QUOTA_GAUGES, type QuotaGauge, quotaMetrics } from '../quota-report.js';
 import { neededBytes, type QuotaUse } from '../quota-use.js';
 
@@ -34,10 +34,10 @@ export class EtcdMetrics implements Disposable {
   }
 
   get route(): Route {
-    return { method: 'GET', path: '/metrics', handle: (request) => this.#answer(request) };
+    return { method: 'GET', path: '/metrics', handle: (request) => this.#respond(request) };
   }
 
-  #answer(request: HttpRequest): HttpAnswer | Promise<HttpAnswer> {
+  #respond(request: HttpRequest): HttpResponse | Promise<HttpResponse> {
     this.#page ??= this.#open();
     return this.#page.route.handle(request);
   }

@@ -6,7 +6,7 @@ import { GrpcStatus } from '../grpc/status.js';
 import type { EtcdCall } from './contract.js';
 import { EtcdError } from './errors.js';
 
-const ANSWER_MS = 2_000;
+const STATUS_TIMEOUT_MS = 2_000;
 
 /**
  * Fetches the id of the node that waits at an address to join. etcd's request has no name, since etcd's members
@@ -14,10 +14,10 @@ const ANSWER_MS = 2_000;
  * @param cluster The id of the cluster that the node must belong to.
  * @throws {EtcdError | RaftError}
  */
-export async function nameAt(
+export async function nodeIdAt(
   address: string,
   cluster: string,
-  { passedOn: credential, gone }: EtcdCall,
+  { forwardedToken: credential, gone }: EtcdCall,
   tls: ClientTlsOptions | undefined,
 ): Promise<NodeId> {
   await using client = new RaftClient({
@@ -27,7 +27,7 @@ export async function nameAt(
     ...(credential === undefined ? undefined : { credential }),
   });
   try {
-    const { id, clusterId } = await client.status(address, { timeout: ANSWER_MS, signal: gone });
+    const { id, clusterId } = await client.status(address, { timeout: STATUS_TIMEOUT_MS, signal: gone });
     if (clusterId !== cluster) throw refused(`the node at ${address} belongs to another cluster`);
     return id;
   } catch (error) {

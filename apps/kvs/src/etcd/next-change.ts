@@ -2,14 +2,14 @@ import { AbortedError, DEFAULT_GROUP } from '@lolraft/raft-core';
 import type { Watch } from '../watch/cohort.js';
 import { WATCH_BYTES } from '../watch/stream-watch.js';
 import type { WatchService } from '../watch/watch-service.js';
-import type { WatchTerms } from '../watch/watch-sink.js';
+import type { WatchFilter } from '../watch/watch-sink.js';
 
 /**
  * Waits until this node has applied a matching change, or the start revision is compacted.
  * @param gone Aborts the wait.
  * @throws {AbortedError | OverloadedError | ClosedError | GroupNotFoundError | UnavailableError}
  */
-export async function nextChange(service: WatchService, terms: WatchTerms, gone: AbortSignal): Promise<void> {
+export async function nextChange(service: WatchService, filter: WatchFilter, gone: AbortSignal): Promise<void> {
   let fail: (error: Error) => void = () => undefined;
   const onGone = (): void => fail(new AbortedError('not_applied', gone.reason));
   const { hub, leave, reserve } = service.join(DEFAULT_GROUP, { hasLeader: true, fail: (error) => fail(error) });
@@ -26,7 +26,7 @@ export async function nextChange(service: WatchService, terms: WatchTerms, gone:
         resolve();
         return changes.length;
       };
-      watch = hub.begin(terms, { take, compacted: () => resolve() });
+      watch = hub.begin(filter, { take, compacted: () => resolve() });
     });
   } finally {
     gone.removeEventListener('abort', onGone);

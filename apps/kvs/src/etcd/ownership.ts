@@ -1,8 +1,8 @@
-import type { Answered } from './contract.js';
-import { refusal } from './errors.js';
+import type { MethodResult } from './contract.js';
+import { etcdError } from './errors.js';
 import * as kv from './kv.js';
-import type { Listener } from './long-answer.js';
-import { type Place, Queue, type QueueSite } from './queue.js';
+import type { ResponseWriter } from './long-answer.js';
+import { type QueueEntry, OwnerQueue, type QueueDeps } from './queue.js';
 import type { proto } from './wire.js';
 
 const NO_VALUE = new Uint8Array(0);
@@ -12,85 +12,89 @@ const NO_VALUE = new Uint8Array(0);
  * @throws {EtcdError | KvsError | RaftError} as all functions here.
  */
 export async function lock(
-  site: QueueSite,
+  deps: QueueDeps,
   { name, lease }: proto.LockRequest.$Properties,
-): Promise<Answered<proto.LockResponse.$Properties>> {
-  const queue = new Queue(site, name);
-  const place = await queue.enter(lease ?? 0, NO_VALUE);
-  await queue.wait(place);
-  const { revision, isThere } = await queue.look(place);
-  if (!isThere) throw refusal('sessionExpired');
-  return { revision, answer: { key: place.key } };
+): Promise<MethodResult<proto.LockResponse.$Properties>> {
+  const queue = new OwnerQueue(deps, name);
+  const entry = await queue.enter(lease ?? 0, NO_VALUE);
+  await queue.wait(entry);
+  const { revision, isThere } = await queue.check(entry);
+  if (!isThere) throw etcdError('sessionExpired');
+  return { revision, body: { key: entry.key } };
 }
 
 export async function unlock(
-  { store }: QueueSite,
+  { store }: QueueDeps,
   { key }: proto.UnlockRequest.$Properties,
-): Promise<Answered<proto.UnlockResponse.$Properties>> {
+): Promise<MethodResult<proto.UnlockResponse.$Properties>> {
   const { revision } = await kv.deleteRange(store, { key: key ?? NO_VALUE, range_end: NO_VALUE, prev_kv: false });
-  return { revision, answer: {} };
+  return { revision, body: {} };
 }
 
 export async function campaign(
-  site: QueueSite,
+  deps: QueueDeps,
   { name, lease, value }: proto.CampaignRequest.$Properties,
-): Promise<Answered<proto.CampaignResponse.$Properties>> {
-  const queue = new Queue(site, name);
-  const place = await queue.enter(lease ?? 0, value ?? NO_VALUE);
-  await queue.wait(place);
-  const { revision } = await queue.look(place);
+): Promise<MethodResult<proto.CampaignResponse.$Properties>> {
+  const queue = new OwnerQueue(deps, name);
+  const entry = await queue.enter(lease ?? 0, value ?? NO_VALUE);
+  await queue.wait(entry);
+  const { revision } = await queue.check(entry);
   return {
     revision,
-    answer: { leader: { name: name ?? NO_VALUE, key: place.key, rev: place.since, lease: place.lease } },
+    body: { leader: { name: name ?? NO_VALUE, key: entry.key, rev: entry.since, lease: entry.lease } },
   };
 }
 
 export async function proclaim(
-  site: QueueSite,
+  deps: QueueDeps,
   { leader, value }: proto.ProclaimRequest.$Properties,
-): Promise<Answered<proto.ProclaimResponse.$Properties>> {
-  const revision = await new Queue(site, leader?.name).change(placeOf(leader), value ?? NO_VALUE);
-  return { revision, answer: {} };
+): Promise<MethodResult<proto.ProclaimResponse.$Properties>> {
+  const revision = await new OwnerQueue(deps, leader?.name).change(entryOf(leader), value ?? NO_VALUE);
+  return { revision, body: {} };
 }
 
 export async function resign(
-  site: QueueSite,
+  deps: QueueDeps,
   { leader }: proto.ResignRequest.$Properties,
-): Promise<Answered<proto.ResignResponse.$Properties>> {
-  return { revision: await new Queue(site, leader?.name).leave(placeOf(leader)), answer: {} };
+): Promise<MethodResult<proto.ResignResponse.$Properties>> {
+  return { revision: await new OwnerQueue(deps, leader?.name).leave(entryOf(leader)), body: {} };
 }
 
 export async function leader(
-  site: QueueSite,
+  deps: QueueDeps,
   { name }: proto.LeaderRequest.$Properties,
-): Promise<Answered<proto.LeaderResponse.$Properties>> {
-  const { revision, first } = await new Queue(site, name).first();
-  if (first === undefined) throw refusal('noneElected');
-  return { revision, answer: { kv: first } };
+): Promise<MethodResult<proto.LeaderResponse.$Properties>> {
+  const { revision, first } = await new OwnerQueue(deps, name).first();
+  if (first === undefined) throw etcdError('noneElected');
+  return { revision, body: { kv: first } };
 }
 
 /** @throws {EtcdError} */
-function placeOf(given: proto.LeaderKey.$Properties | null | undefined): Place {
-  if (!given) throw refusal('noLeaderKey');
-  const rev = given.rev ?? 0;
+function entryOf(leaderKey: proto.LeaderKey.$Properties | null | undefined): QueueEntry {
+  if (!leaderKey) throw etcdError('noLeaderKey');
+  const rev = leaderKey.rev ?? 0;
   // Native revisions are unsigned. Like a negative revision, the maximum matches no key.
-  return { key: given.key ?? NO_VALUE, since: rev < 0 ? Number.MAX_SAFE_INTEGER : rev, lease: given.lease ?? 0 };
+  return {
+    key: leaderKey.key ?? NO_VALUE,
+    since: rev < 0 ? Number.MAX_SAFE_INTEGER : rev,
+    lease: leaderKey.lease ?? 0,
+  };
 }
 
 /** Streams the election's leader and its value until the client leaves. A slow client skips intermediate values. */
 export async function observe(
-  site: Omit<QueueSite, 'gone'>,
+  deps: Omit<QueueDeps, 'gone'>,
   header: (revision: number) => proto.ResponseHeader.$Properties,
   { name }: proto.LeaderRequest.$Properties,
-  listener: Listener,
+  writer: ResponseWriter,
 ): Promise<never> {
-  const queue = new Queue({ ...site, gone: listener.gone }, name ?? NO_VALUE);
-  for (let told = 0; ; ) {
+  const queue = new OwnerQueue({ ...deps, gone: writer.gone }, name ?? NO_VALUE);
+  for (let lastSent = 0; ; ) {
     const { revision, first } = await queue.first();
     const changed = first?.mod_revision ?? 0;
-    if (first !== undefined && changed !== told) {
-      told = changed;
-      await listener.tell({ header: header(revision), kv: first });
+    if (first !== undefined && changed !== lastSent) {
+      lastSent = changed;
+      await writer.send({ header: header(revision), kv: first });
     }
     await queue.changed(revision);
   }

@@ -1,29 +1,29 @@
 import { nextKey, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
-import type { StoreCalls } from '../api/store-calls.js';
+import type { LocalStore } from '../api/store-calls.js';
 import { keyValueOf } from './answers.js';
 import { unsupported } from './errors.js';
-import type { Listener } from './long-answer.js';
+import type { ResponseWriter } from './long-answer.js';
 import { EtcdRange } from './range.js';
 import type { proto } from './wire.js';
 
 type Pages = AsyncGenerator<RangePage, void, undefined>;
 
-export interface RangeStreamSite {
-  readonly store: StoreCalls;
+export interface RangeStreamDeps {
+  readonly store: LocalStore;
   readonly header: (revision: number) => proto.ResponseHeader.$Properties;
   /** Waits for the next leader if there is none. */
-  readonly patiently: <T>(attempt: () => Promise<T>) => Promise<T>;
+  readonly retryWithoutLeader: <T>(attempt: () => Promise<T>) => Promise<T>;
 }
 
 /** Streams a range page by page. @throws {EtcdError | KvsError | RaftError} */
-export async function tellRange(
-  { store, header, patiently }: RangeStreamSite,
+export async function streamRange(
+  { store, header, retryWithoutLeader }: RangeStreamDeps,
   request: proto.RangeRequest.$Properties,
-  listener: Listener,
+  writer: ResponseWriter,
 ): Promise<void> {
   const wanted = new EtcdRange(request);
   if (wanted.needsAll) throw unsupported('RangeStream supports neither custom sort orders nor revision filters');
-  const [first, others] = await patiently(async (): Promise<[IteratorResult<RangePage, void>, Pages]> => {
+  const [first, others] = await retryWithoutLeader(async (): Promise<[IteratorResult<RangePage, void>, Pages]> => {
     const pages = pagesOf(store, wanted);
     return [await pages.next(), pages];
   });
@@ -32,7 +32,7 @@ export async function tellRange(
     const { more, count } = result;
     const kvs = result.kvs.map(keyValueOf);
     // Only the last message has the fields that describe the entire range.
-    await listener.tell({ range_response: isLast ? { header: header(revision), kvs, more, count } : { kvs } });
+    await writer.send({ range_response: isLast ? { header: header(revision), kvs, more, count } : { kvs } });
   }
 }
 
@@ -45,18 +45,18 @@ interface RangePage {
 }
 
 /** All pages of a range at one revision: the requested one, or that of the first page. */
-async function* pagesOf(store: StoreCalls, wanted: EtcdRange): AsyncGenerator<RangePage, void, undefined> {
+async function* pagesOf(store: LocalStore, wanted: EtcdRange): AsyncGenerator<RangePage, void, undefined> {
   yield* pagesFrom(store, wanted, await readFirst(store, wanted));
 }
 
 type FirstPage = Pick<RangePage, 'revision' | 'result'>;
 
-function readFirst(store: StoreCalls, { request, isSerializable }: EtcdRange): Promise<FirstPage> {
+function readFirst(store: LocalStore, { request, isSerializable }: EtcdRange): Promise<FirstPage> {
   return store.read(request, isSerializable ? 'local' : 'linearizable');
 }
 
 async function* pagesFrom(
-  store: StoreCalls,
+  store: LocalStore,
   wanted: EtcdRange,
   first: FirstPage,
 ): AsyncGenerator<RangePage, void, undefined> {
@@ -64,16 +64,16 @@ async function* pagesFrom(
   let { result } = first;
   for (let found = 0; ; ) {
     found += result.kvs.length;
-    const rest = restOf(wanted, first, result, found);
-    yield { revision: first.revision, result: { ...result, count }, isLast: rest === undefined };
-    if (rest === undefined) return;
+    const nextRequest = nextRequestOf(wanted, first, result, found);
+    yield { revision: first.revision, result: { ...result, count }, isLast: nextRequest === undefined };
+    if (nextRequest === undefined) return;
     // A local read is enough: this node had that revision when it served the first page.
-    ({ result } = await store.read(rest, 'local'));
+    ({ result } = await store.read(nextRequest, 'local'));
   }
 }
 
 /** The request for the next page; undefined after the last one. @param found The number of keys so far. */
-function restOf(
+function nextRequestOf(
   { request, limit }: EtcdRange,
   first: FirstPage,
   { more, kvs }: RangeResult,

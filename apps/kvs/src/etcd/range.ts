@@ -1,12 +1,12 @@
 import type { KeyValue, RangeRequest, RangeResult } from '@lolraft/kvs-client';
 import { type Scalars, scalars } from '@lolraft/proto-kit';
-import { refusal } from './errors.js';
+import { etcdError } from './errors.js';
 import { proto } from './wire.js';
 
 const { SortOrder, SortTarget } = proto.RangeRequest;
 
 /** The result of a range, before it is encoded. */
-export interface Found {
+export interface FoundKeys {
   readonly kvs: readonly KeyValue[];
   readonly more: boolean;
   /** Keys in the range, whatever the limit and the filters. */
@@ -31,11 +31,11 @@ export class EtcdRange {
   readonly #order: proto.RangeRequest.SortOrder;
 
   /** @throws {EtcdError} */
-  constructor(given: proto.RangeRequest.$Properties) {
-    this.#wanted = scalars(given);
+  constructor(input: proto.RangeRequest.$Properties) {
+    this.#wanted = scalars(input);
     const { key, sort_order, sort_target } = this.#wanted;
-    if (key.length === 0) throw refusal('emptyKey');
-    if (!(sort_order in SortOrder) || !(sort_target in SortTarget)) throw refusal('invalidSortOption');
+    if (key.length === 0) throw etcdError('emptyKey');
+    if (!(sort_order in SortOrder) || !(sort_target in SortTarget)) throw etcdError('invalidSortOption');
     const isByKey = sort_target === SortTarget.KEY;
     this.#order = sort_order === SortOrder.NONE && !isByKey ? SortOrder.ASCEND : sort_order;
   }
@@ -92,12 +92,12 @@ export class EtcdRange {
   }
 
   /** Whether the first page has all keys that the response depends on. */
-  isAnsweredBy({ more, kvs }: RangeResult): boolean {
+  isCoveredBy({ more, kvs }: RangeResult): boolean {
     return !more || (!this.needsAll && kvs.length >= this.maxKeys);
   }
 
-  /** @param all a page for which `isAnsweredBy` holds. */
-  answer(all: RangeResult): Found {
+  /** @param all a page for which `isCoveredBy` holds. */
+  select(all: RangeResult): FoundKeys {
     const { limit, keys_only } = this.#wanted;
     if (!this.needsAll) return all;
     const kvs = this.#sorted(all.kvs.filter((kv) => this.accepts(kv)));

@@ -11,7 +11,7 @@ import {
 } from '@lolraft/kvs-client';
 import { scalars } from '@lolraft/proto-kit';
 import { findConflict } from '../state/conflicts.js';
-import { EtcdError, refusal } from './errors.js';
+import { EtcdError, etcdError } from './errors.js';
 import { nativeId } from './lease-ids.js';
 import { EtcdRange } from './range.js';
 import { type Int64, proto } from './wire.js';
@@ -33,39 +33,39 @@ const RELATIONS: Readonly<Record<proto.Compare.CompareResult, Relation>> = {
 
 /** @throws {EtcdError} */
 function keyOf({ key }: { readonly key?: Uint8Array | null }): Uint8Array {
-  if (!key || key.length === 0) throw refusal('emptyKey');
+  if (!key || key.length === 0) throw etcdError('emptyKey');
   return key;
 }
 
 /** @throws {EtcdError} */
-export function putOf(given: proto.PutRequest.$Properties): PutRequest {
-  const { value, prev_kv, ignore_value, ignore_lease } = scalars(given);
-  const lease = nativeId(given.lease ?? 0);
-  const key = keyOf(given);
-  if (ignore_value && value.length > 0) throw refusal('valueProvided');
-  if (ignore_lease && lease !== 0) throw refusal('leaseProvided');
+export function putOf(request: proto.PutRequest.$Properties): PutRequest {
+  const { value, prev_kv, ignore_value, ignore_lease } = scalars(request);
+  const lease = nativeId(request.lease ?? 0);
+  const key = keyOf(request);
+  if (ignore_value && value.length > 0) throw etcdError('valueProvided');
+  if (ignore_lease && lease !== 0) throw etcdError('leaseProvided');
   const kept = { ...(ignore_value && { keepValue: true }), ...(ignore_lease && { keepLease: true }) };
   return { type: 'put', key, value, prevKv: prev_kv, ...(lease > 0 && { lease }), ...kept };
 }
 
 /** @throws {EtcdError} */
-export function deletionOf(given: proto.DeleteRangeRequest.$Properties): DeleteRangeRequest {
-  const { range_end, prev_kv } = scalars(given);
-  return { type: 'deleteRange', key: keyOf(given), rangeEnd: range_end, prevKv: prev_kv };
+export function deletionOf(request: proto.DeleteRangeRequest.$Properties): DeleteRangeRequest {
+  const { range_end, prev_kv } = scalars(request);
+  return { type: 'deleteRange', key: keyOf(request), rangeEnd: range_end, prevKv: prev_kv };
 }
 
 /** @throws {EtcdError} */
-export function txnOf(given: proto.TxnRequest.$Properties): TxnRequest {
-  const txn = convert(given);
+export function txnOf(request: proto.TxnRequest.$Properties): TxnRequest {
+  const txn = convert(request);
   const excess = findTxnExcess(txn);
   if (excess !== undefined) throw excessRefusal(txn, excess);
-  if (findConflict(txn) !== undefined) throw refusal('duplicateKey');
+  if (findConflict(txn) !== undefined) throw etcdError('duplicateKey');
   return txn;
 }
 
 /** Clients compare the text for etcd's own limit. The other limits are those of kvs, so the text names them. */
 function excessRefusal({ compare, success, failure }: TxnRequest, excess: string): EtcdError {
-  const plain = refusal('tooManyOperations');
+  const plain = etcdError('tooManyOperations');
   if (Math.max(compare.length, success.length, failure.length) > MAX_TXN_OPERATIONS) return plain;
   return new EtcdError(plain.code, `${plain.message}: ${excess}`, undefined, '');
 }
@@ -79,10 +79,10 @@ function convert({ compare, success, failure }: proto.TxnRequest.$Properties): T
   };
 }
 
-function compareOf(given: proto.Compare.$Properties): Compare {
-  const { range_end, result } = scalars(given);
+function compareOf(request: proto.Compare.$Properties): Compare {
+  const { range_end, result } = scalars(request);
   const relation = RELATIONS[result];
-  const compare = { key: keyOf(given), rangeEnd: range_end, relation, target: targetOf(given, relation) };
+  const compare = { key: keyOf(request), rangeEnd: range_end, relation, target: targetOf(request, relation) };
   if (compare.target.field === 'value') return compare;
   const { number } = compare.target;
   if (number >= 0 && number <= UNREACHABLE) return compare;
@@ -116,13 +116,13 @@ function comparedLease(id: Int64, relation: Relation): number {
 }
 
 /** @throws {EtcdError} */
-function operationOf(given: proto.RequestOp.$Properties): Operation {
-  const { request_range, request_put, request_delete_range, request_txn } = given;
+function operationOf(request: proto.RequestOp.$Properties): Operation {
+  const { request_range, request_put, request_delete_range, request_txn } = request;
   if (request_range) return new EtcdRange(request_range).request;
   if (request_put) return putOf(request_put);
   if (request_delete_range) return deletionOf(request_delete_range);
   if (request_txn) return convert(request_txn);
-  throw refusal('keyNotFound');
+  throw etcdError('keyNotFound');
 }
 
 /** Whether no branch of a transaction writes. */

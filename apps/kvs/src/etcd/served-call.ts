@@ -1,21 +1,21 @@
 import type { AccessRole } from '@lolraft/raft-core';
-import { type Callers, tokenIn } from './callers.js';
+import { type Authenticator, tokenIn } from './callers.js';
 import type { Caller, EtcdCall } from './contract.js';
 import { type Credential, tokenOf } from './credential.js';
-import { refusal } from './errors.js';
+import { etcdError } from './errors.js';
 
 /** A call in progress. It is a class because an object with closures for each call would be much slower to create. */
 export class ServedCall implements EtcdCall {
   readonly credential: Credential | undefined;
-  readonly passedOn: string | undefined;
-  readonly #callers: Callers;
+  readonly forwardedToken: string | undefined;
+  readonly #callers: Authenticator;
   readonly #caller: Caller;
 
-  constructor(callers: Callers, caller: Caller) {
+  constructor(callers: Authenticator, caller: Caller) {
     this.#callers = callers;
     this.#caller = caller;
     this.credential = tokenIn(caller.authorization) ?? (caller.isCertified ? callers.userIn(caller) : undefined);
-    this.passedOn = callers.users.areEnabled ? undefined : tokenOf(this.credential);
+    this.forwardedToken = callers.users.areEnabled ? undefined : tokenOf(this.credential);
   }
 
   get gone(): AbortSignal {
@@ -30,7 +30,7 @@ export class ServedCall implements EtcdCall {
     return this.#caller.needsLeader;
   }
 
-  needs(role: AccessRole): void {
+  requireRole(role: AccessRole): void {
     this.#authorize(role, this.#caller);
   }
 
@@ -45,13 +45,13 @@ export class ServedCall implements EtcdCall {
   async logIn(name: string, password: string): Promise<string> {
     const token = await this.#callers.logIn(name, password);
     if (token !== undefined) return token;
-    if (!this.#callers.haveNames) throw refusal('authenticationOff');
+    if (!this.#callers.requiresAuthentication) throw etcdError('authenticationOff');
     try {
       const known = this.#authorize('read', { authorization: `Bearer ${password}`, certificate: undefined });
       if (known === `token ${name}`) return password;
     } catch (error) {
-      throw refusal('authenticationFailed', error);
+      throw etcdError('authenticationFailed', error);
     }
-    throw refusal('authenticationFailed');
+    throw etcdError('authenticationFailed');
   }
 }

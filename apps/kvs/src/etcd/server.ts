@@ -8,14 +8,14 @@ import type { Lessor } from '../api/store-calls.js';
 import { isFull, type QuotaUse } from '../quota-use.js';
 import type { Store } from '../state/store.js';
 import type { WatchService } from '../watch/watch-service.js';
-import { Callers } from './callers.js';
+import { Authenticator } from './callers.js';
 import { checkOrigin } from './cors.js';
 import { gatewayRoutes, httpFailure } from './gateway.js';
 import type { GrpcServer } from '../grpc/server.js';
 import { etcdGrpc } from './grpc.js';
 import { healthRoutes } from './health.js';
 import { ClientUrls } from './members.js';
-import { nameAt } from './newcomer.js';
+import { nodeIdAt } from './newcomer.js';
 import { EtcdMetrics } from './metrics.js';
 import { Readiness } from '../api/readiness.js';
 import { EtcdService } from './service.js';
@@ -103,7 +103,7 @@ export class EtcdServer implements AsyncDisposable {
       if (event.group === DEFAULT_GROUP) ({ term } = event);
     });
     const isStoreFull = (): boolean => isFull(quotaUse());
-    const callers = new Callers({ group, state, security, lessor });
+    const callers = new Authenticator({ group, state, security, lessor });
     const service = new EtcdService({
       group,
       state,
@@ -113,7 +113,7 @@ export class EtcdServer implements AsyncDisposable {
       store: (credential) => callers.store(credential),
       watches,
       readiness,
-      nameAt: (address, call) => nameAt(address, host.clusterId, call, currentTls),
+      nodeIdAt: (address, call) => nodeIdAt(address, host.clusterId, call, currentTls),
       urls: new ClientUrls(() => new URL(http.url), members),
       term: () => term,
       signal: ended.signal,
@@ -136,7 +136,7 @@ export class EtcdServer implements AsyncDisposable {
       routes,
       maxConnections: connectionLimits().app,
       ...(tls === undefined ? undefined : { tls: httpTls(tls) }),
-      onHttp2: (socket) => grpc.take(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
+      onHttp2: (socket) => grpc.accept(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
       onWebSocket: (request, head) => webSockets.accept(request, head),
       cors: (request) => checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(request.headers)),
       errorAnswer: httpFailure,
@@ -170,8 +170,8 @@ export class EtcdServer implements AsyncDisposable {
 }
 
 function httpTls({ cert, key, ca, require }: TlsOptions): HttpTls {
-  const asks = { requireCertificate: require === 'everybody', requestCertificate: ca !== undefined };
-  return { cert, key, ...(ca === undefined ? undefined : { ca, ...asks }) };
+  const clientAuth = { requireCertificate: require === 'everybody', requestCertificate: ca !== undefined };
+  return { cert, key, ...(ca === undefined ? undefined : { ca, ...clientAuth }) };
 }
 
 function warnIfExposed(host: string, security: AppSecurity): void {

@@ -3,12 +3,12 @@ import type { NodeMemory } from '../api/node-memory.js';
 import { GrpcStatus } from '../grpc/status.js';
 import { NotLeaderError, RaftError } from '@lolraft/raft-core';
 import type { WatchService } from '../watch/watch-service.js';
-import { type EtcdError, refusal } from './errors.js';
+import { type EtcdError, etcdError } from './errors.js';
 import { asEtcdError } from './failures.js';
-import { numberOf } from './members.js';
-import type { Caller, EtcdCall, EtcdConversation, EtcdMethod, EtcdReader, EtcdStream } from './contract.js';
+import { numericIdOf } from './members.js';
+import type { Caller, EtcdCall, EtcdStreamHandler, EtcdMethod, EtcdSink, EtcdStream } from './contract.js';
 import { ServedCall } from './served-call.js';
-import { type EtcdSite, methodsOf, streamsOf } from './methods.js';
+import { type EtcdDeps, methodsOf, streamsOf } from './methods.js';
 import { nextChange } from './next-change.js';
 import type { Readiness } from '../api/readiness.js';
 import { Views } from '../api/views.js';
@@ -17,18 +17,18 @@ import { watchStreams } from './watching.js';
 import type { proto } from './wire.js';
 
 /** How long a call waits for a leader, as in etcd. Most elections take a tenth of a second. */
-const PATIENCE_MS = 5_000;
-const PAUSE_MS = 20;
+const LEADER_TIMEOUT_MS = 5_000;
+const RETRY_DELAY_MS = 20;
 /** Methods that describe the node, and not the store. An operator needs them most while the node is not ready. */
-const ABOUT_THE_NODE: ReadonlySet<string> = new Set(['Status', 'MemberList']);
+const NODE_METHODS: ReadonlySet<string> = new Set(['Status', 'MemberList']);
 
 /** Whether the call had no effect, and failed only because this node reaches no leader. */
-function wantsLeader(error: unknown): boolean {
+function isLeaderMissing(error: unknown): boolean {
   if (error instanceof NotLeaderError) return true;
   return error instanceof RaftError && error.code === 'UNAVAILABLE' && error.outcome === 'not_applied';
 }
 
-export interface EtcdServiceOptions extends Omit<EtcdSite, 'watch' | 'changed' | 'patiently' | 'header' | 'views'> {
+export interface EtcdServiceOptions extends Omit<EtcdDeps, 'watch' | 'changed' | 'patiently' | 'header' | 'views'> {
   readonly memory: NodeMemory;
   readonly watches: WatchService;
   readonly readiness: Readiness;
@@ -53,15 +53,23 @@ export class EtcdService {
     this.#options = options;
     this.memory = options.memory;
     const { clusterId, id } = options.group.status();
-    this.#ids = { cluster_id: numberOf(clusterId), member_id: numberOf(id) };
+    this.#ids = { cluster_id: numericIdOf(clusterId), member_id: numericIdOf(id) };
     const header = (revision: number): proto.ResponseHeader.$Properties => this.#header(revision);
     const { watches, callers } = options;
-    const changed: EtcdSite['changed'] = (terms, gone) => nextChange(watches, terms, gone);
-    const patiently: EtcdSite['patiently'] = (call, attempt) => this.#patiently(call, attempt);
+    const changed: EtcdDeps['changed'] = (filter, gone) => nextChange(watches, filter, gone);
+    const retryWithoutLeader: EtcdDeps['retryWithoutLeader'] = (call, attempt) =>
+      this.#retryWithoutLeader(call, attempt);
     const views = new Views(options.state);
-    const site = { ...options, views, header, changed, patiently, watch: watchStreams(watches, callers, header) };
-    this.methods = methodsOf(site);
-    this.streams = streamsOf(site);
+    const deps = {
+      ...options,
+      views,
+      header,
+      changed,
+      patiently: retryWithoutLeader,
+      watch: watchStreams(watches, callers, header),
+    };
+    this.methods = methodsOf(deps);
+    this.streams = streamsOf(deps);
   }
 
   #header(revision: number): proto.ResponseHeader.$Properties {
@@ -70,59 +78,61 @@ export class EtcdService {
   }
 
   /** @throws {EtcdError | KvsError | RaftError} */
-  answer(method: EtcdMethod, request: object, caller: Caller): Promise<object> {
-    return this.#patiently(caller, async () => {
+  handle(method: EtcdMethod, request: object, caller: Caller): Promise<object> {
+    return this.#retryWithoutLeader(caller, async () => {
       const { readiness, callers, group } = this.#options;
-      if (!readiness.isReady && !ABOUT_THE_NODE.has(method.name)) await readiness.wait();
+      if (!readiness.isReady && !NODE_METHODS.has(method.name)) await readiness.wait();
       // The state machine does not check a change of members again, so a follower must know the present users.
-      if (method.role === 'admin' && group.status().leader !== undefined) await callers.lookUp();
+      if (method.role === 'admin' && group.status().leader !== undefined) await callers.catchUp();
       const call = this.#callOf(caller);
-      if (method.role !== undefined && !callers.isOpen(method.name)) call.needs(method.role);
-      const { revision, answer } = await method.handle(request, call);
-      return { header: this.#header(revision), ...answer };
+      if (method.role !== undefined && !callers.isOpen(method.name)) call.requireRole(method.role);
+      const { revision, body } = await method.handle(request, call);
+      return { header: this.#header(revision), ...body };
     });
   }
 
   /** Waits for the next leader if there is none: etcd's clients do not repeat writes by themselves. */
-  async #patiently<T>({ needsLeader }: Pick<Caller, 'needsLeader'>, attempt: () => Promise<T>): Promise<T> {
+  async #retryWithoutLeader<T>({ needsLeader }: Pick<Caller, 'needsLeader'>, attempt: () => Promise<T>): Promise<T> {
     const { callers } = this.#options;
-    const end = performance.now() + (needsLeader ? 0 : PATIENCE_MS);
+    const end = performance.now() + (needsLeader ? 0 : LEADER_TIMEOUT_MS);
     // An auth error may come from stale state. So the node catches up and tries again before it reports one.
     for (let view: 'own' | 'old' | 'fresh' = 'own'; ; ) {
       try {
         if (view === 'old') {
-          await callers.lookUp();
+          await callers.catchUp();
           view = 'fresh';
         }
         return await attempt();
       } catch (error) {
-        if (view === 'own' && callers.mayBeOld(error)) {
+        if (view === 'own' && callers.mayBeStale(error)) {
           view = 'old';
           continue;
         }
-        if (!wantsLeader(error) || performance.now() >= end || this.#options.signal.aborted) throw error;
+        if (!isLeaderMissing(error) || performance.now() >= end || this.#options.signal.aborted) throw error;
       }
-      await sleep(PAUSE_MS);
+      await sleep(RETRY_DELAY_MS);
     }
   }
 
   /** @throws {EtcdError | RaftError} */
-  open(stream: EtcdStream, caller: Caller, reader: EtcdReader): EtcdConversation {
+  open(stream: EtcdStream, caller: Caller, sink: EtcdSink): EtcdStreamHandler {
     const { readiness } = this.#options;
-    const open = (): EtcdConversation => stream.open(this.#callOf(caller), reader);
+    const open = (): EtcdStreamHandler => stream.open(this.#callOf(caller), sink);
     if (readiness.isReady) return open();
     // etcd does not respond before it is ready. Its clients end a watch after "no leader", but not after a timeout.
-    const ready = this.#patiently({ needsLeader: false }, async () => readiness.wait()).catch((error: unknown) => {
-      throw wantsLeader(error) ? refusal('timedOut', error) : error;
-    });
-    return this.#waitingStreams.add(stream, reader, ready, open);
+    const ready = this.#retryWithoutLeader({ needsLeader: false }, async () => readiness.wait()).catch(
+      (error: unknown) => {
+        throw isLeaderMissing(error) ? etcdError('timedOut', error) : error;
+      },
+    );
+    return this.#waitingStreams.add(stream, sink, ready, open);
   }
 
   /** The error that the caller receives for a failure. */
   failureOf(error: unknown): EtcdError {
-    const told = asEtcdError(error);
-    if (told.code === GrpcStatus.INTERNAL) this.#options.onFault(error);
-    return told;
+    const failure = asEtcdError(error);
+    if (failure.code === GrpcStatus.INTERNAL) this.#options.onFault(error);
+    return failure;
   }
 
   #callOf(caller: Caller): EtcdCall {

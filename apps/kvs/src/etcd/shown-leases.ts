@@ -1,6 +1,6 @@
 import type { LeaseAliases } from '../state/lease-aliases.js';
 import type { Store } from '../state/store.js';
-import type { Answered } from './contract.js';
+import type { MethodResult } from './contract.js';
 import { Pages, viewOf } from './long/pages.js';
 import type { proto } from './wire.js';
 
@@ -21,7 +21,7 @@ interface WithKeys {
 }
 
 /** Replaces the native lease ids in the responses of one call with their aliases. Make it before the call reads. */
-export class ShownLeases {
+export class AliasRewriter {
   readonly #state: () => Store;
   /** A compaction may drop an alias between the read and the response. */
   readonly #before: LeaseAliases | undefined;
@@ -33,41 +33,41 @@ export class ShownLeases {
   }
 
   /** Changes the response in place. */
-  show<T extends object>(response: T): T {
+  rewrite<T extends object>(response: T): T {
     // Pages are read later, from their view.
     const { aliases } = (viewOf(response)?.store ?? this.#state()).leases;
     const before = this.#before;
-    if (aliases.size > 0 || before !== undefined) showIn(response, (id) => aliases.get(id) ?? before?.get(id));
+    if (aliases.size > 0 || before !== undefined) rewriteBody(response, (id) => aliases.get(id) ?? before?.get(id));
     return response;
   }
 
-  async answer<T extends object>(answering: Promise<Answered<T>>): Promise<Answered<T>> {
-    const answered = await answering;
-    this.show(answered.answer);
-    return answered;
+  async rewriteResult<T extends object>(pending: Promise<MethodResult<T>>): Promise<MethodResult<T>> {
+    const result = await pending;
+    this.rewrite(result.body);
+    return result;
   }
 }
 
 type AliasOf = (id: number) => bigint | undefined;
 
-function showIn(body: WithKeys, aliasOf: AliasOf): void {
+function rewriteBody(body: WithKeys, aliasOf: AliasOf): void {
   const { kv, prev_kv, kvs, prev_kvs, responses } = body;
-  showInKeys([kv, prev_kv], aliasOf);
-  showInKeys(prev_kvs ?? [], aliasOf);
-  if (kvs instanceof Pages) body.kvs = new Pages(() => shownPages(kvs, aliasOf));
-  else showInKeys(kvs ?? [], aliasOf);
+  rewriteKeys([kv, prev_kv], aliasOf);
+  rewriteKeys(prev_kvs ?? [], aliasOf);
+  if (kvs instanceof Pages) body.kvs = new Pages(() => rewritePages(kvs, aliasOf));
+  else rewriteKeys(kvs ?? [], aliasOf);
   const { response_put, response_range, response_delete_range, response_txn, range_response } = body;
   const inner = response_put ?? response_range ?? response_delete_range ?? response_txn ?? range_response;
-  for (const each of inner ? [inner] : (responses ?? [])) showIn(each, aliasOf);
+  for (const each of inner ? [inner] : (responses ?? [])) rewriteBody(each, aliasOf);
 }
 
-async function* shownPages(pages: Pages<KeyValue>, aliasOf: AliasOf): AsyncGenerator<readonly KeyValue[]> {
+async function* rewritePages(pages: Pages<KeyValue>, aliasOf: AliasOf): AsyncGenerator<readonly KeyValue[]> {
   for await (const page of pages) {
-    showInKeys(page, aliasOf);
+    rewriteKeys(page, aliasOf);
     yield page;
   }
 }
 
-function showInKeys(kvs: readonly (KeyValue | null | undefined)[], aliasOf: AliasOf): void {
+function rewriteKeys(kvs: readonly (KeyValue | null | undefined)[], aliasOf: AliasOf): void {
   for (const kv of kvs) if (typeof kv?.lease === 'number') kv.lease = aliasOf(kv.lease) ?? kv.lease;
 }

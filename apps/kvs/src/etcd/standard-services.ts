@@ -1,5 +1,5 @@
 import { decodeWith } from '@lolraft/proto-kit';
-import type { GrpcConversation, GrpcStreamMethod } from '../grpc/contract.js';
+import type { GrpcStreamHandler, GrpcStreamMethod } from '../grpc/contract.js';
 import { LibraryServices } from '../grpc/library-services.js';
 
 const HEALTH = ['Check', 'Watch', 'List'].map((name) => `/grpc.health.v1.Health/${name}`);
@@ -16,7 +16,7 @@ type Methods = ReadonlyMap<string, GrpcStreamMethod>;
 export function standardServices(): Methods {
   let loading: Promise<Methods> | undefined;
   const load = (): Promise<Methods> => (loading ??= loadServices());
-  return new Map([...HEALTH, ...REFLECTION].map((path) => [path, onceLoaded(path, load)]));
+  return new Map([...HEALTH, ...REFLECTION].map((path) => [path, lazyMethod(path, load)]));
 }
 
 async function loadServices(): Promise<Methods> {
@@ -44,30 +44,30 @@ function filesOf(set: Uint8Array): Buffer[] {
 }
 
 /** A method that loads its library on first use, and queues the events of a stream until then. */
-function onceLoaded(path: string, load: () => Promise<Methods>): GrpcStreamMethod {
+function lazyMethod(path: string, load: () => Promise<Methods>): GrpcStreamMethod {
   return {
     open(caller, reader) {
-      const before: ((conversation: GrpcConversation) => void)[] = [];
-      let conversation: GrpcConversation | undefined;
-      const tell = (what: (conversation: GrpcConversation) => void): void => {
-        if (conversation === undefined) before.push(what);
-        else what(conversation);
+      const queued: ((handler: GrpcStreamHandler) => void)[] = [];
+      let conversation: GrpcStreamHandler | undefined;
+      const dispatch = (event: (handler: GrpcStreamHandler) => void): void => {
+        if (conversation === undefined) queued.push(event);
+        else event(conversation);
       };
       const begin = async (): Promise<void> => {
         const method = (await load()).get(path);
         if (method === undefined) throw new TypeError(`no library serves ${path}`);
         conversation = method.open(caller, reader);
-        for (const what of before) what(conversation);
+        for (const event of queued) event(conversation);
       };
       begin().catch((error: unknown) => reader.fail(error));
       return {
         receive: (message) => {
           const kept = conversation === undefined ? Uint8Array.from(message) : message;
-          tell((to) => to.receive(kept));
+          dispatch((to) => to.receive(kept));
         },
-        heardAll: () => tell((to) => to.heardAll()),
-        drained: () => tell((to) => to.drained()),
-        end: () => tell((to) => to.end()),
+        inputEnded: () => dispatch((to) => to.inputEnded()),
+        drained: () => dispatch((to) => to.drained()),
+        end: () => dispatch((to) => to.end()),
       };
     },
   };

@@ -5,9 +5,9 @@ import { keyBytes, toKey } from '../state/keys.js';
 import type { Permission } from '../users/permissions.js';
 import type { UserChange } from '../users/user-change.js';
 import { ROOT, type Users } from '../users/users.js';
-import type { Callers } from './callers.js';
-import type { EtcdCall, EtcdMethod, Handle } from './contract.js';
-import { refusal } from './errors.js';
+import type { Authenticator } from './callers.js';
+import type { EtcdCall, EtcdMethod, Handler } from './contract.js';
+import { etcdError } from './errors.js';
 import { type MessageName, method } from './method.js';
 import { proto } from './wire.js';
 
@@ -29,71 +29,71 @@ const EVERYTHING: Permission = { access: 'readwrite', key: '', rangeEnd: '\0' };
 type Stem<N = MessageName> = N extends `Auth${infer S}Request` ? `Auth${S}` : never;
 
 /** The methods of the service Auth. Managing users needs the role `admin`, or root once users are enabled. */
-export function userMethods(callers: Callers, revisionOf: () => number): EtcdMethod[] {
-  const named = <Q extends object, A extends object>(
+export function userMethods(callers: Authenticator, revisionOf: () => number): EtcdMethod[] {
+  const authMethod = <Q extends object, A extends object>(
     stem: Stem,
     path: string,
     role: AccessRole | undefined,
-    handle: Handle<Q, A>,
+    handle: Handler<Q, A>,
   ): EtcdMethod => {
     const name = stem.replace(/^Auth(?=User|Role)/, '');
     return method(['Auth', name], `/v3/auth/${path}`, [`${stem}Request`, `${stem}Response`], role, handle);
   };
-  const changing = <Q extends object>(
+  const writeMethod = <Q extends object>(
     stem: Stem,
     path: string,
     changeOf: (request: Q) => UserChange | Promise<UserChange>,
   ): EtcdMethod =>
-    named(stem, path, 'admin', async (request: Q, { credential }) => {
+    authMethod(stem, path, 'admin', async (request: Q, { credential }) => {
       const revision = await callers.change(credential, await changeOf(request));
-      return { revision, answer: {} };
+      return { revision, body: {} };
     });
   /** A method that reads the users after this node has caught up with the leader. */
-  const reading = <Q extends object, A extends object>(
+  const readMethod = <Q extends object, A extends object>(
     stem: Stem,
     path: string,
     role: AccessRole,
-    answerOf: (users: Users, request: Q, call: EtcdCall) => A,
+    responseOf: (users: Users, request: Q, call: EtcdCall) => A,
   ): EtcdMethod =>
-    named(stem, path, role, async (request: Q, call) => {
-      const revision = await callers.lookUp();
-      return { revision, answer: answerOf(callers.users, request, call) };
+    authMethod(stem, path, role, async (request: Q, call) => {
+      const revision = await callers.catchUp();
+      return { revision, body: responseOf(callers.users, request, call) };
     });
   /** A user other than root may read only itself and its own roles. @throws {EtcdError} */
   const checkOwn = (users: Users, { credential }: EtcdCall, isOwn: (user: string) => boolean): void => {
     if (!users.areEnabled) return;
     const user = callers.userOf(credential);
-    if (!users.isRoot(user) && !isOwn(user)) throw refusal('permissionDenied');
+    if (!users.isRoot(user) && !isOwn(user)) throw etcdError('permissionDenied');
   };
   return [
-    changing('AuthEnable', 'enable', () => ({
+    writeMethod('AuthEnable', 'enable', () => ({
       type: 'enable',
       secret: randomBytes(SECRET_BYTES).toString('base64'),
     })),
-    changing('AuthDisable', 'disable', () => ({ type: 'disable' })),
-    named('AuthStatus', 'status', undefined, () => {
-      const { haveNames: enabled, users } = callers;
+    writeMethod('AuthDisable', 'disable', () => ({ type: 'disable' })),
+    authMethod('AuthStatus', 'status', undefined, () => {
+      const { requiresAuthentication: enabled, users } = callers;
       return Promise.resolve({ revision: revisionOf(), answer: { enabled, authRevision: users.revision } });
     }),
-    named(
+    authMethod(
       'Authenticate',
       'authenticate',
       undefined,
       async ({ name, password }: proto.AuthenticateRequest.$Properties, call) => {
         const token = await call.logIn(name ?? '', password ?? '');
-        return { revision: revisionOf(), answer: { token } };
+        return { revision: revisionOf(), body: { token } };
       },
     ),
-    changing('AuthUserAdd', 'user/add', async (request: proto.AuthUserAddRequest.$Properties) => {
+    writeMethod('AuthUserAdd', 'user/add', async (request: proto.AuthUserAddRequest.$Properties) => {
       const { name: user, password } = scalars(request);
       const hasNone = request.options?.no_password === true;
       return { type: 'addUser', user, password: hasNone ? null : await hashOf(callers, password) };
     }),
-    changing('AuthUserDelete', 'user/delete', (request: proto.AuthUserDeleteRequest.$Properties) => ({
+    writeMethod('AuthUserDelete', 'user/delete', (request: proto.AuthUserDeleteRequest.$Properties) => ({
       type: 'deleteUser',
       user: scalars(request).name,
     })),
-    changing(
+    writeMethod(
       'AuthUserChangePassword',
       'user/changepw',
       async (request: proto.AuthUserChangePasswordRequest.$Properties) => {
@@ -101,34 +101,34 @@ export function userMethods(callers: Callers, revisionOf: () => number): EtcdMet
         return { type: 'changePassword', user, password: await hashOf(callers, password) };
       },
     ),
-    changing('AuthUserGrantRole', 'user/grant', (request: proto.AuthUserGrantRoleRequest.$Properties) => {
+    writeMethod('AuthUserGrantRole', 'user/grant', (request: proto.AuthUserGrantRoleRequest.$Properties) => {
       const { user, role } = scalars(request);
       return { type: 'grantRole', user, role };
     }),
-    changing('AuthUserRevokeRole', 'user/revoke', (request: proto.AuthUserRevokeRoleRequest.$Properties) => {
+    writeMethod('AuthUserRevokeRole', 'user/revoke', (request: proto.AuthUserRevokeRoleRequest.$Properties) => {
       const { name: user, role } = scalars(request);
       return { type: 'revokeRole', user, role };
     }),
-    changing('AuthRoleAdd', 'role/add', (request: proto.AuthRoleAddRequest.$Properties) => ({
+    writeMethod('AuthRoleAdd', 'role/add', (request: proto.AuthRoleAddRequest.$Properties) => ({
       type: 'addRole',
       role: scalars(request).name,
     })),
-    changing('AuthRoleDelete', 'role/delete', (request: proto.AuthRoleDeleteRequest.$Properties) => ({
+    writeMethod('AuthRoleDelete', 'role/delete', (request: proto.AuthRoleDeleteRequest.$Properties) => ({
       type: 'deleteRole',
       role: scalars(request).role,
     })),
-    changing(
+    writeMethod(
       'AuthRoleGrantPermission',
       'role/grant',
       ({ name, perm }: proto.AuthRoleGrantPermissionRequest.$Properties) => {
-        if (!perm) throw refusal('permissionNotGiven');
+        if (!perm) throw etcdError('permissionNotGiven');
         const { permType, key, range_end } = scalars(perm);
         const permission = { access: ACCESS[permType], key: toKey(key), rangeEnd: toKey(range_end) };
-        if (!coversKeys(permission)) throw refusal('invalidManagement');
+        if (!coversKeys(permission)) throw etcdError('invalidManagement');
         return { type: 'grantPermission', role: name ?? '', permission };
       },
     ),
-    changing(
+    writeMethod(
       'AuthRoleRevokePermission',
       'role/revoke',
       (request: proto.AuthRoleRevokePermissionRequest.$Properties) => {
@@ -136,25 +136,25 @@ export function userMethods(callers: Callers, revisionOf: () => number): EtcdMet
         return { type: 'revokePermission', role, range: { key: toKey(key), rangeEnd: toKey(range_end) } };
       },
     ),
-    reading('AuthUserGet', 'user/get', 'read', (users, request: proto.AuthUserGetRequest.$Properties, call) => {
+    readMethod('AuthUserGet', 'user/get', 'read', (users, request: proto.AuthUserGetRequest.$Properties, call) => {
       const { name } = scalars(request);
       checkOwn(users, call, (user) => user === name);
       const user = users.users.get(name);
-      if (user === undefined) throw refusal('userNotFound');
+      if (user === undefined) throw etcdError('userNotFound');
       return { roles: [...user.roles] };
     }),
-    reading('AuthRoleGet', 'role/get', 'read', (users, request: proto.AuthRoleGetRequest.$Properties, call) => {
+    readMethod('AuthRoleGet', 'role/get', 'read', (users, request: proto.AuthRoleGetRequest.$Properties, call) => {
       const { role: name } = scalars(request);
       checkOwn(users, call, (user) => users.users.get(user)?.roles.includes(name) === true);
       const role = users.roles.get(name);
-      if (role === undefined) throw refusal('roleNotFound');
+      if (role === undefined) throw etcdError('roleNotFound');
       const permissions = name === ROOT ? [EVERYTHING] : role;
       return {
         perm: permissions.map(permissionMessage),
       };
     }),
-    reading('AuthUserList', 'user/list', 'admin', (users) => ({ users: users.users.keysArray() })),
-    reading('AuthRoleList', 'role/list', 'admin', (users) => ({ roles: users.roles.keysArray() })),
+    readMethod('AuthUserList', 'user/list', 'admin', (users) => ({ users: users.users.keysArray() })),
+    readMethod('AuthRoleList', 'role/list', 'admin', (users) => ({ roles: users.roles.keysArray() })),
   ];
 }
 
@@ -168,6 +168,6 @@ function coversKeys({ key, rangeEnd }: Permission): boolean {
 }
 
 /** An empty password gives an empty hash, which matches no login. */
-function hashOf({ passwords }: Callers, password: string): Promise<string> {
+function hashOf({ passwords }: Authenticator, password: string): Promise<string> {
   return password === '' ? Promise.resolve('') : passwords.hash(password);
 }

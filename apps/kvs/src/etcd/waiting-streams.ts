@@ -1,6 +1,6 @@
 import { encodeMessage } from '@lolraft/proto-kit';
-import type { EtcdConversation, EtcdReader, EtcdStream } from './contract.js';
-import { refusal } from './errors.js';
+import type { EtcdStreamHandler, EtcdSink, EtcdStream } from './contract.js';
+import { etcdError } from './errors.js';
 
 /** The limit for the requests that all waiting streams hold together. */
 export const MAX_HELD_BYTES = 4 * 1024 * 1024;
@@ -14,11 +14,11 @@ export class WaitingStreams {
   /** @param ready If it rejects, the stream fails. Otherwise `open` is called, unless the stream has ended. */
   add(
     { request: type }: Pick<EtcdStream, 'request'>,
-    reader: EtcdReader,
+    sink: EtcdSink,
     ready: Promise<void>,
-    open: () => EtcdConversation,
-  ): EtcdConversation {
-    let opened: EtcdConversation | undefined;
+    open: () => EtcdStreamHandler,
+  ): EtcdStreamHandler {
+    let opened: EtcdStreamHandler | undefined;
     const held: object[] = [];
     const stream = { bytes: 0, hasAllRequests: false, hasEnded: false };
     const release = (): object[] => {
@@ -35,7 +35,7 @@ export class WaitingStreams {
     };
     ready
       .then(() => (stream.hasEnded ? undefined : begin()))
-      .catch((error: unknown) => reader.fail(error instanceof Error ? error : new Error(String(error))));
+      .catch((error: unknown) => sink.fail(error instanceof Error ? error : new Error(String(error))));
     return {
       receive: (request) => {
         if (opened !== undefined) {
@@ -44,7 +44,7 @@ export class WaitingStreams {
         }
         const bytes = encodeMessage(type, request).length + REQUEST_BYTES;
         // Clients open a stream again after "unavailable".
-        if (this.#heldBytes + bytes > MAX_HELD_BYTES) throw refusal('timedOut');
+        if (this.#heldBytes + bytes > MAX_HELD_BYTES) throw etcdError('timedOut');
         this.#heldBytes += bytes;
         stream.bytes += bytes;
         held.push(request);

@@ -9,7 +9,7 @@ const { EventType } = proto.Event;
 /** A larger revision is sent in fragments, if the client allows that. */
 const FRAGMENT_BYTES = 1024 * 1024;
 
-function shown(kv: KeyValue, { aliases }: WatchedChange): proto.KeyValue.$Properties {
+function withLeaseAlias(kv: KeyValue, { aliases }: WatchedChange): proto.KeyValue.$Properties {
   const alias = aliases.get(kv.lease);
   return alias === undefined ? keyValueOf(kv) : { ...keyValueOf(kv), lease: alias };
 }
@@ -17,7 +17,7 @@ function shown(kv: KeyValue, { aliases }: WatchedChange): proto.KeyValue.$Proper
 function eventOf(change: WatchedChange): proto.Event.$Properties {
   const { kv, key, revision } = change;
   if (kv === undefined) return { type: EventType.DELETE, kv: { key, mod_revision: revision } };
-  return { type: EventType.PUT, kv: shown(kv, change) };
+  return { type: EventType.PUT, kv: withLeaseAlias(kv, change) };
 }
 
 /** Encodes events as the field `events` of a `WatchResponse`. Such bytes can be joined, and all streams share them. */
@@ -25,7 +25,7 @@ export class EventEncoding {
   static readonly BARE = new EventEncoding(eventOf);
   static readonly WITH_PREVIOUS = new EventEncoding((change) => {
     const { previous } = change;
-    return previous === undefined ? eventOf(change) : { ...eventOf(change), prev_kv: shown(previous, change) };
+    return previous === undefined ? eventOf(change) : { ...eventOf(change), prev_kv: withLeaseAlias(previous, change) };
   });
 
   /** For `WatchedChange.once`. */

@@ -5,7 +5,7 @@ import { BlockedWatches } from '../watch/blocked-watches.js';
 import type { Watch } from '../watch/cohort.js';
 import type { WatchHub } from '../watch/watch-hub.js';
 import type { WatchedRevision, WatchSink } from '../watch/watch-sink.js';
-import { cancelReason, refusal } from './errors.js';
+import { cancelReason, etcdError } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { EventEncoding, EventsResponse } from './watch-events.js';
 import { type Int64, proto } from './wire.js';
@@ -20,18 +20,18 @@ const BATCH_BYTES = 256 * 1024;
 /** A stream remembers so many compacted watches, to respond if its client cancels them. */
 const MAX_COMPACTED = 4_096;
 /** The interval between checks of whether all watches have caught up. */
-const LOOK_MS = 10;
+const PROGRESS_POLL_MS = 10;
 
 /** Sends the responses of a watch stream to the client. */
-export interface WatchReader {
+export interface WatchResponseSink {
   /** @returns false for backpressure, until `EtcdWatches.drained` is called. */
   send(response: proto.WatchResponse.$Properties): boolean;
-  /** See `EtcdReader.pauseIfFull`. */
+  /** See `EtcdSink.pauseIfFull`. */
   pauseIfFull?(): boolean;
   fail(error: Error): void;
 }
 
-export interface WatchSite {
+export interface WatchDeps {
   readonly hub: WatchHub;
   readonly header: (revision: number) => proto.ResponseHeader.$Properties;
   /** @throws {RaftError} unless the client may read. */
@@ -49,8 +49,8 @@ export interface WatchSite {
 
 /** The watches of one call. Each reads the history at the speed of its reader; no events are queued beyond a turn. */
 export class EtcdWatches {
-  readonly #site: WatchSite;
-  readonly #reader: WatchReader;
+  readonly #deps: WatchDeps;
+  readonly #sink: WatchResponseSink;
   readonly #watches = new Map<Int64, EtcdWatch>();
   readonly #blocked = new BlockedWatches(() => this.#maySendEvents());
   /** Ids of watches that a compaction has ended, and that the client has not cancelled yet. */
@@ -63,30 +63,30 @@ export class EtcdWatches {
   #isCheckDue = false;
   #nextId = 0;
   #reserved = 0;
-  #hasRoom = true;
+  #hasCapacity = true;
   /** A progress request waits for its response. One response answers all that have come by then. */
   #owesProgress = false;
   #progress: NodeJS.Timeout | undefined;
   #hasEnded = false;
 
   readonly #output: WatchOutput = {
-    hasRoom: () => this.#maySendEvents(),
+    hasCapacity: () => this.#maySendEvents(),
     take: (watch, revision) => this.#take(watch, revision),
     send: (watch, revision) => this.#sendEvents(watch, revision),
     compacted: (watch) => this.#compacted(watch),
   };
 
-  constructor(site: WatchSite, reader: WatchReader) {
-    this.#site = site;
-    this.#reader = reader;
-    this.#rights = site.rights?.();
+  constructor(deps: WatchDeps, sink: WatchResponseSink) {
+    this.#deps = deps;
+    this.#sink = sink;
+    this.#rights = deps.rights?.();
   }
 
   /** Handles a request. An invalid watch is canceled, and does not affect the others. */
   receive({ create_request, cancel_request, progress_request }: proto.WatchRequest.$Properties): void {
     if (create_request) this.#create(create_request);
     else if (cancel_request) this.#cancel(cancel_request.watch_id ?? 0);
-    else if (progress_request && !this.#owesProgress) this.#tellProgress();
+    else if (progress_request && !this.#owesProgress) this.#sendProgress();
   }
 
   #create(request: proto.WatchCreateRequest.$Properties): void {
@@ -94,12 +94,12 @@ export class EtcdWatches {
     const watch_id = request.watch_id ?? 0;
     const range = { key: key.length === 0 ? FIRST_KEY : key, rangeEnd: range_end };
     const bounds = boundsOf(range);
-    const { hub } = this.#site;
+    const { hub } = this.#deps;
     const bytes = WATCH_BYTES + 2 * (key.length + range_end.length);
     try {
-      this.#site.admit();
-      this.#site.permit?.(bounds);
-      if (start_revision < 0) throw refusal('compacted');
+      this.#deps.admit();
+      this.#deps.permit?.(bounds);
+      if (start_revision < 0) throw etcdError('compacted');
       if (bounds.to !== undefined && bounds.from >= bounds.to) throw new Error('mvcc: watcher range is empty');
       if (watch_id !== 0 && (this.#watches.has(watch_id) || this.#compactedIds.has(watch_id)))
         throw new Error('mvcc: duplicate watch ID provided on the WatchStream');
@@ -108,11 +108,11 @@ export class EtcdWatches {
       const isOwn = error instanceof Error && error.message.startsWith('mvcc:');
       const reason = isOwn ? error.message : cancelReason(asEtcdError(error));
       const refused = { created: true, canceled: true, cancel_reason: reason };
-      this.#send({ ...refused, watch_id: NO_WATCH, header: this.#site.header(hub.revision) });
+      this.#send({ ...refused, watch_id: NO_WATCH, header: this.#deps.header(hub.revision) });
       return;
     }
     const id = watch_id === 0 ? this.#freeId() : watch_id;
-    this.#send({ watch_id: id, created: true, header: this.#site.header(hub.revision) });
+    this.#send({ watch_id: id, created: true, header: this.#deps.header(hub.revision) });
     const watch = new EtcdWatch(id, bytes, request, this.#output);
     this.#watches.set(id, watch);
     watch.begin(hub, { bounds, from: start_revision === 0 ? hub.revision + 1 : start_revision });
@@ -129,7 +129,7 @@ export class EtcdWatches {
     if (watch === undefined && !this.#compactedIds.delete(id)) return;
     watch?.end();
     this.#forget(id);
-    const response = { watch_id: id, canceled: true, header: this.#site.header(this.#site.hub.revision) };
+    const response = { watch_id: id, canceled: true, header: this.#deps.header(this.#deps.hub.revision) };
     this.#send(reason === undefined ? response : { ...response, cancel_reason: reason });
   }
 
@@ -143,7 +143,7 @@ export class EtcdWatches {
 
   /** @throws {OverloadedError} */
   #reserve(bytes: number): void {
-    this.#site.reserve(bytes);
+    this.#deps.reserve(bytes);
     this.#reserved += bytes;
   }
 
@@ -158,7 +158,7 @@ export class EtcdWatches {
 
   /** If the rights have changed, this schedules a check of all watches: a sink must not call the hub directly. */
   #areRightsChecked(): boolean {
-    if (this.#site.rights?.() === this.#rights) return true;
+    if (this.#deps.rights?.() === this.#rights) return true;
     if (!this.#isCheckDue)
       queueMicrotask(() => {
         this.#isCheckDue = false;
@@ -171,16 +171,16 @@ export class EtcdWatches {
 
   /** Ends the stream if its client may not read at all, and otherwise each watch of keys that it may not read. */
   #checkRights(): void {
-    this.#rights = this.#site.rights?.();
+    this.#rights = this.#deps.rights?.();
     try {
-      this.#site.admit();
+      this.#deps.admit();
     } catch (error) {
       this.fail(asEtcdError(error));
       return;
     }
     for (const { id, bounds } of this.#watches.values())
       try {
-        if (bounds !== undefined) this.#site.permit?.(bounds);
+        if (bounds !== undefined) this.#deps.permit?.(bounds);
       } catch (error) {
         this.#cancel(id, cancelReason(asEtcdError(error)));
       }
@@ -195,7 +195,7 @@ export class EtcdWatches {
       this.#addToBatch(id, first);
       return;
     }
-    const header = this.#site.header(isCatchingUp ? this.#site.hub.revision : revision);
+    const header = this.#deps.header(isCatchingUp ? this.#deps.hub.revision : revision);
     if (!isFragmented) this.#send(new EventsResponse(header, id, fragments, false));
     else
       for (const [i, fragment] of fragments.entries())
@@ -215,14 +215,14 @@ export class EtcdWatches {
   /** As in etcd, each has the store's revision in its header. */
   #sendBatches(): void {
     if (this.#batches.size === 0) return;
-    const { hub, header } = this.#site;
+    const { hub, header } = this.#deps;
     for (const [id, events] of this.#batches) this.#write(new EventsResponse(header(hub.revision), id, events, false));
     this.#batches.clear();
     this.#batchBytes = 0;
   }
 
   #compacted({ id }: EtcdWatch): void {
-    const { hub, header } = this.#site;
+    const { hub, header } = this.#deps;
     this.#forget(id);
     const [oldest] = this.#compactedIds;
     if (oldest !== undefined && this.#compactedIds.size === MAX_COMPACTED) this.#compactedIds.delete(oldest);
@@ -237,27 +237,27 @@ export class EtcdWatches {
   }
 
   #write(response: proto.WatchResponse.$Properties): void {
-    if (!this.#hasEnded && !this.#reader.send(response)) this.#hasRoom = false;
+    if (!this.#hasEnded && !this.#sink.send(response)) this.#hasCapacity = false;
   }
 
   #maySendEvents(): boolean {
-    if (this.#hasRoom && this.#reader.pauseIfFull?.() === true) this.#hasRoom = false;
-    return this.#hasRoom;
+    if (this.#hasCapacity && this.#sink.pauseIfFull?.() === true) this.#hasCapacity = false;
+    return this.#hasCapacity;
   }
 
   /** Called when the backpressure ends. */
   drained(): void {
-    this.#hasRoom = true;
-    if (this.#owesProgress) this.#tellProgress();
+    this.#hasCapacity = true;
+    if (this.#owesProgress) this.#sendProgress();
     this.#blocked.resume();
   }
 
   /** Sends one progress response for all watches, once each has caught up and there is no backpressure. */
-  #tellProgress(): void {
+  #sendProgress(): void {
     clearTimeout(this.#progress);
     this.#owesProgress = true;
-    if (!this.#hasRoom) return;
-    const { hub, header } = this.#site;
+    if (!this.#hasCapacity) return;
+    const { hub, header } = this.#deps;
     const { revision } = hub;
     const watches = [...this.#watches.values()];
     // As in etcd, there is no response: the client would resume that watch from before its start.
@@ -266,7 +266,7 @@ export class EtcdWatches {
       return;
     }
     if (watches.some((watch) => watch.revision < revision)) {
-      this.#progress = setTimeout(() => this.#tellProgress(), LOOK_MS);
+      this.#progress = setTimeout(() => this.#sendProgress(), PROGRESS_POLL_MS);
       return;
     }
     this.#owesProgress = false;
@@ -274,18 +274,18 @@ export class EtcdWatches {
   }
 
   /** Called periodically. Checks the client's rights again, and sends progress notifications for idle watches. */
-  notice(): void {
+  tick(): void {
     this.#checkRights();
-    if (!this.#hasRoom) return;
+    if (!this.#hasCapacity) return;
     for (const [id, watch] of this.#watches)
       if (watch.isQuiet() && watch.revision >= watch.startRevision)
-        this.#send({ watch_id: id, header: this.#site.header(watch.revision) });
+        this.#send({ watch_id: id, header: this.#deps.header(watch.revision) });
   }
 
   fail(error: Error): void {
     if (this.#hasEnded) return;
     this.end();
-    this.#reader.fail(error);
+    this.#sink.fail(error);
   }
 
   /** The reader has gone. */
@@ -301,7 +301,7 @@ export class EtcdWatches {
 
 /** The stream, as its watches use it. */
 interface WatchOutput {
-  hasRoom(): boolean;
+  hasCapacity(): boolean;
   /** Sends the events if it can. Otherwise it returns false, and resumes or ends the watch later. */
   take(watch: EtcdWatch, revision: WatchedRevision): boolean;
   /** Sends the events despite backpressure. */
@@ -320,12 +320,12 @@ class EtcdWatch implements WatchSink {
   /** The store's revision when the watch began or was resumed. Revisions up to it may share a response. */
   catchUpTo = 0;
   readonly #output: WatchOutput;
-  readonly #wantsNotices: boolean;
+  readonly #wantsProgress: boolean;
   readonly #only: 'puts' | 'deletions' | undefined;
   readonly #wantsNothing: boolean;
   #hub: WatchHub | undefined;
   #watch: Watch | undefined;
-  #hasSpoken = false;
+  #hasSentEvents = false;
 
   constructor(id: Int64, bytes: number, request: proto.WatchCreateRequest.$Properties, output: WatchOutput) {
     const { prev_kv, fragment, progress_notify, start_revision } = scalars(request);
@@ -337,19 +337,19 @@ class EtcdWatch implements WatchSink {
     this.encoding = prev_kv ? EventEncoding.WITH_PREVIOUS : EventEncoding.BARE;
     this.isFragmented = fragment;
     this.startRevision = start_revision;
-    this.#wantsNotices = progress_notify;
+    this.#wantsProgress = progress_notify;
     this.#wantsNothing = noPuts && noDeletions;
     this.#only = noPuts ? 'deletions' : noDeletions ? 'puts' : undefined;
   }
 
   /** Sends the remaining events of the compacted revision at once, and later events after this turn. */
   begin(hub: WatchHub, { bounds, from }: Pick<Watch, 'bounds' | 'from'>): void {
-    const terms = { bounds, from, only: this.#only };
+    const filter = { bounds, from, only: this.#only };
     this.catchUpTo = hub.revision;
-    const boundary = hub.boundary(terms);
+    const boundary = hub.boundary(filter);
     if (boundary !== undefined && boundary.changes.length > 0 && !this.#wantsNothing) this.#output.send(this, boundary);
     this.#hub = hub;
-    this.#watch = hub.begin({ ...terms, from: boundary === undefined ? from : from + 1 }, this);
+    this.#watch = hub.begin({ ...filter, from: boundary === undefined ? from : from + 1 }, this);
   }
 
   get bounds(): Bounds | undefined {
@@ -363,19 +363,19 @@ class EtcdWatch implements WatchSink {
 
   /** Whether the watch wants progress notifications, and has sent no event since the last call. */
   isQuiet(): boolean {
-    const isQuiet = this.#wantsNotices && !this.#hasSpoken;
-    this.#hasSpoken = false;
+    const isQuiet = this.#wantsProgress && !this.#hasSentEvents;
+    this.#hasSentEvents = false;
     return isQuiet;
   }
 
   get encoder(): WatchSink['encoder'] {
-    return this.#output.hasRoom() && !this.#wantsNothing ? this.encoding.encode : undefined;
+    return this.#output.hasCapacity() && !this.#wantsNothing ? this.encoding.encode : undefined;
   }
 
   take(revision: WatchedRevision): number {
     if (this.#wantsNothing) return revision.changes.length;
     if (!this.#output.take(this, revision)) return 0;
-    this.#hasSpoken = true;
+    this.#hasSentEvents = true;
     return revision.changes.length;
   }
 

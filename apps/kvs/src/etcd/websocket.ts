@@ -11,7 +11,7 @@ import {
   RESPONSE_TIMEOUT_CHECKS,
 } from '../http2/timeouts.js';
 import type { Caller, EtcdStream } from './contract.js';
-import { refusal } from './errors.js';
+import { etcdError } from './errors.js';
 import { bearer, MAX_STREAM_REQUEST, pathsOf, streamRequests } from './gateway.js';
 import { JsonStream, type TextOutput } from './json-stream.js';
 import type { EtcdService } from './service.js';
@@ -173,7 +173,7 @@ class WebSocketCall implements TextOutput {
 
   /** Sends the reason and closes the connection, without waiting for the client to read it. */
   stop(): void {
-    this.#json.fail(refusal('stopped'));
+    this.#json.fail(etcdError('stopped'));
     this.#webSocket.terminate();
   }
 }

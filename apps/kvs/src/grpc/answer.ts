@@ -3,15 +3,15 @@ import type { Http2Stream } from '../http2/stream.js';
 import { withPrefix } from './messages.js';
 import { type GrpcFailure, GrpcStatus } from './status.js';
 
-const BEGINNING = [
+const RESPONSE_FIELDS = [
   [':status', '200'],
   ['content-type', 'application/grpc'],
   ['grpc-accept-encoding', 'identity,gzip'],
 ] as const;
-const HEADERS = headerBlock(BEGINNING);
+const HEADERS = headerBlock(RESPONSE_FIELDS);
 const SUCCESS = headerBlock([['grpc-status', String(GrpcStatus.OK)]]);
 /** Limit on the encoded `grpc-message`, so that the trailers fit into one frame. */
-const MAX_TEXT = 8_192;
+const MAX_ERROR_LENGTH = 8_192;
 const PERCENT = 0x25;
 /** Milliseconds for each unit of `grpc-timeout`. */
 const UNITS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
@@ -19,17 +19,17 @@ const UNITS: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_
 const MAX_TIMER_MS = 0x7fff_ffff;
 
 /** Writes the response to one call, and tracks the call's deadline. */
-export class GrpcAnswer {
+export class GrpcResponse {
   readonly #stream: Http2Stream;
   readonly #timer: NodeJS.Timeout | undefined;
   #hasBegun = false;
   #hasEnded = false;
 
-  /** @param late Called if the deadline passes before the response has ended. */
-  constructor(stream: Http2Stream, headers: Headers, late: () => void) {
+  /** @param onDeadline Called if the deadline passes before the response has ended. */
+  constructor(stream: Http2Stream, headers: Headers, onDeadline: () => void) {
     this.#stream = stream;
-    const patience = patienceOf(headers.get('grpc-timeout'));
-    if (patience !== undefined) this.#timer = setTimeout(late, patience);
+    const timeout = parseTimeout(headers.get('grpc-timeout'));
+    if (timeout !== undefined) this.#timer = setTimeout(onDeadline, timeout);
   }
 
   /** Whether the response is complete, even if the client has not read it. Further input is then ignored. */
@@ -74,9 +74,9 @@ export class GrpcAnswer {
     if (this.#hasEnded) return;
     this.#end(
       headerBlock([
-        ...(this.#hasBegun ? [] : BEGINNING),
+        ...(this.#hasBegun ? [] : RESPONSE_FIELDS),
         ['grpc-status', String(code)],
-        ['grpc-message', encodeText(message)],
+        ['grpc-message', percentEncode(message)],
       ]),
     );
   }
@@ -89,17 +89,17 @@ export class GrpcAnswer {
 }
 
 /** Parses `grpc-timeout` into milliseconds. Undefined if it is missing, invalid or too long for a timer. */
-function patienceOf(text: string | undefined): number | undefined {
+function parseTimeout(text: string | undefined): number | undefined {
   const [, amount = '', unit = ''] = /^(\d{1,8})([HMSmun])$/.exec(text ?? '') ?? [];
   const milliseconds = Number(amount) * (UNITS[unit] ?? 0);
   return amount === '' || milliseconds > MAX_TIMER_MS ? undefined : milliseconds;
 }
 
 /** Printable ASCII is sent as it is, and each other byte of UTF-8 as `%` and two digits. */
-function encodeText(text: string): string {
+function percentEncode(text: string): string {
   let encoded = '';
   for (const byte of Buffer.from(text)) {
-    if (encoded.length >= MAX_TEXT) break;
+    if (encoded.length >= MAX_ERROR_LENGTH) break;
     const isPlain = byte >= 0x20 && byte <= 0x7e && byte !== PERCENT;
     encoded += isPlain ? String.fromCharCode(byte) : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
   }

@@ -7,7 +7,7 @@ import type { GrpcCaller } from './contract.js';
 export class Peer {
   readonly #socket: Socket;
   #certificate: PeerCertificate | undefined;
-  #isKnown = false;
+  #hasReadCertificate = false;
 
   constructor(socket: Socket) {
     this.#socket = socket;
@@ -15,8 +15,8 @@ export class Peer {
 
   /** Cached, because reading the certificate takes longer than many calls do. */
   get certificate(): PeerCertificate | undefined {
-    if (!this.#isKnown) this.#certificate = certificateOf(this.#socket);
-    this.#isKnown = true;
+    if (!this.#hasReadCertificate) this.#certificate = certificateOf(this.#socket);
+    this.#hasReadCertificate = true;
     return this.#certificate;
   }
 }
@@ -31,8 +31,8 @@ function certificateOf(socket: Socket): PeerCertificate | undefined {
 export class SocketCaller implements GrpcCaller {
   readonly headers: Headers;
   readonly #peer: Peer;
-  #gone: AbortController | undefined;
-  #hasLeft = false;
+  #cancellation: AbortController | undefined;
+  #isCancelled = false;
 
   constructor(headers: Headers, peer: Peer) {
     this.headers = headers;
@@ -48,14 +48,14 @@ export class SocketCaller implements GrpcCaller {
   }
 
   get gone(): AbortSignal {
-    this.#gone ??= new AbortController();
-    if (this.#hasLeft) this.#gone.abort();
-    return this.#gone.signal;
+    this.#cancellation ??= new AbortController();
+    if (this.#isCancelled) this.#cancellation.abort();
+    return this.#cancellation.signal;
   }
 
   /** Marks the call as cancelled or timed out. */
-  leave(): void {
-    this.#hasLeft = true;
-    this.#gone?.abort();
+  cancel(): void {
+    this.#isCancelled = true;
+    this.#cancellation?.abort();
   }
 }

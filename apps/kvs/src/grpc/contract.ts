@@ -14,7 +14,7 @@ export interface GrpcCaller {
 }
 
 /** Sends the responses of a streaming call to the client. */
-export interface GrpcReader {
+export interface GrpcResponseSink {
   /** @returns false for backpressure, until `drained` is called. */
   send(message: Uint8Array): boolean;
   /** Whether to send nothing until `drained` is called, because other streams fill the connection. */
@@ -25,11 +25,11 @@ export interface GrpcReader {
 }
 
 /** The server's handler of one streaming call. */
-export interface GrpcConversation {
+export interface GrpcStreamHandler {
   /** An error thrown here fails the call. */
   receive(message: Uint8Array): void;
   /** The client has half-closed: it sends no more requests, but still reads responses. */
-  heardAll(): void;
+  inputEnded(): void;
   drained(): void;
   /** Either side has ended the call. Idempotent. */
   end(): void;
@@ -47,7 +47,7 @@ export interface LongMessage {
 /** A unary method. */
 export interface GrpcMethod {
   /** @param reserve Waits until the connection can hold so large a response. Rejects if the caller has gone. */
-  readonly answer: (
+  readonly handle: (
     message: Uint8Array,
     caller: GrpcCaller,
     reserve: (bytes: number) => Promise<void>,
@@ -59,7 +59,7 @@ export interface GrpcMethod {
 /** A bidirectional streaming method. */
 export interface GrpcStreamMethod {
   /** An error thrown here fails the call. */
-  readonly open: (caller: GrpcCaller, reader: GrpcReader) => GrpcConversation;
+  readonly open: (caller: GrpcCaller, reader: GrpcResponseSink) => GrpcStreamHandler;
 }
 
 /** Maps an error to the status that the client receives. */

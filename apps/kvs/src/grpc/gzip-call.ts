@@ -2,7 +2,7 @@ import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { retainable } from '../api/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
-import { GrpcAnswer } from './answer.js';
+import { GrpcResponse } from './answer.js';
 import type { FailureOf } from './contract.js';
 import { type MessageBudget, MessageReader, withPrefix } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';
@@ -59,16 +59,16 @@ export class GzipCall implements StreamHandler {
 
   read(bytes: Buffer): number {
     try {
-      return this.#reader.read(bytes, this.#take);
+      return this.#reader.read(bytes, this.#onMessage);
     } catch (error) {
       this.#fail(error);
       return bytes.length;
     }
   }
 
-  readonly #take = (message: Buffer, isCompressed: boolean): void => {
+  readonly #onMessage = (message: Buffer, isCompressed: boolean): void => {
     if (!isCompressed) {
-      this.#pass(message);
+      this.#forward(message);
       return;
     }
     this.#compressed = retainable(message);
@@ -79,7 +79,7 @@ export class GzipCall implements StreamHandler {
     if (this.#compressed === undefined) return;
     try {
       const message = await decompress(this.#compressed, this.#deps.budget.maxBytes);
-      if (!this.#stream.isOver) this.#pass(message);
+      if (!this.#stream.isClosed) this.#forward(message);
     } catch (error) {
       this.#fail(error);
     }
@@ -87,7 +87,7 @@ export class GzipCall implements StreamHandler {
     this.#stream.resumeInput();
   }
 
-  #pass(message: Uint8Array): void {
+  #forward(message: Uint8Array): void {
     const bytes = withPrefix(message);
     if (this.#call instanceof StreamCall) this.#call.read(bytes);
     else {
@@ -101,14 +101,14 @@ export class GzipCall implements StreamHandler {
     if (this.#call instanceof StreamCall) this.#call.fail(error);
     else {
       // A unary call has sent nothing before its request is complete.
-      new GrpcAnswer(this.#stream, new Map(), () => undefined).fail(this.#deps.failureOf(error));
+      new GrpcResponse(this.#stream, new Map(), () => undefined).fail(this.#deps.failureOf(error));
       this.#call.closed();
     }
   }
 
-  heardAll(): void {
-    if (this.#reader.isWithin) this.#fail(new GrpcError(GrpcStatus.INTERNAL, 'the request is incomplete'));
-    else this.#call.heardAll();
+  inputEnded(): void {
+    if (this.#reader.hasPartialMessage) this.#fail(new GrpcError(GrpcStatus.INTERNAL, 'the request is incomplete'));
+    else this.#call.inputEnded();
   }
 
   drained(): void {

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { MethodDefinition, ServiceDefinition, UntypedServiceImplementation } from '@grpc/grpc-js';
-import type { GrpcConversation, GrpcReader, GrpcStreamMethod } from './contract.js';
+import type { GrpcStreamHandler, GrpcResponseSink, GrpcStreamMethod } from './contract.js';
 import { GrpcError, GrpcStatus } from './status.js';
 
 /** Limit on the requests that are queued while the client has not read earlier responses. */
@@ -8,7 +8,7 @@ const MAX_WAITING = 64;
 
 type Method = MethodDefinition<object, object>;
 /** A grpc-js handler of any kind. Only unary handlers use the second argument. */
-type Handler = (call: LibraryCall, answer: (error: Failure | null, value?: object) => void) => void;
+type Handler = (call: LibraryCall, callback: (error: Failure | null, value?: object) => void) => void;
 
 interface Failure {
   readonly code?: GrpcStatus;
@@ -18,7 +18,7 @@ interface Failure {
 /** The part of a grpc-js call that libraries use. Emits `cancelled`, and `data` and `end` for streamed requests. */
 interface LibraryCall extends EventEmitter {
   request: object | undefined;
-  write(answer: object): boolean;
+  write(response: object): boolean;
   end(): void;
 }
 
@@ -32,23 +32,23 @@ export class LibraryServices {
       const handler = implementation[name] ?? implementation[method.originalName ?? name];
       if (handler === undefined) throw new TypeError(`nothing implements ${method.path}`);
       this.methods.set(method.path, {
-        open: (_, reader) => converse(method as Method, handler as unknown as Handler, reader),
+        open: (_, sink) => adaptHandler(method as Method, handler as unknown as Handler, sink),
       });
     }
   }
 }
 
-function converse(method: Method, handler: Handler, reader: GrpcReader): GrpcConversation {
+function adaptHandler(method: Method, handler: Handler, sink: GrpcResponseSink): GrpcStreamHandler {
   const waiting: Uint8Array[] = [];
   let hasCapacity = true;
-  let hasHeardAll = false;
+  let hasInputEnded = false;
   const call: LibraryCall = Object.assign(new EventEmitter(), {
     request: undefined,
-    write: (answer: object) => (hasCapacity = reader.send(method.responseSerialize(answer))),
-    end: () => reader.end(),
+    write: (response: object) => (hasCapacity = sink.send(method.responseSerialize(response))),
+    end: () => sink.end(),
   });
-  const take = (message: Uint8Array): void => {
-    const request = read(method, message);
+  const dispatch = (message: Uint8Array): void => {
+    const request = decodeRequest(method, message);
     if (method.requestStream) {
       call.emit('data', request);
       return;
@@ -56,36 +56,36 @@ function converse(method: Method, handler: Handler, reader: GrpcReader): GrpcCon
     call.request = request;
     handler(call, (error, value) => {
       if (error !== null) {
-        reader.fail(new GrpcError(error.code ?? GrpcStatus.UNKNOWN, error.details ?? ''));
+        sink.fail(new GrpcError(error.code ?? GrpcStatus.UNKNOWN, error.details ?? ''));
       } else {
         call.write(value ?? {});
         call.end();
       }
     });
   };
-  const mayTake = (): boolean => hasCapacity && waiting.length > 0;
+  const canDispatch = (): boolean => hasCapacity && waiting.length > 0;
   if (method.requestStream) handler(call, () => undefined);
   return {
     receive(message) {
-      if (hasCapacity) take(message);
+      if (hasCapacity) dispatch(message);
       else if (waiting.length < MAX_WAITING) waiting.push(Uint8Array.from(message));
       else throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, 'too many requests: read the responses first');
     },
-    heardAll() {
-      hasHeardAll = true;
+    inputEnded() {
+      hasInputEnded = true;
       if (waiting.length === 0) call.emit('end');
     },
     drained() {
       hasCapacity = true;
       if (waiting.length === 0) return;
-      while (mayTake()) take(waiting.shift() as Uint8Array);
-      if (hasHeardAll && waiting.length === 0) call.emit('end');
+      while (canDispatch()) dispatch(waiting.shift() as Uint8Array);
+      if (hasInputEnded && waiting.length === 0) call.emit('end');
     },
     end: () => void call.emit('cancelled'),
   };
 }
 
-function read(method: Method, message: Uint8Array): object {
+function decodeRequest(method: Method, message: Uint8Array): object {
   try {
     return method.requestDeserialize(Buffer.from(message));
   } catch (error) {

@@ -10,26 +10,26 @@ export interface MessageBudget {
   readonly maxBytes: number;
 }
 
-type TakeMessage = (message: Buffer, isCompressed: boolean) => void;
+type MessageCallback = (message: Buffer, isCompressed: boolean) => void;
 
 /** Reassembles the messages of one stream from chunks. */
 export class MessageReader {
   readonly #budget: MessageBudget;
-  readonly #takesCompressed: boolean;
+  readonly #allowsCompressed: boolean;
   #parts: Buffer[] = [];
   #bytes = 0;
   /** The bytes of the message with its prefix; of the prefix alone until that is complete. */
   #wanted = PREFIX_BYTES;
 
-  constructor(budget: MessageBudget, takesCompressed = false) {
-    this.#takesCompressed = takesCompressed;
+  constructor(budget: MessageBudget, allowsCompressed = false) {
+    this.#allowsCompressed = allowsCompressed;
     this.#budget = budget;
   }
 
   /** @throws {GrpcError} */
-  push(chunk: Buffer, take: TakeMessage): void {
-    let used = this.read(chunk, take);
-    while (used < chunk.length) used += this.read(chunk.subarray(used), take);
+  push(chunk: Buffer, onMessage: MessageCallback): void {
+    let used = this.read(chunk, onMessage);
+    while (used < chunk.length) used += this.read(chunk.subarray(used), onMessage);
   }
 
   /**
@@ -37,11 +37,11 @@ export class MessageReader {
    * @returns how many bytes it has used.
    * @throws {GrpcError}
    */
-  read(chunk: Buffer, take: TakeMessage): number {
+  read(chunk: Buffer, onMessage: MessageCallback): number {
     if (this.#bytes === 0 && chunk.length >= PREFIX_BYTES) {
       const end = PREFIX_BYTES + this.#lengthOf(chunk);
       if (chunk.length >= end) {
-        take(chunk.subarray(PREFIX_BYTES, end), chunk[0] === 1);
+        onMessage(chunk.subarray(PREFIX_BYTES, end), chunk[0] === 1);
         return end;
       }
       this.#wanted = end;
@@ -52,12 +52,12 @@ export class MessageReader {
     if (this.#bytes < this.#wanted) return used;
     const joined = Buffer.concat(this.#parts);
     this.clear();
-    this.read(joined, take);
+    this.read(joined, onMessage);
     return used;
   }
 
   #lengthOf(bytes: Buffer): number {
-    if (bytes[0] !== 0 && !(bytes[0] === 1 && this.#takesCompressed))
+    if (bytes[0] !== 0 && !(bytes[0] === 1 && this.#allowsCompressed))
       throw new GrpcError(GrpcStatus.UNIMPLEMENTED, 'a compressed message needs grpc-encoding: gzip');
     const length = bytes.readUInt32BE(1);
     const { maxBytes } = this.#budget;
@@ -79,7 +79,7 @@ export class MessageReader {
     return this.#wanted;
   }
 
-  get isWithin(): boolean {
+  get hasPartialMessage(): boolean {
     return this.#bytes > 0;
   }
 

@@ -13,12 +13,12 @@ import { GrpcError, GrpcStatus } from './status.js';
 import { StreamCall } from './stream-call.js';
 import { UnaryCall } from './unary-call.js';
 
-const NO_GRPC = headerBlock([[':status', '415']]);
+const UNSUPPORTED_MEDIA_TYPE = headerBlock([[':status', '415']]);
 
 /** The handler of a request that already has its response. */
-const ANSWERED: StreamHandler = {
+const IGNORE_INPUT: StreamHandler = {
   data: () => undefined,
-  heardAll: () => undefined,
+  inputEnded: () => undefined,
   drained: () => undefined,
   closed: () => undefined,
   stopping: () => undefined,
@@ -64,7 +64,7 @@ export class GrpcServer {
   }
 
   /** @param routes Serve the requests whose content type is not gRPC's. Without them, those get 415. */
-  take(socket: Socket, routes?: HttpRoutes): void {
+  accept(socket: Socket, routes?: HttpRoutes): void {
     const peer = new Peer(socket);
     const decompressions = new SerialQueue();
     const { onFault } = this.#options;
@@ -75,8 +75,8 @@ export class GrpcServer {
           if (headers.get('content-type')?.startsWith('application/grpc') === true)
             return this.#open(stream, new SocketCaller(headers, peer), decompressions);
           if (routes !== undefined) return new HttpCall(stream, headers, { routes, socket, onFault });
-          stream.end(NO_GRPC);
-          return ANSWERED;
+          stream.end(UNSUPPORTED_MEDIA_TYPE);
+          return IGNORE_INPUT;
         },
         closed: () => {
           this.#connections.delete(connection);
@@ -97,16 +97,16 @@ export class GrpcServer {
 
   #open(stream: Http2Stream, caller: SocketCaller, decompressions: SerialQueue): StreamHandler {
     const { methods, failureOf, stopped } = this.#options;
-    const terms = { budget: this.#budget, failureOf, stopped };
+    const deps = { budget: this.#budget, failureOf, stopped };
     const { headers } = caller;
     const path = headers.get(':path') ?? '';
     const method = methods.get(path) ?? unknownMethod(path);
     const call =
-      'open' in method ? new StreamCall(stream, method, caller, terms) : new UnaryCall(stream, method, caller, terms);
+      'open' in method ? new StreamCall(stream, method, caller, deps) : new UnaryCall(stream, method, caller, deps);
     if (headers.get('grpc-encoding') !== 'gzip') return call;
     // A connection has one slot in the server's queue, so connections take turns.
     const schedule = (task: () => Promise<void>): void => void decompressions.run(() => this.#decompressions.run(task));
-    return new GzipCall(stream, call, { ...terms, schedule });
+    return new GzipCall(stream, call, { ...deps, schedule });
   }
 
   /** Stops accepting calls. Calls in progress have `timeout` milliseconds to finish. */
@@ -123,5 +123,5 @@ export class GrpcServer {
 }
 
 function unknownMethod(path: string): GrpcMethod {
-  return { answer: () => Promise.reject(new GrpcError(GrpcStatus.UNIMPLEMENTED, `there is no method ${path}`)) };
+  return { handle: () => Promise.reject(new GrpcError(GrpcStatus.UNIMPLEMENTED, `there is no method ${path}`)) };
 }

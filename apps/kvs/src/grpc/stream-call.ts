@@ -1,10 +1,10 @@
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
-import { GrpcAnswer } from './answer.js';
-import type { FailureOf, GrpcCaller, GrpcConversation, GrpcReader, GrpcStreamMethod } from './contract.js';
+import { GrpcResponse } from './answer.js';
+import type { FailureOf, GrpcCaller, GrpcStreamHandler, GrpcResponseSink, GrpcStreamMethod } from './contract.js';
 import { type MessageBudget, MessageReader } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';
 
-interface StreamTerms {
+interface StreamCallDeps {
   readonly budget: MessageBudget;
   readonly failureOf: FailureOf;
   /** Creates the error with which the call fails when the server stops. */
@@ -12,30 +12,30 @@ interface StreamTerms {
 }
 
 /** A bidirectional streaming call. */
-export class StreamCall implements StreamHandler, GrpcReader {
+export class StreamCall implements StreamHandler, GrpcResponseSink {
   readonly #stream: Http2Stream;
-  readonly #terms: StreamTerms;
+  readonly #deps: StreamCallDeps;
   readonly #reader: MessageReader;
-  readonly #answer: GrpcAnswer;
-  readonly #conversation: GrpcConversation | undefined;
+  readonly #response: GrpcResponse;
+  readonly #handler: GrpcStreamHandler | undefined;
 
-  constructor(stream: Http2Stream, method: GrpcStreamMethod, caller: GrpcCaller, terms: StreamTerms) {
+  constructor(stream: Http2Stream, method: GrpcStreamMethod, caller: GrpcCaller, deps: StreamCallDeps) {
     this.#stream = stream;
-    this.#terms = terms;
-    this.#reader = new MessageReader(terms.budget);
-    this.#answer = new GrpcAnswer(stream, caller.headers, () =>
+    this.#deps = deps;
+    this.#reader = new MessageReader(deps.budget);
+    this.#response = new GrpcResponse(stream, caller.headers, () =>
       this.fail(new GrpcError(GrpcStatus.DEADLINE_EXCEEDED, 'context deadline exceeded')),
     );
     try {
-      this.#conversation = method.open(caller, this);
-      this.#answer.begin();
+      this.#handler = method.open(caller, this);
+      this.#response.begin();
     } catch (error) {
       this.fail(error);
     }
   }
 
   send(message: Uint8Array): boolean {
-    return this.#answer.send(message);
+    return this.#response.send(message);
   }
 
   pauseIfFull(): boolean {
@@ -46,20 +46,20 @@ export class StreamCall implements StreamHandler, GrpcReader {
 
   end(): void {
     this.#reader.clear();
-    this.#answer.succeed();
-    this.#conversation?.end();
+    this.#response.succeed();
+    this.#handler?.end();
   }
 
   fail(error: unknown): void {
     this.#reader.clear();
-    this.#answer.fail(this.#terms.failureOf(error));
-    this.#conversation?.end();
+    this.#response.fail(this.#deps.failureOf(error));
+    this.#handler?.end();
   }
 
   read(bytes: Buffer): number {
-    if (this.#answer.hasEnded) return bytes.length;
+    if (this.#response.hasEnded) return bytes.length;
     try {
-      return this.#reader.read(bytes, (message) => this.#conversation?.receive(message));
+      return this.#reader.read(bytes, (message) => this.#handler?.receive(message));
     } catch (error) {
       this.fail(error);
       return bytes.length;
@@ -70,12 +70,12 @@ export class StreamCall implements StreamHandler, GrpcReader {
     return this.#reader.bufferedBytes;
   }
 
-  heardAll(): void {
-    this.#conversation?.heardAll();
+  inputEnded(): void {
+    this.#handler?.inputEnded();
   }
 
   drained(): void {
-    this.#conversation?.drained();
+    this.#handler?.drained();
   }
 
   closed(): void {
@@ -83,6 +83,6 @@ export class StreamCall implements StreamHandler, GrpcReader {
   }
 
   stopping(): void {
-    this.fail(this.#terms.stopped());
+    this.fail(this.#deps.stopped());
   }
 }

@@ -1,6 +1,6 @@
 import { STALL_MS } from '../api/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
-import { GrpcAnswer } from './answer.js';
+import { GrpcResponse } from './answer.js';
 import type { SocketCaller } from './caller.js';
 import type { FailureOf, GrpcMethod, LongMessage } from './contract.js';
 import { type MessageBudget, MessageReader } from './messages.js';
@@ -16,7 +16,7 @@ export class UnaryCall implements StreamHandler {
   readonly #caller: SocketCaller;
   readonly #failureOf: FailureOf;
   readonly #reader: MessageReader;
-  readonly #answer: GrpcAnswer;
+  readonly #response: GrpcResponse;
   #request: Uint8Array | undefined;
   #isRunning = false;
   /** Continues a long response that waits because of backpressure. */
@@ -33,16 +33,16 @@ export class UnaryCall implements StreamHandler {
     this.#caller = caller;
     this.#failureOf = failureOf;
     this.#reader = new MessageReader(budget);
-    this.#answer = new GrpcAnswer(stream, caller.headers, () => {
-      this.#refuse(new GrpcError(GrpcStatus.DEADLINE_EXCEEDED, 'context deadline exceeded'));
-      caller.leave();
+    this.#response = new GrpcResponse(stream, caller.headers, () => {
+      this.#fail(new GrpcError(GrpcStatus.DEADLINE_EXCEEDED, 'context deadline exceeded'));
+      caller.cancel();
       this.#resume?.();
     });
   }
 
-  #refuse(error: unknown): void {
+  #fail(error: unknown): void {
     this.#reader.clear();
-    this.#answer.fail(this.#failureOf(error));
+    this.#response.fail(this.#failureOf(error));
   }
 
   get requestBytes(): number {
@@ -50,23 +50,23 @@ export class UnaryCall implements StreamHandler {
   }
 
   data(bytes: Buffer): void {
-    if (this.#answer.hasEnded) return;
+    if (this.#response.hasEnded) return;
     try {
-      this.#reader.push(bytes, this.#take);
+      this.#reader.push(bytes, this.#onMessage);
     } catch (error) {
-      this.#refuse(error);
+      this.#fail(error);
     }
   }
 
-  readonly #take = (message: Uint8Array): void => {
+  readonly #onMessage = (message: Uint8Array): void => {
     if (this.#request !== undefined) throw new GrpcError(GrpcStatus.INTERNAL, 'more than one request in a call');
     this.#request = message;
   };
 
-  heardAll(): void {
+  inputEnded(): void {
     const request = this.#request;
-    if (request === undefined || this.#reader.isWithin) {
-      this.#refuse(new GrpcError(GrpcStatus.INTERNAL, 'the request is incomplete'));
+    if (request === undefined || this.#reader.hasPartialMessage) {
+      this.#fail(new GrpcError(GrpcStatus.INTERNAL, 'the request is incomplete'));
       return;
     }
     this.#run(request);
@@ -75,16 +75,16 @@ export class UnaryCall implements StreamHandler {
   #run(request: Uint8Array): void {
     this.#isRunning = true;
     this.#method
-      .answer(request, this.#caller, (bytes) => this.#reserve(bytes))
+      .handle(request, this.#caller, (bytes) => this.#reserve(bytes))
       .then(
         (response) => {
           if (!(response instanceof Uint8Array)) void this.#sendLong(response);
           else if (!this.#repeatsLater(request, response.length)) {
-            this.#answer.send(response);
-            this.#answer.succeed();
+            this.#response.send(response);
+            this.#response.succeed();
           }
         },
-        (error: unknown) => this.#refuse(error),
+        (error: unknown) => this.#fail(error),
       );
   }
 
@@ -94,9 +94,9 @@ export class UnaryCall implements StreamHandler {
 
   /** A burst of reads can have more responses than a connection may hold. Those are dropped, and read again later. */
   #repeatsLater(request: Uint8Array, bytes: number): boolean {
-    if (this.#answer.hasEnded || this.#method.isRepeatable === undefined) return false;
+    if (this.#response.hasEnded || this.#method.isRepeatable === undefined) return false;
     const repeat = (): void => {
-      if (!this.#answer.hasEnded) this.#run(request);
+      if (!this.#response.hasEnded) this.#run(request);
     };
     if (!this.#stream.mustDefer(bytes) || !this.#method.isRepeatable(request)) return false;
     this.#stream.defer(bytes, repeat);
@@ -109,18 +109,18 @@ export class UnaryCall implements StreamHandler {
       if (length > MAX_MESSAGE_BYTES)
         throw new GrpcError(GrpcStatus.RESOURCE_EXHAUSTED, `a response of ${length} bytes is too large: set a limit`);
       this.#stream.limitStall(STALL_MS);
-      if (!this.#answer.sendLength(length)) await this.#drain();
+      if (!this.#response.sendLength(length)) await this.#drain();
       for await (const chunk of chunks()) {
         while (!this.#caller.gone.aborted && this.#stream.mustDefer(0)) {
           this.#stream.defer(0, () => this.#resume?.());
           await this.#drain();
         }
         if (this.#caller.gone.aborted) throw new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone');
-        if (!this.#answer.sendChunk(chunk)) await this.#drain();
+        if (!this.#response.sendChunk(chunk)) await this.#drain();
       }
-      this.#answer.succeed();
+      this.#response.succeed();
     } catch (error) {
-      this.#refuse(error);
+      this.#fail(error);
     } finally {
       close();
     }
@@ -136,10 +136,10 @@ export class UnaryCall implements StreamHandler {
   }
 
   closed(): void {
-    this.#caller.leave();
+    this.#caller.cancel();
     this.#resume?.();
     // A running method continues, and counts towards the connection's stream limit until it finishes.
-    if (!this.#isRunning) this.#refuse(new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone'));
+    if (!this.#isRunning) this.#fail(new GrpcError(GrpcStatus.CANCELLED, 'the caller has gone'));
   }
 
   stopping(): void {}

@@ -5,11 +5,11 @@ import type { HttpStore } from './http-store.js';
 import type { Responses } from './responses.js';
 
 /** What a route handler gets for one request. */
-export interface Asked {
+export interface RouteContext {
   readonly store: HttpStore;
   readonly respond: Responses;
   readonly query: Fields;
   readonly request: HttpRequest;
   /** Rejects unless the caller has this role too. */
-  readonly needs: (role: AccessRole) => Promise<void>;
+  readonly requireRole: (role: AccessRole) => Promise<void>;
 }

@@ -8,7 +8,7 @@ import {
   type ReadLevel,
 } from '@lolraft/raft-core';
 import type { HttpStore, ListedPage, OpenedSession, OpenStore, RevokedLease } from './http-store.js';
-import { CALL_MS, type KvsGroup, type Lessor, numberOf, StoreCalls } from '../api/store-calls.js';
+import { CALL_MS, type KvsGroup, type Lessor, parseSessionNumber, LocalStore } from '../api/store-calls.js';
 
 export type SessionGroup = KvsGroup & Pick<RaftGroup, 'session'>;
 
@@ -21,26 +21,26 @@ export function groupStores(groups: ReadonlyMap<GroupId, SessionGroup>, lessor: 
   };
 }
 
-class GroupStore extends StoreCalls implements HttpStore {
+class GroupStore extends LocalStore implements HttpStore {
   readonly #group: SessionGroup;
-  readonly #terms: CallerOptions;
+  readonly #options: CallerOptions;
 
   constructor(name: string, group: SessionGroup, lessor: Lessor, signal: AbortSignal) {
     super(name, withBackpressure(group), lessor, signal);
     this.#group = group;
-    this.#terms = { signal, timeout: CALL_MS };
+    this.#options = { signal, timeout: CALL_MS };
   }
 
   openSession(): Promise<OpenedSession> {
-    return this.#group.session('open', undefined, this.#terms);
+    return this.#group.session('open', undefined, this.#options);
   }
 
   async keepSession(session: string): Promise<number> {
-    return (await this.#group.session('keep', numberOf(session), this.#terms)).ttl;
+    return (await this.#group.session('keep', parseSessionNumber(session), this.#options)).ttl;
   }
 
   async closeSession(session: string): Promise<void> {
-    await this.#group.session('close', numberOf(session), this.#terms);
+    await this.#group.session('close', parseSessionNumber(session), this.#options);
   }
 
   async revokeLease(id: number): Promise<RevokedLease> {

@@ -1,6 +1,6 @@
 import type { RangeRequest, RangeResult } from '@lolraft/kvs-client';
 import type { ReadLevel } from '@lolraft/raft-core';
-import type { StoreCalls } from '../api/store-calls.js';
+import type { LocalStore } from '../api/store-calls.js';
 
 /** A page of a range. `next` is the request for the next page, or undefined if no key follows. */
 export interface ListedPage {
@@ -11,7 +11,7 @@ export interface ListedPage {
 }
 
 /** What the routes need of a store, for one caller. All methods fail with a `RaftError` or a `KvsError`. */
-export interface HttpStore extends Pick<StoreCalls, 'change' | 'write' | 'read' | 'renewLease' | 'leaseTime'> {
+export interface HttpStore extends Pick<LocalStore, 'change' | 'write' | 'read' | 'renewLease' | 'leaseTime'> {
   /** @param key A key that the session will write. Only a store with shards needs it. */
   openSession(key: string | undefined): Promise<OpenedSession>;
   /** @returns the remaining time of the session, in milliseconds. */

@@ -5,7 +5,7 @@ import { groupsOf, isLong, slicesOf } from '../api/response-size.js';
 
 /** The JSON of a short value. Each `Uint8Array` in it is converted by `bytesToJson`. */
 export function jsonText(value: unknown): string {
-  return JSON.stringify(withBytesShown(value));
+  return JSON.stringify(withBytesAsJson(value));
 }
 
 /** The same text as `jsonText`, in chunks, for a value of any size. */
@@ -52,9 +52,9 @@ function* bytesChunks(bytes: Uint8Array): Generator<string> {
   }
 }
 
-function withBytesShown(value: unknown): unknown {
+function withBytesAsJson(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Uint8Array) return bytesToJson(value);
-  if (Array.isArray(value)) return value.map(withBytesShown);
-  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withBytesShown(part)]));
+  if (Array.isArray(value)) return value.map(withBytesAsJson);
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withBytesAsJson(part)]));
 }

@@ -1,11 +1,11 @@
 import { milliseconds } from '@lolraft/cli-kit';
 import { KvsError, PAGE_KEYS } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { type HttpAnswer, json } from '@lolraft/service-kit';
-import type { Asked } from './asked.js';
+import { type HttpResponse, json } from '@lolraft/service-kit';
+import type { RouteContext } from './asked.js';
 
 /** `POST /v1/leases?ttl=30s` */
-export async function grant({ store, query }: Asked): Promise<HttpAnswer> {
+export async function grant({ store, query }: RouteContext): Promise<HttpResponse> {
   const ttl = query.required('ttl', ttlOf(query.text('ttl')));
   const chosen = query.number('id');
   query.end();
@@ -18,7 +18,7 @@ function ttlOf(text: string | undefined): number | undefined {
 }
 
 /** `PUT /v1/leases/:lease`: renews it. */
-export async function renew({ store, query, request }: Asked): Promise<HttpAnswer> {
+export async function renew({ store, query, request }: RouteContext): Promise<HttpResponse> {
   query.end();
   const lease = leaseOf(request.parameters['lease']);
   const ttl = await store.renewLease(lease);
@@ -27,13 +27,13 @@ export async function renew({ store, query, request }: Asked): Promise<HttpAnswe
 }
 
 /** `DELETE /v1/leases/:lease`: ends it, and deletes its keys. */
-export async function revoke({ store, query, request }: Asked): Promise<HttpAnswer> {
+export async function revoke({ store, query, request }: RouteContext): Promise<HttpResponse> {
   query.end();
   return json(200, await store.revokeLease(leaseOf(request.parameters['lease'])));
 }
 
 /** `GET /v1/leases/:lease`: with the time that is left, and its first keys. */
-export async function describe({ store, query, request, respond }: Asked): Promise<HttpAnswer> {
+export async function describe({ store, query, request, respond }: RouteContext): Promise<HttpResponse> {
   query.end();
   const id = leaseOf(request.parameters['lease']);
   const time = await store.leaseTime(id);
@@ -44,7 +44,7 @@ export async function describe({ store, query, request, respond }: Asked): Promi
 }
 
 /** `GET /v1/leases`, in the order of ids. `after` takes the last id of the previous page. */
-export async function list({ store, query, respond }: Asked): Promise<HttpAnswer> {
+export async function list({ store, query, respond }: RouteContext): Promise<HttpResponse> {
   const [after = 0, limit = 0] = [query.number('after'), query.number('limit')];
   query.end();
   const { result } = await store.read({ type: 'leases', after, limit });

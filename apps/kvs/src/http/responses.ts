@@ -1,5 +1,5 @@
 import { OverloadedError, UnavailableError } from '@lolraft/raft-core';
-import type { HttpAnswer, HttpRequest } from '@lolraft/service-kit';
+import type { HttpResponse, HttpRequest } from '@lolraft/service-kit';
 import type { NodeMemory } from '../api/node-memory.js';
 import { CHUNK_BYTES, isLong, sizeOf, slicesOf } from '../api/response-size.js';
 import { type Chunks, writeChunks } from '../api/write-chunks.js';
@@ -23,21 +23,21 @@ export class Responses {
   }
 
   /** @param value may have `Uint8Array`s. @param hasChanged Whether the request has changed something. */
-  json(status: number, value: object, hasChanged = false): HttpAnswer {
+  json(status: number, value: object, hasChanged = false): HttpResponse {
     if (!isLong(value)) return { status, type: JSON_TYPE, body: `${jsonText(value)}\n` };
     const size = sizeOf(value, this.#memory.budget.share);
     return { status, type: JSON_TYPE, ...this.#streamed(jsonLine(value), size, hasChanged) };
   }
 
   /** For a body that is encoded already. */
-  encoded(answer: HttpAnswer, hasChanged = false): HttpAnswer {
-    const { body, headers } = answer;
-    if (typeof body === 'string' || body.length <= CHUNK_BYTES) return answer;
+  encoded(response: HttpResponse, hasChanged = false): HttpResponse {
+    const { body, headers } = response;
+    if (typeof body === 'string' || body.length <= CHUNK_BYTES) return response;
     const streamed = this.#streamed(slicesOf(body), body.length, hasChanged);
-    return { ...answer, ...streamed, headers: { ...headers, 'content-length': String(body.length) } };
+    return { ...response, ...streamed, headers: { ...headers, 'content-length': String(body.length) } };
   }
 
-  #streamed(chunks: Chunks, bytes: number, hasChanged: boolean): Pick<HttpAnswer, 'body' | 'stream'> {
+  #streamed(chunks: Chunks, bytes: number, hasChanged: boolean): Pick<HttpResponse, 'body' | 'stream'> {
     const { signal: gone, connection } = this.#request;
     const reservation = this.#memory.reserve({ gone, connection }, bytes);
     if (reservation !== undefined)

@@ -13,9 +13,9 @@ import {
 } from '@lolraft/kvs-client';
 import { type AccessRole, DEFAULT_GROUP, InvalidArgumentError, type ReadLevel } from '@lolraft/raft-core';
 import {
-  answerAppCall,
+  handleAppCall,
   type AppCallOptions,
-  type HttpAnswer,
+  type HttpResponse,
   type HttpRequest,
   json,
   refuseAppCall,
@@ -27,15 +27,15 @@ import { checkJsonLimits } from '../json/scan.js';
 import { txnOf } from '../json/txn.js';
 import { keyValueView, txnView } from '../json/views.js';
 import { writes } from '../state/check.js';
-import type { Asked } from './asked.js';
+import type { RouteContext } from './asked.js';
 import { cursorOf, rangeAt } from './cursor.js';
 import { kvsFailure } from './failures.js';
 import * as leases from './leases.js';
 import type { OpenStore } from './http-store.js';
 import { Responses } from './responses.js';
-import { CALL_MS, type ChangeTerms } from '../api/store-calls.js';
+import { CALL_MS, type ChangeOptions } from '../api/store-calls.js';
 
-export interface KvsHttpOptions extends Omit<AppCallOptions<HttpRequest, HttpAnswer>, 'failureOf'> {
+export interface KvsHttpOptions extends Omit<AppCallOptions<HttpRequest, HttpResponse>, 'failureOf'> {
   readonly open: OpenStore;
   readonly maxValueBytes: number;
   readonly memory: NodeMemory;
@@ -43,7 +43,7 @@ export interface KvsHttpOptions extends Omit<AppCallOptions<HttpRequest, HttpAns
   readonly warn: (text: string) => void;
 }
 
-type Handle = (asked: Asked) => Promise<HttpAnswer>;
+type Handler = (context: RouteContext) => Promise<HttpResponse>;
 
 /** The timeout of a route, including the time to forward the request to the leader. */
 const ROUTE_MS = 3 * CALL_MS;
@@ -56,19 +56,25 @@ export function kvsRoutes({ open, maxValueBytes, memory, warn, ...access }: KvsH
   const onFault = (error: unknown): void => warn(`a response over HTTP failed: ${String(error)}`);
   const responses = (request: HttpRequest): Responses => new Responses(memory, request, onFault);
   const passOn: KvsHttpOptions['passOn'] = (url, request) =>
-    access.passOn?.(url, request)?.then((answer) => responses(request).encoded(answer, request.method !== 'GET'));
+    access.passOn?.(url, request)?.then((response) => responses(request).encoded(response, request.method !== 'GET'));
   const calls = { ...access, passOn, failureOf: kvsFailure };
-  const route = (method: Route['method'], path: string, role: AccessRole, handle: Handle, maxBodyBytes = 0): Route => ({
+  const route = (
+    method: Route['method'],
+    path: string,
+    role: AccessRole,
+    handle: Handler,
+    maxBodyBytes = 0,
+  ): Route => ({
     method,
     path,
     maxBodyBytes,
     timeout: ROUTE_MS,
     admit: (request) => refuseAppCall(request, role, calls),
     handle: (request) =>
-      answerAppCall(request, role, calls, (needs) => {
+      handleAppCall(request, role, calls, (requireRole) => {
         const query = Fields.ofQuery(request.query);
         const store = open(query.text('group') ?? DEFAULT_GROUP, request.signal);
-        return handle({ store, query, request, needs, respond: responses(request) });
+        return handle({ store, query, request, requireRole, respond: responses(request) });
       }),
   });
   // Binary data takes a third more in base64, and JSON escapes rarely double a text.
@@ -113,7 +119,7 @@ function levelOf(query: Fields): ReadLevel['type'] | undefined {
   return query.oneOf('level', LEVELS);
 }
 
-async function get({ store, query, request, respond }: Asked): Promise<HttpAnswer> {
+async function get({ store, query, request, respond }: RouteContext): Promise<HttpResponse> {
   const level = levelOf(query);
   const revision = query.number('revision') ?? 0;
   const isRaw = query.flag('raw') ?? false;
@@ -135,7 +141,7 @@ function keyOf({ parameters: { key = '' } }: HttpRequest): string {
   return key;
 }
 
-async function list({ store, query, respond }: Asked): Promise<HttpAnswer> {
+async function list({ store, query, respond }: RouteContext): Promise<HttpResponse> {
   const level = levelOf(query);
   const range = listedRange(query);
   query.end();
@@ -163,7 +169,7 @@ function listedRange(query: Fields): RangeRequest {
 }
 
 /** The session and sequence number that deduplicate a retried write. */
-function placeOf(query: Fields): Pick<ChangeTerms, 'session' | 'sequence'> {
+function sessionOptionsOf(query: Fields): Pick<ChangeOptions, 'session' | 'sequence'> {
   return { session: query.text('session'), sequence: query.number('sequence') };
 }
 
@@ -175,33 +181,33 @@ function guardOf(query: Fields): Guard | undefined {
   return name === undefined || token === undefined ? undefined : { name, token };
 }
 
-function put(asked: Asked): Promise<HttpAnswer> {
-  const { request, query } = asked;
+function put(context: RouteContext): Promise<HttpResponse> {
+  const { request, query } = context;
   const lease = query.number('lease');
   const keepLease = query.flag('keepLease') ?? false;
-  const terms = { ...(lease !== undefined && { lease }), ...(keepLease && { keepLease }) };
-  return changeKey(asked, putKey(keyOf(request), request.body, false, terms), () => undefined);
+  const options = { ...(lease !== undefined && { lease }), ...(keepLease && { keepLease }) };
+  return changeKey(context, putKey(keyOf(request), request.body, false, options), () => undefined);
 }
 
-function remove(asked: Asked): Promise<HttpAnswer> {
-  return changeKey(asked, deleteKey(keyOf(asked.request)), (done) =>
+function remove(context: RouteContext): Promise<HttpResponse> {
+  return changeKey(context, deleteKey(keyOf(context.request)), (done) =>
     done?.type === 'deleteRange' ? { deleted: done.deleted } : undefined,
   );
 }
 
 /** With `ifRevision`, the write needs that to be the key's last revision; 0 means that the key must not exist. */
 async function changeKey(
-  { store, query, request, respond }: Asked,
+  { store, query, request, respond }: RouteContext,
   operation: Operation,
   view: (done: OperationResult | undefined) => object | undefined,
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   const key = keyOf(request);
   const expected = query.number('ifRevision');
-  const terms = { ...placeOf(query), guard: guardOf(query) };
+  const options = { ...sessionOptionsOf(query), guard: guardOf(query) };
   query.end();
   const compare = expected === undefined ? [] : [compareKey(key, '=', { field: 'modRevision', number: expected })];
   const txn = { type: 'txn', compare, success: [operation], failure: [getKey(key)] } as const;
-  const { revision, result } = await store.change(txn, terms);
+  const { revision, result } = await store.change(txn, options);
   const [done] = result.results;
   if (result.succeeded) return json(200, { revision, ...view(done) });
   const current = done?.type === 'range' ? done.kvs[0] : undefined;
@@ -216,16 +222,16 @@ async function changeKey(
 }
 
 /** A transaction without writes, guard or session is a read, and needs only the role `read`. */
-async function transact({ store, query, request, needs, respond }: Asked): Promise<HttpAnswer> {
+async function transact({ store, query, request, requireRole, respond }: RouteContext): Promise<HttpResponse> {
   checkJsonLimits(request.body);
   const { txn, guard } = txnOf(Fields.ofBody(request.body));
-  const place = placeOf(query);
+  const sessionOptions = sessionOptionsOf(query);
   query.end();
-  if (!writes(txn) && guard === undefined && place.session === undefined) {
+  if (!writes(txn) && guard === undefined && sessionOptions.session === undefined) {
     const { revision, result } = await store.read(txn);
     return respond.json(200, txnView(revision, result, asBytes));
   }
-  await needs('write');
-  const { revision, result } = await store.change(txn, { ...place, guard });
+  await requireRole('write');
+  const { revision, result } = await store.change(txn, { ...sessionOptions, guard });
   return respond.json(200, txnView(revision, result, asBytes), true);
 }

@@ -27,7 +27,14 @@ import {
 import { GROUP_ELSEWHERE, isLaterGroup, NOT_HERE } from '@lolraft/sharding';
 import type { HttpStore, ListedPage, OpenedSession, OpenStore, RevokedLease } from './http-store.js';
 import type { OwnWrites } from './own-writes.js';
-import { CALL_MS, type KvsGroup, type Lessor, numberOf, type SessionHome, StoreCalls } from '../api/store-calls.js';
+import {
+  CALL_MS,
+  type KvsGroup,
+  type Lessor,
+  parseSessionNumber,
+  type SessionHome,
+  LocalStore,
+} from '../api/store-calls.js';
 import { countOnShards } from '../shards/revoked-keys.js';
 
 /** A store with shards, accessed through a routing client. So every node can serve every key. */
@@ -39,12 +46,12 @@ export function shardStores(client: KvsClient, writes: OwnWrites): OpenStore {
   };
 }
 
-interface CallTerms {
+interface ShardCallOptions {
   readonly timeout: number;
   readonly signal?: AbortSignal;
 }
 
-class ShardStore extends StoreCalls implements HttpStore {
+class ShardStore extends LocalStore implements HttpStore {
   readonly #client: KvsClient;
   readonly #writes: OwnWrites;
   readonly #signal: AbortSignal;
@@ -103,7 +110,7 @@ class ShardStore extends StoreCalls implements HttpStore {
     const { calls } = this.#client;
     const options = { signal: this.#signal, timeout: CALL_MS, level };
     const limit = range.limit === 0 ? PAGE_KEYS : Math.min(range.limit, PAGE_KEYS);
-    const isFree = range.revision === 0;
+    const isLatest = range.revision === 0;
     const kvs: KeyValue[] = [];
     let bytes = 0;
     /** The keys of the last shard that did not fit into the page. */
@@ -111,7 +118,12 @@ class ShardStore extends StoreCalls implements HttpStore {
     let rest: ReadPage['rest'];
     let next: RangeRequest | undefined = range;
     while (next !== undefined && kvs.length < limit && bytes < PAGE_BYTES) {
-      const page: ReadPage | undefined = await readPage(calls, { ...next, limit: limit - kvs.length }, options, isFree);
+      const page: ReadPage | undefined = await readPage(
+        calls,
+        { ...next, limit: limit - kvs.length },
+        options,
+        isLatest,
+      );
       if (page === undefined) {
         next = asOfNow(next);
         continue;
@@ -122,12 +134,12 @@ class ShardStore extends StoreCalls implements HttpStore {
       left = result.count - result.kvs.length;
       ({ rest, next } = page);
     }
-    const behind = rest === undefined ? 0 : await countKeys(calls, rest, options);
-    const more = left + behind > 0;
+    const inLaterShards = rest === undefined ? 0 : await countKeys(calls, rest, options);
+    const more = left + inLaterShards > 0;
     return {
       revision: 0,
-      result: { kvs, more, count: kvs.length + left + behind },
-      next: more && next !== undefined ? { ...(isFree ? asOfShard(next) : next), limit: range.limit } : undefined,
+      result: { kvs, more, count: kvs.length + left + inLaterShards },
+      next: more && next !== undefined ? { ...(isLatest ? asOfShard(next) : next), limit: range.limit } : undefined,
     };
   }
 }
@@ -138,7 +150,7 @@ function homeOf(session: string): { readonly number: number; readonly group: str
   // No other group has keys.
   if (group !== DEFAULT_GROUP && !isLaterGroup(group))
     throw new InvalidArgumentError(`a session id must be NUMBER.SHARD, not ${JSON.stringify(session)}`);
-  return { number: numberOf(number), group };
+  return { number: parseSessionNumber(number), group };
 }
 
 /** @throws {RaftError} `SESSION_EXPIRED` if the session's shard does not have these keys, or is gone. */
@@ -154,7 +166,7 @@ async function orExpired<T>(session: number, run: () => Promise<T>): Promise<T> 
 
 /** All shards as if they were one group; or only the shard `home`. */
 function groupOf({ calls }: KvsClient, writes: OwnWrites, home?: string): KvsGroup {
-  const terms = ({ signal }: { readonly signal?: AbortSignal | undefined }): CallTerms => ({
+  const callOptions = ({ signal }: { readonly signal?: AbortSignal | undefined }): ShardCallOptions => ({
     timeout: CALL_MS,
     ...(signal && { signal }),
   });
@@ -164,13 +176,13 @@ function groupOf({ calls }: KvsClient, writes: OwnWrites, home?: string): KvsGro
       const place = { session, sequence };
       const { group, ...result } =
         home === undefined
-          ? await calls.appendWithGroup(payload, terms(options))
-          : { ...(await calls.appendIn(home, payload, { ...terms(options), place })), group: home };
+          ? await calls.appendWithGroup(payload, callOptions(options))
+          : { ...(await calls.appendIn(home, payload, { ...callOptions(options), place })), group: home };
       await writes.applied(groupId(group), result.index, options.signal);
       return result;
     },
     read: (payload, options) =>
-      calls.ask(payload, { ...terms(options ?? {}), level: options?.level ?? 'linearizable' }),
+      calls.ask(payload, { ...callOptions(options ?? {}), level: options?.level ?? 'linearizable' }),
   };
 }
 

@@ -13,7 +13,7 @@ const SLICE_BYTES = 64 * 1024;
 export interface StreamOutput {
   readonly id: number;
   readonly isWaiting: boolean;
-  resume(most: number): boolean;
+  resume(maxBytes: number): boolean;
 }
 
 interface BackpressureDeps {
@@ -51,7 +51,7 @@ export class Backpressure {
   }
 
   /** Registers a stream, whose `resume` is called when there may be capacity again. */
-  waits(stream: StreamOutput): void {
+  addWaiting(stream: StreamOutput): void {
     this.#waiting.add(stream);
   }
 
@@ -117,7 +117,7 @@ export class Backpressure {
   }
 
   /** Whether the connection takes input now. If not, `resumeInput` is called when it may again. */
-  takesInput(): boolean {
+  acceptsInput(): boolean {
     if (this.isActive) this.#hasHeldBack = true;
     else if (this.#deliveries >= DELIVERIES_PER_TURN) this.#scheduleTurn();
     else return true;

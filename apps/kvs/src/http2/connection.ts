@@ -18,7 +18,7 @@ import {
 import type { Headers } from './headers.js';
 import { FIRST_WINDOW, STREAM_WINDOW, StreamInput } from './input.js';
 import { MemoryAccount, MemoryBudget } from '../api/memory-budget.js';
-import { Http2Stream, type StreamCarrier, type StreamHandler } from './stream.js';
+import { Http2Stream, type StreamConnection, type StreamHandler } from './stream.js';
 import { KEEP_ALIVE_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 
 /** Limit on concurrent requests, including cancelled ones that are still running. */
@@ -38,7 +38,7 @@ export interface Http2Handler {
   onFault(error: unknown): void;
 }
 
-interface Open {
+interface OpenStream {
   readonly stream: Http2Stream;
   readonly handler: StreamHandler;
   readonly input: StreamInput;
@@ -48,7 +48,7 @@ interface Open {
  * The server side of one HTTP/2 connection (RFC 9113), optimized for many short requests: all output of one event loop
  * turn is one write. node:http2 needs several times as much CPU time per request.
  */
-export class Http2Connection implements StreamCarrier {
+export class Http2Connection implements StreamConnection {
   readonly writer: FrameWriter;
   readonly backpressure: Backpressure;
   readonly #socket: Socket;
@@ -64,16 +64,16 @@ export class Http2Connection implements StreamCarrier {
     ping: (payload) => this.writer.acknowledgePing(payload),
     windowUpdate: (id, bytes) => this.#onWindowUpdate(id, bytes),
   });
-  readonly #streams = new Map<number, Open>();
+  readonly #streams = new Map<number, OpenStream>();
   /** Streams whose input waits for the connection: for the next turn, or for the end of the backpressure. */
-  readonly #deferred = new Set<Open>();
+  readonly #deferred = new Set<OpenStream>();
   readonly #requestMemory: MemoryAccount;
   /** Requests that are longer than the first window get their credit in turn, so that they fit the memory. */
   readonly #longRequests = new CapacityQueue();
   readonly #maxLongRequestBytes: number;
   #lastStream = 0;
   /** Bytes of data for which the client has no new credit yet. */
-  #unreported = 0;
+  #uncreditedBytes = 0;
   #isClosing = false;
   #hasFailed = false;
   #hasClosed = false;
@@ -141,7 +141,7 @@ export class Http2Connection implements StreamCarrier {
   #abandon(stream: Http2Stream): void {
     this.#streams.get(stream.id)?.input.discard();
     this.backpressure.abandon(stream);
-    stream.gone();
+    stream.abandon();
   }
 
   ended(stream: Http2Stream): void {
@@ -162,15 +162,15 @@ export class Http2Connection implements StreamCarrier {
     if (open === undefined) return;
     // Input first: a handler that always has more to send would otherwise never get its next request.
     this.#deliver(open);
-    if (!open.stream.isWaiting && !open.stream.isOver) open.handler.drained();
+    if (!open.stream.isWaiting && !open.stream.isClosed) open.handler.drained();
   }
 
   /** Delivers queued input to a handler, unless the client has yet to read earlier responses. */
-  #deliver(open: Open): void {
+  #deliver(open: OpenStream): void {
     const { stream, handler, input } = open;
     try {
       while (input.isPending && !stream.isWaiting && handler.isBusy !== true) {
-        if (!this.backpressure.takesInput()) {
+        if (!this.backpressure.acceptsInput()) {
           this.#deferred.add(open);
           break;
         }
@@ -183,7 +183,7 @@ export class Http2Connection implements StreamCarrier {
       this.#fail(error);
       return;
     }
-    if (stream.isOver) return;
+    if (stream.isClosed) return;
     if (!input.charge()) {
       this.reset(stream, ErrorCode.EnhanceYourCalm);
       return;
@@ -192,24 +192,24 @@ export class Http2Connection implements StreamCarrier {
     else this.#giveCredit(open);
   }
 
-  #widen(open: Open): void {
+  #widen(open: OpenStream): void {
     const wake = (): void => {
       open.input.widen();
-      if (!open.stream.isOver) this.#giveCredit(open);
+      if (!open.stream.isClosed) this.#giveCredit(open);
     };
     const bytes = open.handler.requestBytes;
     if (bytes === undefined) wake();
     else this.#longRequests.reserve(open.stream.id, { bytes, wake }, this.#maxLongRequestBytes);
   }
 
-  #giveCredit({ stream, input }: Open): void {
+  #giveCredit({ stream, input }: OpenStream): void {
     const credit = stream.isWaiting ? 0 : input.takeCredit();
     if (credit > 0) this.writer.send(FrameType.WindowUpdate, 0, stream.id, numberPayload(credit));
   }
 
   #deliverDeferred(): void {
     for (const open of this.#deferred) {
-      if (!this.backpressure.takesInput()) break;
+      if (!this.backpressure.acceptsInput()) break;
       this.#deferred.delete(open);
       this.#deliver(open);
     }
@@ -218,17 +218,17 @@ export class Http2Connection implements StreamCarrier {
 
   /** Returns connection credit also for data that is still queued, so that one stream cannot block the others. */
   #returnCredit(): void {
-    if (this.#unreported <= CONNECTION_WINDOW / 2 || !this.backpressure.takesInput()) return;
-    this.writer.send(FrameType.WindowUpdate, 0, 0, numberPayload(this.#unreported));
-    this.#unreported = 0;
+    if (this.#uncreditedBytes <= CONNECTION_WINDOW / 2 || !this.backpressure.acceptsInput()) return;
+    this.writer.send(FrameType.WindowUpdate, 0, 0, numberPayload(this.#uncreditedBytes));
+    this.#uncreditedBytes = 0;
   }
 
   /**
    * The requests that the client has yet to finish, with those that wait for credit behind them. Open watches, and
    * calls that wait for this node, are not the client's fault.
    */
-  #unfinished(): Open[] {
-    const open = [...this.#streams.values()].filter(({ stream }) => !stream.isOver);
+  #unfinished(): OpenStream[] {
+    const open = [...this.#streams.values()].filter(({ stream }) => !stream.isClosed);
     if (!open.some(({ input }) => input.waitsForClient)) return [];
     return open.filter(({ input }) => input.waitsForClient || input.waitsForWindow);
   }
@@ -244,7 +244,7 @@ export class Http2Connection implements StreamCarrier {
     if (stalledChecks > RESPONSE_TIMEOUT_CHECKS) this.destroy();
     const isReading = !this.backpressure.isActive && !this.#socket.isPaused();
     for (const { stream, input } of this.#streams.values()) {
-      if (stream.isOver) continue;
+      if (stream.isClosed) continue;
       if (stream.checkStall(hasSentData)) this.reset(stream, ErrorCode.Internal);
       else if (isReading && !stream.isWaiting && input.check() > REQUEST_TIMEOUT_CHECKS)
         this.reset(stream, ErrorCode.Cancel);
@@ -267,14 +267,14 @@ export class Http2Connection implements StreamCarrier {
     this.#decoder.stop();
     this.#socket.off('data', this.#receive);
     for (const { input } of this.#streams.values()) input.discard();
-    this.#sayGoodbye(error instanceof Http2Error ? error.code : ErrorCode.Internal);
+    this.#sendGoAway(error instanceof Http2Error ? error.code : ErrorCode.Internal);
     this.writer.flush();
     this.#socket.destroySoon();
   }
 
   #onHeaders(id: number, headers: Headers, blockBytes: number, isLast: boolean): void {
     if (id <= this.#lastStream) {
-      if (isLast) this.#heardAll(id);
+      if (isLast) this.#onEndStream(id);
       return;
     }
     // GOAWAY has told the client that this stream is not processed.
@@ -286,9 +286,9 @@ export class Http2Connection implements StreamCarrier {
       return;
     }
     const stream = new Http2Stream(id, this);
-    if (isLast) stream.heardAll();
+    if (isLast) stream.inputEnded();
     const handler = this.#handler.open(stream, headers);
-    if (stream.isOver) {
+    if (stream.isClosed) {
       handler.closed();
       return;
     }
@@ -298,10 +298,10 @@ export class Http2Connection implements StreamCarrier {
     this.#deliver(open);
   }
 
-  #heardAll(id: number): void {
+  #onEndStream(id: number): void {
     const open = this.#streams.get(id);
-    if (open === undefined || open.stream.hasHeardAll) return;
-    open.stream.heardAll();
+    if (open === undefined || open.stream.hasInputEnded) return;
+    open.stream.inputEnded();
     open.input.end();
     this.#deliver(open);
     // A request of unknown length has reserved the maximum, and a watch would keep that for good.
@@ -311,15 +311,15 @@ export class Http2Connection implements StreamCarrier {
 
   #onData(frame: Frame): void {
     const { stream: id, flags, payload } = frame;
-    this.#unreported += payload.length;
-    if (this.#unreported > CONNECTION_WINDOW)
+    this.#uncreditedBytes += payload.length;
+    if (this.#uncreditedBytes > CONNECTION_WINDOW)
       throw new Http2Error(ErrorCode.FlowControl, 'a client exceeds the window of its connection');
     this.#returnCredit();
     const open = this.#streams.get(id);
-    if (open === undefined || open.stream.hasHeardAll || open.stream.isOver) return;
+    if (open === undefined || open.stream.hasInputEnded || open.stream.isClosed) return;
     const isLast = (flags & Flag.EndStream) !== 0;
     open.input.push(withoutPadding(frame), payload.length, isLast);
-    if (isLast) this.#heardAll(id);
+    if (isLast) this.#onEndStream(id);
     else this.#deliver(open);
   }
 
@@ -341,7 +341,7 @@ export class Http2Connection implements StreamCarrier {
     this.backpressure.resume();
   }
 
-  #sayGoodbye(code: ErrorCode): void {
+  #sendGoAway(code: ErrorCode): void {
     this.#isClosing = true;
     this.writer.send(FrameType.GoAway, 0, 0, Buffer.concat([numberPayload(this.#lastStream), numberPayload(code)]));
   }
@@ -349,7 +349,7 @@ export class Http2Connection implements StreamCarrier {
   /** Stops accepting requests, and closes once the open ones have finished. Idempotent. */
   close(): void {
     if (this.#isClosing) return;
-    this.#sayGoodbye(ErrorCode.None);
+    this.#sendGoAway(ErrorCode.None);
     for (const { handler } of [...this.#streams.values()]) handler.stopping();
   }
 

@@ -39,7 +39,7 @@ export class FrameDecoder {
 
   /** @throws {Http2Error} */
   push(chunk: Buffer): void {
-    this.#reader.push(chunk, this.#take);
+    this.#reader.push(chunk, this.#onFrame);
   }
 
   /** Ignores all further frames, also those of the current chunk. */
@@ -48,7 +48,7 @@ export class FrameDecoder {
   }
 
   /** @throws {Http2Error} */
-  readonly #take = (frame: Frame): void => {
+  readonly #onFrame = (frame: Frame): void => {
     const { type, flags, stream, payload } = frame;
     if (this.#isStopped) return;
     if (this.#unfinished !== undefined && (type !== FrameType.Continuation || stream !== this.#unfinished.frame.stream))
@@ -61,7 +61,7 @@ export class FrameDecoder {
         this.#onHeaders(frame);
         return;
       case FrameType.Continuation:
-        this.#onMoreHeaders(frame);
+        this.#onContinuation(frame);
         return;
       case FrameType.Reset:
         this.#listener.reset(stream);
@@ -90,7 +90,7 @@ export class FrameDecoder {
     else this.#finishHeaders(frame, block);
   }
 
-  #onMoreHeaders({ flags, payload }: Frame): void {
+  #onContinuation({ flags, payload }: Frame): void {
     const unfinished = this.#unfinished;
     if (unfinished === undefined)
       throw new Http2Error(ErrorCode.Protocol, 'a CONTINUATION frame has no preceding HEADERS');

@@ -21,9 +21,9 @@ const MAX_UNREAD_REPLIES = 10_000;
  * How long a ping acknowledgement may wait to share a write with other frames. Go's gRPC client pings after nearly
  * every response, and each write costs both sides as much as a small response.
  */
-const PING_ANSWER_MS = 10;
+const PING_ACK_DELAY_MS = 10;
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 /**
  * Sets the size of the header table for responses to 0, which suits every limit that a client sets. A client with a
  * limit below the default requires such an update (RFC 7541, section 4.2).
@@ -106,16 +106,16 @@ export class FrameWriter {
 
   /** Applies and acknowledges the client's settings. @throws {Http2Error} */
   applySettings(payload: Buffer): void {
-    for (let at = 0; at + 6 <= payload.length; at += 6) {
-      const value = payload.readUInt32BE(at + 2);
-      const id = payload.readUInt16BE(at);
+    for (let offset = 0; offset + 6 <= payload.length; offset += 6) {
+      const value = payload.readUInt32BE(offset + 2);
+      const id = payload.readUInt16BE(offset);
       if (id === Setting.MaxFrameSize) this.#maxFrameBytes = Math.max(DEFAULT_FRAME_BYTES, value);
       if (id !== Setting.InitialWindowSize) continue;
       if (value > MAX_WINDOW) throw new Http2Error(ErrorCode.FlowControl, 'a window is too large');
       this.#streamWindow = value;
     }
     this.#countReply();
-    this.send(FrameType.Settings, Flag.Ack, 0, NOTHING);
+    this.send(FrameType.Settings, Flag.Ack, 0, EMPTY);
   }
 
   /** @throws {Http2Error} */
@@ -125,7 +125,7 @@ export class FrameWriter {
     this.#pingTimer ??= setTimeout(() => {
       this.#pingTimer = undefined;
       if (this.#output.length > 0 && !this.#isFlushing) this.flush();
-    }, PING_ANSWER_MS);
+    }, PING_ACK_DELAY_MS);
   }
 
   /** Applies a WINDOW_UPDATE for the connection. @throws {Http2Error} */

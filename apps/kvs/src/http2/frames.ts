@@ -67,31 +67,31 @@ export interface Frame {
 
 /** Checks the preface, and splits the bytes after it into frames. */
 export class FrameReader {
-  #rest: Buffer | undefined;
-  #hasBegun = false;
+  #remainder: Buffer | undefined;
+  #hasPreface = false;
 
   /** @throws {Http2Error} if a frame is too large or the preface is wrong. */
-  push(chunk: Buffer, take: (frame: Frame) => void): void {
-    const bytes = this.#rest === undefined ? chunk : Buffer.concat([this.#rest, chunk]);
-    let at = 0;
-    if (!this.#hasBegun) {
+  push(chunk: Buffer, onFrame: (frame: Frame) => void): void {
+    const bytes = this.#remainder === undefined ? chunk : Buffer.concat([this.#remainder, chunk]);
+    let offset = 0;
+    if (!this.#hasPreface) {
       const head = bytes.subarray(0, PREFACE.length);
       if (!head.equals(PREFACE.subarray(0, head.length)))
         throw new Http2Error(ErrorCode.Protocol, 'a connection does not begin with the HTTP/2 preface');
-      this.#hasBegun = head.length === PREFACE.length;
-      if (this.#hasBegun) at = PREFACE.length;
+      this.#hasPreface = head.length === PREFACE.length;
+      if (this.#hasPreface) offset = PREFACE.length;
     }
-    while (this.#hasBegun && at + FRAME_HEADER_BYTES <= bytes.length) {
-      const length = bytes.readUIntBE(at, 3);
+    while (this.#hasPreface && offset + FRAME_HEADER_BYTES <= bytes.length) {
+      const length = bytes.readUIntBE(offset, 3);
       if (length > DEFAULT_FRAME_BYTES) throw new Http2Error(ErrorCode.FrameSize, `a frame has ${length} bytes`);
-      const begin = at + FRAME_HEADER_BYTES;
+      const begin = offset + FRAME_HEADER_BYTES;
       if (begin + length > bytes.length) break;
-      const stream = bytes.readUInt32BE(at + 5) & 0x7fff_ffff;
-      const [type, flags] = [bytes.readUInt8(at + 3), bytes.readUInt8(at + 4)];
-      at = begin + length;
-      take({ type, flags, stream, payload: bytes.subarray(begin, at) });
+      const stream = bytes.readUInt32BE(offset + 5) & 0x7fff_ffff;
+      const [type, flags] = [bytes.readUInt8(offset + 3), bytes.readUInt8(offset + 4)];
+      offset = begin + length;
+      onFrame({ type, flags, stream, payload: bytes.subarray(begin, offset) });
     }
-    this.#rest = at === bytes.length ? undefined : bytes.subarray(at);
+    this.#remainder = offset === bytes.length ? undefined : bytes.subarray(offset);
   }
 }
 

@@ -71,7 +71,7 @@ const ENTRY_BYTES = 32;
 /** The HPACK index space: the static table, then the connection's dynamic table, newest first. */
 export class HeaderTable {
   /** The oldest first. */
-  readonly #own: HeaderField[] = [];
+  readonly #dynamic: HeaderField[] = [];
   #bytes = 0;
   #maxBytes: number;
 
@@ -80,11 +80,11 @@ export class HeaderTable {
   }
 
   get(index: number): HeaderField | undefined {
-    return STATIC_FIELDS[index - 1] ?? this.#own[this.#own.length + STATIC_FIELDS.length - index];
+    return STATIC_FIELDS[index - 1] ?? this.#dynamic[this.#dynamic.length + STATIC_FIELDS.length - index];
   }
 
   add(field: HeaderField): void {
-    this.#own.push(field);
+    this.#dynamic.push(field);
     this.#bytes += sizeOf(field);
     this.#shrink();
   }
@@ -97,7 +97,7 @@ export class HeaderTable {
 
   #shrink(): void {
     while (this.#bytes > this.#maxBytes) {
-      const oldest = this.#own.shift();
+      const oldest = this.#dynamic.shift();
       if (oldest === undefined) return;
       this.#bytes -= sizeOf(oldest);
     }

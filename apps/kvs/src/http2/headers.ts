@@ -14,18 +14,18 @@ const MAX_NUMBER_BYTES = 5;
 export class HeaderDecoder {
   readonly #table = new HeaderTable(TABLE_BYTES);
   #block: Buffer = Buffer.alloc(0);
-  #at = 0;
+  #offset = 0;
 
   /** @throws {Http2Error} */
   decode(block: Buffer): Headers {
     this.#block = block;
-    this.#at = 0;
+    this.#offset = 0;
     const headers = new Map<string, string>();
-    while (this.#at < block.length) {
-      const first = block.readUInt8(this.#at);
+    while (this.#offset < block.length) {
+      const first = block.readUInt8(this.#offset);
       if ((first & 0xe0) === 0x20) {
         const bytes = this.#number(0x1f);
-        if (bytes > TABLE_BYTES) throw broken('a table is too large');
+        if (bytes > TABLE_BYTES) throw compressionError('a table is too large');
         this.#table.resize(bytes);
         continue;
       }
@@ -37,47 +37,47 @@ export class HeaderDecoder {
 
   #indexed(index: number): readonly [string, string] {
     const field = this.#table.get(index);
-    if (field === undefined) throw broken(`there is no field ${index}`);
+    if (field === undefined) throw compressionError(`there is no field ${index}`);
     return field;
   }
 
   /** Reads a literal field, whose name may be indexed, and adds it to the table if `first` says so. */
   #literal(first: number): readonly [string, string] {
-    const isKept = first >= 0x40;
-    const index = this.#number(isKept ? 0x3f : 0x0f);
+    const isIndexed = first >= 0x40;
+    const index = this.#number(isIndexed ? 0x3f : 0x0f);
     const name = index === 0 ? this.#text() : this.#indexed(index)[0];
     const field = [name, this.#text()] as const;
-    if (isKept) this.#table.add(field);
+    if (isIndexed) this.#table.add(field);
     return field;
   }
 
-  /** @param most The bits of the first byte that belong to the integer. */
-  #number(most: number): number {
-    let value = this.#byte() & most;
-    if (value < most) return value;
+  /** @param prefixMask The bits of the first byte that belong to the integer. */
+  #number(prefixMask: number): number {
+    let value = this.#byte() & prefixMask;
+    if (value < prefixMask) return value;
     for (let i = 0, scale = 1; i < MAX_NUMBER_BYTES; i++, scale *= 0x80) {
       const byte = this.#byte();
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) return value;
     }
-    throw broken('a number is too long');
+    throw compressionError('a number is too long');
   }
 
   #byte(): number {
-    const byte = this.#block[this.#at++];
-    if (byte === undefined) throw broken('a block ends too early');
+    const byte = this.#block[this.#offset++];
+    if (byte === undefined) throw compressionError('a block ends too early');
     return byte;
   }
 
   #text(): string {
-    const isHuffman = (this.#block[this.#at] ?? 0) >= 0x80;
+    const isHuffman = (this.#block[this.#offset] ?? 0) >= 0x80;
     const length = this.#number(0x7f);
-    const end = this.#at + length;
-    if (end > this.#block.length) throw broken('a text ends too early');
-    const begin = this.#at;
-    this.#at = end;
+    const end = this.#offset + length;
+    if (end > this.#block.length) throw compressionError('a text ends too early');
+    const begin = this.#offset;
+    this.#offset = end;
     if (!isHuffman) return this.#block.toString('latin1', begin, end);
-    return decodeHuffman(this.#block.subarray(begin, end)) ?? refuse('a string has invalid Huffman coding');
+    return decodeHuffman(this.#block.subarray(begin, end)) ?? fail('a string has invalid Huffman coding');
   }
 }
 
@@ -87,36 +87,36 @@ export class HeaderDecoder {
 export function headerBlock(fields: readonly (readonly [name: string, value: string])[]): Uint8Array {
   const bytes: number[] = [];
   for (const [name, value] of fields) {
-    const whole = STATIC_FIELDS.findIndex((field) => field[0] === name && field[1] === value);
-    if (whole >= 0) {
-      pushNumber(bytes, 0x80, 0x7f, whole + 1);
+    const fieldIndex = STATIC_FIELDS.findIndex((field) => field[0] === name && field[1] === value);
+    if (fieldIndex >= 0) {
+      pushNumber(bytes, 0x80, 0x7f, fieldIndex + 1);
       continue;
     }
-    const named = STATIC_FIELDS.findIndex((field) => field[0] === name);
-    pushNumber(bytes, 0, 0x0f, named + 1);
-    for (const text of named < 0 ? [name, value] : [value]) {
-      const letters = Buffer.from(text, 'latin1');
-      pushNumber(bytes, 0, 0x7f, letters.length);
-      for (const letter of letters) bytes.push(letter);
+    const nameIndex = STATIC_FIELDS.findIndex((field) => field[0] === name);
+    pushNumber(bytes, 0, 0x0f, nameIndex + 1);
+    for (const text of nameIndex < 0 ? [name, value] : [value]) {
+      const encoded = Buffer.from(text, 'latin1');
+      pushNumber(bytes, 0, 0x7f, encoded.length);
+      for (const byte of encoded) bytes.push(byte);
     }
   }
   return Uint8Array.from(bytes);
 }
 
-function pushNumber(bytes: number[], kind: number, most: number, value: number): void {
-  if (value < most) {
+function pushNumber(bytes: number[], kind: number, prefixMask: number, value: number): void {
+  if (value < prefixMask) {
     bytes.push(kind | value);
     return;
   }
-  bytes.push(kind | most);
-  for (value -= most; value >= 0x80; value = Math.floor(value / 0x80)) bytes.push((value % 0x80) | 0x80);
+  bytes.push(kind | prefixMask);
+  for (value -= prefixMask; value >= 0x80; value = Math.floor(value / 0x80)) bytes.push((value % 0x80) | 0x80);
   bytes.push(value);
 }
 
-function broken(why: string): Http2Error {
-  return new Http2Error(ErrorCode.Compression, `headers cannot be read: ${why}`);
+function compressionError(reason: string): Http2Error {
+  return new Http2Error(ErrorCode.Compression, `headers cannot be read: ${reason}`);
 }
 
-function refuse(why: string): never {
-  throw broken(why);
+function fail(reason: string): never {
+  throw compressionError(reason);
 }

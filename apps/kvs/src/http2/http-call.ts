@@ -48,7 +48,7 @@ export class HttpCall implements StreamHandler {
     if (this.#bodyBytes > this.#deps.routes.maxBodyBytes) this.#start();
   }
 
-  heardAll(): void {
+  inputEnded(): void {
     if (!this.#hasStarted) this.#start();
   }
 
@@ -82,7 +82,7 @@ export class HttpCall implements StreamHandler {
     const fields = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value] as const);
     stream.respond(headerBlock([[':status', String(status)], ...fields]));
     if (body.length > 0) stream.write(body);
-    if (produce === undefined || stream.isOver) {
+    if (produce === undefined || stream.isClosed) {
       this.#end();
       return;
     }
@@ -158,7 +158,7 @@ export class ResponseBody extends Writable {
   };
 
   get #isReady(): boolean {
-    return this.#retry === undefined && !this.#stream.isWaiting && !this.#stream.isOver;
+    return this.#retry === undefined && !this.#stream.isWaiting && !this.#stream.isClosed;
   }
 
   /** @returns false if the client has to read first, or is gone. */

@@ -17,11 +17,11 @@ const BYTES = Uint8Array.from(LENGTHS.map((_, byte) => byte).sort((a, b) => bits
 /** For each code length: the number of codes, the first code, and the offset of its byte in `BYTES`. */
 const COUNTS = new Uint32Array(LONGEST + 1);
 const FIRST = new Uint32Array(LONGEST + 1);
-const PLACES = new Uint32Array(LONGEST + 1);
+const OFFSETS = new Uint32Array(LONGEST + 1);
 for (const length of LENGTHS) COUNTS[length] = countOf(length) + 1;
 for (let length = 1; length <= LONGEST; length++) {
   FIRST[length] = ((FIRST[length - 1] ?? 0) + countOf(length - 1)) * 2;
-  PLACES[length] = (PLACES[length - 1] ?? 0) + countOf(length - 1);
+  OFFSETS[length] = (OFFSETS[length - 1] ?? 0) + countOf(length - 1);
 }
 
 function bitsOf(byte: number): number {
@@ -43,7 +43,7 @@ export function decodeHuffman(bytes: Uint8Array): string | undefined {
       if (++length > LONGEST) return undefined;
       const rank = code - (FIRST[length] ?? 0);
       if (rank >= countOf(length)) continue;
-      text += String.fromCharCode(BYTES[(PLACES[length] ?? 0) + rank] ?? 0);
+      text += String.fromCharCode(BYTES[(OFFSETS[length] ?? 0) + rank] ?? 0);
       code = length = 0;
     }
   }

@@ -70,7 +70,7 @@ export class StreamInput {
     const data = this.#queue[this.#head];
     if (data === undefined) {
       this.#end = 'delivered';
-      handler.heardAll();
+      handler.inputEnded();
       return;
     }
     const used = handler.read?.(data) ?? this.#deliverAll(data);

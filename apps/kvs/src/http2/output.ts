@@ -29,17 +29,17 @@ export class FrameOutput {
       this.#from = this.#to = 0;
     }
     const block = this.#block;
-    let at = this.#to;
-    block[at++] = length >>> 16;
-    block[at++] = length >>> 8;
-    block[at++] = length;
-    block[at++] = type;
-    block[at++] = flags;
-    block[at++] = stream >>> 24;
-    block[at++] = stream >>> 16;
-    block[at++] = stream >>> 8;
-    block[at++] = stream;
-    if (isCopied) block.set(payload, at);
+    let offset = this.#to;
+    block[offset++] = length >>> 16;
+    block[offset++] = length >>> 8;
+    block[offset++] = length;
+    block[offset++] = type;
+    block[offset++] = flags;
+    block[offset++] = stream >>> 24;
+    block[offset++] = stream >>> 16;
+    block[offset++] = stream >>> 8;
+    block[offset++] = stream;
+    if (isCopied) block.set(payload, offset);
     this.#to += needed;
     this.#length += FRAME_HEADER_BYTES + length;
     if (isCopied) return;

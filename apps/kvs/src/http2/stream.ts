@@ -26,7 +26,7 @@ export interface StreamHandler {
   /** With `read`: the handler is processing a message, and gets no input until it calls the stream's `resumeInput`. */
   readonly isBusy?: boolean;
   /** The client has sent END_STREAM. */
-  heardAll(): void;
+  inputEnded(): void;
   /** The stream has no more queued output. */
   drained(): void;
   /** The stream was reset or the connection has closed. The handler must still end its stream. */
@@ -36,7 +36,7 @@ export interface StreamHandler {
 }
 
 /** What a stream needs of its connection. */
-export interface StreamCarrier {
+export interface StreamConnection {
   readonly writer: FrameWriter;
   readonly backpressure: Backpressure;
   /** Ends the stream at once. Its handler is notified asynchronously. */
@@ -50,7 +50,7 @@ export interface StreamCarrier {
 /** One request and its response. Output that exceeds the client's window is queued here. */
 export class Http2Stream {
   readonly id: number;
-  readonly #carrier: StreamCarrier;
+  readonly #connection: StreamConnection;
   /** Bytes granted by WINDOW_UPDATE frames minus bytes sent. Excludes the initial window. */
   #credit = 0;
   #queue: Uint8Array[] = [];
@@ -66,17 +66,17 @@ export class Http2Stream {
   #trailers: Uint8Array | undefined;
   /** Ends the wait of `reserve`. */
   #settleReservation: ((isReserved: boolean) => void) | undefined;
-  #hasHeardAll = false;
-  #isGone = false;
+  #hasInputEnded = false;
+  #isClosed = false;
 
-  constructor(id: number, carrier: StreamCarrier) {
+  constructor(id: number, connection: StreamConnection) {
     this.id = id;
-    this.#carrier = carrier;
+    this.#connection = connection;
   }
 
   /** Sends the response headers. */
   respond(headers: Uint8Array): void {
-    if (!this.#isGone) this.#carrier.writer.send(FrameType.Headers, Flag.EndHeaders, this.id, headers);
+    if (!this.#isClosed) this.#connection.writer.send(FrameType.Headers, Flag.EndHeaders, this.id, headers);
   }
 
   /**
@@ -84,18 +84,18 @@ export class Http2Stream {
    * @returns false for backpressure. The handler's `drained` or `closed` is then called later.
    */
   write(bytes: Uint8Array): boolean {
-    if (this.#isGone) return true;
+    if (this.#isClosed) return true;
     this.#queue.push(bytes);
     if (this.#queue.length === 1) this.resume(Infinity);
     if (this.#queue.length === 0) return true;
     const cost = bytes.length + BUFFER_OVERHEAD_BYTES;
-    if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#carrier.backpressure.mayQueue(this, cost)) {
+    if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#connection.backpressure.mayQueue(this, cost)) {
       // Not "resource exhausted": the request may have been applied, and etcd's clients resume a watch after this code.
-      this.#carrier.reset(this, ErrorCode.Internal);
+      this.#connection.reset(this, ErrorCode.Internal);
       return false;
     }
     this.#count(cost);
-    this.#carrier.backpressure.waits(this);
+    this.#connection.backpressure.addWaiting(this);
     return false;
   }
 
@@ -106,13 +106,13 @@ export class Http2Stream {
    */
   mustDefer(bytes: number): boolean {
     const isSmall = bytes > 0 && bytes + BUFFER_OVERHEAD_BYTES <= SMALL_OUTPUT_BYTES;
-    return !isSmall && !this.#isGone && this.#carrier.backpressure.isFull;
+    return !isSmall && !this.#isClosed && this.#connection.backpressure.isFull;
   }
 
   /** After `mustDefer`: calls `wake` once the client has read enough of earlier responses. */
   defer(bytes: number, wake: () => void): void {
     this.#isDeferred = true;
-    this.#carrier.backpressure.defer(this, bytes, () => {
+    this.#connection.backpressure.defer(this, bytes, () => {
       this.#isDeferred = false;
       wake();
     });
@@ -131,26 +131,26 @@ export class Http2Stream {
    * @returns false if the stream has ended first.
    */
   reserve(bytes: number): Promise<boolean> {
-    if (this.#isGone) return Promise.resolve(false);
+    if (this.#isClosed) return Promise.resolve(false);
     return new Promise((resolve) => {
       this.#settleReservation = resolve;
-      this.#carrier.backpressure.reserve(this, bytes, () => resolve(true));
+      this.#connection.backpressure.reserve(this, bytes, () => resolve(true));
     });
   }
 
   /** Ends the stream so that its client knows that the response is incomplete. */
   abort(): void {
-    if (!this.#isGone) this.#carrier.reset(this, ErrorCode.Internal);
+    if (!this.#isClosed) this.#connection.reset(this, ErrorCode.Internal);
   }
 
   /** The handler is no longer busy. */
   resumeInput(): void {
-    this.#carrier.resumeInput(this);
+    this.#connection.resumeInput(this);
   }
 
   #count(bytes: number): void {
     this.#queuedBytes += bytes;
-    this.#carrier.backpressure.queued(bytes);
+    this.#connection.backpressure.queued(bytes);
   }
 
   /**
@@ -168,7 +168,7 @@ export class Http2Stream {
   /** Sends the trailers after all queued output. If no headers were sent, the trailers serve as headers too. */
   end(trailers: Uint8Array): void {
     this.#trailers = trailers;
-    if (this.#isGone) this.#carrier.ended(this);
+    if (this.#isClosed) this.#connection.ended(this);
     else if (this.#queue.length === 0) this.#finish(trailers);
   }
 
@@ -176,14 +176,14 @@ export class Http2Stream {
    * Sends what the windows allow, up to so many bytes.
    * @returns whether it has sent anything.
    */
-  resume(most: number): boolean {
-    let left = most;
+  resume(maxBytes: number): boolean {
+    let left = maxBytes;
     for (let first = this.#queue[0]; first !== undefined; first = this.#queue[0]) {
-      const { capacity, maxFrameBytes } = this.#carrier.writer;
+      const { capacity, maxFrameBytes } = this.#connection.writer;
       const size = Math.min(first.length - this.#sent, maxFrameBytes, capacity, this.window, left);
-      if (size <= 0) return left < most;
+      if (size <= 0) return left < maxBytes;
       const end = this.#sent + size;
-      this.#carrier.writer.send(FrameType.Data, 0, this.id, first.subarray(this.#sent, end));
+      this.#connection.writer.send(FrameType.Data, 0, this.id, first.subarray(this.#sent, end));
       this.#credit -= size;
       left -= size;
       this.#sent = end;
@@ -199,18 +199,18 @@ export class Http2Stream {
   }
 
   #finish(trailers: Uint8Array): void {
-    if (trailers === NO_TRAILERS) this.#carrier.writer.send(FrameType.Data, Flag.EndStream, this.id, trailers);
-    else this.#carrier.writer.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, this.id, trailers);
+    if (trailers === NO_TRAILERS) this.#connection.writer.send(FrameType.Data, Flag.EndStream, this.id, trailers);
+    else this.#connection.writer.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, this.id, trailers);
     // The response is complete, so the client need not send the rest of the request.
-    if (!this.#hasHeardAll) this.#carrier.writer.send(FrameType.Reset, 0, this.id, numberPayload(ErrorCode.None));
-    this.#isGone = true;
+    if (!this.#hasInputEnded) this.#connection.writer.send(FrameType.Reset, 0, this.id, numberPayload(ErrorCode.None));
+    this.#isClosed = true;
     this.#settleReservation?.(false);
-    this.#carrier.ended(this);
+    this.#connection.ended(this);
   }
 
   /** The client's flow control window for this stream (bytes). May be negative. */
   get window(): number {
-    return this.#carrier.writer.streamWindow + this.#credit;
+    return this.#connection.writer.streamWindow + this.#credit;
   }
 
   /** Whether output is queued. */
@@ -219,17 +219,17 @@ export class Http2Stream {
   }
 
   /** Whether the stream has finished, was reset, or has lost its connection. */
-  get isOver(): boolean {
-    return this.#isGone;
+  get isClosed(): boolean {
+    return this.#isClosed;
   }
 
-  get hasHeardAll(): boolean {
-    return this.#hasHeardAll;
+  get hasInputEnded(): boolean {
+    return this.#hasInputEnded;
   }
 
   /** Records the client's END_STREAM. */
-  heardAll(): void {
-    this.#hasHeardAll = true;
+  inputEnded(): void {
+    this.#hasInputEnded = true;
   }
 
   /** Applies a WINDOW_UPDATE. */
@@ -238,11 +238,11 @@ export class Http2Stream {
   }
 
   /** Drops the queued output, because the client will not read it. */
-  gone(): void {
-    this.#isGone = true;
+  abandon(): void {
+    this.#isClosed = true;
     this.#settleReservation?.(false);
     this.#queue = [];
     this.#count(-this.#queuedBytes);
-    if (this.#trailers !== undefined) this.#carrier.ended(this);
+    if (this.#trailers !== undefined) this.#connection.ended(this);
   }
 }

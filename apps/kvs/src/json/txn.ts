@@ -57,12 +57,12 @@ function branchesOf(fields: Fields, depth: number): TxnRequest {
   };
 }
 
-function someKeys(fields: Fields, refusesEmpty = false): KeyRange {
+function requiredKeys(fields: Fields, refusesEmpty = false): KeyRange {
   return fields.required('key, prefix, from or all', keysOf(fields, refusesEmpty));
 }
 
 function compareOf(fields: Fields): Compare {
-  const keys = someKeys(fields);
+  const keys = requiredKeys(fields);
   const [field, ...more] = TARGETS.filter((one) => fields.has(one));
   if (field === undefined || more.length > 0)
     throw new InvalidArgumentError(`a comparison has one of ${TARGETS.join(', ')}`);
@@ -115,11 +115,11 @@ function bareOperationOf(fields: Fields, depth: number): Operation {
     case 'put':
       return putOf(fields);
     case 'delete':
-      return { type: 'deleteRange', ...someKeys(fields, true), prevKv: fields.flag('prevKv') ?? false };
+      return { type: 'deleteRange', ...requiredKeys(fields, true), prevKv: fields.flag('prevKv') ?? false };
     case 'get':
       return {
         type: 'range',
-        ...someKeys(fields),
+        ...requiredKeys(fields),
         limit: fields.number('limit') ?? 0,
         revision: fields.number('revision') ?? 0,
         keysOnly: fields.flag('keysOnly') ?? false,

@@ -9,7 +9,7 @@ export class Counters {
   readonly #counts = new Map<string, number>();
   /** Resolves once all writers have stopped. Rejects if a write fails. */
   readonly ended: Promise<void>;
-  #isOver = false;
+  #isStopped = false;
 
   /** @param pause Milliseconds between two writes of a key, which leaves CPU time for the rest of the demo. */
   constructor(client: KvsClient, keys: readonly string[], pause = 250) {
@@ -32,7 +32,7 @@ export class Counters {
   }
 
   async #count(key: string): Promise<void> {
-    for (let n = 1; !this.#isOver; n++) {
+    for (let n = 1; !this.#isStopped; n++) {
       await this.#client.put(key, String(n));
       this.#counts.set(key, n);
       await sleep(this.#pause);
@@ -45,7 +45,7 @@ export class Counters {
    * @throws {RaftError} if a write has failed.
    */
   async check(): Promise<void> {
-    this.#isOver = true;
+    this.#isStopped = true;
     await this.ended;
     for (const [key, n] of this.#counts) {
       const found = await this.#client.get(key);

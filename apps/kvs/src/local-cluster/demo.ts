@@ -2,20 +2,20 @@ import { type LocalCluster, LocalFailure, type LocalNode, nodeTable, seconds } f
 import { RaftClient } from '@lolraft/raft-client';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
 import { NumberedWrites } from './numbered-writes.js';
-import { stage } from './stage.js';
+import { runScenario } from './stage.js';
 import { check, Steps, until } from './steps.js';
 import { get, readNode } from './store-calls.js';
 
 const PARALLEL = 64;
 /** Acknowledged writes, one after the other, before and after the leader is killed. */
-const STREAM = 100;
+const SEQUENTIAL_WRITES = 100;
 
 /** Kills the leader, then all nodes, and verifies every acknowledged write. Resolves with the exit code. */
 export function runDemo(options: DemoOptions): Promise<number> {
-  return stage(LOCAL_KVS, options, async (cluster, atEnd) => {
+  return runScenario(LOCAL_KVS, options, async (cluster, atEnd) => {
     const client = new RaftClient({ transport: cluster.transport, endpoints: cluster.endpoints, timeout: 30_000 });
     atEnd(() => client.close());
-    await new Demo(cluster, client).tell(options.writes);
+    await new Demo(cluster, client).run(options.writes);
   });
 }
 
@@ -31,10 +31,10 @@ class Demo {
     this.#writes = new NumberedWrites(client);
   }
 
-  async tell(writes: number): Promise<void> {
+  async run(writes: number): Promise<void> {
     const cluster = this.#cluster;
     const count = cluster.nodes.length;
-    await this.#steps.take(
+    await this.#steps.run(
       count === 1 ? 'one node starts, and leads' : `${count} nodes start, and one leads`,
       async () => {
         await cluster.start();
@@ -42,16 +42,16 @@ class Demo {
       },
     );
     console.log(`\n${nodeTable(cluster.nodes)}\n`);
-    await this.#steps.take(`${writes} keys are written, ${PARALLEL} at a time`, async () => {
+    await this.#steps.run(`${writes} keys are written, ${PARALLEL} at a time`, async () => {
       await this.#writes.many(writes, PARALLEL);
       check(this.#writes.acknowledged === writes, `only ${this.#writes.acknowledged} were acknowledged`);
       return undefined;
     });
-    await this.#steps.take('all of them are read back', () => this.#readBack(writes));
+    await this.#steps.run('all of them are read back', () => this.#readBack(writes));
     if (count >= 3) await this.#failover();
     else console.log('  (with fewer than three nodes, the leader cannot be killed)');
-    await this.#steps.take('every node has every acknowledged write, once', () => this.#checkAll());
-    await this.#steps.take(
+    await this.#steps.run('every node has every acknowledged write, once', () => this.#checkAll());
+    await this.#steps.run(
       count === 1 ? 'it is killed and started again' : `all ${count} nodes are killed at once and started again`,
       async () => {
         await Promise.all(cluster.nodes.map(({ id }) => cluster.kill(id)));
@@ -60,7 +60,7 @@ class Demo {
         return `leader ${this.#leader().id}`;
       },
     );
-    await this.#steps.take('every node still has every acknowledged write, and the cluster serves', async () => {
+    await this.#steps.run('every node still has every acknowledged write, and the cluster serves', async () => {
       const served = await this.#writes.untilServed();
       return `${await this.#checkAll()}; the next write took ${seconds(served)}`;
     });
@@ -72,16 +72,16 @@ class Demo {
     const streaming = new AbortController();
     const stream = this.#writes.until(streaming.signal);
     try {
-      await this.#more(STREAM);
-      await this.#steps.take(
+      await this.#waitForWrites(SEQUENTIAL_WRITES);
+      await this.#steps.run(
         `the leader is killed (kill -9 ${String(victim.process?.pid)}) under a stream of writes`,
         async () => {
           await cluster.kill(victim.id);
-          await this.#more(1);
+          await this.#waitForWrites(1);
           return 'until the next acknowledged write';
         },
       );
-      await this.#more(STREAM);
+      await this.#waitForWrites(SEQUENTIAL_WRITES);
     } finally {
       streaming.abort();
       await stream;
@@ -89,7 +89,7 @@ class Demo {
     await cluster.whenLed();
     check(this.#leader().id !== victim.id, 'the killed node is still reported as leader');
     console.log(`    ${this.#leader().id} leads now, in term ${String(this.#leader().status?.term)}`);
-    await this.#steps.take(`${victim.id} starts again and catches up`, async () => {
+    await this.#steps.run(`${victim.id} starts again and catches up`, async () => {
       await cluster.startNode(victim.id);
       await cluster.whenLed();
       await readNode(cluster.transport, victim.address, this.#writes.lastIndex);
@@ -104,7 +104,7 @@ class Demo {
   }
 
   /** Waits until `count` more writes have been acknowledged. */
-  async #more(count: number): Promise<void> {
+  async #waitForWrites(count: number): Promise<void> {
     const goal = this.#writes.acknowledged + count;
     await until(() => this.#writes.acknowledged >= goal, 'more writes are acknowledged', 1);
   }

@@ -20,17 +20,17 @@ const PLAN = {
   keep: false,
 };
 /** Acknowledged writes between two kills. */
-const BETWEEN = 50;
+const WRITES_BETWEEN_KILLS = 50;
 
 /** One kill; resolves with the milliseconds until the next acknowledged write. */
 async function failOver(cluster: LocalCluster, writes: NumberedWrites): Promise<{ id: string; took: number }> {
   const { leader } = cluster;
   if (leader === undefined) throw new LocalFailure('no node leads');
-  await writes.many(BETWEEN, 1);
-  const begun = performance.now();
+  await writes.many(WRITES_BETWEEN_KILLS, 1);
+  const startedAt = performance.now();
   leader.process?.kill('SIGKILL');
   await writes.untilServed();
-  const took = performance.now() - begun;
+  const took = performance.now() - startedAt;
   await leader.process?.exited;
   await cluster.startNode(leader.id);
   await cluster.whenLed();
@@ -48,20 +48,20 @@ async function run(times: number): Promise<void> {
   try {
     await cluster.start();
     const writes = new NumberedWrites(client);
-    const taken: number[] = [];
+    const durations: number[] = [];
     for (let n = 1; n <= times; n++) {
       const { id, took } = await failOver(cluster, writes);
-      taken.push(took);
+      durations.push(took);
       console.log(`${String(n).padStart(3)}  ${id} killed, the next write was acknowledged after ${seconds(took)}`);
     }
     for (const { id, address } of cluster.nodes) {
       const problem = await writes.problemOn(cluster.transport, address);
       if (problem !== undefined) throw new LocalFailure(`${id}: ${problem}`);
     }
-    taken.sort((a, b) => a - b);
-    const median = taken[Math.floor(taken.length / 2)] ?? 0;
+    durations.sort((a, b) => a - b);
+    const median = durations[Math.floor(durations.length / 2)] ?? 0;
     console.log(
-      `median ${seconds(median)}, largest ${seconds(taken.at(-1) ?? 0)}, of ${times}; every acknowledged write is on every node`,
+      `median ${seconds(median)}, largest ${seconds(durations.at(-1) ?? 0)}, of ${times}; every acknowledged write is on every node`,
     );
   } finally {
     await client.close();

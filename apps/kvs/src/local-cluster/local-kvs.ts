@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { type LocalApp, localCommand, type LocalOptions, whole } from '@lolraft/node-kit/local';
+import { type LocalApp, localCommand, type LocalOptions, integerParser } from '@lolraft/node-kit/local';
 
 /** Describes the key-value server for a local trial cluster. */
 export const LOCAL_KVS: LocalApp = {
@@ -28,7 +28,12 @@ export function parseOptions(args: readonly string[]): DemoOptions {
     .option('--lock', 'run the lock service instead; add --help for its options')
     .option('--demo', 'show how it works: write, kill the leader, go on, restart, check; uses its own folder', false)
     .option('--shards', 'show how keys are split over many groups, and a new node takes its share', false)
-    .option('--writes <count>', 'demo: how many keys to write first', whole('the number of writes', 1, 100_000), 1000)
+    .option(
+      '--writes <count>',
+      'demo: how many keys to write first',
+      integerParser('the number of writes', 1, 100_000),
+      1000,
+    )
     .option('--keep', 'demo: keep its folder', false)
     .parse(args, { from: 'user' })
     .opts<DemoOptions>();

@@ -7,7 +7,7 @@ import { put, readNode } from './store-calls.js';
 const PREFIX = 'number/';
 /** The range of all keys with the prefix: "0" follows "/". */
 const NUMBERED = { from: PREFIX, to: 'number0' };
-const PAUSE = 2;
+const RETRY_DELAY_MS = 2;
 
 function keyOf(n: number): string {
   return `${PREFIX}${String(n).padStart(9, '0')}`;
@@ -70,16 +70,16 @@ export class NumberedWrites {
   /** Writes one number after the other until `signal` fires. @param pause milliseconds between two. */
   async until(signal: AbortSignal, pause = 0): Promise<void> {
     while (!signal.aborted) {
-      const rest = (await this.one()) ? pause : Math.max(pause, PAUSE);
-      if (rest > 0) await sleep(rest);
+      const delay = (await this.one()) ? pause : Math.max(pause, RETRY_DELAY_MS);
+      if (delay > 0) await sleep(delay);
     }
   }
 
   /** Milliseconds until the next write that begins now or later is acknowledged. */
   async untilServed(): Promise<number> {
-    const begun = performance.now();
-    while (!(await this.one())) await sleep(PAUSE);
-    return performance.now() - begun;
+    const startedAt = performance.now();
+    while (!(await this.one())) await sleep(RETRY_DELAY_MS);
+    return performance.now() - startedAt;
   }
 
   /**
@@ -90,11 +90,11 @@ export class NumberedWrites {
    */
   async problemOn(transport: WsClientTransport, address: string, inOrder = true): Promise<string | undefined> {
     const keys = await readNode(transport, address, this.lastIndex, NUMBERED);
-    const numbers = new Map(keys.map((held) => [Number(held.key.slice(PREFIX.length)), held]));
+    const numbers = new Map(keys.map((stored) => [Number(stored.key.slice(PREFIX.length)), stored]));
     for (const n of this.#acknowledged) {
-      const held = numbers.get(n);
-      if (held === undefined) return `write ${n} was acknowledged and is not there`;
-      if (held.value !== String(n)) return `write ${n} holds ${JSON.stringify(held.value)}`;
+      const stored = numbers.get(n);
+      if (stored === undefined) return `write ${n} was acknowledged and is not there`;
+      if (stored.value !== String(n)) return `write ${n} holds ${JSON.stringify(stored.value)}`;
     }
     let before = 0;
     for (const [n, { version, modRevision }] of [...numbers].sort(([a], [b]) => a - b)) {

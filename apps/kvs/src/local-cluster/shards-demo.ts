@@ -6,7 +6,7 @@ import path from 'node:path';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { Counters } from './counters.js';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
-import { stage } from './stage.js';
+import { runScenario } from './stage.js';
 import { check, Steps, until } from './steps.js';
 
 const SHARDS = 6;
@@ -20,48 +20,48 @@ const STOP_GRACE = 5_000;
  * Splits the keys into shards and rebalances them onto a new node while clients write. Resolves with the exit code.
  */
 export function runShardsDemo(options: DemoOptions): Promise<number> {
-  return stage(SHARDED_KVS, options, async (cluster, atEnd) => {
+  return runScenario(SHARDED_KVS, options, async (cluster, atEnd) => {
     const { transport, endpoints } = cluster;
     const client = new KvsClient({ transport, endpoints, timeout: 60_000 });
     atEnd(() => client.close());
     const admin = new ShardAdmin({ transport, endpoints });
     atEnd(() => admin.close());
-    await tell(cluster, client, admin, async (id) => {
+    await runSteps(cluster, client, admin, async (id) => {
       const node = await join(cluster, id);
       atEnd(() => node.stop(STOP_GRACE));
     });
   });
 }
 
-async function tell(
+async function runSteps(
   cluster: LocalCluster,
   client: KvsClient,
   admin: ShardAdmin,
   add: (id: string) => Promise<void>,
 ): Promise<void> {
   const steps = new Steps();
-  await steps.take(`${cluster.nodes.length} nodes start with all keys in one group`, async () => {
+  await steps.run(`${cluster.nodes.length} nodes start with all keys in one group`, async () => {
     await cluster.start();
     return undefined;
   });
   const counters = new Counters(client, KEYS);
-  const news = (before: number): string => `${counters.acknowledged - before} writes meanwhile`;
-  await steps.take(`they split the keys into ${SHARDS} shards, while ${KEYS.length} clients write`, async () => {
+  const writesSince = (before: number): string => `${counters.acknowledged - before} writes meanwhile`;
+  await steps.run(`they split the keys into ${SHARDS} shards, while ${KEYS.length} clients write`, async () => {
     const before = counters.acknowledged;
     await until(async () => {
       const { shards, moves } = await admin.map();
       return shards.length === SHARDS && moves.length === 0;
     }, `${SHARDS} shards`);
-    return news(before);
+    return writesSince(before);
   });
   console.log(`\n${await hostTable(cluster, await admin.map())}\n`);
   const newcomer = `n${cluster.nodes.length + 1}`;
-  await steps.take(`${newcomer} is added`, async () => {
+  await steps.run(`${newcomer} is added`, async () => {
     await add(newcomer);
     await until(async () => Object.hasOwn((await admin.map()).hosts, newcomer), `the map has ${newcomer}`);
     return undefined;
   });
-  await steps.take('it takes its share of the groups, and leads some', async () => {
+  await steps.run('it takes its share of the groups, and leads some', async () => {
     const before = counters.acknowledged;
     await admin.apply(await admin.plan());
     await admin.applyLeaders(await admin.planLeaders());
@@ -70,10 +70,10 @@ async function tell(
       Object.values(groups).some(({ hosts }) => hosts.includes(newcomer)),
       `${newcomer} has no group`,
     );
-    return news(before);
+    return writesSince(before);
   });
   console.log(`\n${await hostTable(cluster, await admin.map())}\n`);
-  await steps.take('every key has every acknowledged write, once', async () => {
+  await steps.run('every key has every acknowledged write, once', async () => {
     await counters.check();
     return `${counters.acknowledged} writes`;
   });

@@ -6,13 +6,13 @@ import type { DemoOptions } from './local-kvs.js';
 
 /**
  * Runs a scenario on its own cluster, and then stops the cluster.
- * @param tell Throws at the first failed check. Cleanups that it passes to `atEnd` run even after an interrupt.
+ * @param scenario Throws at the first failed check. Cleanups that it passes to `atEnd` run even after an interrupt.
  * @returns the exit code: 0 only if all checks passed.
  */
-export async function stage(
+export async function runScenario(
   app: LocalApp,
   options: DemoOptions,
-  tell: (cluster: LocalCluster, atEnd: (close: () => Promise<unknown>) => void) => Promise<void>,
+  scenario: (cluster: LocalCluster, atEnd: (close: () => Promise<unknown>) => void) => Promise<void>,
 ): Promise<number> {
   if (options.storage === 'memory')
     throw new LocalFailure('the demo restarts nodes, which memory cannot: leave out --storage');
@@ -34,14 +34,14 @@ export async function stage(
       },
     );
   });
-  const closes: (() => Promise<unknown>)[] = [];
+  const cleanups: (() => Promise<unknown>)[] = [];
   let failure: LocalFailure | undefined;
   try {
-    await Promise.race([tell(cluster, (close) => closes.push(close)), interruption]);
+    await Promise.race([scenario(cluster, (close) => cleanups.push(close)), interruption]);
   } catch (error) {
     failure = error instanceof LocalFailure ? error : new LocalFailure(String(error), { cause: error });
   }
-  for (const close of closes.reverse()) await close();
+  for (const close of cleanups.reverse()) await close();
   await cluster.stop();
   const kept = options.keep || options.data !== undefined;
   if (kept) console.log(`the data and logs stay in ${folder}`);

@@ -2,34 +2,36 @@ import { LocalFailure, seconds } from '@lolraft/node-kit/local';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The timeout of `until`, long enough for a busy machine. */
-const PATIENCE = 120_000;
+const WAIT_TIMEOUT_MS = 120_000;
 
 /** Runs the steps of a demo, and prints each with its duration. */
 export class Steps {
-  #begun: number | undefined;
+  #startedAt: number | undefined;
 
   /**
-   * @param act Performs the step. Its result is printed with the step.
+   * @param action Performs the step. Its result is printed with the step.
    * @throws {LocalFailure} that names the failed step.
    */
-  async take(what: string, act: () => Promise<string | undefined>): Promise<void> {
-    const begun = performance.now();
-    this.#begun ??= begun;
+  async run(description: string, action: () => Promise<string | undefined>): Promise<void> {
+    const startedAt = performance.now();
+    this.#startedAt ??= startedAt;
     let note: string | undefined;
     try {
-      note = await act();
+      note = await action();
     } catch (error) {
-      throw new LocalFailure(`${what}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+      throw new LocalFailure(`${description}: ${error instanceof Error ? error.message : String(error)}`, {
+        cause: error,
+      });
     }
-    const took = seconds(performance.now() - begun);
-    const at = `${((begun - this.#begun) / 1000).toFixed(2)} s`.padStart(8);
-    console.log(`${at}  ok  ${what}${note !== undefined ? ` (${note})` : ''}: ${took}`);
+    const took = seconds(performance.now() - startedAt);
+    const at = `${((startedAt - this.#startedAt) / 1000).toFixed(2)} s`.padStart(8);
+    console.log(`${at}  ok  ${description}${note !== undefined ? ` (${note})` : ''}: ${took}`);
   }
 }
 
 /** @throws {LocalFailure} */
-export function check(held: boolean, otherwise: string): void {
-  if (!held) throw new LocalFailure(otherwise);
+export function check(condition: boolean, message: string): void {
+  if (!condition) throw new LocalFailure(message);
 }
 
 /**
@@ -37,10 +39,14 @@ export function check(held: boolean, otherwise: string): void {
  * @param pause Milliseconds between polls.
  * @throws {LocalFailure} after two minutes.
  */
-export async function until(holds: () => boolean | Promise<boolean>, what: string, pause = 50): Promise<void> {
-  const end = performance.now() + PATIENCE;
-  while (!(await holds())) {
-    check(performance.now() < end, `after ${PATIENCE / 1000} s still not: ${what}`);
+export async function until(
+  condition: () => boolean | Promise<boolean>,
+  description: string,
+  pause = 50,
+): Promise<void> {
+  const end = performance.now() + WAIT_TIMEOUT_MS;
+  while (!(await condition())) {
+    check(performance.now() < end, `after ${WAIT_TIMEOUT_MS / 1000} s still not: ${description}`);
     await sleep(pause);
   }
 }

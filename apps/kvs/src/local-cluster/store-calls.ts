@@ -7,7 +7,7 @@ import type { WsClientTransport } from '@lolraft/transport-ws';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 const PAGE = 10_000;
 
 function resultOf(bytes: Uint8Array): Result {
@@ -19,14 +19,14 @@ function resultOf(bytes: Uint8Array): Result {
 /** Writes a key; resolves with the index of the log at which it was applied. */
 export async function put(client: RaftClient, key: string, value: string, options: WriteOptions = {}): Promise<number> {
   const command = encodeCommand({ type: 'put', key: encoder.encode(key), value: encoder.encode(value), prevKv: false });
-  const answer = await client.write(command, options);
-  resultOf(answer.value);
-  return answer.index;
+  const response = await client.write(command, options);
+  resultOf(response.value);
+  return response.index;
 }
 
 /** Reads the current value of a key. */
 export async function get(client: RaftClient, key: string): Promise<string | undefined> {
-  const { value } = await client.read(rangeQuery(encoder.encode(key), NOTHING, 1));
+  const { value } = await client.read(rangeQuery(encoder.encode(key), EMPTY, 1));
   const result = resultOf(value);
   const [found] = result.type === 'range' ? result.kvs : [];
   return found === undefined ? undefined : decoder.decode(found.value);
@@ -37,7 +37,7 @@ function rangeQuery(key: Uint8Array, rangeEnd: Uint8Array, limit: number): Uint8
 }
 
 /** One key as a node holds it. */
-export interface HeldKey {
+export interface StoredKey {
   readonly key: string;
   readonly value: string;
   /** The revision of its last change, and how often it was written. */
@@ -45,7 +45,7 @@ export interface HeldKey {
   readonly version: number;
 }
 
-function held({ key, value, modRevision, version }: KeyValue): HeldKey {
+function toStoredKey({ key, value, modRevision, version }: KeyValue): StoredKey {
   return { key: decoder.decode(key), value: decoder.decode(value), modRevision, version };
 }
 
@@ -55,28 +55,28 @@ export interface Keys {
   readonly to: string;
 }
 
-/** Reads the keys in `among` (default: all) from one node, once that node has applied `minIndex`. */
+/** Reads the keys in `range` (default: all) from one node, once that node has applied `minIndex`. */
 export async function readNode(
   transport: WsClientTransport,
   address: string,
   minIndex: number,
-  among: Keys = { from: '\0', to: '\0' },
-): Promise<HeldKey[]> {
+  range: Keys = { from: '\0', to: '\0' },
+): Promise<StoredKey[]> {
   const connection = await transport.connect(address);
   try {
-    const keys: HeldKey[] = [];
+    const keys: StoredKey[] = [];
     const level: ReadLevel = { type: 'local', minIndex };
-    let from = encoder.encode(among.from);
-    const to = encoder.encode(among.to);
+    let from = encoder.encode(range.from);
+    const to = encoder.encode(range.to);
     for (;;) {
       const payload = rangeQuery(from, to, PAGE);
-      const answer = await connection.call(
+      const response = await connection.call(
         { type: 'query', group: DEFAULT_GROUP, level, payload },
         { timeout: 20_000 },
       );
-      const result = answer.type === 'query' ? resultOf(answer.value) : undefined;
+      const result = response.type === 'query' ? resultOf(response.value) : undefined;
       if (result?.type !== 'range') throw new LocalFailure(`${address} answered a read with something else`);
-      keys.push(...result.kvs.map(held));
+      keys.push(...result.kvs.map(toStoredKey));
       const last = result.kvs.at(-1);
       if (!result.more || last === undefined) return keys;
       from = new Uint8Array([...last.key, 0]);
@@ -86,15 +86,15 @@ export async function readNode(
   }
 }
 
-/** Requests a node's status, with retries. @throws {LocalFailure} after `bound` milliseconds. */
-export async function statusOf(transport: WsClientTransport, address: string, bound: number): Promise<NodeStatus> {
-  const end = performance.now() + bound;
+/** Requests a node's status, with retries. @throws {LocalFailure} after `timeout` milliseconds. */
+export async function statusOf(transport: WsClientTransport, address: string, timeout: number): Promise<NodeStatus> {
+  const end = performance.now() + timeout;
   for (;;) {
     try {
       const connection = await transport.connect(address);
       try {
-        const answer = await connection.call({ type: 'status', group: DEFAULT_GROUP }, { timeout: 2000 });
-        if (answer.type === 'status') return answer.status;
+        const response = await connection.call({ type: 'status', group: DEFAULT_GROUP }, { timeout: 2000 });
+        if (response.type === 'status') return response.status;
       } finally {
         await connection.close();
       }

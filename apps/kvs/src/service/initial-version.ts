@@ -1,6 +1,6 @@
 import { EntryKind, RaftError, supports, type Timer } from '@lolraft/raft-core';
 import { CHECKPOINTS_SINCE, USERS_SINCE } from '../state/commands-since.js';
-import type { StoreSite } from './site.js';
+import type { StoreDeps } from './site.js';
 
 /** The interval between checks of whether all members are connected. */
 const INTERVAL_MS = 100;
@@ -11,7 +11,7 @@ const INTERVAL_MS = 100;
  * stores keep their way back to an older build until that first use: see `NeededVersion`.
  */
 export class InitialVersion {
-  readonly #site: StoreSite;
+  readonly #deps: StoreDeps;
   /** The index at which the log began; undefined if the store is older than this process, or has an older member. */
   #baseIndex: number | undefined;
   readonly #wantsCheckpoints: () => boolean;
@@ -19,15 +19,15 @@ export class InitialVersion {
   #timer: Timer | undefined;
 
   /** @param wantsCheckpoints false if the group may later need a member whose build has no checkpoints. */
-  constructor(site: StoreSite, wantsCheckpoints = (): boolean => true) {
-    this.#site = site;
+  constructor(deps: StoreDeps, wantsCheckpoints = (): boolean => true) {
+    this.#deps = deps;
     this.#wantsCheckpoints = wantsCheckpoints;
-    if (site.group.consensusState.log.lastIndex === 0) this.#baseIndex = 0;
+    if (deps.group.consensusState.log.lastIndex === 0) this.#baseIndex = 0;
   }
 
   /** Called at each change of role, term or leader. */
   stateChanged(): void {
-    const { term } = this.#site.leadership;
+    const { term } = this.#deps.leadership;
     if (term === this.#term) return;
     this.close();
     this.#term = term;
@@ -36,7 +36,7 @@ export class InitialVersion {
 
   /** Only a leader can tell: a node that joins a used store begins with an empty log too. */
   get #isUnused(): boolean {
-    const { log } = this.#site.group.consensusState;
+    const { log } = this.#deps.group.consensusState;
     if (log.baseIndex !== this.#baseIndex) return false;
     const entries = log.cached(log.baseIndex + 1, log.lastIndex, Infinity);
     if (entries?.lastIndex !== log.lastIndex) return false;
@@ -46,11 +46,11 @@ export class InitialVersion {
   }
 
   #schedule(term: number, delay: number): void {
-    if (this.#term === term) this.#timer = this.#site.clock.setTimer(delay, () => void this.#raise(term));
+    if (this.#term === term) this.#timer = this.#deps.clock.setTimer(delay, () => void this.#raise(term));
   }
 
   async #raise(term: number): Promise<void> {
-    const { group, leadership } = this.#site;
+    const { group, leadership } = this.#deps;
     const state = group.consensusState;
     if (leadership.term !== term || state.configuration.clusterVersion >= USERS_SINCE) return;
     const builds = [state.build, ...[...state.others()].map(({ id }) => state.peerBuilds.get(id))];

@@ -13,9 +13,9 @@ import type { KvsApp } from '../app.js';
 import { InitialVersion } from './initial-version.js';
 import { useOf } from '../quota-use.js';
 import { lessorService } from './lessor.js';
-import { makeRoom } from './make-room.js';
+import { compactForQuota } from './make-room.js';
 import { NeededVersion } from './needed-version.js';
-import type { ServedGroup, StoreSite } from './site.js';
+import type { ServedGroup, StoreDeps } from './site.js';
 import { type HistoryOptions, StoreHistory } from './store-history.js';
 import { StoreLeases } from './store-leases.js';
 import { STATS_QUERY } from '../state/stats-query.js';
@@ -31,7 +31,7 @@ export interface KvsServiceHost {
   readonly clock?: Clock;
 }
 
-interface Served {
+interface ServedStore {
   readonly leases: StoreLeases;
   readonly history: StoreHistory;
   readonly version: InitialVersion;
@@ -43,27 +43,28 @@ interface Served {
  */
 export class KvsService implements Disposable {
   readonly mounted: MountedService;
-  readonly #stores = new Map<GroupId, Served>();
-  readonly #ends: (() => void)[] = [];
+  readonly #stores = new Map<GroupId, ServedStore>();
+  readonly #unsubscribers: (() => void)[] = [];
 
   constructor({ events, stores, clock = systemClock() }: KvsServiceHost, options: KvsServiceOptions) {
     for (const { group, app } of stores) {
-      const site: StoreSite = { group, app, clock, leadership: new Leadership(group, STATS_QUERY, clock) };
-      const leases = new StoreLeases(site, options.leases);
+      const deps: StoreDeps = { group, app, clock, leadership: new Leadership(group, STATS_QUERY, clock) };
+      const leases = new StoreLeases(deps, options.leases);
       const needed = new NeededVersion(group, clock);
-      const version = new InitialVersion(site);
-      const history = new StoreHistory(site, options);
+      const version = new InitialVersion(deps);
+      const history = new StoreHistory(deps, options);
       const { quotaBytes } = options;
       this.#stores.set(group.id, { leases, history, version });
       app.attach({
         leases,
         refusal: (version) => needed.refusal(version),
-        makeRoom: (missing) => quotaBytes !== undefined && makeRoom([history], useOf(app.store, quotaBytes), missing),
+        makeRoom: (missing) =>
+          quotaBytes !== undefined && compactForQuota([history], useOf(app.store, quotaBytes), missing),
       });
     }
-    this.#ends.push(events.on('state', ({ group }) => this.#stateChanged(group)));
+    this.#unsubscribers.push(events.on('state', ({ group }) => this.#stateChanged(group)));
     for (const id of this.#stores.keys()) this.#stateChanged(id);
-    this.mounted = lessorService(async (group, ask) => await ask(this.leases(group)));
+    this.mounted = lessorService(async (group, run) => await run(this.leases(group)));
   }
 
   /** @throws {GroupNotFoundError} */
@@ -82,7 +83,7 @@ export class KvsService implements Disposable {
 
   /** Stops all timers, so this node expires no more leases. Idempotent. */
   close(): void {
-    for (const end of this.#ends.splice(0)) end();
+    for (const unsubscribe of this.#unsubscribers.splice(0)) unsubscribe();
     for (const { leases, history, version } of this.#stores.values()) {
       leases.close();
       history.close();

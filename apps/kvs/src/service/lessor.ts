@@ -3,23 +3,23 @@ import { DEFAULT_GROUP, type GroupId, InvalidArgumentError, type MountedService 
 import type { StoreLeases } from './store-leases.js';
 
 /** Runs a request for these lease ids on the leases of a group. @throws {GroupNotFoundError} */
-export type AskLeases = (
+export type WithLeases = (
   group: GroupId,
-  ask: (leases: StoreLeases) => Promise<Uint8Array>,
+  run: (leases: StoreLeases) => Promise<Uint8Array>,
   ids: readonly number[],
 ) => Promise<Uint8Array>;
 
 /** The service that renews leases and reports their remaining time. */
-export function lessorService(askLeases: AskLeases): MountedService {
+export function lessorService(withLeases: WithLeases): MountedService {
   const method = (
     name: keyof typeof LESSOR_METHODS,
-    answer: (leases: StoreLeases, ids: readonly number[]) => Promise<Uint8Array>,
+    respond: (leases: StoreLeases, ids: readonly number[]) => Promise<Uint8Array>,
   ): MountedService['methods'][string] => ({
     ...LESSOR_METHODS[name],
     passedOn: true,
     handle: async (request) => {
-      const { group, ids } = named(request);
-      return await askLeases(group, (leases) => answer(leases, ids), ids);
+      const { group, ids } = decodeRequest(request);
+      return await withLeases(group, (leases) => respond(leases, ids), ids);
     },
   });
   return {
@@ -32,7 +32,7 @@ export function lessorService(askLeases: AskLeases): MountedService {
 }
 
 /** @throws {InvalidArgumentError} */
-function named(request: Uint8Array): { readonly group: GroupId; readonly ids: readonly number[] } {
+function decodeRequest(request: Uint8Array): { readonly group: GroupId; readonly ids: readonly number[] } {
   try {
     const { group, leases } = decodeNamedLeases(request);
     return { group: (group === '' ? DEFAULT_GROUP : group) as GroupId, ids: leases };

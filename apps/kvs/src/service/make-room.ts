@@ -16,7 +16,7 @@ export function stepBytes(quota: number): number {
  * @param histories of the stores that share the quota.
  * @returns whether compactions that are under way free the missing bytes.
  */
-export function makeRoom(histories: readonly StoreHistory[], use: QuotaUse, missing: number): boolean {
+export function compactForQuota(histories: readonly StoreHistory[], use: QuotaUse, missing: number): boolean {
   const spare = spareHistory(use);
   if (spare < missing) return false;
   let freed = histories.reduce((sum, history) => sum + history.compactingBytes, 0);

@@ -2,10 +2,10 @@ import { ChangeInProgressError, type Clock, ClusterVersionError, type RaftError 
 import type { ServedGroup } from './site.js';
 
 /** How long to retry: a member that has just started may not be connected to the leader yet. */
-const PATIENCE_MS = 1_000;
-const PAUSE_MS = 50;
+const RAISE_TIMEOUT_MS = 1_000;
+const RETRY_DELAY_MS = 50;
 /** How long a failure is cached before the next attempt. */
-const MEMORY_MS = 1_000;
+const FAILURE_CACHE_MS = 1_000;
 
 /**
  * Raises the cluster version when a command first needs it, if every member's build supports it. So a new feature
@@ -25,7 +25,7 @@ export class NeededVersion {
   /** Starts to raise the version. @returns the error for the command: the raise is in progress, or has failed. */
   refusal(version: number): RaftError {
     const now = this.#clock.now();
-    if (this.#failure !== undefined && now - this.#failure.at < MEMORY_MS) return this.#failure.error;
+    if (this.#failure !== undefined && now - this.#failure.at < FAILURE_CACHE_MS) return this.#failure.error;
     if (!this.#isRaising) {
       this.#isRaising = true;
       this.#failure = undefined;
@@ -38,10 +38,10 @@ export class NeededVersion {
 
   /** Never rejects. */
   async #raise(version: number): Promise<void> {
-    const end = this.#clock.now() + PATIENCE_MS;
+    const end = this.#clock.now() + RAISE_TIMEOUT_MS;
     for (;;) {
       try {
-        await this.#group.raiseClusterVersion(version, { timeout: PATIENCE_MS });
+        await this.#group.raiseClusterVersion(version, { timeout: RAISE_TIMEOUT_MS });
         return;
       } catch (error) {
         const now = this.#clock.now();
@@ -50,13 +50,13 @@ export class NeededVersion {
           return;
         }
       }
-      await new Promise<void>((resolve) => this.#clock.setTimer(PAUSE_MS, resolve));
+      await new Promise<void>((resolve) => this.#clock.setTimer(RETRY_DELAY_MS, resolve));
     }
   }
 }
 
 function asRefusal(error: unknown, version: number): RaftError {
   if (error instanceof ClusterVersionError) return new ClusterVersionError(error.message);
-  const why = error instanceof Error ? error.message : String(error);
-  return new ChangeInProgressError(`the cluster version could not be raised to ${version} yet: ${why}`);
+  const reason = error instanceof Error ? error.message : String(error);
+  return new ChangeInProgressError(`the cluster version could not be raised to ${version} yet: ${reason}`);
 }

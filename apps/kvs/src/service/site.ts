@@ -9,7 +9,7 @@ export type ServedGroup = Pick<
 >;
 
 /** One store on this node. */
-export interface StoreSite {
+export interface StoreDeps {
   readonly group: ServedGroup;
   readonly app: KvsApp;
   readonly leadership: Leadership;

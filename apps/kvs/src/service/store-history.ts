@@ -1,13 +1,13 @@
-import { NOT_PASSED_ON } from '@lolraft/app-kit';
+import { NO_FORWARDING } from '@lolraft/app-kit';
 import { type Command, MAX_RETENTION_REVISIONS, type Retention } from '@lolraft/kvs-client';
 import { EntryKind, type Timer } from '@lolraft/raft-core';
 import { CHANGE_BYTES } from '../state/history.js';
-import type { StoreSite } from './site.js';
+import type { StoreDeps } from './site.js';
 
 /** The history of a new store takes at most this part of the quota, which leaves space for keys. */
 const HISTORY_SHARE = 1 / 4;
 /** The interval of compaction by age, as a part of `historyTime`. */
-const LATENESS = 1 / 10;
+const INTERVAL_FRACTION = 1 / 10;
 const MIN_INTERVAL_MS = 100;
 const MAX_INTERVAL_MS = 60_000;
 
@@ -41,7 +41,7 @@ interface Compaction {
  * decision, so all members compact the same revisions.
  */
 export class StoreHistory {
-  readonly #site: StoreSite;
+  readonly #deps: StoreDeps;
   readonly #options: HistoryOptions;
   #term: number | undefined;
   #timer: Timer | undefined;
@@ -50,14 +50,14 @@ export class StoreHistory {
   /** The oldest first. */
   #compactions: Compaction[] = [];
 
-  constructor(site: StoreSite, options: HistoryOptions) {
-    this.#site = site;
+  constructor(deps: StoreDeps, options: HistoryOptions) {
+    this.#deps = deps;
     this.#options = options;
   }
 
   /** Called at each change of role, term or leader. */
   stateChanged(): void {
-    const { term } = this.#site.leadership;
+    const { term } = this.#deps.leadership;
     if (term === this.#term) return;
     this.close();
     this.#term = term;
@@ -65,7 +65,7 @@ export class StoreHistory {
     const { quotaBytes, historyTime } = this.#options;
     if (quotaBytes !== undefined && this.#isNew)
       void this.#write({ type: 'setRetention', ...newRetention(quotaBytes) });
-    if (historyTime !== undefined) this.#look(term, historyTime);
+    if (historyTime !== undefined) this.#scheduleCompaction(term, historyTime);
   }
 
   /**
@@ -73,7 +73,7 @@ export class StoreHistory {
    * either the retention or a store that is still new. Stores that earlier builds bootstrapped are not changed.
    */
   get #isNew(): boolean {
-    const { log } = this.#site.group.consensusState;
+    const { log } = this.#deps.group.consensusState;
     if (log.baseIndex > 0) return false;
     const entries = log.cached(1, log.lastIndex, Infinity);
     if (entries?.lastIndex !== log.lastIndex) return false;
@@ -81,20 +81,20 @@ export class StoreHistory {
     return true;
   }
 
-  #look(term: number, historyTime: number): void {
-    const interval = Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, historyTime * LATENESS));
-    this.#timer = this.#site.clock.setTimer(interval, () => {
-      if (this.#term !== term || this.#site.leadership.term !== term) return;
-      this.#look(term, historyTime);
-      this.#giveUp(this.#site.clock.now() - historyTime);
+  #scheduleCompaction(term: number, historyTime: number): void {
+    const interval = Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, historyTime * INTERVAL_FRACTION));
+    this.#timer = this.#deps.clock.setTimer(interval, () => {
+      if (this.#term !== term || this.#deps.leadership.term !== term) return;
+      this.#scheduleCompaction(term, historyTime);
+      this.#compactBefore(this.#deps.clock.now() - historyTime);
     });
   }
 
   /** Records the current revision, and compacts the revisions that are older than the time `before`. */
-  #giveUp(before: number): void {
-    const { store } = this.#site.app;
+  #compactBefore(before: number): void {
+    const { store } = this.#deps.app;
     if (store.revision !== this.#marks.at(-1)?.revision)
-      this.#marks.push({ at: this.#site.clock.now(), revision: store.revision });
+      this.#marks.push({ at: this.#deps.clock.now(), revision: store.revision });
     let last: Mark | undefined;
     while (this.#marks[0] !== undefined && this.#marks[0].at <= before) last = this.#marks.shift();
     if (last !== undefined && last.revision > store.compactRevision)
@@ -103,12 +103,12 @@ export class StoreHistory {
 
   /** What the history takes of the quota. */
   get bytes(): number {
-    return this.#site.app.store.history.bytes;
+    return this.#deps.app.store.history.bytes;
   }
 
   /** What the compactions of `compactOldest` are still to free. */
   get compactingBytes(): number {
-    const oldest = this.#site.app.store.history.oldestRevision ?? Infinity;
+    const oldest = this.#deps.app.store.history.oldestRevision ?? Infinity;
     return this.#compactions.reduce((sum, { revision, bytes }) => (revision >= oldest ? sum + bytes : sum), 0);
   }
 
@@ -118,7 +118,7 @@ export class StoreHistory {
    */
   compactOldest(wanted: number): number {
     if (this.#term === undefined) return 0;
-    const { history, compactRevision, revision: newest } = this.#site.app.store;
+    const { history, compactRevision, revision: newest } = this.#deps.app.store;
     let revision = Math.max(compactRevision, this.#compactions.at(-1)?.revision ?? 0);
     let bytes = 0;
     for (let number = history.firstAfter(revision); ; number++) {
@@ -138,25 +138,25 @@ export class StoreHistory {
 
   /** Compacts all history. @throws {NotLeaderError} if this node does not lead. */
   async compact(): Promise<void> {
-    const { app, group, leadership } = this.#site;
+    const { app, group, leadership } = this.#deps;
     // After this, the store has all acknowledged writes.
     await leadership.confirm();
     const { revision, compactRevision } = app.store;
     if (revision > compactRevision)
-      await group.write(app.ownCommand({ type: 'compact', revision }), { acknowledge: 'apply' }, NOT_PASSED_ON);
+      await group.write(app.ownCommand({ type: 'compact', revision }), { acknowledge: 'apply' }, NO_FORWARDING);
   }
 
   /** Sets how much history is kept from now on. @throws {NotLeaderError} as `compact`. */
   async retain(retention: Retention): Promise<void> {
-    const { app, group } = this.#site;
+    const { app, group } = this.#deps;
     const payload = app.ownCommand({ type: 'setRetention', ...retention });
-    await group.write(payload, { acknowledge: 'apply' }, NOT_PASSED_ON);
+    await group.write(payload, { acknowledge: 'apply' }, NO_FORWARDING);
   }
 
   /** Never rejects: after a failure, this leader or the next one decides again. */
   async #write(command: Command, acknowledge: 'commit' | 'apply' = 'commit'): Promise<void> {
-    const payload = this.#site.app.ownCommand(command);
-    await this.#site.group.write(payload, { acknowledge }, NOT_PASSED_ON).catch(() => undefined);
+    const payload = this.#deps.app.ownCommand(command);
+    await this.#deps.group.write(payload, { acknowledge }, NO_FORWARDING).catch(() => undefined);
   }
 
   close(): void {

@@ -1,4 +1,4 @@
-import { type KeeperOptions, LeaseKeeper, NOT_PASSED_ON } from '@lolraft/app-kit';
+import { type KeeperOptions, LeaseKeeper, NO_FORWARDING } from '@lolraft/app-kit';
 import {
   decodeResponse,
   type LeaseCheckpointRequest,
@@ -6,27 +6,27 @@ import {
   type LeaseTime,
   MAX_KEPT_LEASES,
 } from '@lolraft/kvs-client';
-import { AppError, InvalidArgumentError, readAnswer, UnavailableError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, unwrapResponse, UnavailableError } from '@lolraft/raft-core';
 import { NOT_HERE } from '@lolraft/sharding/client';
 import type { LeaseListener } from '../app.js';
 import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
-import { decodeUserAnswer } from '../users/envelope.js';
-import type { StoreSite } from './site.js';
+import { decodeUserResponse } from '../users/envelope.js';
+import type { StoreDeps } from './site.js';
 
 /** Keeps the leases of one store while this node leads: see `LeaseKeeper` for what it promises, and why that holds. */
 export class StoreLeases implements LeaseListener {
-  readonly #site: StoreSite;
+  readonly #deps: StoreDeps;
   readonly #keeper: LeaseKeeper<number>;
 
-  constructor(site: StoreSite, options: Partial<KeeperOptions> = {}) {
-    const { app, clock, group, leadership } = site;
-    this.#site = site;
+  constructor(deps: StoreDeps, options: Partial<KeeperOptions> = {}) {
+    const { app, clock, group, leadership } = deps;
+    this.#deps = deps;
     this.#keeper = new LeaseKeeper(
       {
         clock,
         // A lease that is moving here is still renewed in its former shard. A deadline here would be too early.
         terms: (id) => (app.isHomeOf(id) ? app.store.leases.get(id) : undefined),
-        ids: () => idsOf(site),
+        ids: () => idsOf(deps),
         term: () => leadership.term,
         confirm: () => leadership.confirm(),
         notLeader: () => leadership.notLeader(),
@@ -45,12 +45,12 @@ export class StoreLeases implements LeaseListener {
   }
 
   async #write(request: LeaseExpireRequest | LeaseCheckpointRequest): Promise<void> {
-    const command = this.#site.app.ownCommand(request);
-    const { value } = await this.#site.group.write(command, { acknowledge: 'apply' }, NOT_PASSED_ON);
+    const command = this.#deps.app.ownCommand(request);
+    const { value } = await this.#deps.group.write(command, { acknowledge: 'apply' }, NO_FORWARDING);
     const response = value ?? new Uint8Array();
     // Some of the leases have moved to another shard. The keeper continues with the others.
     if (isNotHere(response)) return;
-    if (decodeUserAnswer(response) !== undefined || decodeResponse(response).result.type === 'failure')
+    if (decodeUserResponse(response) !== undefined || decodeResponse(response).result.type === 'failure')
       throw new UnavailableError(`users were changed while a ${request.type} was written: try again`, 'not_applied');
   }
 
@@ -95,9 +95,9 @@ export class StoreLeases implements LeaseListener {
     checkCount(ids);
     const left = await this.#keeper.timeLeft(ids);
     return ids.map((id, at) => {
-      const ttl = this.#site.app.store.leases.get(id)?.ttl;
-      const rest = left[at];
-      return ttl === undefined || rest === undefined ? undefined : { id, left: Math.floor(rest), ttl };
+      const ttl = this.#deps.app.store.leases.get(id)?.ttl;
+      const remaining = left[at];
+      return ttl === undefined || remaining === undefined ? undefined : { id, left: Math.floor(remaining), ttl };
     });
   }
 
@@ -108,7 +108,7 @@ export class StoreLeases implements LeaseListener {
 
 function isNotHere(response: Uint8Array): boolean {
   try {
-    readAnswer(response);
+    unwrapResponse(response);
     return false;
   } catch (error) {
     if (error instanceof AppError && error.appCode === NOT_HERE) return true;
@@ -116,7 +116,7 @@ function isNotHere(response: Uint8Array): boolean {
   }
 }
 
-function* idsOf({ app }: StoreSite): Generator<number, void, undefined> {
+function* idsOf({ app }: StoreDeps): Generator<number, void, undefined> {
   for (const [id] of app.store.leases.clone().after(0)) yield id;
 }
 

@@ -1,12 +1,12 @@
 import { tmpdir } from 'node:os';
 import { type Connection, processTerminal } from '@lolraft/cli-kit';
 import { KvsClient, NotOnShardsError } from '@lolraft/kvs-client';
-import type { Gathering } from '@lolraft/node-kit';
+import type { SnapshotCollector } from '@lolraft/node-kit';
 import { DeadlineExceededError } from '@lolraft/raft-core';
 import { nameGroup } from '@lolraft/sharding/client';
 
 /** The backup source with which the command line saves a sharded store. Undefined if the store has no shards. */
-export async function gatheringOf(connection: Connection): Promise<Gathering | undefined> {
+export async function shardedBackupSource(connection: Connection): Promise<SnapshotCollector | undefined> {
   await using probe = new KvsClient(connection);
   const isSharded = await hasShards(probe).catch((error: unknown) => {
     throw error instanceof DeadlineExceededError ? nameGroup(error, `group ${connection.group}`) : error;

@@ -7,7 +7,7 @@ import type { Version } from '../state/version.js';
 import { RecordSpool } from './record-spool.js';
 
 /** Looks up the TTL of each lease, in milliseconds. Undefined for a lease that does not exist. */
-type AskForLeases = (ids: readonly number[]) => Promise<readonly ({ readonly ttl: number } | undefined)[]>;
+type LeaseLookup = (ids: readonly number[]) => Promise<readonly ({ readonly ttl: number } | undefined)[]>;
 
 /** Keys and their bytes, by the lease that they are attached to; 0 for none. */
 type Totals = Map<number, { keys: number; bytes: number }>;
@@ -18,11 +18,11 @@ type Totals = Map<number, { keys: number; bytes: number }>;
  */
 export class JoinedStore implements Disposable {
   /** Has the leases and the guards. */
-  readonly #whole = Store.empty();
+  readonly #merged = Store.empty();
   readonly #spool: RecordSpool;
   readonly #totals: Totals = new Map();
-  #revision = this.#whole.revision;
-  #users = this.#whole.users;
+  #revision = this.#merged.revision;
+  #users = this.#merged.users;
 
   /** @param folder for the temporary file. @throws {LocalFileError} */
   constructor(folder: string) {
@@ -36,11 +36,11 @@ export class JoinedStore implements Disposable {
   async add(state: AsyncIterable<Uint8Array>, bounds: Bounds): Promise<void> {
     const totals: Totals = new Map();
     const shard = await this.#spoolKeys(state, bounds, totals);
-    const whole = this.#whole;
+    const merged = this.#merged;
     for (const [lease, { keys, bytes }] of totals) addTo(this.#totals, lease, keys, bytes);
-    for (const [id, { ttl }] of shard.leasesWithin(bounds)) whole.grantLease(id, ttl, 0);
+    for (const [id, { ttl }] of shard.leasesWithin(bounds)) merged.grantLease(id, ttl, 0);
     for (const [name, token] of shard.guards.entries())
-      if (token > whole.newestToken(name)) whole.setNewestToken(name, token);
+      if (token > merged.newestToken(name)) merged.setNewestToken(name, token);
     // Users can only date from before the store was sharded.
     if (shard.users.revision > this.#users.revision) this.#users = shard.users;
     this.#revision = Math.max(this.#revision, shard.revision);
@@ -65,22 +65,22 @@ export class JoinedStore implements Disposable {
   /**
    * Each shard was read at a different time, so a key may refer to an unknown lease. Either the lease was granted
    * after its shard was read, and is added; or it has ended, and its keys are dropped.
-   * @param lookUp Called for the unknown leases, with at most `batchSize` at a time.
+   * @param catchUp Called for the unknown leases, with at most `batchSize` at a time.
    * @returns The state, encoded by `encodeState`.
    */
-  async finish(ask: AskForLeases, most: number): Promise<Iterable<Uint8Array>> {
-    const whole = this.#whole;
-    const unknown = [...this.#totals.keys()].filter((id) => id !== 0 && !whole.leases.has(id));
-    for (let at = 0; at < unknown.length; at += most) {
-      const ids = unknown.slice(at, at + most);
-      const found = await ask(ids);
+  async finish(lookUp: LeaseLookup, batchSize: number): Promise<Iterable<Uint8Array>> {
+    const merged = this.#merged;
+    const unknown = [...this.#totals.keys()].filter((id) => id !== 0 && !merged.leases.has(id));
+    for (let at = 0; at < unknown.length; at += batchSize) {
+      const ids = unknown.slice(at, at + batchSize);
+      const found = await lookUp(ids);
       for (const [i, id] of ids.entries()) {
         const lease = found[i];
         if (lease === undefined) this.#totals.delete(id);
-        else whole.grantLease(id, lease.ttl, 0);
+        else merged.grantLease(id, lease.ttl, 0);
       }
     }
-    const { live, retention, guards, leases } = whole;
+    const { live, retention, guards, leases } = merged;
     const revision = this.#revision;
     const store = Store.of({
       live,

@@ -1,9 +1,9 @@
-import { placeOfLease, SHARD_SERVICE } from '@lolraft/kvs-client';
+import { leaseRoutingKey, SHARD_SERVICE } from '@lolraft/kvs-client';
 import { type Clock, RaftError, waitFor } from '@lolraft/raft-core';
 import { keyAfter, type ShardClient, shardsOf } from '@lolraft/sharding';
 import { type EndCursor, type LeaseEnds, MAX_WAIT_MS } from './ended-leases.js';
 
-const LEASE_PLACES = { from: placeOfLease(1), to: keyAfter(placeOfLease(Number.MAX_SAFE_INTEGER)) };
+const LEASE_KEY_RANGE = { from: leaseRoutingKey(1), to: keyAfter(leaseRoutingKey(Number.MAX_SAFE_INTEGER)) };
 /** Milliseconds between two requests to one shard, so that ends come in batches. */
 const PAUSE_MS = 100;
 /** Milliseconds before the feed begins again after a failure. */
@@ -97,7 +97,7 @@ export class LeaseEndFeed {
 
   async #leaseGroups(): Promise<string[]> {
     const map = await this.#deps.shards().map();
-    return [...new Set(shardsOf(map, LEASE_PLACES).map(({ group }) => group))];
+    return [...new Set(shardsOf(map, LEASE_KEY_RANGE).map(({ group }) => group))];
   }
 
   async #request(group: string, cursor: EndCursor | undefined, signal: AbortSignal): Promise<LeaseEnds> {

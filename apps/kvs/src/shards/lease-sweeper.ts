@@ -16,8 +16,8 @@ const NO_END = new Uint8Array(0);
 /** Minimum pause between sweeps. Keys may outlive their lease by this long. */
 const PAUSE_MS = 500;
 /** The pause is this multiple of the time spent checking leases, up to a limit, so that sweeps cause little load. */
-const SHARE = 10;
-const LONGEST_PAUSE_MS = 5_000;
+const PAUSE_FACTOR = 10;
+const MAX_PAUSE_MS = 5_000;
 /** Timeout of a request. The next sweep retries it. */
 const TIMEOUT_MS = 2_000;
 /** Bytes of the keys of one transaction. It has each key twice, and must fit into an entry of any node. */
@@ -43,7 +43,7 @@ export interface SweptShard {
   /** Whether the shard's group has stopped. If the node's start fails, nothing else closes the sweeper. */
   readonly hasStopped: () => boolean;
   /** Called when a sweep fails, so that keys may outlive their lease. The sweep is retried. */
-  readonly onTrouble: (error: unknown) => void;
+  readonly onError: (error: unknown) => void;
 }
 
 /**
@@ -79,24 +79,24 @@ export class LeaseSweeper {
 
   /** Never rejects. */
   async #run(): Promise<void> {
-    const { clock, feed, onTrouble } = this.#shard;
+    const { clock, feed, onError } = this.#shard;
     let pause = PAUSE_MS;
-    while (!this.#isOver()) {
+    while (!this.#isStopped()) {
       await waitFor(clock, pause, this.#end.signal);
       pause = PAUSE_MS;
       try {
-        if (!this.#isOver() && this.#prepareLook())
-          pause = Math.min(LONGEST_PAUSE_MS, Math.max(PAUSE_MS, SHARE * (await this.#look())));
+        if (!this.#isStopped() && this.#prepareSweep())
+          pause = Math.min(MAX_PAUSE_MS, Math.max(PAUSE_MS, PAUSE_FACTOR * (await this.#sweep())));
       } catch (error) {
         this.reset();
-        if (!this.#isOver()) onTrouble(error);
+        if (!this.#isStopped()) onError(error);
       }
     }
     feed.unsubscribe(this.#onEnded);
   }
 
   /** Stays subscribed to the feed while there are leased keys to sweep. @returns whether a sweep is due. */
-  #prepareLook(): boolean {
+  #prepareSweep(): boolean {
     const { feed, isActive, store } = this.#shard;
     const hasWork = isActive() && store().leases.attached > 0;
     if (hasWork) feed.subscribe(this.#onEnded);
@@ -109,14 +109,14 @@ export class LeaseSweeper {
     return { signal: this.#end.signal, timeout: TIMEOUT_MS };
   }
 
-  #isOver(): boolean {
+  #isStopped(): boolean {
     return this.#end.signal.aborted || this.#shard.hasStopped();
   }
 
   /** @returns the milliseconds that it has spent on living leases. */
-  async #look(): Promise<number> {
+  async #sweep(): Promise<number> {
     const { clock, client } = this.#shard;
-    const begun = clock.now();
+    const startedAt = clock.now();
     // A copy, so that keys that change later are not deleted.
     const store = this.#shard.store().clone();
     const used = [...store.leases.used()];
@@ -124,7 +124,7 @@ export class LeaseSweeper {
     // Before the requests, so that an end which the feed reports meanwhile is not overwritten.
     this.#alive = new Set(used);
     this.#checkedRevision = store.revision;
-    let spent = clock.now() - begun;
+    let spent = clock.now() - startedAt;
     for (let at = 0; at < unknown.length; at += MAX_KEPT_LEASES) {
       const ids = unknown.slice(at, at + MAX_KEPT_LEASES);
       const sentAt = clock.now();

@@ -1,11 +1,11 @@
 import { ByteReader, LENGTH_BYTES } from '@lolraft/app-kit';
-import { placeOfLease } from '@lolraft/kvs-client';
+import { leaseRoutingKey } from '@lolraft/kvs-client';
 import { CorruptionError } from '@lolraft/raft-core';
 import { varintLength, writeVarint } from '../state/bytes.js';
 import type { Bounds, Key } from '../state/keys.js';
 import { keyBytes } from '../state/keys.js';
 import type { MovedLease, Store } from '../state/store.js';
-import { toldBytes } from './retention.js';
+import { explicitHistoryBytes } from './retention.js';
 
 /**
  * Format 1 of keys that move to another shard: a version byte; the source store's revision as a base-128 varint; then
@@ -18,7 +18,7 @@ const LEASED_VERSION = 2;
  * Used if the shard has an explicit history limit. The revision is followed by that limit in bytes, then by the lease
  * count, even if it is 0.
  */
-const TOLD_VERSION = 4;
+const RETENTION_VERSION = 4;
 /** Maximum number of leases in one piece. Each takes at most 16 bytes. */
 const MAX_LEASES = 8_192;
 
@@ -38,7 +38,7 @@ export function encodeKeys(store: Store, { from, to: last }: Bounds, maxBytes: n
   let to = last;
   for (const [id, { ttl }] of store.leasesWithin({ from, to })) {
     if (leases.length === MAX_LEASES) {
-      to = placeOfLease(id);
+      to = leaseRoutingKey(id);
       break;
     }
     leases.push({ id, ttl });
@@ -73,10 +73,10 @@ function encodeRecords(
 }
 
 function encodeHead(store: Store, leases: readonly MovedLease[]): Buffer {
-  const pastBytes = toldBytes(store);
-  const version = pastBytes !== undefined ? TOLD_VERSION : leases.length > 0 ? LEASED_VERSION : VERSION;
+  const historyBytes = explicitHistoryBytes(store);
+  const version = historyBytes !== undefined ? RETENTION_VERSION : leases.length > 0 ? LEASED_VERSION : VERSION;
   const numbers = [store.revision];
-  if (pastBytes !== undefined) numbers.push(pastBytes);
+  if (historyBytes !== undefined) numbers.push(historyBytes);
   if (version !== VERSION) numbers.push(leases.length, ...leases.flatMap(({ id, ttl }) => [id, ttl]));
   const head = Buffer.allocUnsafe(numbers.reduce((sum, number) => sum + varintLength(number), 1));
   head[0] = version;
@@ -101,10 +101,10 @@ export function decodeKeys(bytes: Uint8Array): DecodedKeys {
     (why) => new CorruptionError(`keys that come from another shard do not decode: ${why}`),
   );
   const version = reader.byte();
-  if (version !== VERSION && version !== LEASED_VERSION && version !== TOLD_VERSION)
+  if (version !== VERSION && version !== LEASED_VERSION && version !== RETENTION_VERSION)
     reader.fail('another build wrote them');
   const revision = reader.varint();
-  const pastBytes = version === TOLD_VERSION ? reader.varint() : undefined;
+  const pastBytes = version === RETENTION_VERSION ? reader.varint() : undefined;
   const leases: MovedLease[] = [];
   for (let left = version === VERSION ? 0 : reader.varint(); left > 0; left--)
     leases.push({ id: reader.varint(), ttl: reader.varint() });

@@ -14,7 +14,7 @@ import { NOT_HERE } from '@lolraft/sharding';
 import { InitialVersion } from '../service/initial-version.js';
 import type { QuotaUse } from '../quota-use.js';
 import { lessorService } from '../service/lessor.js';
-import { makeRoom, stepBytes } from '../service/make-room.js';
+import { compactForQuota, stepBytes } from '../service/make-room.js';
 import { NeededVersion } from '../service/needed-version.js';
 import type { ServedGroup } from '../service/site.js';
 import { StoreHistory } from '../service/store-history.js';
@@ -23,10 +23,10 @@ import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
 import { EndedLeases } from './ended-leases.js';
 import { LeaseEndFeed } from './lease-end-feed.js';
 import { LeaseSweeper } from './lease-sweeper.js';
-import { toldRetention } from './retention.js';
+import { explicitRetention } from './retention.js';
 import type { ShardedKvsApp } from './sharded-app.js';
 
-interface Kept {
+interface RunningShard {
   readonly group: ServedGroup;
   readonly app: ShardedKvsApp;
   readonly leases: StoreLeases;
@@ -37,7 +37,7 @@ interface Kept {
   readonly ends: EndedLeases;
 }
 
-export interface ShardServiceSite {
+export interface ShardServiceDeps {
   /** A client of the entire store. */
   readonly client: () => KvsClient;
   /** A cheap query that succeeds in every state. */
@@ -46,7 +46,7 @@ export interface ShardServiceSite {
   readonly onLeaseCall: (group: GroupId, id: number) => void;
   /** The quota use of all shards on this node. */
   readonly quotaUse: () => QuotaUse;
-  readonly onTrouble: (what: string, error: unknown) => void;
+  readonly onError: (what: string, error: unknown) => void;
   /** Maximum age of a shard's history, in milliseconds. Undefined: only its size is limited. */
   readonly historyTime?: number | undefined;
 }
@@ -59,18 +59,18 @@ export interface ShardServiceSite {
  */
 export class ShardService {
   readonly mounted: readonly MountedService[];
-  readonly #shards = new Map<GroupId, Kept>();
-  readonly #site: ShardServiceSite;
+  readonly #shards = new Map<GroupId, RunningShard>();
+  readonly #deps: ShardServiceDeps;
   readonly #clock: Clock;
   readonly #feed: LeaseEndFeed;
-  #isRoomCheckQueued = false;
+  #isSpaceCheckQueued = false;
 
-  constructor(site: ShardServiceSite, clock: Clock = systemClock()) {
-    this.#site = site;
+  constructor(deps: ShardServiceDeps, clock: Clock = systemClock()) {
+    this.#deps = deps;
     this.#clock = clock;
     this.#feed = new LeaseEndFeed({
-      shards: () => site.client().calls.shards(),
-      onError: (error) => site.onTrouble('the ended leases of other shards', error),
+      shards: () => deps.client().calls.shards(),
+      onError: (error) => deps.onError('the ended leases of other shards', error),
       clock,
     });
     const on = (run: (request: string) => Promise<void>) => ({
@@ -81,7 +81,7 @@ export class ShardService {
       },
     });
     this.mounted = [
-      lessorService((group, ask, ids) => this.#ask(group, ask, ids)),
+      lessorService((group, call, ids) => this.#callLeases(group, call, ids)),
       {
         name: SHARD_SERVICE,
         methods: {
@@ -98,7 +98,7 @@ export class ShardService {
   }
 
   /** @throws {GroupNotFoundError} */
-  #shardOf(name: string): Kept {
+  #shardOf(name: string): RunningShard {
     const group = groupId(name);
     const shard = this.#shards.get(group);
     if (shard === undefined) throw new GroupNotFoundError(group);
@@ -115,47 +115,47 @@ export class ShardService {
 
   async #retain(request: string): Promise<void> {
     const [bytes = '', group = ''] = request.split(' ');
-    await this.#shardOf(group).history.retain(toldRetention(Number(bytes)));
+    await this.#shardOf(group).history.retain(explicitRetention(Number(bytes)));
   }
 
   /**
    * @throws {AppError} `NOT_HERE` if another shard owns one of the leases, since local data may be stale or partial.
    */
-  async #ask(
+  async #callLeases(
     group: GroupId,
-    ask: (leases: StoreLeases) => Promise<Uint8Array>,
+    call: (leases: StoreLeases) => Promise<Uint8Array>,
     ids: readonly number[],
   ): Promise<Uint8Array> {
     const shard = this.#shards.get(group);
     if (shard === undefined) throw new GroupNotFoundError(group);
-    const isHome = (): boolean => ids.every((id) => shard.app.isHomeOf(id));
+    const isOwner = (): boolean => ids.every((id) => shard.app.isHomeOf(id));
     // Check before too: a lease that has not arrived yet would be reported as ended.
-    const wasHome = isHome();
-    const answer = await ask(shard.leases);
+    const wasOwner = isOwner();
+    const response = await call(shard.leases);
     // Check again: only now has the node confirmed its leadership and applied every acknowledged write.
-    if (!wasHome || !isHome())
+    if (!wasOwner || !isOwner())
       throw new AppError(NOT_HERE, 'another shard decides about these leases: look at the map of shards');
-    for (const id of ids) this.#site.onLeaseCall(group, id);
-    return answer;
+    for (const id of ids) this.#deps.onLeaseCall(group, id);
+    return response;
   }
 
   /** Called when a shard starts on this node. */
   start(group: ServedGroup, app: ShardedKvsApp): void {
     this.stop(group.id);
     const clock = this.#clock;
-    const { client, query, onTrouble, historyTime } = this.#site;
+    const { client, query, onError, historyTime } = this.#deps;
     const leadership = new Leadership(group, query, clock);
-    const site = { group, app, clock, leadership };
-    const leases = new StoreLeases(site);
-    const history = new StoreHistory(site, { historyTime });
+    const deps = { group, app, clock, leadership };
+    const leases = new StoreLeases(deps);
+    const history = new StoreHistory(deps, { historyTime });
     const needed = new NeededVersion(group, clock);
     const isFirst = group.id === DEFAULT_GROUP;
-    const version = new InitialVersion(site, () => isFirst || this.#hasCheckpointVersion);
+    const version = new InitialVersion(deps, () => isFirst || this.#hasCheckpointVersion);
     const sweeper = new LeaseSweeper({
       store: () => app.store,
       isActive: () => app.isDivided && leadership.term !== undefined,
       hasStopped: () => group.failure !== undefined,
-      onTrouble: (error) => onTrouble(`the ended leases of group ${group.id}`, error),
+      onError: (error) => onError(`the ended leases of group ${group.id}`, error),
       feed: this.#feed,
       client,
       clock,
@@ -169,11 +169,11 @@ export class ShardService {
           leases.ended(id);
           if (leadership.term !== undefined) ends.add(id);
         },
-        replaced: () => this.divided(group.id),
+        replaced: () => this.ownershipChanged(group.id),
         checkpoint: () => leases.checkpoint(),
       },
       refusal: (version) => needed.refusal(version),
-      makeRoom: (missing) => this.#makeRoom(missing),
+      makeRoom: (missing) => this.#freeSpace(missing),
     });
     this.stateChanged(group.id);
   }
@@ -185,23 +185,23 @@ export class ShardService {
     );
   }
 
-  #makeRoom(missing: number): boolean {
+  #freeSpace(missing: number): boolean {
     const histories = Array.from(this.#shards.values(), ({ history }) => history);
-    return makeRoom(histories, this.#site.quotaUse(), missing);
+    return compactForQuota(histories, this.#deps.quotaUse(), missing);
   }
 
   /**
    * Call it after a shard has changed. The leader of one shard cannot compact a shard that another node leads. So each
    * node compacts its own shards shortly before the quota is reached, whichever shard gets the puts.
    */
-  keepRoom(): void {
-    const { used, quota } = this.#site.quotaUse();
-    if (this.#isRoomCheckQueued || used + stepBytes(quota) <= quota) return;
-    this.#isRoomCheckQueued = true;
+  compactNearQuota(): void {
+    const { used, quota } = this.#deps.quotaUse();
+    if (this.#isSpaceCheckQueued || used + stepBytes(quota) <= quota) return;
+    this.#isSpaceCheckQueued = true;
     // The caller is applying commands, and must not write.
     queueMicrotask(() => {
-      this.#isRoomCheckQueued = false;
-      this.#makeRoom(1);
+      this.#isSpaceCheckQueued = false;
+      this.#freeSpace(1);
     });
   }
 
@@ -215,7 +215,7 @@ export class ShardService {
   }
 
   /** Called when the set of leases that the shard owns has changed. Restarts their TTLs. */
-  divided(group: GroupId): void {
+  ownershipChanged(group: GroupId): void {
     const shard = this.#shards.get(group);
     shard?.leases.replaced();
     shard?.ends.reset();

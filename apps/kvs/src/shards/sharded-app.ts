@@ -1,25 +1,25 @@
-import { complete, Effort } from '@lolraft/app-kit';
-import { keysOf, type KeyRange as WatchedRange, placeOfLease } from '@lolraft/kvs-client';
-import type { CommandTerms, StoredSnapshot } from '@lolraft/raft-core';
+import { complete, WorkBudget } from '@lolraft/app-kit';
+import { keysOf, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
+import type { ValidationInfo, StoredSnapshot } from '@lolraft/raft-core';
 import {
   ALL_KEYS,
-  endsBehind,
+  endsAfter,
   type ExportedKeys,
   holdsKey,
   type ImportContext,
   type KeyRange,
   type Keys,
   type Marks,
-  type PartedApp,
+  type ShardableApp,
   type Position,
   type Serving,
-  sightOf,
+  watchCoverageOf,
 } from '@lolraft/sharding';
 import { KvsApp, type KvsAppOptions } from '../app.js';
 import { type Bounds, keyBytes } from '../state/keys.js';
 import { readNewRevisions } from '../state/new-revisions.js';
 import { readCommand, readQuery } from '../users/asked.js';
-import type { WatchSight } from '../watch/sight.js';
+import type { ShardCoverage } from '../watch/sight.js';
 import { type DecodedKeys, decodeKeys, encodeKeys } from './moved-keys.js';
 import { addGuards, encodeGuards } from './moved-guards.js';
 import { refuseOnShards } from './refuse.js';
@@ -32,8 +32,8 @@ import { boundsOf } from './shard-bounds.js';
  * A key keeps its revisions and version when it moves, and the importing shard advances its revision past the
  * source's. So a key's revisions only grow, and comparisons with them behave as in an unsharded store.
  */
-export class ShardedKvsApp extends KvsApp implements PartedApp {
-  readonly #onServing: (isOther: boolean) => void;
+export class ShardedKvsApp extends KvsApp implements ShardableApp {
+  readonly #onServing: (rangesChanged: boolean) => void;
   readonly #knowsMap: () => boolean;
   /** The boundaries are converted to byte keys. */
   #serving: Serving = { held: [], stays: [], settled: 0 };
@@ -47,20 +47,20 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
   }
 
   /** Whether and how far this shard can serve a watch of the range. */
-  sight(range: WatchedRange, position: Position): WatchSight {
+  watchCoverage(range: WatchedRange, position: Position): ShardCoverage {
     if (this.#isInstalling) return { type: 'later' };
     const [keys = NO_KEYS] = keysOf({ type: 'deleteRange', ...range, prevKv: false });
-    const sight = sightOf(this.#serving, keys, position, this.store.revision);
-    if (sight.type !== 'here' || sight.gone === undefined) return sight as WatchSight;
-    const { from, to, at, move, group } = sight.gone;
+    const coverage = watchCoverageOf(this.#serving, keys, position, this.store.revision);
+    if (coverage.type !== 'here' || coverage.gone === undefined) return coverage as ShardCoverage;
+    const { from, to, at, move, group } = coverage.gone;
     const gone = { key: keyBytes(from), rangeEnd: to === undefined ? TO_THE_END : keyBytes(to) };
-    return { ...sight, gone: { range: gone, revision: at, move, group } };
+    return { ...coverage, gone: { range: gone, revision: at, move, group } };
   }
 
   /** Whether this shard owns the lease id. The lease need not exist. */
   override isHomeOf(id: number): boolean {
-    const place = placeOfLease(id);
-    return this.#serving.held.some((range) => holdsKey(range, place));
+    const routingKey = leaseRoutingKey(id);
+    return this.#serving.held.some((range) => holdsKey(range, routingKey));
   }
 
   /** Whether keys may be attached to leases of other shards. */
@@ -92,7 +92,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
 
   /** Clients round a boundary with non-byte characters up to the next byte key. The extra range contains no key. */
   #holdsAllBytes({ from, to }: KeyRange): boolean {
-    return this.#serving.held.some((held) => held.from <= from && !endsBehind(to, held.to));
+    return this.#serving.held.some((held) => held.from <= from && !endsAfter(to, held.to));
   }
 
   /** Whether the group has all keys, and there may be no map yet. Clients then have to use it as a whole store. */
@@ -101,11 +101,11 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
     return !this.isDivided && held?.from === '' && held.to === undefined && !this.#knowsMap();
   }
 
-  override validate(payload: Uint8Array, terms: CommandTerms): void {
+  override validate(payload: Uint8Array, info: ValidationInfo): void {
     const { request } = readCommand(payload);
     // A client's request means the entire store. The leader's own request means this shard.
     if (request !== undefined && !this.isOwn(payload)) refuseOnShards(request);
-    super.validate(payload, terms);
+    super.validate(payload, info);
   }
 
   exportKeys(range: KeyRange, maxBytes: number): ExportedKeys {
@@ -116,7 +116,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
   importKeys(range: KeyRange, bytes: Uint8Array | undefined, { index }: Pick<ImportContext, 'index'>): void {
     const { revision, records, leases, pastBytes } = bytes === undefined ? NO_CONTENT : decodeKeys(bytes);
     this.store.replace(boundsOf(range) ?? NOTHING, records, revision, leases, index);
-    complete(this.store.setRetention(retentionAfter(this.store, pastBytes), new Effort()));
+    complete(this.store.setRetention(retentionAfter(this.store, pastBytes), new WorkBudget()));
     this.changed();
   }
 
@@ -152,7 +152,7 @@ export class ShardedKvsApp extends KvsApp implements PartedApp {
 
 export interface ShardedKvsAppOptions extends KvsAppOptions {
   /** Called when the served ranges or the locations of moved keys may have changed. Must not throw. */
-  readonly onServing: (isOther: boolean) => void;
+  readonly onServing: (rangesChanged: boolean) => void;
   /** Whether the node has read a map of shards. Default: yes. */
   readonly knowsMap?: () => boolean;
 }

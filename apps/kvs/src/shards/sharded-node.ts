@@ -1,5 +1,5 @@
 import { AnyClientTransport, readTokenFile } from '@lolraft/cli-kit';
-import { KvsClient, placeOfLease, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
+import { KvsClient, leaseRoutingKey, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import type { Composition, Settings } from '@lolraft/node-kit';
 import {
   ClosedError,
@@ -10,7 +10,7 @@ import {
   type RaftHost,
   type RestoreSource,
 } from '@lolraft/raft-core';
-import { DIRECTORY, directoryCodec, encodeQuestion, ShardDuties } from '@lolraft/sharding';
+import { DIRECTORY, directoryCodec, encodeShardQuery, ShardRuntime } from '@lolraft/sharding';
 import { NodeMemory } from '../api/node-memory.js';
 import { EarlyWarnings } from '../early-warnings.js';
 import { OwnWrites } from '../http/own-writes.js';
@@ -18,15 +18,15 @@ import { heapWarning } from '../quota.js';
 import { quotaReport } from '../quota-report.js';
 import type { Store } from '../state/store.js';
 import { neededBytes, type QuotaUse, QuotaWarnings } from '../quota-use.js';
-import { firstCuts } from './first-cuts.js';
+import { initialSplitKeys } from './first-cuts.js';
 import { ShardService } from './shard-service.js';
 import { ShardedKvsApp } from './sharded-app.js';
-import type { Seer } from '../watch/sight.js';
+import type { CoverageLookup } from '../watch/sight.js';
 import { WatchService } from '../watch/watch-service.js';
-import { Troubles } from './troubles.js';
+import { FailureReporter } from './troubles.js';
 import { tlsOnly } from './tls-only.js';
 
-const STANDING = encodeQuestion({ type: 'standing' });
+const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
 const DEFAULT_REPLICAS = 3;
 const ANY_MAP = directoryCodec.query.encode({});
 
@@ -47,7 +47,7 @@ export interface ShardedSettings extends Pick<Settings, 'initial' | 'members' | 
 }
 
 /** Bytes of each shard of a node, and their sum. */
-class Memory {
+class BytesByShard {
   readonly #bytes = new Map<string, number>();
   #sum = 0;
 
@@ -105,9 +105,9 @@ export function composeSharded(
     join = [],
   } = settings;
   const endpoints = members.length === 0 ? join : members.map(({ address }) => address);
-  const memory = new Memory();
+  const memory = new BytesByShard();
   const clientMemory = NodeMemory.forValues(maxValueBytes, (id) => apps.get(id)?.store);
-  const history = new Memory();
+  const history = new BytesByShard();
   const quotaUse = (): QuotaUse => ({ quota: quotaBytes, used: memory.sum, history: history.sum });
   const apps = new Map<string, ShardedKvsApp>();
   const warnings = new EarlyWarnings();
@@ -116,7 +116,7 @@ export function composeSharded(
   const quotaWarnings = new QuotaWarnings(warn);
   const smallHeap = heapWarning(quotaBytes);
   if (smallHeap !== undefined) warn(smallHeap);
-  const troubles = new Troubles(warn);
+  const failures = new FailureReporter(warn);
   const watches = new WatchService();
   let client: KvsClient | undefined;
   const service: ShardService = new ShardService({
@@ -124,33 +124,33 @@ export function composeSharded(
       if (client === undefined) throw new ClosedError('the node');
       return client;
     },
-    query: STANDING,
-    onLeaseCall: (group, id) => duties.countCall(group, placeOfLease(id)),
+    query: PROBE_QUERY,
+    onLeaseCall: (group, id) => runtime.countCall(group, leaseRoutingKey(id)),
     quotaUse,
-    onTrouble: (what, error) => troubles.add(what, error),
+    onError: (what, error) => failures.add(what, error),
     historyTime,
   });
   const newApp = (group: string): ShardedKvsApp => {
-    const sight: Seer = (range, position) => app.sight(range, position);
-    const told = watches.addShard(groupId(group), () => app.store, { sight, probe: STANDING });
+    const sight: CoverageLookup = (range, position) => app.watchCoverage(range, position);
+    const watchHooks = watches.addShard(groupId(group), () => app.store, { coverage: sight, probe: PROBE_QUERY });
     const app: ShardedKvsApp = new ShardedKvsApp({
       maxValueBytes,
       quotaBytes,
-      knowsMap: () => (duties.directory?.known.epoch ?? 0) > 0,
+      knowsMap: () => (runtime.directory?.known.epoch ?? 0) > 0,
       othersBytes: () => memory.othersThan(group),
       // The node warns once for all its shards.
       onWarning: () => undefined,
-      ...told,
-      onServing: (isOther) => {
-        told.onServing(isOther);
-        if (isOther) service.divided(groupId(group));
+      ...watchHooks,
+      onServing: (rangesChanged) => {
+        watchHooks.onServing(rangesChanged);
+        if (rangesChanged) service.ownershipChanged(groupId(group));
       },
       onChange: () => {
         memory.set(group, app.store.memoryBytes);
         history.set(group, app.store.history.bytes);
         quotaWarnings.update(quotaUse());
-        service.keepRoom();
-        told.onChange();
+        service.compactNearQuota();
+        watchHooks.onChange();
       },
     });
     apps.set(group, app);
@@ -158,10 +158,10 @@ export function composeSharded(
   };
   /** The first group has all data from before the store was sharded. */
   const firstStore = async (host: RaftHost): Promise<Store | undefined> => {
-    await host.group(DEFAULT_GROUP).read(STANDING);
+    await host.group(DEFAULT_GROUP).read(PROBE_QUERY);
     return apps.get(DEFAULT_GROUP)?.store;
   };
-  const duties: ShardDuties = new ShardDuties({
+  const runtime: ShardRuntime = new ShardRuntime({
     initial,
     members,
     app: newApp,
@@ -177,23 +177,23 @@ export function composeSharded(
     },
     cuts: async (host) => {
       const store = await firstStore(host);
-      return store === undefined ? [] : firstCuts(store, shards);
+      return store === undefined ? [] : initialSplitKeys(store, shards);
     },
     restore,
     log: warn,
-    onTrouble: (what, error) => troubles.add(what, error),
+    onTrouble: (what, error) => failures.add(what, error),
   });
   const quota = quotaReport(quotaUse);
   return {
-    metrics: () => [...(quota.metrics?.() ?? []), duties.monitor().metrics],
-    placement: () => duties.monitor().placement,
-    notes: [...(quota.notes ?? []), { name: 'shards', problem: () => duties.problem }],
-    group: (id) => duties.storedGroups(id),
-    placedGroup: (id) => duties.storedGroups(id),
+    metrics: () => [...(quota.metrics?.() ?? []), runtime.monitor().metrics],
+    placement: () => runtime.monitor().placement,
+    notes: [...(quota.notes ?? []), { name: 'shards', problem: () => runtime.problem }],
+    group: (id) => runtime.storedGroups(id),
+    placedGroup: (id) => runtime.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
     readYourWrites: true,
     clientMemory,
-    barrier: (group, options) => group.read(group.id === DIRECTORY ? ANY_MAP : STANDING, options),
+    barrier: (group, options) => group.read(group.id === DIRECTORY ? ANY_MAP : PROBE_QUERY, options),
     services(host: RaftHost) {
       const watched = watches.mount(host);
       const start = (group: RaftGroup): void => {
@@ -213,7 +213,7 @@ export function composeSharded(
         apps.delete(group);
         if (change === 'removed') watches.remove(group);
       });
-      return [...duties.services, watched, ...service.mounted];
+      return [...runtime.services, watched, ...service.mounted];
     },
     async attach(host, http, security) {
       warnings.logTo((text) => security.warn(text));
@@ -226,9 +226,9 @@ export function composeSharded(
       security.onTls((tls) => transport.reload(tls));
       const clients = security.tls === undefined ? transport : tlsOnly(transport);
       const caller = credential === undefined ? {} : { credential };
-      await duties.begin(host, { clients, ...caller });
-      const writes = new OwnWrites((group) => host.groups.get(group), STANDING);
-      const own = new KvsClient({ ...caller, transport: writes.transport(clients), endpoints: duties.endpoints });
+      await runtime.begin(host, { clients, ...caller });
+      const writes = new OwnWrites((group) => host.groups.get(group), PROBE_QUERY);
+      const own = new KvsClient({ ...caller, transport: writes.transport(clients), endpoints: runtime.endpoints });
       client = own;
       if (http !== undefined && httpApi === true) {
         const [{ kvsRoutes }, { shardStores }] = await Promise.all([
@@ -240,7 +240,7 @@ export function composeSharded(
       }
       return async () => {
         service.close();
-        await Promise.all([own.close(), duties.close()]);
+        await Promise.all([own.close(), runtime.close()]);
       };
     },
   };

@@ -1,17 +1,17 @@
 /** How long a task must keep failing before a warning, and between warnings. A new group needs a moment to start. */
-const PATIENCE = 10_000;
+const WARN_AFTER_MS = 10_000;
 
-interface Trouble {
+interface FailureStreak {
   /** Time of the last warning, or else of the first failure. */
   since: number;
   last: number;
 }
 
 /** Warns about persistent failures, and ignores transient ones. */
-export class Troubles {
+export class FailureReporter {
   readonly #warn: (text: string) => void;
   readonly #now: () => number;
-  readonly #all = new Map<string, Trouble>();
+  readonly #streaks = new Map<string, FailureStreak>();
 
   constructor(warn: (text: string) => void, now: () => number = () => performance.now()) {
     this.#warn = warn;
@@ -21,12 +21,12 @@ export class Troubles {
   /** Records a failure of a task that will be retried. */
   add(what: string, error: unknown): void {
     const now = this.#now();
-    for (const [name, { last }] of this.#all) if (now - last >= PATIENCE) this.#all.delete(name);
-    const trouble = this.#all.get(what) ?? { since: now, last: now };
-    this.#all.set(what, trouble);
-    trouble.last = now;
-    if (now - trouble.since < PATIENCE) return;
-    trouble.since = now;
+    for (const [name, { last }] of this.#streaks) if (now - last >= WARN_AFTER_MS) this.#streaks.delete(name);
+    const streak = this.#streaks.get(what) ?? { since: now, last: now };
+    this.#streaks.set(what, streak);
+    streak.last = now;
+    if (now - streak.since < WARN_AFTER_MS) return;
+    streak.since = now;
     this.#warn(`${what}: ${error instanceof Error ? error.message : String(error)}; it is tried again`);
   }
 }

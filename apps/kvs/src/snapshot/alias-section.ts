@@ -18,7 +18,7 @@ export const ALIAS_SECTION = {
 
   *write(items: ItemWriter, { aliases }: Leases): Generator<Uint8Array, void, undefined> {
     for (const [, { alias, wasUsed, endedAt }] of aliases.entries()) {
-      if (!items.hasRoom(0)) yield* items.pieces();
+      if (!items.fits(0)) yield* items.flush();
       items.begin();
       items.uint32(Number(BigInt.asUintN(32, alias)));
       items.uint32(Number(BigInt.asUintN(32, alias >> 32n)));

@@ -18,7 +18,7 @@ export const CHECKPOINT_SECTION = {
   *write(items: ItemWriter, { checkpoints }: Leases): Generator<Uint8Array, void, undefined> {
     let isFirst = true;
     for (const [id, deadline] of checkpoints.entries()) {
-      if (!items.hasRoom(0)) yield* items.pieces();
+      if (!items.fits(0)) yield* items.flush();
       items.begin();
       if (isFirst) items.varint(checkpoints.clock);
       isFirst = false;

@@ -1,4 +1,4 @@
-import { ItemSplitter, Slices } from '@lolraft/app-kit';
+import { ItemSplitter, TimeSlicer } from '@lolraft/app-kit';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
 import { MAX_ITEM_BYTES, SECTIONS_STATE_VERSION, STATE_VERSION } from './format.js';
@@ -37,7 +37,7 @@ export async function verifyState(source: AsyncIterable<Uint8Array>): Promise<{ 
 }
 
 async function build(source: AsyncIterable<Uint8Array>, builder: StateBuilder): Promise<Store> {
-  const slices = new Slices();
+  const slicer = new TimeSlicer();
   const items = new ItemSplitter((version) => {
     checkVersion(version);
     builder.begin(version);
@@ -47,17 +47,17 @@ async function build(source: AsyncIterable<Uint8Array>, builder: StateBuilder): 
   for await (const piece of source) {
     for (let at = 0; at < piece.length; at += STEP_BYTES) {
       items.visit(piece.subarray(at, at + STEP_BYTES), add);
-      if (slices.areOver()) await slices.pause();
+      if (slicer.areOver()) await slicer.pause();
     }
   }
-  return builder.finish(items.left, slices);
+  return builder.finish(items.left, slicer);
 }
 
 /** The first byte of a shard's snapshot, which begins with the shard's ranges. It is not a state version. */
-const SHARD = 0xff;
+const SHARD_MARKER = 0xff;
 
 function checkVersion(version: number): void {
-  if (version === SHARD)
+  if (version === SHARD_MARKER)
     throw new UnknownEntryError(
       'this is a snapshot of one shard, and not of the whole store: kvs snapshot save, without --node and --group, saves all shards',
     );

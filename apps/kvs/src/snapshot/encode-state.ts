@@ -1,4 +1,4 @@
-import type { GivenBytes } from '@lolraft/raft-core';
+import type { WrittenBytes } from '@lolraft/raft-core';
 import type { History } from '../state/history.js';
 import type { Store } from '../state/store.js';
 import type { Version } from '../state/version.js';
@@ -7,7 +7,7 @@ import { FIRST_REVISION } from '../users/users.js';
 import { toKey } from '../state/keys.js';
 import { MAX_GUARDS, MAX_RETENTION_REVISIONS } from '@lolraft/kvs-client';
 import {
-  CROWDED_STATE_VERSION,
+  EXCESS_GUARDS_STATE_VERSION,
   GUARDED_STATE_VERSION,
   HEAD_FIELDS,
   type Head,
@@ -32,15 +32,15 @@ export interface Records {
 /**
  * Encodes a state (see `format.ts`) lazily, in pieces of at most 64 KiB. Each piece is valid until the iterator
  * advances. The store must not change meanwhile: pass a clone.
- * @param given The consumer's running checksum of exactly these bytes.
+ * @param consumed The consumer's running checksum of exactly these bytes.
  * @param records Replace the keys of a store that has no history.
  */
 export function* encodeState(
   store: Store,
-  given?: GivenBytes,
+  consumed?: WrittenBytes,
   records: Records = store,
 ): Generator<Uint8Array, void, undefined> {
-  const items = new ItemWriter(given);
+  const items = new ItemWriter(consumed);
   const version = versionOf(store);
   const sections = version >= SECTIONS_STATE_VERSION ? LEASE_SECTIONS : [];
   items.byte(version);
@@ -60,7 +60,7 @@ export function* encodeState(
     items.end();
   }
   for (const [id, { ttl, epoch }] of store.leases.after(0)) {
-    if (!items.hasRoom(0)) yield* items.pieces();
+    if (!items.fits(0)) yield* items.flush();
     items.begin();
     items.varint(id);
     items.varint(ttl);
@@ -69,16 +69,16 @@ export function* encodeState(
   }
   const walk = records.walk();
   for (let left = writeRecords(items, walk, walk.next()); left !== undefined; left = writeRecords(items, walk, left))
-    yield* items.pieces(left.size);
+    yield* items.flush(left.size);
   const { history } = store;
   for (let left = writeChanges(items, history, history.firstAfter(0)); ; left = writeChanges(items, history, left)) {
     const change = history.logged(left);
     if (change === undefined) break;
-    yield* items.pieces(change.replaced.size);
+    yield* items.flush(change.replaced.size);
   }
   for (const [guard, token] of store.guards.entries()) {
     const name = toKey(Buffer.from(guard));
-    if (!items.hasRoom(name.length)) yield* items.pieces(name.length);
+    if (!items.fits(name.length)) yield* items.flush(name.length);
     items.begin();
     items.key(name);
     items.varint(token);
@@ -86,11 +86,11 @@ export function* encodeState(
   }
   if (version >= USERS_STATE_VERSION) yield* writeUsers(items, store.users);
   for (const section of sections) yield* section.write(items, store.leases);
-  yield* items.pieces();
+  yield* items.flush();
   items.begin();
   items.uint32(items.checksum);
   items.end();
-  yield* items.pieces();
+  yield* items.flush();
 }
 
 // These two loops take nearly all the time. They are plain functions, because a loop in a generator is slower.
@@ -98,7 +98,7 @@ export function* encodeState(
 /** Writes records from `first` on until the buffer is full. @returns the first record that is not written. */
 function writeRecords(items: ItemWriter, walk: Pick<Walk, 'next'>, first: Version | undefined): Version | undefined {
   let found = first;
-  for (; found !== undefined && items.hasRoom(found.size); found = walk.next()) {
+  for (; found !== undefined && items.fits(found.size); found = walk.next()) {
     items.begin();
     items.record(found);
     items.end();
@@ -112,7 +112,7 @@ function writeChanges(items: ItemWriter, history: History, first: number): numbe
     const change = history.logged(number);
     if (change === undefined) return number;
     const { revision, replaced, isMove } = change;
-    if (!items.hasRoom(replaced.size)) return number;
+    if (!items.fits(replaced.size)) return number;
     items.begin();
     items.varint(revision);
     items.byte((replaced.exists ? 1 : 0) + (isMove ? 2 : 0));
@@ -125,7 +125,7 @@ function writeChanges(items: ItemWriter, history: History, first: number): numbe
 function versionOf({ leases, retention, guards, users, moveRevision }: Store): number {
   if (LEASE_SECTIONS.some((section) => section.count(leases) > 0)) return SECTIONS_STATE_VERSION;
   if (hasBcryptHash(users)) return SECTIONS_STATE_VERSION;
-  if (guards.size > MAX_GUARDS) return CROWDED_STATE_VERSION;
+  if (guards.size > MAX_GUARDS) return EXCESS_GUARDS_STATE_VERSION;
   if (moveRevision > 0) return MOVED_STATE_VERSION;
   if (users.revision > FIRST_REVISION) return USERS_STATE_VERSION;
   if (leases.size > 0 || retention.revisions > MAX_RETENTION_REVISIONS) return LEASED_STATE_VERSION;

@@ -56,7 +56,7 @@ export const USERS_STATE_VERSION = 4;
 export const MOVED_STATE_VERSION = 5;
 
 /** For a shard with more guards than a store accepts, since guards move with their keys. */
-export const CROWDED_STATE_VERSION = 6;
+export const EXCESS_GUARDS_STATE_VERSION = 6;
 
 /**
  * For a state that has items of `LEASE_SECTIONS`, or a bcrypt password hash. The counts end with the number of items

@@ -7,18 +7,18 @@ import { Version } from '../state/version.js';
 /** createRevision, modRevision, version and lease. */
 const RECORD_NUMBERS = 4;
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
-function malformed(why: string): Error {
-  return new CorruptionError(`an item of the state does not decode: ${why}`);
+function malformed(reason: string): Error {
+  return new CorruptionError(`an item of the state does not decode: ${reason}`);
 }
 
 /** Reads the fields of successive items. It throws only `CorruptionError`. */
 export class ItemReader extends ByteReader {
-  #source: Uint8Array = NOTHING;
+  #source: Uint8Array = EMPTY;
 
   constructor() {
-    super(NOTHING, malformed);
+    super(EMPTY, malformed);
   }
 
   override moveTo(bytes: Uint8Array, start: number, end: number): void {

@@ -1,10 +1,10 @@
 import { LENGTH_BYTES, PIECE_BYTES } from '@lolraft/app-kit';
-import { crc32c, type GivenBytes } from '@lolraft/raft-core';
+import { crc32c, type WrittenBytes } from '@lolraft/raft-core';
 import { copyInto, writeVarint } from '../state/bytes.js';
 import type { Version } from '../state/version.js';
 
 /** The maximum size of an item without its key and value. */
-const ITEM_ROOM = 256;
+const ITEM_OVERHEAD_BYTES = 256;
 
 /** Buffers complete items, and yields them in pieces. */
 export class ItemWriter {
@@ -14,35 +14,35 @@ export class ItemWriter {
   /** The offset of the current item. */
   #start = 0;
   #checksum = 0;
-  readonly #given: GivenBytes | undefined;
+  readonly #consumed: WrittenBytes | undefined;
 
-  /** @param given The consumer's running checksum of the pieces. Without it, the writer computes the checksum. */
-  constructor(given?: GivenBytes) {
-    this.#given = given;
+  /** @param consumed The consumer's running checksum of the pieces. Without it, the writer computes the checksum. */
+  constructor(consumed?: WrittenBytes) {
+    this.#consumed = consumed;
   }
 
   /** The checksum of all pieces so far. */
   get checksum(): number {
-    return this.#given?.checksum ?? this.#checksum;
+    return this.#consumed?.checksum ?? this.#checksum;
   }
 
   /** Whether an item with so many bytes of key and value fits without a flush. */
-  hasRoom(content: number): boolean {
-    return this.#at + content + ITEM_ROOM <= this.#buffer.length;
+  fits(content: number): boolean {
+    return this.#at + content + ITEM_OVERHEAD_BYTES <= this.#buffer.length;
   }
 
   /**
    * Yields the buffered bytes, and makes space for an item of this size. Each piece is valid until the iterator
    * advances.
    */
-  *pieces(content = 0): Generator<Uint8Array, void, undefined> {
+  *flush(content = 0): Generator<Uint8Array, void, undefined> {
     for (let at = 0; at < this.#at; at += PIECE_BYTES) {
       const piece = this.#buffer.subarray(at, Math.min(at + PIECE_BYTES, this.#at));
-      if (this.#given === undefined) this.#checksum = crc32c(piece, 0, piece.length, this.#checksum);
+      if (this.#consumed === undefined) this.#checksum = crc32c(piece, 0, piece.length, this.#checksum);
       yield piece;
     }
     this.#at = 0;
-    const size = Math.max(PIECE_BYTES, content + ITEM_ROOM);
+    const size = Math.max(PIECE_BYTES, content + ITEM_OVERHEAD_BYTES);
     if (size !== this.#buffer.length) this.#buffer = Buffer.allocUnsafe(size);
   }
 

@@ -20,19 +20,19 @@ export function hashOf(bytes: Uint8Array, seed: HashSeed, start = 0, length = by
   let v2 = 0x6c796765 ^ k0;
   let v3 = 0x74656462 ^ k1;
   // First the complete words, then the remaining bytes with the length, then the finalization rounds.
-  const whole = length & ~3;
-  for (let at = 0; at <= whole + 4 * FINAL_ROUNDS; at += 4) {
+  const aligned = length & ~3;
+  for (let at = 0; at <= aligned + 4 * FINAL_ROUNDS; at += 4) {
     let m = 0;
-    if (at < whole) {
+    if (at < aligned) {
       m =
         (bytes[start + at] as number) |
         ((bytes[start + at + 1] as number) << 8) |
         ((bytes[start + at + 2] as number) << 16) |
         ((bytes[start + at + 3] as number) << 24);
-    } else if (at === whole) {
+    } else if (at === aligned) {
       m = length << 24;
-      for (let i = whole; i < length; i++) m |= (bytes[start + i] as number) << (8 * (i - whole));
-    } else if (at === whole + 4) v2 ^= 0xff;
+      for (let i = aligned; i < length; i++) m |= (bytes[start + i] as number) << (8 * (i - aligned));
+    } else if (at === aligned + 4) v2 ^= 0xff;
     v3 ^= m;
     v0 = (v0 + v1) | 0;
     v1 = ((v1 << 5) | (v1 >>> 27)) ^ v0;

@@ -1,25 +1,25 @@
 import type { Version } from '../state/version.js';
 import { hashOf, type HashSeed, newHashSeed } from './key-hash.js';
 
-const FIRST_PLACES = 1_024;
+const INITIAL_SLOTS = 1_024;
 
 /**
  * A hash table from keys to numbers that stores no keys: the caller finds a key by its number. So a million entries
  * take 16 MB, and cost the garbage collector nothing.
  */
 export class KeyNumbers {
-  readonly #isOf: (number: number, key: Version) => boolean;
+  readonly #matches: (number: number, key: Version) => boolean;
   readonly #seed: HashSeed = newHashSeed();
   /** Each slot has the hash of a key, followed by its number. The number of a free slot is 0. */
-  #slots = new Int32Array(2 * FIRST_PLACES);
+  #slots = new Int32Array(2 * INITIAL_SLOTS);
   #size = 0;
   #hash = 0;
   /** The index of the number that `seek` found last. */
   #at = 1;
 
-  /** @param isOf Returns whether a stored number belongs to a key. */
-  constructor(isOf: (number: number, key: Version) => boolean) {
-    this.#isOf = isOf;
+  /** @param matches Returns whether a stored number belongs to a key. */
+  constructor(matches: (number: number, key: Version) => boolean) {
+    this.#matches = matches;
   }
 
   /** Finds the slot for the key of a version, which `set` then writes. @returns its number; 0 if it has none. */
@@ -29,7 +29,7 @@ export class KeyNumbers {
     const hash = hashOf(key.bytes, this.#seed, key.keyAt, key.keyLength);
     let at = ((2 * hash) & mask) + 1;
     for (let number = slots[at] as number; number !== 0; number = slots[at] as number) {
-      if (slots[at - 1] === hash && this.#isOf(number, key)) break;
+      if (slots[at - 1] === hash && this.#matches(number, key)) break;
       at = (at + 2) & mask;
     }
     this.#hash = hash;

@@ -1,7 +1,7 @@
-import type { Slices } from '@lolraft/app-kit';
+import type { TimeSlicer } from '@lolraft/app-kit';
 import { MAX_KEY_BYTES } from '@lolraft/kvs-client';
 import type { LoggedChange } from '../state/chunk.js';
-import { setMaker } from '../state/encode-version.js';
+import { setChangeNumber } from '../state/encode-version.js';
 import type { History } from '../state/history.js';
 import { Version } from '../state/version.js';
 import type { VersionTree } from '../state/version-tree.js';
@@ -15,7 +15,7 @@ import { KeyNumbers } from './key-numbers.js';
  * Rebuilds the history change by change, after the live keys are loaded. The result of a change is not stored: it is
  * the version that the key's next change replaced, or the key's live version.
  */
-export class PastBuilder {
+export class HistoryBuilder {
   readonly #live: VersionTree;
   readonly #history: History;
   readonly #head: Head;
@@ -24,7 +24,7 @@ export class PastBuilder {
   /** The number of each key's last change. It is negated once the change is linked to the live version. */
   readonly #last = new KeyNumbers((number, key) => this.#changeOf(number).replaced.compareWith(key) === 0);
   /** The number of live keys that are linked to a change. */
-  #joined = 0;
+  #linked = 0;
   /** Revision of the last change. */
   #newest: number | undefined;
 
@@ -46,26 +46,26 @@ export class PastBuilder {
     const isMove = kind >= 2;
     const replaced = reader.version(kind % 2 === 1);
     this.#checkOrder(revision);
-    const maker = this.#last.seek(replaced);
-    const before = maker === 0 ? undefined : this.#changeOf(maker);
+    const changeNumber = this.#last.seek(replaced);
+    const before = changeNumber === 0 ? undefined : this.#changeOf(changeNumber);
     check(
       before === undefined || before.revision < revision || (isMove && before.revision === revision),
       'a key has changed twice at one revision',
     );
     check(
       replaced.exists
-        ? isRecord(replaced) && replaced.modRevision <= (before?.revision ?? this.#oldest(revision))
+        ? isRecord(replaced) && replaced.modRevision <= (before?.revision ?? this.#maxPriorRevision(revision))
         : hasKey(replaced),
       'a change does not make sense',
     );
-    if (before !== undefined) this.#settle(maker, before, replaced.exists ? replaced : undefined);
-    setMaker(replaced, maker);
+    if (before !== undefined) this.#settle(changeNumber, before, replaced.exists ? replaced : undefined);
+    setChangeNumber(replaced, changeNumber);
     this.#last.set(this.#history.load(revision, new Version(replaced.bytes, replaced.start, replaced.end), isMove));
     this.#newest = revision;
   }
 
   /** The highest revision that a key can have before its first change in the history. */
-  #oldest(revision: number): number {
+  #maxPriorRevision(revision: number): number {
     return this.#hasMoved ? revision : this.#head.compactRevision;
   }
 
@@ -95,42 +95,42 @@ export class PastBuilder {
   }
 
   /** Call it after the last change. */
-  async finish(slices: Slices): Promise<void> {
+  async finish(slicer: TimeSlicer): Promise<void> {
     const newest = this.#newest ?? Math.max(this.#head.compactRevision, 1);
     check(newest === this.#head.revision || this.#hasMoved, 'the history does not lead to its revision');
-    await this.#joinKeys(slices);
-    await this.#joinDeletions(slices);
+    await this.#linkKeys(slicer);
+    await this.#linkDeletions(slicer);
     check(this.#history.bytes === this.#head.historyBytes, 'the history does not have as many bytes as it says');
   }
 
   /** Links each live key to the change that wrote it. */
-  async #joinKeys(slices: Slices): Promise<void> {
+  async #linkKeys(slicer: TimeSlicer): Promise<void> {
     const walk = this.#live.walk();
-    while (!this.#joinSome(walk, slices)) await slices.pause();
+    while (!this.#linkSlice(walk, slicer)) await slicer.pause();
   }
 
   /** @returns whether the walk is complete. */
-  #joinSome(walk: Walk, slices: Slices): boolean {
-    while (!slices.areDue()) {
+  #linkSlice(walk: Walk, slicer: TimeSlicer): boolean {
+    while (!slicer.areDue()) {
       const found = walk.next();
       if (found === undefined) return true;
       if (found.modRevision <= this.#head.compactRevision && !this.#hasMoved) continue;
-      const maker = this.#last.seek(found);
-      check(maker !== 0 || this.#hasMoved, 'a key has changed, and the history does not know');
-      if (maker === 0) continue;
-      this.#settle(maker, this.#changeOf(maker), found);
-      setMaker(found, maker);
-      this.#last.set(-maker);
-      this.#joined++;
+      const changeNumber = this.#last.seek(found);
+      check(changeNumber !== 0 || this.#hasMoved, 'a key has changed, and the history does not know');
+      if (changeNumber === 0) continue;
+      this.#settle(changeNumber, this.#changeOf(changeNumber), found);
+      setChangeNumber(found, changeNumber);
+      this.#last.set(-changeNumber);
+      this.#linked++;
     }
     return false;
   }
 
   /** If the last change of a key has no live version, it is a deletion. */
-  async #joinDeletions(slices: Slices): Promise<void> {
-    if (this.#last.size === this.#joined) return;
+  async #linkDeletions(slicer: TimeSlicer): Promise<void> {
+    if (this.#last.size === this.#linked) return;
     for (const number of this.#last.values()) {
-      if (slices.areDue()) await slices.pause();
+      if (slicer.areDue()) await slicer.pause();
       if (number < 0) continue;
       const change = this.#changeOf(number);
       const key = change.replaced.keyBytes;

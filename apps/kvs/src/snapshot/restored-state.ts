@@ -6,7 +6,7 @@ import { encodeState } from './encode-state.js';
  * log. Its first leader then advances the revision: see `state/new-revisions.ts`.
  * @throws {CorruptionError | UnknownEntryError} from the iteration, as `decodeState`.
  */
-export async function* restoredState(taken: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
-  const former = await decodeState(taken);
+export async function* restoredState(backup: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+  const former = await decodeState(backup);
   yield* encodeState(former.movedTo(former.revision));
 }

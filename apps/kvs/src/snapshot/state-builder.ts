@@ -1,4 +1,4 @@
-import { newTree, type Slices } from '@lolraft/app-kit';
+import { newTree, type TimeSlicer } from '@lolraft/app-kit';
 import {
   MAX_GUARD_NAME_BYTES,
   MAX_GUARDS,
@@ -14,7 +14,7 @@ import { Store } from '../state/store.js';
 import type { Version } from '../state/version.js';
 import { VersionTree } from '../state/version-tree.js';
 import {
-  CROWDED_STATE_VERSION,
+  EXCESS_GUARDS_STATE_VERSION,
   GUARDED_STATE_VERSION,
   HEAD_FIELDS,
   type Head,
@@ -27,7 +27,7 @@ import {
 import { check } from './check.js';
 import { ItemReader } from './item-reader.js';
 import { LEASE_SECTIONS, type LeaseSection } from './lease-sections.js';
-import { isRecord, PastBuilder } from './past-builder.js';
+import { isRecord, HistoryBuilder } from './past-builder.js';
 import { UsersBuilder } from './users-items.js';
 
 /** Receives a record, which is valid only during the call. */
@@ -43,7 +43,7 @@ export class StateBuilder {
   readonly #history = History.of(this.#live);
   #bytes = 0;
   /** Created at the first change, or at the end. */
-  #past: PastBuilder | undefined;
+  #historyBuilder: HistoryBuilder | undefined;
   readonly #guards = newTree<string, number>(compareKeys);
   readonly #leases = Leases.empty();
   #lastLease = 0;
@@ -90,7 +90,7 @@ export class StateBuilder {
     else if (this.#keys < head.keys) this.#addRecord(reader.version(true), head);
     else if (this.#history.size + this.#skippedChanges < head.changes) this.#addChange(reader, head);
     else if (this.#guards.size < counts.guards) this.#addGuard(reader);
-    else if (this.#users?.isWhole === false) this.#users.add(reader);
+    else if (this.#users?.isComplete === false) this.#users.add(reader);
     else if (!this.#addToSection(reader)) this.#end(reader, checksum());
     reader.end();
   }
@@ -165,15 +165,15 @@ export class StateBuilder {
 
   #addChange(reader: ItemReader, head: Head): void {
     if (this.#sink === undefined) {
-      this.#pastBehind(head).add(reader);
+      this.#historyBuilderFor(head).add(reader);
       return;
     }
     reader.skip();
     this.#skippedChanges++;
   }
 
-  #pastBehind(head: Head): PastBuilder {
-    return (this.#past ??= new PastBuilder(this.#live, this.#history, head, this.#hasMoved));
+  #historyBuilderFor(head: Head): HistoryBuilder {
+    return (this.#historyBuilder ??= new HistoryBuilder(this.#live, this.#history, head, this.#hasMoved));
   }
 
   #addGuard(reader: ItemReader): void {
@@ -194,12 +194,12 @@ export class StateBuilder {
   }
 
   /** @param left is the number of bytes that belong to no item. */
-  async finish(left: number, slices: Slices): Promise<Store> {
+  async finish(left: number, slicer: TimeSlicer): Promise<Store> {
     const head = this.#head;
     if (head === undefined || !this.#ended || left > 0)
       throw new CorruptionError('the state in a snapshot is cut short');
     check(this.#bytes === head.bytes, 'it does not have as many bytes as it says');
-    if (this.#sink === undefined) await this.#pastBehind(head).finish(slices);
+    if (this.#sink === undefined) await this.#historyBuilderFor(head).finish(slicer);
     const history = this.#history;
     const { revision, compactRevision, retentionRevisions, retentionBytes } = head;
     check(
@@ -231,7 +231,7 @@ function readCounts(reader: ItemReader, version: number, { retentionRevisions }:
   const guards = reader.varint();
   const leases = version >= LEASED_STATE_VERSION ? reader.varint() : 0;
   check(
-    version >= SECTIONS_STATE_VERSION || guards > MAX_GUARDS === (version === CROWDED_STATE_VERSION),
+    version >= SECTIONS_STATE_VERSION || guards > MAX_GUARDS === (version === EXCESS_GUARDS_STATE_VERSION),
     'it has as many guards as no state of its version has',
   );
   const isNeeded =

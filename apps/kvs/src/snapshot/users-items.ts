@@ -15,13 +15,13 @@ const FIELD_BYTES = 16;
 export function* writeUsers(items: ItemWriter, users: Users): Generator<Uint8Array, void, undefined> {
   const text = (value: string): void => items.key(utf8(value));
   const secret = utf8(users.secret ?? '');
-  yield* room(items, [secret]);
+  yield* reserve(items, [secret]);
   items.begin();
   items.varint(users.revision);
   items.key(secret);
   items.end();
   for (const [name, role] of users.roles.entries()) {
-    yield* room(items, [utf8(name), ...role.flatMap(({ key, rangeEnd }) => [key, rangeEnd])]);
+    yield* reserve(items, [utf8(name), ...role.flatMap(({ key, rangeEnd }) => [key, rangeEnd])]);
     items.begin();
     text(name);
     items.varint(role.length);
@@ -33,7 +33,7 @@ export function* writeUsers(items: ItemWriter, users: Users): Generator<Uint8Arr
     items.end();
   }
   for (const [name, { password, since, roles }] of users.users.entries()) {
-    yield* room(items, [utf8(name), utf8(password ?? ''), ...roles.map(utf8)]);
+    yield* reserve(items, [utf8(name), utf8(password ?? ''), ...roles.map(utf8)]);
     items.begin();
     text(name);
     items.varint(since);
@@ -56,9 +56,9 @@ function utf8(text: string): string {
   return toKey(Buffer.from(text));
 }
 
-function* room(items: ItemWriter, fields: readonly string[]): Generator<Uint8Array, void, undefined> {
+function* reserve(items: ItemWriter, fields: readonly string[]): Generator<Uint8Array, void, undefined> {
   const size = fields.reduce((sum, field) => sum + field.length + FIELD_BYTES, 0);
-  if (!items.hasRoom(size)) yield* items.pieces(size);
+  if (!items.fits(size)) yield* items.flush(size);
 }
 
 /** Builds users and roles item by item. */
@@ -75,7 +75,7 @@ export class UsersBuilder {
     this.#isNeeded = isNeeded;
   }
 
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return (
       this.#head !== undefined && this.#roles.size === this.#counts.roles && this.#users.size === this.#counts.users
     );
@@ -99,7 +99,7 @@ export class UsersBuilder {
       check(access !== undefined, 'a role allows what there is not');
       permissions.push({ access, key: reader.key(), rangeEnd: reader.key() });
     }
-    check(isBehind(this.#roles.maxKey(), name), 'roles are out of order');
+    check(isAfter(this.#roles.maxKey(), name), 'roles are out of order');
     this.#roles.set(name, permissions);
   }
 
@@ -109,7 +109,7 @@ export class UsersBuilder {
     const password = reader.byte() === 0 ? null : reader.text();
     const roles: string[] = [];
     for (let left = reader.varint(); left > 0; left--) roles.push(reader.text());
-    check(isBehind(this.#users.maxKey(), name), 'users are out of order');
+    check(isAfter(this.#users.maxKey(), name), 'users are out of order');
     check(since <= revision, 'a user does not make sense');
     this.#users.set(name, { password, since, roles });
   }
@@ -126,6 +126,6 @@ export class UsersBuilder {
   }
 }
 
-function isBehind(last: string | undefined, name: string): boolean {
+function isAfter(last: string | undefined, name: string): boolean {
   return name !== '' && (last === undefined || last < name);
 }

@@ -4,7 +4,7 @@ import { Refusal } from './refusal.js';
 import type { Version } from './version.js';
 
 /** Counts the size of a response. All its ranges share the limit of one page. */
-export class AnswerSize {
+export class ResponseSize {
   #bytes = 0;
 
   /** Whether a range that already has keys should end here. */

@@ -1,11 +1,11 @@
 /** Up to so many bytes a loop is faster than a call of native code. */
 const LOOP_BYTES = 48;
 /** The same if all of an array is copied, which needs no view. */
-const WHOLE_LOOP_BYTES = 16;
+const FULL_COPY_LOOP_BYTES = 16;
 
 export function copyInto(target: Uint8Array, at: number, source: Uint8Array, start: number, end: number): void {
   const length = end - start;
-  if (length === source.length && length > WHOLE_LOOP_BYTES) target.set(source, at);
+  if (length === source.length && length > FULL_COPY_LOOP_BYTES) target.set(source, at);
   // Not `subarray`, which takes longer than the copy if the source is a `Buffer`.
   else if (length > LOOP_BYTES) target.set(new Uint8Array(source.buffer, source.byteOffset + start, length), at);
   else for (let from = start, to = at; from < end; ) target[to++] = source[from++] as number;
@@ -85,9 +85,9 @@ export function writeVarint(bytes: Uint8Array, start: number, value: number): nu
   let small = value;
   // Divide only until the value fits bit operations. Most values do at once, and then V8 needs no floating point.
   if (value > MAX_SMALL) {
-    let rest = value;
-    for (; rest > MAX_SMALL; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80;
-    small = rest;
+    let remaining = value;
+    for (; remaining > MAX_SMALL; remaining = Math.floor(remaining / 0x80)) bytes[at++] = (remaining % 0x80) | 0x80;
+    small = remaining;
   }
   for (; small >= 0x80; small >>>= 7) bytes[at++] = (small & 0x7f) | 0x80;
   bytes[at++] = small;

@@ -78,8 +78,8 @@ export class ChangeLog {
   /** Undefined if the change is dropped, or never existed. */
   at(number: number): LoggedChange | undefined {
     if (number < this.#first || number >= this.end) return undefined;
-    const place = number - this.#base;
-    return this.#chunks[Math.floor(place / CHUNK_CHANGES)]?.at(place % CHUNK_CHANGES);
+    const offset = number - this.#base;
+    return this.#chunks[Math.floor(offset / CHUNK_CHANGES)]?.at(offset % CHUNK_CHANGES);
   }
 
   /**
@@ -88,7 +88,7 @@ export class ChangeLog {
    * @returns the number of the change.
    */
   push(exists: boolean, revision: number, replaced: Version, isMove = false): number {
-    const link = isLink(replaced) ? this.#linkAfter(this.#towardsLink(replaced)) : undefined;
+    const link = isLink(replaced) ? this.#linkAfter(this.#linkSearchStart(replaced)) : undefined;
     const chunk = this.#writable();
     chunk.push({ exists, isMove, revision }, link, replaced);
     if (exists !== replaced.exists) chunk.changesPresence = true;
@@ -99,16 +99,16 @@ export class ChangeLog {
    * Returns the change from which to search for the key's previous link: that link if the hint is right, or else the
    * key's last change. It also records the next change as the new hint.
    */
-  #towardsLink(replaced: Version): number {
+  #linkSearchStart(replaced: Version): number {
     const slot = crc32c(replaced.bytes, replaced.keyAt, replaced.keyAt + replaced.keyLength) % lastLinks.length;
-    const guess = this.end - ((this.end - (lastLinks[slot] as number)) | 0);
+    const hint = this.end - ((this.end - (lastLinks[slot] as number)) | 0);
     lastLinks[slot] = this.end;
-    const then = this.at(guess)?.replaced;
+    const hinted = this.at(hint)?.replaced;
     const isRight =
-      then?.version === replaced.version - LINK_VERSIONS &&
-      then.createRevision === replaced.createRevision &&
-      then.compareWith(replaced) === 0;
-    return isRight ? guess : replaced.change;
+      hinted?.version === replaced.version - LINK_VERSIONS &&
+      hinted.createRevision === replaced.createRevision &&
+      hinted.compareWith(replaced) === 0;
+    return isRight ? hint : replaced.change;
   }
 
   /**
@@ -118,15 +118,15 @@ export class ChangeLog {
    */
   #linkAfter(number: number): Link {
     let at = number;
-    let one = this.at(at);
-    while (one !== undefined && one.link === undefined) one = this.at((at = one.madeBefore));
-    const last = one?.link;
+    let change = this.at(at);
+    while (change !== undefined && change.link === undefined) change = this.at((at = change.madeBefore));
+    const last = change?.link;
     if (last === undefined) return FIRST_LINK;
-    for (let bits = last.ordinal; bits % 2 === 1 && one !== undefined; bits = Math.floor(bits / 2)) {
-      at = one.link?.farBack ?? 0;
-      one = this.at(at);
+    for (let bits = last.ordinal; bits % 2 === 1 && change !== undefined; bits = Math.floor(bits / 2)) {
+      at = change.link?.farBack ?? 0;
+      change = this.at(at);
     }
-    return { ordinal: last.ordinal + 1, farBack: one === undefined ? 0 : at };
+    return { ordinal: last.ordinal + 1, farBack: change === undefined ? 0 : at };
   }
 
   #writable(): Chunk {
@@ -154,7 +154,7 @@ export class ChangeLog {
 
   /** See `Chunk.settle`. */
   settle(number: number, exists: boolean): void {
-    const place = number - this.#base;
-    this.#chunks[Math.floor(place / CHUNK_CHANGES)]?.settle(place % CHUNK_CHANGES, exists);
+    const offset = number - this.#base;
+    this.#chunks[Math.floor(offset / CHUNK_CHANGES)]?.settle(offset % CHUNK_CHANGES, exists);
   }
 }

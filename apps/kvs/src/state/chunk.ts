@@ -1,5 +1,5 @@
 import { copyInto, readVarint, varintLength, writeVarint } from './bytes.js';
-import { MAX_INLINE_BYTES, readMaker, type Span } from './encode-version.js';
+import { MAX_INLINE_BYTES, readChangeNumber, type Span } from './encode-version.js';
 import type { NetChanges } from './net-changes.js';
 import { Version } from './version.js';
 
@@ -14,7 +14,7 @@ const LINKED = 4;
 /** The maximum size of an entry's header: its flags and three varints. */
 const HEAD_BYTES = 1 + 3 * 8;
 /** The free space that a chunk needs before an append. */
-const MIN_ROOM = HEAD_BYTES + MAX_INLINE_BYTES;
+const MIN_FREE_BYTES = HEAD_BYTES + MAX_INLINE_BYTES;
 
 /** A skip link from a change to an earlier one of the same key. */
 export interface Link {
@@ -61,7 +61,7 @@ export class LoggedChange {
 
   /** The number of the change that wrote the replaced version. */
   get madeBefore(): number {
-    return readMaker(this.bytes, this.end);
+    return readChangeNumber(this.bytes, this.end);
   }
 
   /** The previous version of the key. */
@@ -71,7 +71,7 @@ export class LoggedChange {
 }
 
 /** The summary of several consecutive full chunks. */
-export interface Group {
+export interface ChunkGroup {
   /** The number of chunks. The last of them holds the group. */
   readonly chunks: number;
   readonly net: NetChanges;
@@ -82,7 +82,7 @@ export class Chunk {
   /** The log that may add to it; see `ChangeLog`. */
   readonly owner: object;
   #bytes: Buffer;
-  readonly #places = new Uint32Array(CHUNK_CHANGES + 1);
+  readonly #offsets = new Uint32Array(CHUNK_CHANGES + 1);
   /** The replaced versions that have their own buffer, by the index of the change. */
   readonly #large: (Buffer | undefined)[] = [];
   #count = 0;
@@ -90,19 +90,19 @@ export class Chunk {
   changesPresence = false;
   /** The summary of the changes. It is computed on demand, once the chunk is full. */
   net: NetChanges | undefined;
-  group: Group | undefined;
+  group: ChunkGroup | undefined;
 
   /** @param bytes The expected size. */
   constructor(owner: object, bytes = 0) {
     this.owner = owner;
-    this.#bytes = Buffer.allocUnsafeSlow(bytes + MIN_ROOM);
+    this.#bytes = Buffer.allocUnsafeSlow(bytes + MIN_FREE_BYTES);
   }
 
   /** A copy for another owner. */
   copy(owner: object): Chunk {
-    const copy = new Chunk(owner, this.#bytes.length - MIN_ROOM);
+    const copy = new Chunk(owner, this.#bytes.length - MIN_FREE_BYTES);
     copy.#bytes.set(this.#bytes);
-    copy.#places.set(this.#places);
+    copy.#offsets.set(this.#offsets);
     copy.#large.push(...this.#large);
     copy.#count = this.#count;
     copy.changesPresence = this.changesPresence;
@@ -119,14 +119,14 @@ export class Chunk {
 
   /** Bytes that are in use. */
   get used(): number {
-    return this.#places[this.#count] as number;
+    return this.#offsets[this.#count] as number;
   }
 
   at(index: number): LoggedChange {
     return new LoggedChange(
       this.#bytes,
-      this.#places[index] as number,
-      this.#places[index + 1] as number,
+      this.#offsets[index] as number,
+      this.#offsets[index + 1] as number,
       this.#large[index],
     );
   }
@@ -138,7 +138,7 @@ export class Chunk {
   ): void {
     const isLarge = end - start > MAX_INLINE_BYTES;
     let at = this.used;
-    if (at + MIN_ROOM > this.#bytes.length) this.#grow();
+    if (at + MIN_FREE_BYTES > this.#bytes.length) this.#grow();
     this.#bytes[at++] = (exists ? EXISTS : 0) | (isMove ? MOVED : 0) | (link === undefined ? 0 : LINKED);
     at = writeVarint(this.#bytes, at, revision);
     if (link !== undefined) {
@@ -151,7 +151,7 @@ export class Chunk {
       copyInto(this.#bytes, at, bytes, start, end);
       at += end - start;
     }
-    this.#places[++this.#count] = at;
+    this.#offsets[++this.#count] = at;
   }
 
   #grow(): void {
@@ -169,7 +169,7 @@ export class Chunk {
 
   /** Records whether the key exists after a change. A snapshot reveals that only after the change is loaded. */
   settle(index: number, exists: boolean): void {
-    const at = this.#places[index] as number;
+    const at = this.#offsets[index] as number;
     this.#bytes[at] = ((this.#bytes[at] as number) & ~EXISTS) | (exists ? EXISTS : 0);
     if (!exists) this.changesPresence = true;
   }

@@ -1,19 +1,19 @@
-import type { Effort, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import type { Compare, Relation } from '@lolraft/kvs-client';
 import { boundsOf } from './keys.js';
 import type { Store } from './store.js';
 import type { Version } from './version.js';
 
-/** Whether the comparison holds for every key of its range. Calls `look` for each key that it examines. */
-export function* holds(store: Store, compare: Compare, effort: Effort, look: () => void): Stepwise<boolean> {
+/** Whether the comparison holds for every key of its range. Calls `onKey` for each key that it examines. */
+export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey: () => void): Stepwise<boolean> {
   if (compare.rangeEnd.length === 0) {
-    look();
+    onKey();
     return holdsFor(compare, store.get(boundsOf(compare).from));
   }
   let seen = 0;
   let failed = 0;
-  yield* store.visit(boundsOf(compare), effort, (found) => {
-    look();
+  yield* store.visit(boundsOf(compare), budget, (found) => {
+    onKey();
     seen++;
     if (!holdsFor(compare, found)) failed++;
     return failed === 0;

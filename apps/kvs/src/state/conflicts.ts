@@ -32,11 +32,11 @@ function branchWrites(operations: readonly Operation[]): Writes | string {
     const added = operationWrites(operation);
     if (typeof added === 'string') return added;
     for (const key of added.puts) {
-      if (puts.has(key)) return `a transaction puts ${named(key)} twice`;
-      if (deletes.some((bounds) => within(key, bounds))) return bothWays(key);
+      if (puts.has(key)) return `a transaction puts ${describeKey(key)} twice`;
+      if (deletes.some((bounds) => within(key, bounds))) return putAndDeleteMessage(key);
     }
     for (const bounds of added.deletes) {
-      for (const key of puts) if (within(key, bounds)) return bothWays(key);
+      for (const key of puts) if (within(key, bounds)) return putAndDeleteMessage(key);
     }
     for (const key of added.puts) puts.add(key);
     deletes.push(...added.deletes);
@@ -57,10 +57,10 @@ function operationWrites(operation: Operation): Writes | string {
   }
 }
 
-function bothWays(key: Key): string {
-  return `a transaction both puts and deletes ${named(key)}`;
+function putAndDeleteMessage(key: Key): string {
+  return `a transaction both puts and deletes ${describeKey(key)}`;
 }
 
-function named(key: Key): string {
+function describeKey(key: Key): string {
   return `the key ${JSON.stringify(key.length > 64 ? `${key.slice(0, 64)}...` : key)}`;
 }

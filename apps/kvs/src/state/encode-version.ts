@@ -19,7 +19,7 @@ const scratches = new Array<Buffer | undefined>(MAX_INLINE_BYTES + 1).fill(undef
 export const ORIGIN_BYTES = 6;
 
 /** The number of the change that wrote the version that ends at `end`. */
-export function readMaker(bytes: Buffer, end: number): number {
+export function readChangeNumber(bytes: Buffer, end: number): number {
   const at = end - ORIGIN_BYTES;
   const low = (bytes[at] as number) | ((bytes[at + 1] as number) << 8) | ((bytes[at + 2] as number) << 16);
   const high = (bytes[at + 3] as number) | ((bytes[at + 4] as number) << 8) | ((bytes[at + 5] as number) << 16);
@@ -44,14 +44,14 @@ function writeOrigin(bytes: Buffer, at: number, change: number, exists: boolean)
 }
 
 /** The fields of a `Version` that locate its origin. */
-interface Placed {
+interface StoredVersion {
   readonly bytes: Buffer;
   readonly recordEnd: number;
   readonly exists: boolean;
 }
 
 /** Sets the change number of a version that has none yet, in place. Its tree must have no clones. */
-export function setMaker(version: Placed, change: number): void {
+export function setChangeNumber(version: StoredVersion, change: number): void {
   writeOrigin(version.bytes, version.recordEnd, change, version.exists);
 }
 

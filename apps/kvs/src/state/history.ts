@@ -1,4 +1,4 @@
-import type { Effort, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import { ChangeLog } from './change-log.js';
 import type { Chunk, LoggedChange } from './chunk.js';
 import { encodeDeletion } from './encode-version.js';
@@ -73,7 +73,7 @@ export class History {
   put(key: Uint8Array, revision: number, current: Version | undefined): number {
     if (current !== undefined) return this.#add(true, revision, current);
     const deleted = this.#deleted.size === 0 ? undefined : this.#deleted.seek(key);
-    const number = this.#add(true, revision, deleted ?? neverThere(key));
+    const number = this.#add(true, revision, deleted ?? absentVersion(key));
     if (deleted !== undefined) this.#deleted.remove();
     return number;
   }
@@ -146,17 +146,17 @@ export class History {
    * change. This is lazy, because keys are rarely counted at old revisions.
    * @param revision Must be committed.
    */
-  *sumUp(revision: number, effort: Effort): Stepwise<void> {
+  *sumUp(revision: number, budget: WorkBudget): Stepwise<void> {
     const { chunks } = this.#log;
     let open = chunks.length - 1;
     while (open > 0 && chunks[open - 1]?.net === undefined) open--;
-    for (; isWholeUpTo(chunks[open], revision); open++) {
+    for (; isFullUpTo(chunks[open], revision); open++) {
       const chunk = chunks[open] as Chunk;
       // Meanwhile, another reader may have done it.
       if (chunk.net !== undefined) continue;
       chunk.net = NetChanges.of(chunk.changesPresence ? netsAfter(chunk, 0) : []);
-      sumUpGroup(chunks, open);
-      if (effort.spend(chunk.changesPresence ? chunk.used : 0)) yield;
+      summarizeGroup(chunks, open);
+      if (budget.spend(chunk.changesPresence ? chunk.used : 0)) yield;
     }
   }
 
@@ -176,13 +176,14 @@ export class History {
    * @param isBeforeMoves Whether to return the version before the key moved in or out at that revision.
    */
   at(newest: Version, revision: number, isBeforeMoves = false): Version {
-    let then = newest;
+    let version = newest;
     for (let change = this.#after(newest.change, revision, isBeforeMoves); change !== undefined; ) {
-      then = change.replaced;
+      version = change.replaced;
       change =
-        this.#after(change.link?.farBack, revision, isBeforeMoves) ?? this.#after(then.change, revision, isBeforeMoves);
+        this.#after(change.link?.farBack, revision, isBeforeMoves) ??
+        this.#after(version.change, revision, isBeforeMoves);
     }
-    return then;
+    return version;
   }
 
   /** The change with that number, if it is retained and later than the revision. Moves come last in a revision. */
@@ -252,12 +253,12 @@ export class History {
   }
 }
 
-function isWholeUpTo(chunk: Chunk | undefined, revision: number): boolean {
+function isFullUpTo(chunk: Chunk | undefined, revision: number): boolean {
   return chunk?.isFull === true && chunk.at(chunk.size - 1).revision <= revision;
 }
 
 /** @param last The index of the last chunk that has a summary. */
-function sumUpGroup(chunks: readonly Chunk[], last: number): void {
+function summarizeGroup(chunks: readonly Chunk[], last: number): void {
   let first = last;
   while (first > 0 && chunks[first - 1]?.group === undefined) first--;
   const nets = chunks.slice(first, last + 1).flatMap(({ net }) => net ?? []);
@@ -290,7 +291,7 @@ function bytesOf({ size }: Version): number {
 }
 
 /** A tombstone for a key without history. It is valid until the next version is encoded. */
-export function neverThere(key: Uint8Array): Version {
+export function absentVersion(key: Uint8Array): Version {
   const { bytes, start, end } = encodeDeletion(0, key);
   return new Version(bytes, start, end);
 }

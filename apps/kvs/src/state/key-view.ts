@@ -1,6 +1,6 @@
-import { Effort, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
 import { type Bounds, compareKeys, type Key, keyBytes, successor, toKey } from './keys.js';
-import { Past } from './past.js';
+import { RevisionView } from './past.js';
 import type { Store } from './store.js';
 import type { Version } from './version.js';
 import type { VersionTree } from './version-tree.js';
@@ -43,7 +43,7 @@ export function segmentsOf({ from, to }: Bounds, written: readonly Bounds[], bef
 export class KeyView {
   readonly #store: Store;
   readonly #segments: readonly Segment[];
-  readonly #effort = new Effort();
+  readonly #budget = new WorkBudget();
 
   /** @param segments in the order of keys. The store keeps their revisions. */
   constructor(store: Store, segments: readonly Segment[]) {
@@ -54,12 +54,12 @@ export class KeyView {
   *batches(isDescending: boolean): Batches {
     for (const { bounds, revision } of isDescending ? this.#segments.toReversed() : this.#segments) {
       const source =
-        revision < this.#store.revision ? yield* Past.at(this.#store, revision, this.#effort) : this.#store;
+        revision < this.#store.revision ? yield* RevisionView.at(this.#store, revision, this.#budget) : this.#store;
       yield* isDescending ? this.#backwards(source, bounds) : this.#forwards(source, bounds);
     }
   }
 
-  *#forwards(source: Past | Store, bounds: Bounds): Batches {
+  *#forwards(source: RevisionView | Store, bounds: Bounds): Batches {
     for (let { from } = bounds; ; ) {
       const batch = yield* this.#read(source, { from, to: bounds.to }, BATCH_KEYS);
       const last = batch[BATCH_KEYS - 1];
@@ -70,7 +70,7 @@ export class KeyView {
   }
 
   /** Reads short parts from the end of the range, and reverses each. */
-  *#backwards(source: Past | Store, bounds: Bounds): Batches {
+  *#backwards(source: RevisionView | Store, bounds: Bounds): Batches {
     const { live, history } = this.#store;
     for (let { to } = bounds; to === undefined || to > bounds.from; ) {
       // A key of an old revision is in one of the two trees, so both limit the part.
@@ -81,9 +81,9 @@ export class KeyView {
     }
   }
 
-  *#read(source: Past | Store, bounds: Bounds, limit: number): Stepwise<Version[]> {
+  *#read(source: RevisionView | Store, bounds: Bounds, limit: number): Stepwise<Version[]> {
     const batch: Version[] = [];
-    yield* source.visit(bounds, this.#effort, (found) => batch.push(found) < limit);
+    yield* source.visit(bounds, this.#budget, (found) => batch.push(found) < limit);
     return batch;
   }
 }

@@ -1,4 +1,4 @@
-import { type Effort, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
+import { type WorkBudget, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
 
 /** The approximate memory of an alias. */
 export const ALIAS_BYTES = 192;
@@ -129,8 +129,8 @@ export class LeaseAliases {
   }
 
   /** Drops the aliases of leases that ended before a revision. */
-  *dropBefore(revision: number, effort: Effort): Stepwise<void> {
-    while (this.#dropOldest(revision)) if (effort.spend(ALIAS_BYTES)) yield;
+  *dropBefore(revision: number, budget: WorkBudget): Stepwise<void> {
+    while (this.#dropOldest(revision)) if (budget.spend(ALIAS_BYTES)) yield;
   }
 
   /** Drops the aliases of all ended leases, for a state without history. */

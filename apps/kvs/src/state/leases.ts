@@ -17,7 +17,7 @@ const ZERO = Uint8Array.of(0);
 const ALL: Bounds = { from: '', to: undefined };
 
 /** The replicated data of a lease. Only the leader knows its remaining time. */
-export interface LeaseTerms {
+export interface LeaseRecord {
   /** The granted TTL in milliseconds. */
   readonly ttl: number;
   /** The log index of the grant. It distinguishes the lease from a later one with the same id. */
@@ -26,7 +26,7 @@ export interface LeaseTerms {
 
 /** The leases, and which keys are attached to each. */
 export class Leases {
-  readonly #terms: Tree<number, LeaseTerms>;
+  readonly #records: Tree<number, LeaseRecord>;
   #checkpoints: Checkpoints;
   /**
    * The attached keys, each prefixed with its lease id. Like the live keys they are in byte pages, so millions of them
@@ -37,7 +37,7 @@ export class Leases {
   readonly #aliases: LeaseAliases;
 
   private constructor(
-    terms: Tree<number, LeaseTerms>,
+    records: Tree<number, LeaseRecord>,
     keys: VersionTree,
     keyBytes: number,
     aliases: LeaseAliases,
@@ -45,7 +45,7 @@ export class Leases {
   ) {
     this.#aliases = aliases;
     this.#checkpoints = checkpoints;
-    this.#terms = terms;
+    this.#records = records;
     this.#keys = keys;
     this.#keyBytes = keyBytes;
   }
@@ -57,7 +57,7 @@ export class Leases {
   /** An independent copy, made in constant time. */
   clone(): Leases {
     return new Leases(
-      this.#terms.clone(),
+      this.#records.clone(),
       this.#keys.clone(),
       this.#keyBytes,
       this.#aliases.clone(),
@@ -69,7 +69,7 @@ export class Leases {
   withoutEpochs(): Leases {
     const copy = this.clone();
     copy.dropCheckpoints();
-    for (const [id, { ttl }] of this.#terms.entries()) copy.#terms.set(id, { ttl, epoch: 0 });
+    for (const [id, { ttl }] of this.#records.entries()) copy.#records.set(id, { ttl, epoch: 0 });
     copy.#aliases.dropEnded();
     return copy;
   }
@@ -84,7 +84,7 @@ export class Leases {
   }
 
   get size(): number {
-    return this.#terms.size;
+    return this.#records.size;
   }
 
   /**
@@ -92,10 +92,10 @@ export class Leases {
    * change meanwhile.
    */
   *used(after = 0): Generator<number, void, undefined> {
-    for (let next = this.#keys.walk(placeOf(after + 1)).next(); next !== undefined; ) {
+    for (let next = this.#keys.walk(indexKeyOf(after + 1)).next(); next !== undefined; ) {
       const id = idAt(next.keyBytes);
       yield id;
-      next = this.#keys.walk(placeOf(id + 1)).next();
+      next = this.#keys.walk(indexKeyOf(id + 1)).next();
     }
   }
 
@@ -117,43 +117,43 @@ export class Leases {
   /** The approximate memory of leases and attachments. */
   get memoryBytes(): number {
     const attachments = this.#keys.size * ATTACHMENT_BYTES + this.#keyBytes;
-    return this.#terms.size * LEASE_BYTES + attachments + this.#aliases.memoryBytes;
+    return this.#records.size * LEASE_BYTES + attachments + this.#aliases.memoryBytes;
   }
 
   has(id: number): boolean {
-    return this.#terms.has(id);
+    return this.#records.has(id);
   }
 
-  get(id: number): LeaseTerms | undefined {
-    return this.#terms.get(id);
+  get(id: number): LeaseRecord | undefined {
+    return this.#records.get(id);
   }
 
   info(id: number): LeaseInfo | undefined {
-    const terms = this.#terms.get(id);
-    return terms === undefined ? undefined : { id, ...terms, keys: this.count(id, ALL) };
+    const lease = this.#records.get(id);
+    return lease === undefined ? undefined : { id, ...lease, keys: this.count(id, ALL) };
   }
 
   /** The leases with a larger id, in order. The leases must not change meanwhile. */
-  *after(id: number): Generator<readonly [number, LeaseTerms], void, undefined> {
-    for (const [next, terms] of this.#terms.entries(id)) if (next !== id) yield [next, terms];
+  *after(id: number): Generator<readonly [number, LeaseRecord], void, undefined> {
+    for (const [next, lease] of this.#records.entries(id)) if (next !== id) yield [next, lease];
   }
 
   /** How many keys within bounds are attached to a lease, which may belong to another shard. */
   count(id: number, { from, to }: Bounds): number {
-    const end = to === undefined ? placeOf(id + 1) : placeOf(id, keyBytes(to));
-    return Math.max(0, this.#keys.rank(end) - this.#keys.rank(placeOf(id, keyBytes(from))));
+    const end = to === undefined ? indexKeyOf(id + 1) : indexKeyOf(id, keyBytes(to));
+    return Math.max(0, this.#keys.rank(end) - this.#keys.rank(indexKeyOf(id, keyBytes(from))));
   }
 
-  grant(id: number, terms: LeaseTerms): void {
+  grant(id: number, lease: LeaseRecord): void {
     this.#checkpoints.delete(id);
-    this.#terms.set(id, terms);
+    this.#records.set(id, lease);
     this.#aliases.granted(id);
   }
 
   /** Removes a lease, but not its keys. @param revision The store's revision after the lease has ended. */
   end(id: number, revision: number): void {
     this.#aliases.ended(id, revision);
-    this.#terms.delete(id);
+    this.#records.delete(id);
     this.#checkpoints.delete(id);
   }
 
@@ -161,15 +161,15 @@ export class Leases {
   move(key: Uint8Array, from: number, to: number): void {
     if (from === to) return;
     if (from !== 0) {
-      this.#keys.seek(placeOf(from, key));
+      this.#keys.seek(indexKeyOf(from, key));
       this.#keys.remove();
       this.#keyBytes -= key.length;
     }
     if (to !== 0) {
       this.#aliases.used(to);
-      const place = placeOf(to, key);
-      this.#keys.seek(place);
-      this.#keys.put(encodeDeletion(0, place));
+      const indexKey = indexKeyOf(to, key);
+      this.#keys.seek(indexKey);
+      this.#keys.put(encodeDeletion(0, indexKey));
       this.#keyBytes += key.length;
     }
   }
@@ -182,10 +182,10 @@ export class Leases {
   /** The keys of a lease within bounds and above `after`, in order. The store must not change meanwhile. */
   *keysOf(id: number, after: Uint8Array = NO_KEY, bounds = ALL): Generator<Uint8Array, void, undefined> {
     // No key is empty. The successor of a key is the key with a zero byte appended.
-    const behind = after.length === 0 ? placeOf(id) : placeOf(id, Buffer.concat([after, ZERO]));
-    const first = placeOf(id, keyBytes(bounds.from));
-    const end = bounds.to === undefined ? placeOf(id + 1) : placeOf(id, keyBytes(bounds.to));
-    const walk = this.#keys.walk(Buffer.compare(behind, first) < 0 ? first : behind);
+    const start = after.length === 0 ? indexKeyOf(id) : indexKeyOf(id, Buffer.concat([after, ZERO]));
+    const first = indexKeyOf(id, keyBytes(bounds.from));
+    const end = bounds.to === undefined ? indexKeyOf(id + 1) : indexKeyOf(id, keyBytes(bounds.to));
+    const walk = this.#keys.walk(Buffer.compare(start, first) < 0 ? first : start);
     for (let found = walk.next(); found !== undefined && found.compareKey(end) < 0; found = walk.next())
       yield found.keyBytes.subarray(ID_BYTES);
   }
@@ -195,16 +195,16 @@ function compareIds(a: number, b: number): number {
   return a - b;
 }
 
-function idAt(place: Uint8Array): number {
-  const view = new DataView(place.buffer, place.byteOffset, ID_BYTES);
+function idAt(indexKey: Uint8Array): number {
+  const view = new DataView(indexKey.buffer, indexKey.byteOffset, ID_BYTES);
   return view.getUint32(0) * 2 ** 32 + view.getUint32(4);
 }
 
 /** The lease id followed by the key. The id is big-endian, so byte order is id order. */
-function placeOf(id: number, key: Uint8Array = NO_KEY): Uint8Array {
-  const place = Buffer.allocUnsafe(ID_BYTES + key.length);
-  place.writeUInt32BE(Math.floor(id / 2 ** 32), 0);
-  place.writeUInt32BE(id % 2 ** 32, 4);
-  place.set(key, ID_BYTES);
-  return place;
+function indexKeyOf(id: number, key: Uint8Array = NO_KEY): Uint8Array {
+  const indexKey = Buffer.allocUnsafe(ID_BYTES + key.length);
+  indexKey.writeUInt32BE(Math.floor(id / 2 ** 32), 0);
+  indexKey.writeUInt32BE(id % 2 ** 32, 4);
+  indexKey.set(key, ID_BYTES);
+  return indexKey;
 }

@@ -11,7 +11,7 @@ const ALL = 2 ** 30;
 /** The size of a length, an offset or a hint. */
 const NUMBER_BYTES = 2;
 /** The size of a slot: the offset of an entry, and its hint. */
-const PLACE_BYTES = 4;
+const SLOT_BYTES = 4;
 
 /**
  * A slotted page with versions in key order. Entries grow from the start of the buffer, in insertion order: the length
@@ -33,7 +33,7 @@ export class Page {
   /** The versions that have their own buffer; undefined for a removed one. */
   #large: (Buffer | undefined)[] = [];
   /** The length of the common prefix of all keys. */
-  #shared = 0;
+  #prefixLength = 0;
 
   constructor(owner: object, bytes = STEP_BYTES) {
     this.owner = owner;
@@ -48,7 +48,7 @@ export class Page {
     copy.#end = this.#end;
     copy.#dead = this.#dead;
     copy.#large = [...this.#large];
-    copy.#shared = this.#shared;
+    copy.#prefixLength = this.#prefixLength;
     return copy;
   }
 
@@ -59,7 +59,7 @@ export class Page {
 
   /** Bytes that are in use. */
   get used(): number {
-    return this.#end - this.#dead + PLACE_BYTES * this.#count;
+    return this.#end - this.#dead + SLOT_BYTES * this.#count;
   }
 
   /** Bytes of memory, without those of large versions. */
@@ -69,20 +69,20 @@ export class Page {
 
   /** The offset of an entry's slot. */
   #slot(index: number): number {
-    return this.#bytes.length - PLACE_BYTES * (index + 1);
+    return this.#bytes.length - SLOT_BYTES * (index + 1);
   }
 
-  #placeAt(index: number): number {
+  #offsetAt(index: number): number {
     return this.#number(this.#slot(index));
   }
 
-  #setPlace(index: number, place: number): void {
-    this.#setNumber(this.#slot(index), place);
+  #setOffset(index: number, offset: number): void {
+    this.#setNumber(this.#slot(index), offset);
   }
 
-  #hint(index: number): void {
+  #updateHint(index: number): void {
     const { bytes, start, end } = this.#keyAt(index);
-    const hint = hintOf(bytes, start + this.#shared, end);
+    const hint = hintOf(bytes, start + this.#prefixLength, end);
     this.#setNumber(this.#slot(index) + NUMBER_BYTES, hint);
   }
 
@@ -97,27 +97,27 @@ export class Page {
 
   /** The index of the key; if it is absent, -1 minus its insertion index. */
   search(key: Uint8Array): number {
-    const shared = this.#shared;
+    const shared = this.#prefixLength;
     const hint = hintOf(key, shared, key.length);
     let low = 0;
     let high = this.#count;
     while (low < high) {
       const middle = (low + high) >>> 1;
       const order = this.#number(this.#slot(middle) + NUMBER_BYTES) - hint || this.#compare(middle, key, shared, ALL);
-      if (order === 0) return this.#checked(key, middle, middle);
+      if (order === 0) return this.#checkPrefix(key, middle, middle);
       if (order < 0) low = middle + 1;
       else high = middle;
     }
-    return this.#checked(key, 0, -1 - low);
+    return this.#checkPrefix(key, 0, -1 - low);
   }
 
   /**
    * Corrects the result of a search, which assumes that the key has the common prefix.
    * @param index Any entry, to compare the prefix with.
    */
-  #checked(key: Uint8Array, index: number, found: number): number {
-    if (this.#shared === 0 || this.#count === 0) return found;
-    const order = this.#compare(index, key, 0, this.#shared);
+  #checkPrefix(key: Uint8Array, index: number, found: number): number {
+    if (this.#prefixLength === 0 || this.#count === 0) return found;
+    const order = this.#compare(index, key, 0, this.#prefixLength);
     if (order === 0) return found;
     return -1 - (order > 0 ? 0 : this.#count);
   }
@@ -130,7 +130,7 @@ export class Page {
 
   /** The location of an entry's key. */
   #keyAt(index: number): Span {
-    let at = this.#placeAt(index);
+    let at = this.#offsetAt(index);
     let bytes = this.#bytes;
     const length = this.#number(at);
     at += NUMBER_BYTES;
@@ -152,15 +152,15 @@ export class Page {
    * Updates the prefix and the hints after the first or last key has changed.
    * @param from The first entry that has no hint yet.
    */
-  #share(from = this.#count): void {
+  #updatePrefix(from = this.#count): void {
     const shared = this.#count === 0 ? 0 : commonLength(this.#keyAt(0), this.#keyAt(this.#count - 1));
-    const first = shared === this.#shared ? from : 0;
-    this.#shared = shared;
-    for (let i = first; i < this.#count; i++) this.#hint(i);
+    const first = shared === this.#prefixLength ? from : 0;
+    this.#prefixLength = shared;
+    for (let i = first; i < this.#count; i++) this.#updateHint(i);
   }
 
   at(index: number): Version {
-    const at = this.#placeAt(index);
+    const at = this.#offsetAt(index);
     const length = this.#number(at);
     if (length > 0) return new Version(this.#bytes, at + NUMBER_BYTES, at + NUMBER_BYTES + length);
     const bytes = this.#large[this.#number(at + NUMBER_BYTES)] as Buffer;
@@ -169,20 +169,20 @@ export class Page {
 
   /** Inserts a version at `index`. @returns false if it does not fit, and the page must be split. */
   insert(index: number, span: Span): boolean {
-    if (!this.#makeRoom(span, PLACE_BYTES)) return false;
-    const last = this.#bytes.length - PLACE_BYTES * this.#count;
-    if (index < this.#count) this.#bytes.copyWithin(last - PLACE_BYTES, last, this.#bytes.length - PLACE_BYTES * index);
+    if (!this.#ensureSpace(span, SLOT_BYTES)) return false;
+    const last = this.#bytes.length - SLOT_BYTES * this.#count;
+    if (index < this.#count) this.#bytes.copyWithin(last - SLOT_BYTES, last, this.#bytes.length - SLOT_BYTES * index);
     this.#count++;
-    this.#setPlace(index, this.#end);
+    this.#setOffset(index, this.#end);
     this.#write(span);
-    this.#hint(index);
-    if (index === 0 || index === this.#count - 1) this.#share();
+    this.#updateHint(index);
+    if (index === 0 || index === this.#count - 1) this.#updatePrefix();
     return true;
   }
 
   /** Replaces the version at `index`. @returns as `insert`. */
   replace(index: number, span: Span): boolean {
-    const at = this.#placeAt(index);
+    const at = this.#offsetAt(index);
     const length = span.end - span.start;
     const old = this.#number(at);
     if (length <= old) {
@@ -191,24 +191,24 @@ export class Page {
       this.#dead += old - length;
       return true;
     }
-    if (!this.#makeRoom(span, 0)) return false;
+    if (!this.#ensureSpace(span, 0)) return false;
     this.#drop(index);
-    this.#setPlace(index, this.#end);
+    this.#setOffset(index, this.#end);
     this.#write(span);
     return true;
   }
 
   remove(index: number): void {
     this.#drop(index);
-    const last = this.#bytes.length - PLACE_BYTES * this.#count;
-    this.#bytes.copyWithin(last + PLACE_BYTES, last, this.#bytes.length - PLACE_BYTES * (index + 1));
+    const last = this.#bytes.length - SLOT_BYTES * this.#count;
+    this.#bytes.copyWithin(last + SLOT_BYTES, last, this.#bytes.length - SLOT_BYTES * (index + 1));
     this.#count--;
     if (2 * this.used < this.#bytes.length && this.#bytes.length > STEP_BYTES) this.#rewrite(this.used);
   }
 
   /** Frees an entry, but keeps its slot. */
   #drop(index: number): void {
-    const at = this.#placeAt(index);
+    const at = this.#offsetAt(index);
     const length = this.#number(at);
     if (length === 0) this.#large[this.#number(at + NUMBER_BYTES)] = undefined;
     this.#dead += NUMBER_BYTES + (length === 0 ? NUMBER_BYTES : length);
@@ -229,9 +229,9 @@ export class Page {
     this.#end += 2 * NUMBER_BYTES;
   }
 
-  #makeRoom({ start, end }: Span, more: number): boolean {
+  #ensureSpace({ start, end }: Span, more: number): boolean {
     const needed = more + lengthOf(end - start);
-    if (this.#end + needed <= this.#bytes.length - PLACE_BYTES * this.#count) return true;
+    if (this.#end + needed <= this.#bytes.length - SLOT_BYTES * this.#count) return true;
     if (this.used + needed > MAX_PAGE_BYTES) return false;
     this.#rewrite(this.used + needed);
     return true;
@@ -249,12 +249,12 @@ export class Page {
     this.#end = other.#end;
     this.#dead = other.#dead;
     this.#large = other.#large;
-    this.#shared = other.#shared;
+    this.#prefixLength = other.#prefixLength;
   }
 
   #part(from: number, to: number, needed: number, owner: object): Page {
-    const roomy = Math.ceil((needed + needed / 8) / STEP_BYTES) * STEP_BYTES;
-    const part = new Page(owner, Math.min(MAX_PAGE_BYTES, roomy));
+    const capacity = Math.ceil((needed + needed / 8) / STEP_BYTES) * STEP_BYTES;
+    const part = new Page(owner, Math.min(MAX_PAGE_BYTES, capacity));
     part.#append(this, from, to);
     return part;
   }
@@ -263,9 +263,9 @@ export class Page {
   #append(other: Page, from: number, to: number): void {
     const first = this.#count;
     for (let i = from; i < to; i++) {
-      const at = other.#placeAt(i);
+      const at = other.#offsetAt(i);
       const length = other.#number(at);
-      this.#setPlace(this.#count++, this.#end);
+      this.#setOffset(this.#count++, this.#end);
       if (length > 0) {
         const end = at + NUMBER_BYTES + length;
         copyInto(this.#bytes, this.#end, other.#bytes, at, end);
@@ -277,7 +277,7 @@ export class Page {
         this.#end += 2 * NUMBER_BYTES;
       }
     }
-    this.#share(first);
+    this.#updatePrefix(first);
   }
 
   /** Moves the entries from `index` on to a new page. */
@@ -289,7 +289,7 @@ export class Page {
 
   #usedBy(from: number, to: number): number {
     let used = 0;
-    for (let i = from; i < to; i++) used += PLACE_BYTES + lengthOf(this.#number(this.#placeAt(i)));
+    for (let i = from; i < to; i++) used += SLOT_BYTES + lengthOf(this.#number(this.#offsetAt(i)));
     return used;
   }
 
@@ -299,7 +299,7 @@ export class Page {
     let used = 0;
     for (let i = 0; i < this.#count; i++) {
       if (used >= half) return i;
-      used += PLACE_BYTES + lengthOf(this.#number(this.#placeAt(i)));
+      used += SLOT_BYTES + lengthOf(this.#number(this.#offsetAt(i)));
     }
     return this.#count;
   }

@@ -1,4 +1,4 @@
-import type { Effort, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import { type Bounds, type Key, keyBytes, successor, toKey } from './keys.js';
 import type { Store } from './store.js';
 import type { Version } from './version.js';
@@ -8,10 +8,10 @@ import type { VersionTree } from './version-tree.js';
  * After so many consecutive keys that did not exist at the revision, a scan switches to a binary search, which costs
  * about as much.
  */
-const PATIENCE = 1024;
+const MAX_MISSES = 1024;
 
 /** The keys at a retained revision. The cost of a read hardly depends on how much has changed since. */
-export class Past {
+export class RevisionView {
   readonly #store: Store;
   readonly #revision: number;
 
@@ -20,9 +20,9 @@ export class Past {
     this.#revision = revision;
   }
 
-  static *at(store: Store, revision: number, effort: Effort): Stepwise<Past> {
-    yield* store.history.sumUp(store.revision, effort);
-    return new Past(store, revision);
+  static *at(store: Store, revision: number, budget: WorkBudget): Stepwise<RevisionView> {
+    yield* store.history.sumUp(store.revision, budget);
+    return new RevisionView(store, revision);
   }
 
   count(bounds: Bounds): number {
@@ -30,17 +30,17 @@ export class Past {
   }
 
   /** As `Store.visit`. */
-  *visit(bounds: Bounds, effort: Effort, callback: (found: Version) => boolean): Stepwise<void> {
+  *visit(bounds: Bounds, budget: WorkBudget, callback: (found: Version) => boolean): Stepwise<void> {
     for (let from: Key | undefined = bounds.from; from !== undefined; ) {
-      const next: Key | undefined = yield* this.#visitSome({ from, to: bounds.to }, effort, callback);
-      from = next === undefined ? undefined : yield* this.#skip({ from: next, to: bounds.to }, effort);
+      const next: Key | undefined = yield* this.#visitSome({ from, to: bounds.to }, budget, callback);
+      from = next === undefined ? undefined : yield* this.#skip({ from: next, to: bounds.to }, budget);
     }
   }
 
   /** @returns the key at which to continue after too many misses; undefined if the visit is complete. */
   *#visitSome(
     { from, to }: Bounds,
-    effort: Effort,
+    budget: WorkBudget,
     callback: (found: Version) => boolean,
   ): Generator<undefined, Key | undefined, undefined> {
     const end = to === undefined ? undefined : keyBytes(to);
@@ -57,41 +57,41 @@ export class Past {
         other = deleted.next();
       }
       if (newest === undefined || (end !== undefined && newest.compareKey(end) >= 0)) return undefined;
-      const then = this.#store.history.at(newest, this.#revision);
-      if (!then.exists) missing++;
+      const version = this.#store.history.at(newest, this.#revision);
+      if (!version.exists) missing++;
       else {
         missing = 0;
-        if (!callback(then)) return undefined;
+        if (!callback(version)) return undefined;
       }
-      if (effort.spend(then.size)) yield;
-      if (missing === PATIENCE) return successor(newest.key);
+      if (budget.spend(version.size)) yield;
+      if (missing === MAX_MISSES) return successor(newest.key);
     }
   }
 
   /** Skips keys that did not exist at the revision. @returns where to continue; undefined if no key is left. */
-  *#skip(bounds: Bounds, effort: Effort): Stepwise<Key | undefined> {
+  *#skip(bounds: Bounds, budget: WorkBudget): Stepwise<Key | undefined> {
     if (this.count(bounds) === 0) return undefined;
     // A key that existed then is live now, or has a tombstone.
-    const one = yield* this.#lastMissing(this.#store.live, bounds, effort);
-    const other = yield* this.#lastMissing(this.#store.history.deleted, bounds, effort);
+    const one = yield* this.#lastMissing(this.#store.live, bounds, budget);
+    const other = yield* this.#lastMissing(this.#store.history.deleted, bounds, budget);
     return one > other ? one : other;
   }
 
   /** The successor of the tree's last key up to which no key existed at the revision. */
-  *#lastMissing(tree: VersionTree, { from, to }: Bounds, effort: Effort): Stepwise<Key> {
+  *#lastMissing(tree: VersionTree, { from, to }: Bounds, budget: WorkBudget): Stepwise<Key> {
     let low = tree.rank(keyBytes(from));
     let high = to === undefined ? tree.size : tree.rank(keyBytes(to));
     let found = from;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const behind = successor(toKey(tree.keyAt(middle) ?? keyBytes(from)));
-      if (this.count({ from, to: behind }) > 0) high = middle;
+      const next = successor(toKey(tree.keyAt(middle) ?? keyBytes(from)));
+      if (this.count({ from, to: next }) > 0) high = middle;
       else {
-        found = behind;
+        found = next;
         low = middle + 1;
       }
       // The cost of a count grows with the size of the history.
-      if (effort.spend(this.#store.history.size / 16)) yield;
+      if (budget.spend(this.#store.history.size / 16)) yield;
     }
     return found;
   }

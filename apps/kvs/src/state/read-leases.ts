@@ -6,7 +6,7 @@ import {
   type LeasesResult,
   PAGE_BYTES,
   PAGE_KEYS,
-  placeOfLease,
+  leaseRoutingKey,
 } from '@lolraft/kvs-client';
 import { type Bounds, boundsOf, within } from './keys.js';
 import type { Store } from './store.js';
@@ -60,6 +60,6 @@ function* knownAfter({ leases }: Store, after: number): Generator<number, void, 
 
 /** What a key range knows of a lease. The TTL is 0 if the lease belongs to another range, or has ended. */
 function infoWithin(store: Store, id: number, bounds: Bounds): LeaseInfo {
-  const terms = within(placeOfLease(id), bounds) ? store.leases.get(id) : undefined;
-  return { id, ttl: 0, epoch: 0, ...terms, keys: store.leases.count(id, bounds) };
+  const lease = within(leaseRoutingKey(id), bounds) ? store.leases.get(id) : undefined;
+  return { id, ttl: 0, epoch: 0, ...lease, keys: store.leases.count(id, bounds) };
 }

@@ -1,8 +1,8 @@
-import type { Effort, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import { type KeyValue, PAGE_BYTES, PAGE_KEYS, type RangeRequest, type RangeResult } from '@lolraft/kvs-client';
-import type { AnswerSize } from './answer-size.js';
+import type { ResponseSize } from './answer-size.js';
 import { boundsOf } from './keys.js';
-import { Past } from './past.js';
+import { RevisionView } from './past.js';
 import { toKeyValue, viewOf } from './key-value.js';
 import { Refusal } from './refusal.js';
 import type { Store } from './store.js';
@@ -15,17 +15,17 @@ import type { Version } from './version.js';
 export function* readRange(
   store: Store,
   request: RangeRequest,
-  size: AnswerSize,
-  effort: Effort,
+  size: ResponseSize,
+  budget: WorkBudget,
 ): Stepwise<RangeResult> {
   const revision = request.shardRevision ?? request.revision;
   checkRevision(store, revision);
   const bounds = boundsOf(request);
   const page = new Page(request, size);
-  const isPast = revision !== 0 && revision < store.visibleRevision;
-  const source = isPast ? yield* Past.at(store, revision, effort) : store;
+  const isHistorical = revision !== 0 && revision < store.visibleRevision;
+  const source = isHistorical ? yield* RevisionView.at(store, revision, budget) : store;
   if (request.countOnly) return page.result(source.count(bounds));
-  yield* source.visit(bounds, effort, (found) => page.add(found));
+  yield* source.visit(bounds, budget, (found) => page.add(found));
   return page.result(page.more ? source.count(bounds) : page.length);
 }
 
@@ -66,10 +66,10 @@ class Page {
   readonly #kvs: KeyValue[] = [];
   readonly #limit: number;
   readonly #keysOnly: boolean;
-  readonly #size: AnswerSize;
+  readonly #size: ResponseSize;
   #more = false;
 
-  constructor({ limit, keysOnly }: RangeRequest, size: AnswerSize) {
+  constructor({ limit, keysOnly }: RangeRequest, size: ResponseSize) {
     this.#limit = limit === 0 ? PAGE_KEYS : Math.min(limit, PAGE_KEYS);
     this.#keysOnly = keysOnly;
     this.#size = size;

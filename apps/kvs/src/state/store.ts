@@ -1,10 +1,10 @@
-import { type Effort, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
+import { type WorkBudget, newTree, type Stepwise, type Tree } from '@lolraft/app-kit';
 import { firstLeaseFrom, type Retention } from '@lolraft/kvs-client';
 import { invariant } from '@lolraft/raft-core';
 import { encodeRecord, encodeVersion } from './encode-version.js';
 import { History } from './history.js';
 import { type Bounds, compareKeys, type Key, keyBytes } from './keys.js';
-import { Leases, type LeaseTerms } from './leases.js';
+import { Leases, type LeaseRecord } from './leases.js';
 import type { KeyRecord } from './records.js';
 import { Version } from './version.js';
 import { VersionTree } from './version-tree.js';
@@ -72,7 +72,7 @@ export class Store {
   #isHomeOf: LeaseHomes | undefined;
   #uncommitted = 0;
   /** Whether retention has been applied since the last commit. */
-  #isTidy = true;
+  #isPruned = true;
   #retentionListener: RetentionListener | undefined;
 
   private constructor(contents: StoreContents) {
@@ -122,7 +122,7 @@ export class Store {
       moveRevision: this.#moveRevision,
       isHomeOf: this.#isHomeOf,
     });
-    copy.#isTidy = this.#isTidy;
+    copy.#isPruned = this.#isPruned;
     copy.#retentionListener = this.#retentionListener;
     return copy;
   }
@@ -169,13 +169,13 @@ export class Store {
     this.#revision = Math.max(this.#revision, revision);
     this.#moveRevision = this.#revision;
     const walk = this.walk(bounds.from);
-    const doomed: Uint8Array[] = [];
+    const removed: Uint8Array[] = [];
     const end = bounds.to === undefined ? undefined : keyBytes(bounds.to);
     for (let found = walk.next(); found !== undefined; found = walk.next()) {
       if (end !== undefined && found.compareKey(end) >= 0) break;
-      doomed.push(found.keyBytes);
+      removed.push(found.keyBytes);
     }
-    for (const key of doomed) {
+    for (const key of removed) {
       const found = this.#live.seek(key);
       if (found === undefined) continue;
       this.#leases.move(key, found.lease, 0);
@@ -292,12 +292,12 @@ export class Store {
    * Calls the callback for each key of the range, in order, until it returns false. Each version is valid only during
    * its call. The store must not change meanwhile.
    */
-  *visit({ from, to }: Bounds, effort: Effort, callback: (found: Version) => boolean): Stepwise<void> {
+  *visit({ from, to }: Bounds, budget: WorkBudget, callback: (found: Version) => boolean): Stepwise<void> {
     const walk = this.walk(from);
     const end = to === undefined ? undefined : keyBytes(to);
     for (let found = walk.next(); found !== undefined; found = walk.next()) {
       if ((end !== undefined && found.compareKey(end) >= 0) || !callback(found)) return;
-      if (effort.spend(found.size)) yield;
+      if (budget.spend(found.size)) yield;
     }
   }
 
@@ -340,7 +340,7 @@ export class Store {
   }
 
   /** Rolls back all uncommitted changes. */
-  *undo(effort: Effort): Stepwise<void> {
+  *undo(budget: WorkBudget): Stepwise<void> {
     for (; this.#uncommitted > 0; this.#uncommitted--) {
       const before = this.#history.takeBack();
       invariant(before !== undefined, 'a change that is not in the history');
@@ -350,7 +350,7 @@ export class Store {
       this.#bytes += (before.exists ? before.size : 0) - (current?.size ?? 0);
       if (before.exists) this.#live.put(before);
       else this.#live.remove();
-      if (effort.spend(before.keyLength)) yield;
+      if (budget.spend(before.keyLength)) yield;
     }
   }
 
@@ -362,22 +362,22 @@ export class Store {
     if (this.#uncommitted === 0) return;
     this.#uncommitted = 0;
     this.#revision++;
-    this.#isTidy = false;
+    this.#isPruned = false;
   }
 
   /** Goes on after lost entries, at a later revision. Reads and watches of earlier revisions fail as compacted. */
-  *advanceTo(revision: number, effort: Effort): Stepwise<void> {
-    yield* this.tidy(effort);
+  *advanceTo(revision: number, budget: WorkBudget): Stepwise<void> {
+    yield* this.tidy(budget);
     this.#leases.dropCheckpoints();
     this.#revision = revision;
-    yield* this.compact(revision, effort);
+    yield* this.compact(revision, budget);
   }
 
   /** Compacts the history that exceeds the retention. Call it only between revisions. */
-  *tidy(effort: Effort): Stepwise<void> {
-    if (this.#isTidy) return;
-    this.#isTidy = true;
-    yield* this.#retain(effort);
+  *tidy(budget: WorkBudget): Stepwise<void> {
+    if (this.#isPruned) return;
+    this.#isPruned = true;
+    yield* this.#retain(budget);
   }
 
   /**
@@ -390,7 +390,7 @@ export class Store {
   }
 
   /** The leases that belong to a key range. The store must not change meanwhile. */
-  *leasesWithin({ from, to }: Bounds): Generator<readonly [number, LeaseTerms], void, undefined> {
+  *leasesWithin({ from, to }: Bounds): Generator<readonly [number, LeaseRecord], void, undefined> {
     const end = to === undefined ? Infinity : firstLeaseFrom(to);
     const first = firstLeaseFrom(from);
     if (first === Infinity) return;
@@ -414,7 +414,7 @@ export class Store {
    * Ends a lease, and deletes its keys in one revision; but see `divideLeases`.
    * @returns the number of deleted keys.
    */
-  *endLease(id: number, effort: Effort): Stepwise<number> {
+  *endLease(id: number, budget: WorkBudget): Stepwise<number> {
     if (this.#isHomeOf !== undefined) {
       this.#leases.end(id, this.#revision);
       return 0;
@@ -423,26 +423,26 @@ export class Store {
     for (let key = this.#leases.firstKey(id); key !== undefined; key = this.#leases.firstKey(id)) {
       this.delete(key);
       deleted++;
-      if (effort.spend(2 * key.length)) yield;
+      if (budget.spend(2 * key.length)) yield;
     }
     this.#leases.end(id, this.visibleRevision);
     this.commit();
     return deleted;
   }
 
-  setRetention(retention: Retention, effort: Effort): Stepwise<void> {
+  setRetention(retention: Retention, budget: WorkBudget): Stepwise<void> {
     this.#retention = retention;
-    return this.#retain(effort);
+    return this.#retain(budget);
   }
 
   /** Discards the history before `revision`, which must not be above the store's revision. */
-  compact(revision: number, effort: Effort): Stepwise<void> {
+  compact(revision: number, budget: WorkBudget): Stepwise<void> {
     this.#compactRevision = Math.max(this.#compactRevision, revision);
-    return this.#retain(effort);
+    return this.#retain(budget);
   }
 
   /** Drops the history that exceeds the retention: entire revisions, the oldest first. */
-  *#retain(effort: Effort): Stepwise<void> {
+  *#retain(budget: WorkBudget): Stepwise<void> {
     this.#retainAfter(this.#revision - this.#retention.revisions);
     const history = this.#history;
     for (let oldest = history.oldestRevision; oldest !== undefined; oldest = history.oldestRevision) {
@@ -450,10 +450,10 @@ export class Store {
         if (history.bytes <= this.#retention.bytes) break;
         this.#retainAfter(oldest);
       }
-      if (effort.spend(history.dropOldest())) yield;
+      if (budget.spend(history.dropOldest())) yield;
     }
     // A watch from the compacted revision still gets the events of that revision.
-    if (this.#leases.aliases.size > 0) yield* this.#leases.aliases.dropBefore(this.#compactRevision, effort);
+    if (this.#leases.aliases.size > 0) yield* this.#leases.aliases.dropBefore(this.#compactRevision, budget);
   }
 
   #retainAfter(revision: number): void {

@@ -1,4 +1,4 @@
-import type { Effort, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import {
   type DeleteRangeRequest,
   type DeleteRangeResult,
@@ -11,7 +11,7 @@ import {
   type TxnRequest,
   type TxnResult,
 } from '@lolraft/kvs-client';
-import { AnswerSize } from './answer-size.js';
+import { ResponseSize } from './answer-size.js';
 import { holds } from './compare.js';
 import { type Bounds, boundsOf, toKey } from './keys.js';
 import { readRange } from './read-range.js';
@@ -35,14 +35,14 @@ interface DecidedTxn {
 /** Makes the changes of one revision. The caller commits them to the store, or undoes them if a method throws. */
 export class Transaction {
   readonly #store: Store;
-  readonly #effort: Effort;
-  readonly #size = new AnswerSize();
+  readonly #budget: WorkBudget;
+  readonly #size = new ResponseSize();
   #changed = 0;
   #compared = 0;
 
-  constructor(store: Store, effort: Effort) {
+  constructor(store: Store, budget: WorkBudget) {
     this.#store = store;
-    this.#effort = effort;
+    this.#budget = budget;
   }
 
   /** @throws {Refusal} */
@@ -67,7 +67,7 @@ export class Transaction {
           prevKvs.push(toKeyValue(found));
         }
         this.#changed++;
-        if (this.#effort.spend(key.length)) yield;
+        if (this.#budget.spend(key.length)) yield;
       }
       deleted += keys.length;
       if (keys.length < DELETE_BATCH) return { type: 'deleteRange', deleted, prevKvs };
@@ -77,7 +77,7 @@ export class Transaction {
   *#firstKeys({ key, rangeEnd }: DeleteRangeRequest, bounds: Bounds): Stepwise<Uint8Array[]> {
     if (rangeEnd.length === 0) return this.#store.get(bounds.from) === undefined ? [] : [key];
     const keys: Uint8Array[] = [];
-    yield* this.#store.visit(bounds, this.#effort, (found) => keys.push(found.keyBytes) < DELETE_BATCH);
+    yield* this.#store.visit(bounds, this.#budget, (found) => keys.push(found.keyBytes) < DELETE_BATCH);
     return keys;
   }
 
@@ -87,12 +87,12 @@ export class Transaction {
 
   /** All comparisons see the state before the transaction, so they come first. */
   *#decide({ compare, success, failure }: TxnRequest): Stepwise<DecidedTxn> {
-    const look = (): void => {
+    const countKey = (): void => {
       if (++this.#compared > MAX_TXN_KEYS) throw tooManyKeys('compare');
     };
     let succeeded = true;
     for (const one of compare) {
-      succeeded = yield* holds(this.#store, one, this.#effort, look);
+      succeeded = yield* holds(this.#store, one, this.#budget, countKey);
       if (!succeeded) break;
     }
     const operations: Decided[] = [];
@@ -114,7 +114,7 @@ export class Transaction {
       case 'deleteRange':
         return yield* this.deleteRange(operation);
       case 'range':
-        return yield* readRange(this.#store, operation, this.#size, this.#effort);
+        return yield* readRange(this.#store, operation, this.#size, this.#budget);
       case 'txn':
         return yield* this.#perform(operation);
     }
@@ -122,7 +122,7 @@ export class Transaction {
 }
 
 /** Changes nothing if it throws. @param size Counts the response that includes the result. @throws {Refusal} */
-export function putKey(store: Store, request: PutRequest, size: AnswerSize): PutResult {
+export function putKey(store: Store, request: PutRequest, size: ResponseSize): PutResult {
   const { key, prevKv, keepValue = false, keepLease = false } = request;
   const previous = prevKv || keepValue || keepLease ? store.get(toKey(key)) : undefined;
   if (prevKv && previous !== undefined) size.add(previous);

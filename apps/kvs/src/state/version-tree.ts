@@ -6,7 +6,7 @@ import { MAX_PAGE_BYTES, Page } from './page.js';
 import { Version } from './version.js';
 import { Walk } from './walk.js';
 
-const NOWHERE = new Page({});
+const NO_LEAF = new Page({});
 
 /**
  * One version of each key, in key order: a B+ tree whose leaves are byte pages. So a million keys are tens of
@@ -23,7 +23,7 @@ export class VersionTree {
   readonly #branches: Branch[] = [];
   readonly #steps: number[] = [];
   #depth = 0;
-  #leaf = NOWHERE;
+  #leaf = NO_LEAF;
   /** See `Page.search`. */
   #index = -1;
 
@@ -92,7 +92,7 @@ export class VersionTree {
 
   /** Inserts or replaces the version at the cursor. */
   put(span: Span): void {
-    this.#own();
+    this.#ownPath();
     while (!this.#write(span)) {
       const key = new Version(span.bytes, span.start, span.end).keyBytes;
       this.#split(key);
@@ -120,7 +120,7 @@ export class VersionTree {
   }
 
   /** Copies the nodes on the path that the tree does not own. */
-  #own(): void {
+  #ownPath(): void {
     if (this.#root.owner !== this.#owner) this.#root = this.#root.copy(this.#owner);
     let node = this.#root;
     for (let i = 0; i < this.#depth; i++) {
@@ -168,26 +168,26 @@ export class VersionTree {
     branch.size -= node.size;
     if (branch.insert(step + 1, bound, node)) return;
     const { right, bound: middle } = branch.split(branch.children.length >>> 1);
-    const place = step + 1 - branch.children.length;
-    const hasRoom = place > 0 ? right.insert(place, bound, node) : branch.insert(step + 1, bound, node);
-    invariant(hasRoom, 'a branch is full after its split');
+    const rightIndex = step + 1 - branch.children.length;
+    const isInserted = rightIndex > 0 ? right.insert(rightIndex, bound, node) : branch.insert(step + 1, bound, node);
+    invariant(isInserted, 'a branch is full after its split');
     this.#insert(depth - 1, middle, right);
   }
 
   /** Removes the key at the cursor, which must exist. */
   remove(): void {
-    this.#own();
+    this.#ownPath();
     this.#leaf.remove(this.#index);
     this.#count(-1);
     for (let depth = this.#depth - 1; depth >= 0; depth--)
-      if (!this.#tidy(this.#branches[depth] as Branch, this.#steps[depth] as number)) break;
+      if (!this.#rebalance(this.#branches[depth] as Branch, this.#steps[depth] as number)) break;
     while (this.#root instanceof Branch && this.#root.children.length === 1)
       this.#root = this.#root.children[0] as Node;
     this.#index = -1;
   }
 
   /** Removes an empty child, or joins a sparse one with a sibling. @returns whether to continue with the parent. */
-  #tidy(branch: Branch, step: number): boolean {
+  #rebalance(branch: Branch, step: number): boolean {
     const child = branch.children[step] as Node;
     if (child.size === 0) {
       if (branch.children.length > 1) branch.remove(step);

@@ -1,5 +1,5 @@
 import { compareWith, copyOf, readVarint, varintLength } from './bytes.js';
-import { MAX_INLINE_BYTES, ORIGIN_BYTES, readExists, readMaker } from './encode-version.js';
+import { MAX_INLINE_BYTES, ORIGIN_BYTES, readExists, readChangeNumber } from './encode-version.js';
 import type { Key } from './keys.js';
 import type { KeyRecord } from './records.js';
 
@@ -38,7 +38,7 @@ export class Version {
     this.bytes = bytes;
     this.start = start;
     this.end = end;
-    this.change = readMaker(bytes, end);
+    this.change = readChangeNumber(bytes, end);
     this.exists = readExists(bytes, end);
     this.keyLength = readVarint(bytes, start);
     this.keyAt = start + varintLength(this.keyLength);

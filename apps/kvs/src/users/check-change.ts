@@ -3,15 +3,15 @@ import type { UserChange } from './user-change.js';
 type Check = (value: unknown) => boolean;
 
 /** A secret with fewer characters could be guessed. */
-const MIN_SECRET = 32;
+const MIN_SECRET_LENGTH = 32;
 
 /** Whether a value from outside is an object with these fields, and no others. */
 export function checkFields(value: unknown, fields: Readonly<Record<string, Check>>): boolean {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
-  const given = value as Readonly<Record<string, unknown>>;
+  const input = value as Readonly<Record<string, unknown>>;
   return (
-    Object.keys(given).every((name) => Object.hasOwn(fields, name)) &&
-    Object.entries(fields).every(([name, check]) => check(Object.hasOwn(given, name) ? given[name] : undefined))
+    Object.keys(input).every((name) => Object.hasOwn(fields, name)) &&
+    Object.entries(fields).every(([name, check]) => check(Object.hasOwn(input, name) ? input[name] : undefined))
   );
 }
 
@@ -32,7 +32,7 @@ const OF_USER = { user: isText };
 const OF_ROLE = { role: isText };
 
 const FIELDS: Readonly<Record<UserChange['type'], Readonly<Record<string, Check>>>> = {
-  enable: { secret: (value) => isText(value) && value.length >= MIN_SECRET },
+  enable: { secret: (value) => isText(value) && value.length >= MIN_SECRET_LENGTH },
   disable: {},
   addUser: { ...OF_USER, password: isPassword },
   deleteUser: OF_USER,

@@ -8,7 +8,7 @@ const LENGTH_AT = 1;
 const HEAD_BYTES = 5;
 
 /** A node's signed statement of which user sent a request; see `Users`. */
-export interface Voucher {
+export interface UserProof {
   readonly user: string;
   readonly revision: number;
   readonly seal: string;
@@ -17,13 +17,13 @@ export interface Voucher {
 /** Wraps a command or query while users are enabled. For a change of users, it has no content. */
 export interface Envelope {
   /** Absent if users were not enabled on the node that wrote the envelope. */
-  readonly voucher?: Voucher;
+  readonly voucher?: UserProof;
   /** Replaces a command of the store. */
   readonly change?: UserChange;
 }
 
 /** The result of a change of users, or the reason why a request in an envelope was rejected. */
-export interface UserAnswer {
+export interface UserResponse {
   /** The store's revision. */
   readonly revision: number;
   readonly refused?: UserRefusal;
@@ -44,8 +44,8 @@ export function encodeEnvelope(envelope: Envelope, content: Uint8Array = new Uin
   return encode(envelope, content);
 }
 
-export function encodeUserAnswer(answer: UserAnswer): Uint8Array {
-  return encode(answer, new Uint8Array());
+export function encodeUserResponse(response: UserResponse): Uint8Array {
+  return encode(response, new Uint8Array());
 }
 
 /**
@@ -63,18 +63,18 @@ export function openEnvelope(
 
 function isEnvelope(head: unknown): head is Envelope {
   return checkFields(head, {
-    voucher: (value) => value === undefined || isVoucher(value),
+    voucher: (value) => value === undefined || isUserProof(value),
     change: (value) => value === undefined || isUserChange(value),
   });
 }
 
-function isVoucher(value: unknown): boolean {
+function isUserProof(value: unknown): boolean {
   return checkFields(value, { user: isText, revision: Number.isSafeInteger, seal: isText });
 }
 
 /** Undefined for an ordinary response of the store. @throws {ProtocolError} */
-export function decodeUserAnswer(bytes: Uint8Array): UserAnswer | undefined {
-  return open(bytes)?.head as UserAnswer | undefined;
+export function decodeUserResponse(bytes: Uint8Array): UserResponse | undefined {
+  return open(bytes)?.head as UserResponse | undefined;
 }
 
 function open(bytes: Uint8Array): { readonly head: unknown; readonly content: Uint8Array } | undefined {

@@ -33,13 +33,13 @@ export class Passwords {
    * Checks a password. An empty hash matches no password, but takes the same time.
    * @throws {OverloadedError} if too many hashes are queued.
    */
-  async isRight(password: string, hash: string): Promise<boolean> {
+  async verify(password: string, hash: string): Promise<boolean> {
     if (isBcrypt(hash)) return this.#limited(() => matchesBcrypt(password, hash));
-    const [, N, r, p, salt = '', right = ''] = hash.split('$');
-    const expected = Buffer.from(right, 'base64');
+    const [, N, r, p, salt = '', encoded = ''] = hash.split('$');
+    const expected = Buffer.from(encoded, 'base64');
     const cost = expected.length === 0 ? COST : { N: Number(N), r: Number(r), p: Number(p) };
-    const given = await this.#derive(password, Buffer.from(salt, 'base64'), expected.length || HASH_BYTES, cost);
-    return expected.length > 0 && timingSafeEqual(given, expected);
+    const actual = await this.#derive(password, Buffer.from(salt, 'base64'), expected.length || HASH_BYTES, cost);
+    return expected.length > 0 && timingSafeEqual(actual, expected);
   }
 
   #derive(password: string, salt: Buffer, length: number, cost: ScryptOptions): Promise<Buffer> {

@@ -1,4 +1,4 @@
-import type { Effort, Stepwise } from '@lolraft/app-kit';
+import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
 import type { Command, Compare, KeyRange, Operation, Query } from '@lolraft/kvs-client';
 import { boundsOf, successor, toKey } from '../state/keys.js';
 import type { Store } from '../state/store.js';
@@ -10,20 +10,30 @@ const ONE_KEY = new Uint8Array(0);
 /**
  * Whether a user may make this request. All keys that it could touch are checked, in both branches of a transaction.
  */
-export function* mayHave(store: Store, user: string, request: Command | Query, effort: Effort): Stepwise<boolean> {
+export function* isPermitted(
+  store: Store,
+  user: string,
+  request: Command | Query,
+  budget: WorkBudget,
+): Stepwise<boolean> {
   const { users } = store;
   if (users.isRoot(user)) return true;
   switch (request.type) {
     case 'txn':
-      return yield* mayHaveAll(store, user, [...request.compare, ...request.success, ...request.failure], effort);
+      return yield* areStepsPermitted(
+        store,
+        user,
+        [...request.compare, ...request.success, ...request.failure],
+        budget,
+      );
     case 'put':
     case 'range':
     case 'deleteRange':
-      return yield* mayHaveAll(store, user, [request], effort);
+      return yield* areStepsPermitted(store, user, [request], budget);
     case 'leaseRevoke':
-      return yield* mayTouchKeysOf(store, user, request.id, 'write', effort);
+      return yield* mayTouchKeysOf(store, user, request.id, 'write', budget);
     case 'lease':
-      return request.limit === 0 || (yield* mayTouchKeysOf(store, user, request.id, 'read', effort));
+      return request.limit === 0 || (yield* mayTouchKeysOf(store, user, request.id, 'read', budget));
     // The node that serves the user checks the rights to list leases and to compact.
     case 'leaseGrant':
     case 'leases':
@@ -39,19 +49,19 @@ export function* mayHave(store: Store, user: string, request: Command | Query, e
   }
 }
 
-function* mayHaveAll(
+function* areStepsPermitted(
   store: Store,
   user: string,
   steps: readonly (Compare | Operation)[],
-  effort: Effort,
+  budget: WorkBudget,
 ): Stepwise<boolean> {
   const { users } = store;
   for (const step of steps) {
-    if (effort.spend()) yield;
+    if (budget.spend()) yield;
     if (!('type' in step)) {
       if (!mayTouch(users, user, 'read', step)) return false;
     } else if (step.type === 'txn') {
-      if (!(yield* mayHave(store, user, step, effort))) return false;
+      if (!(yield* isPermitted(store, user, step, budget))) return false;
     } else if (step.type === 'range') {
       if (!mayTouch(users, user, 'read', step)) return false;
     } else {
@@ -60,7 +70,7 @@ function* mayHaveAll(
       if (step.prevKv && !mayTouch(users, user, 'read', range)) return false;
       const lease = step.type === 'put' ? (step.lease ?? 0) : 0;
       // Revoking a lease deletes all its keys. So a user may attach a key only if it may write the others.
-      if (lease > 0 && !(yield* mayTouchKeysOf(store, user, lease, 'write', effort))) return false;
+      if (lease > 0 && !(yield* mayTouchKeysOf(store, user, lease, 'write', budget))) return false;
     }
   }
   return true;
@@ -76,23 +86,23 @@ export function* mayTouchKeysOf(
   user: string,
   lease: number,
   access: Access,
-  effort: Effort,
+  budget: WorkBudget,
 ): Stepwise<boolean> {
   if (users.isRoot(user)) return true;
   for (const bytes of leases.keysOf(lease)) {
     const key = toKey(bytes);
     if (!users.permits(user, access, { from: key, to: successor(key) })) return false;
-    if (effort.spend(bytes.length)) yield;
+    if (budget.spend(bytes.length)) yield;
   }
   return true;
 }
 
 /** Whether a user may read every key that is attached to any lease. */
-export function* mayReadLeasedKeys(store: Store, user: string, effort: Effort): Stepwise<boolean> {
+export function* mayReadLeasedKeys(store: Store, user: string, budget: WorkBudget): Stepwise<boolean> {
   if (store.users.isRoot(user)) return true;
   for (const [id] of store.leases.after(0)) {
-    if (!(yield* mayTouchKeysOf(store, user, id, 'read', effort))) return false;
-    if (effort.spend()) yield;
+    if (!(yield* mayTouchKeysOf(store, user, id, 'read', budget))) return false;
+    if (budget.spend()) yield;
   }
   return true;
 }

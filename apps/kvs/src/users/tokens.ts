@@ -6,7 +6,7 @@ const IDLE_MS = 300_000;
 /** The cache size at which expired tokens are first removed. */
 const MIN_SWEEP = 1_024;
 
-interface Shown {
+interface TokenInfo {
   readonly user: string;
   readonly since: number;
   readonly secret: string;
@@ -25,7 +25,7 @@ interface Shown {
 export class Tokens {
   readonly #users: () => Users;
   readonly #now: () => number;
-  readonly #shown = new Map<string, Shown>();
+  readonly #cache = new Map<string, TokenInfo>();
   #sweepAt = MIN_SWEEP;
 
   /** @param now in milliseconds since 1970. */
@@ -46,23 +46,23 @@ export class Tokens {
   userOf(token: string): string | undefined {
     const { secret, users } = this.#users();
     if (secret === undefined) return undefined;
-    let shown = this.#shown.get(token);
-    if (shown?.secret !== secret) shown = read(token, secret);
-    if (shown === undefined) return undefined;
+    let info = this.#cache.get(token);
+    if (info?.secret !== secret) info = read(token, secret);
+    if (info === undefined) return undefined;
     const now = this.#now();
-    if (now - shown.at > IDLE_MS || users.get(shown.user)?.since !== shown.since) {
-      this.#shown.delete(token);
+    if (now - info.at > IDLE_MS || users.get(info.user)?.since !== info.since) {
+      this.#cache.delete(token);
       return undefined;
     }
-    shown.at = now;
-    this.#shown.set(token, shown);
-    if (this.#shown.size >= this.#sweepAt) this.#sweep(now);
-    return shown.user;
+    info.at = now;
+    this.#cache.set(token, info);
+    if (this.#cache.size >= this.#sweepAt) this.#sweep(now);
+    return info.user;
   }
 
   #sweep(now: number): void {
-    for (const [token, { at }] of this.#shown) if (now - at > IDLE_MS) this.#shown.delete(token);
-    this.#sweepAt = Math.max(MIN_SWEEP, 2 * this.#shown.size);
+    for (const [token, { at }] of this.#cache) if (now - at > IDLE_MS) this.#cache.delete(token);
+    this.#sweepAt = Math.max(MIN_SWEEP, 2 * this.#cache.size);
   }
 }
 
@@ -71,10 +71,10 @@ function sign(text: string, secret: string): Buffer {
 }
 
 /** Undefined unless the token is signed with this secret. */
-function read(token: string, secret: string): Shown | undefined {
+function read(token: string, secret: string): TokenInfo | undefined {
   const [text = '', signature = ''] = token.split('.');
-  const [given, right] = [Buffer.from(signature, 'base64url'), sign(text, secret)];
-  if (given.length !== right.length || !timingSafeEqual(given, right)) return undefined;
+  const [actual, expected] = [Buffer.from(signature, 'base64url'), sign(text, secret)];
+  if (actual.length !== expected.length || !timingSafeEqual(actual, expected)) return undefined;
   const [user, since, at] = JSON.parse(Buffer.from(text, 'base64url').toString()) as [string, number, number];
   return { user, since, secret, at };
 }

@@ -138,14 +138,14 @@ export class Users {
   }
 
   isSealOf(user: string, seal: string): boolean {
-    const [given, right] = [Buffer.from(seal), Buffer.from(this.sealOf(user))];
-    return given.length === right.length && timingSafeEqual(given, right);
+    const [actual, expected] = [Buffer.from(seal), Buffer.from(this.sealOf(user))];
+    return actual.length === expected.length && timingSafeEqual(actual, expected);
   }
 
   /** Applies a change. @returns the reason if it rejects the change; nothing has changed then. */
   change(change: UserChange): UserRefusal | undefined {
     const before = this.#revision;
-    const refused = this.#make(change);
+    const refused = this.#apply(change);
     if (this.#revision !== before) {
       this.#keys.clear();
       this.#seals.clear();
@@ -153,21 +153,21 @@ export class Users {
     return refused;
   }
 
-  #make(change: UserChange): UserRefusal | undefined {
+  #apply(change: UserChange): UserRefusal | undefined {
     switch (change.type) {
       case 'enable':
         return this.#enable(change.secret);
       case 'disable':
         if (!this.areEnabled) return undefined;
         this.#secret = undefined;
-        return this.#done();
+        return this.#advance();
       case 'addUser':
         if (change.user === '') return 'userEmpty';
         if (this.#users.has(change.user)) return 'userExists';
         return this.#setUser(change.user, { password: change.password, since: this.#revision + 1, roles: [] });
       case 'deleteUser':
         if (this.areEnabled && change.user === ROOT) return 'invalidManagement';
-        return this.#users.delete(change.user) ? this.#done() : 'userNotFound';
+        return this.#users.delete(change.user) ? this.#advance() : 'userNotFound';
       case 'changePassword': {
         const user = this.#users.get(change.user);
         if (user === undefined) return 'userNotFound';
@@ -188,13 +188,13 @@ export class Users {
       case 'revokePermission': {
         const role = this.#roles.get(change.role);
         if (role === undefined) return 'roleNotFound';
-        const left = role.filter((one) => !isOfRange(one, change.range));
+        const left = role.filter((one) => !hasRange(one, change.range));
         return left.length === role.length ? 'permissionNotGranted' : this.#setRole(change.role, left);
       }
     }
   }
 
-  #done(): UserRefusal | undefined {
+  #advance(): UserRefusal | undefined {
     this.#revision++;
     return undefined;
   }
@@ -213,14 +213,14 @@ export class Users {
   #setUser(name: string, user: User): UserRefusal | undefined {
     if (name.length + user.roles.reduce((sum, role) => sum + role.length, 0) > MAX_SIZE) return 'requestTooLarge';
     this.#users.set(name, user);
-    return this.#done();
+    return this.#advance();
   }
 
   #setRole(name: string, role: Role): UserRefusal | undefined {
     if (role.reduce((sum, { key, rangeEnd }) => sum + key.length + rangeEnd.length, name.length) > MAX_SIZE)
       return 'requestTooLarge';
     this.#roles.set(name, role);
-    return this.#done();
+    return this.#advance();
   }
 
   #grantRole(name: string, role: string): UserRefusal | undefined {
@@ -245,13 +245,13 @@ export class Users {
     for (const [name, user] of this.#users.toArray())
       if (user.roles.includes(role))
         this.#users.set(name, { ...user, roles: user.roles.filter((one) => one !== role) });
-    return this.#done();
+    return this.#advance();
   }
 
   #grantPermission(name: string, permission: Permission): UserRefusal | undefined {
     const role = this.#roles.get(name);
     if (role === undefined) return 'roleNotFound';
-    const others = role.filter((one) => !isOfRange(one, permission));
+    const others = role.filter((one) => !hasRange(one, permission));
     const all = [...others, permission].sort(
       (a, b) => compareKeys(a.key, b.key) || compareKeys(a.rangeEnd, b.rangeEnd),
     );
@@ -259,6 +259,6 @@ export class Users {
   }
 }
 
-function isOfRange(one: Permission, { key, rangeEnd }: Pick<Permission, 'key' | 'rangeEnd'>): boolean {
+function hasRange(one: Permission, { key, rangeEnd }: Pick<Permission, 'key' | 'rangeEnd'>): boolean {
   return one.key === key && one.rangeEnd === rangeEnd;
 }

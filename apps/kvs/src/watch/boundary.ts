@@ -1,10 +1,10 @@
 import { ChangeLog } from '../state/change-log.js';
 import type { LoggedChange } from '../state/chunk.js';
-import { neverThere } from '../state/history.js';
+import { absentVersion } from '../state/history.js';
 import { within } from '../state/keys.js';
 import type { Store } from '../state/store.js';
 import { WatchedChange } from './watched-change.js';
-import type { WatchTerms } from './watch-sink.js';
+import type { WatchFilter } from './watch-sink.js';
 
 /** A revision with more changes is not kept. */
 const MAX_CHANGES = 4_096;
@@ -13,7 +13,7 @@ const MAX_CHANGES = 4_096;
  * The changes at the compacted revision, which is the oldest readable one. The store has dropped them and their
  * previous values, but etcd still sends them to watches. So their keys are kept here.
  */
-export class Boundary {
+export class CompactionBoundary {
   readonly revision: number;
   readonly #changes: ChangeLog;
 
@@ -23,20 +23,20 @@ export class Boundary {
   }
 
   /** Copies the changes from a store that still has them. @returns undefined if there are none, or too many. */
-  static of({ history }: Store, revision: number): Boundary | undefined {
+  static of({ history }: Store, revision: number): CompactionBoundary | undefined {
     const changes = ChangeLog.empty();
     for (let number = history.firstAfter(revision - 1); ; number++) {
       const change = history.logged(number);
       if (change?.revision !== revision) break;
       if (change.isMove) continue;
       if (changes.size === MAX_CHANGES) return undefined;
-      changes.push(change.exists, revision, neverThere(change.replaced.keyBytes));
+      changes.push(change.exists, revision, absentVersion(change.replaced.keyBytes));
     }
-    return changes.size === 0 ? undefined : new Boundary(revision, changes);
+    return changes.size === 0 ? undefined : new CompactionBoundary(revision, changes);
   }
 
   /** The matching changes, without previous values. @param store Is compacted up to this revision. */
-  *changes(store: Store, { bounds, only }: Pick<WatchTerms, 'bounds' | 'only'>): Generator<WatchedChange> {
+  *changes(store: Store, { bounds, only }: Pick<WatchFilter, 'bounds' | 'only'>): Generator<WatchedChange> {
     for (let number = this.#changes.first; number < this.#changes.end; number++) {
       const change = this.#changes.at(number) as LoggedChange;
       const isWanted = only === undefined || change.exists === (only === 'puts');

@@ -1,12 +1,12 @@
 import type { Bounds } from '../state/keys.js';
 import { RangeIndex } from './range-index.js';
 import type { WatchedChange } from './watched-change.js';
-import type { WatchSink, WatchTerms } from './watch-sink.js';
+import type { WatchSink, WatchFilter } from './watch-sink.js';
 
 /** One watch of a hub. */
 export class Watch {
   readonly bounds: Bounds;
-  readonly only: WatchTerms['only'];
+  readonly only: WatchFilter['only'];
   readonly sink: WatchSink;
   /** The first revision that the watch still needs. Its cohort may be further ahead. */
   from: number;
@@ -15,12 +15,12 @@ export class Watch {
   /** The last revision that the watch gets; see `WatchHub.fence`. */
   until = Infinity;
   /** Undefined during backpressure, and once the watch has ended. */
-  interest: Interest | undefined;
+  range: WatchedRange | undefined;
   /** The watch began in compacted history, and is about to be canceled. */
-  isLate = false;
+  startsCompacted = false;
   hasEnded = false;
 
-  constructor({ bounds, from, only }: WatchTerms, sink: WatchSink) {
+  constructor({ bounds, from, only }: WatchFilter, sink: WatchSink) {
     this.bounds = bounds;
     this.from = from;
     this.only = only;
@@ -29,12 +29,12 @@ export class Watch {
 
   /** The sink has taken all matching changes up to this revision. */
   get revision(): number {
-    return Math.max(this.from - 1, this.interest?.cohort.revision ?? 0);
+    return Math.max(this.from - 1, this.range?.cohort.revision ?? 0);
   }
 }
 
 /** The watches of a cohort that have the same range. */
-export class Interest {
+export class WatchedRange {
   readonly bounds: Bounds;
   readonly watches = new Set<Watch>();
   cohort: Cohort;
@@ -53,7 +53,7 @@ export class Interest {
 export class Cohort {
   /** All changes up to this revision have been scanned. */
   revision: number;
-  readonly #interests = new RangeIndex<Interest>();
+  readonly #ranges = new RangeIndex<WatchedRange>();
 
   constructor(revision: number) {
     this.revision = revision;
@@ -61,50 +61,50 @@ export class Cohort {
 
   /** The number of distinct ranges. */
   get size(): number {
-    return this.#interests.size;
+    return this.#ranges.size;
   }
 
   add(watch: Watch): void {
-    let interest = this.#interests.get(watch.bounds);
-    if (interest === undefined) {
-      interest = new Interest(watch.bounds, this);
-      this.#interests.add(watch.bounds, interest);
+    let range = this.#ranges.get(watch.bounds);
+    if (range === undefined) {
+      range = new WatchedRange(watch.bounds, this);
+      this.#ranges.add(watch.bounds, range);
     }
-    interest.watches.add(watch);
-    watch.interest = interest;
+    range.watches.add(watch);
+    watch.range = range;
   }
 
   /** Removes a watch of this cohort. */
   remove(watch: Watch): void {
-    const { interest } = watch;
-    if (interest === undefined) return;
-    watch.interest = undefined;
-    interest.watches.delete(watch);
-    if (interest.watches.size === 0) this.#interests.delete(interest.bounds);
+    const { range } = watch;
+    if (range === undefined) return;
+    watch.range = undefined;
+    range.watches.delete(watch);
+    if (range.watches.size === 0) this.#ranges.delete(range.bounds);
   }
 
   /** Takes over the watches of a cohort at the same revision. That cohort must not be used afterwards. */
   absorb(other: Cohort): void {
-    for (const interest of other.#interests.values()) {
-      const own = this.#interests.get(interest.bounds);
+    for (const range of other.#ranges.values()) {
+      const own = this.#ranges.get(range.bounds);
       if (own === undefined) {
-        interest.cohort = this;
-        this.#interests.add(interest.bounds, interest);
+        range.cohort = this;
+        this.#ranges.add(range.bounds, range);
         continue;
       }
-      for (const watch of interest.watches) {
+      for (const watch of range.watches) {
         own.watches.add(watch);
-        watch.interest = own;
+        watch.range = own;
       }
     }
   }
 
   /** Calls the callback for each range that contains the key. */
-  visit(key: string, callback: (interest: Interest) => void): void {
-    this.#interests.visit(key, callback);
+  visit(key: string, callback: (range: WatchedRange) => void): void {
+    this.#ranges.visit(key, callback);
   }
 
   *watches(): Generator<Watch, void, undefined> {
-    for (const { watches } of this.#interests.values()) yield* watches;
+    for (const { watches } of this.#ranges.values()) yield* watches;
   }
 }

@@ -5,49 +5,49 @@ import { STATS_QUERY } from '../state/stats-query.js';
 export const GRACE_MS = 1_000;
 /** How often a node checks that it can catch up with the leader, and the timeout of that check. */
 const CHECK_MS = 5_000;
-const PATIENCE_MS = 15_000;
+const CHECK_TIMEOUT_MS = 15_000;
 
 /**
  * Tracks whether a node receives writes: it knows a leader, and keeps up with it. A watch on a node without this
  * contact would wait forever.
  */
-export class Contact {
+export class LeaderContact {
   readonly #host: RaftHost;
   readonly #group: GroupId;
-  readonly #tell: (exists: boolean) => void;
+  readonly #onChange: (exists: boolean) => void;
   readonly #probe: Uint8Array;
   #knowsLeader: boolean;
   #keepsUp = true;
-  #told: boolean;
+  #reported: boolean;
   /** Runs from the loss of the leader until that is reported. */
   #grace: NodeJS.Timeout | undefined;
   readonly #checks: NodeJS.Timeout;
   #isChecking = false;
-  readonly #forget: () => void;
+  readonly #unsubscribe: () => void;
 
   /**
-   * @param tell Called when the contact is lost or regained.
+   * @param onChange Called when the contact is lost or regained.
    * @param probe A cheap query that every state can serve.
    * @throws {GroupNotFoundError}
    */
-  constructor(host: RaftHost, group: GroupId, tell: (exists: boolean) => void, probe = STATS_QUERY) {
+  constructor(host: RaftHost, group: GroupId, onChange: (exists: boolean) => void, probe = STATS_QUERY) {
     this.#host = host;
     this.#group = group;
-    this.#tell = tell;
+    this.#onChange = onChange;
     this.#probe = probe;
     this.#knowsLeader = host.group(group).status().leader !== undefined;
-    this.#told = this.#knowsLeader;
+    this.#reported = this.#knowsLeader;
     this.#checks = setInterval(() => void this.#check(), CHECK_MS).unref();
-    this.#forget = host.events.on('state', (event) => {
-      if (event.group === group) this.#led(event.leader !== undefined);
+    this.#unsubscribe = host.events.on('state', (event) => {
+      if (event.group === group) this.#leaderChanged(event.leader !== undefined);
     });
   }
 
   get exists(): boolean {
-    return this.#told;
+    return this.#reported;
   }
 
-  #led(knowsLeader: boolean): void {
+  #leaderChanged(knowsLeader: boolean): void {
     if (knowsLeader) {
       clearTimeout(this.#grace);
       this.#grace = undefined;
@@ -66,7 +66,7 @@ export class Contact {
     if (this.#isChecking || !this.#knowsLeader) return;
     this.#isChecking = true;
     try {
-      await this.#host.group(this.#group).read(this.#probe, { timeout: PATIENCE_MS });
+      await this.#host.group(this.#group).read(this.#probe, { timeout: CHECK_TIMEOUT_MS });
       this.#keepsUp = true;
     } catch {
       this.#keepsUp = false;
@@ -77,14 +77,14 @@ export class Contact {
 
   #update(): void {
     const exists = this.#knowsLeader && this.#keepsUp;
-    if (exists === this.#told) return;
-    this.#told = exists;
-    this.#tell(exists);
+    if (exists === this.#reported) return;
+    this.#reported = exists;
+    this.#onChange(exists);
   }
 
   end(): void {
     clearInterval(this.#checks);
     clearTimeout(this.#grace);
-    this.#forget();
+    this.#unsubscribe();
   }
 }

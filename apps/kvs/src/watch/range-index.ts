@@ -98,11 +98,11 @@ function insert<T>(root: Node<T> | undefined, node: Node<T>): Node<T> {
   if (root === undefined) return node;
   if (node.priority > root.priority) {
     [node.left, node.right] = split(root, node.bounds);
-    return measured(node);
+    return updateLast(node);
   }
   if (compare(node.bounds.from, node.bounds.to, root.bounds) < 0) root.left = insert(root.left, node);
   else root.right = insert(root.right, node);
-  return measured(root);
+  return updateLast(root);
 }
 
 /** Splits a tree into the ranges before and after `bounds`, which is not in it. */
@@ -114,11 +114,11 @@ function split<T>(
   if (compare(root.bounds.from, root.bounds.to, bounds) < 0) {
     const [before, after] = split(root.right, bounds);
     root.right = before;
-    return [measured(root), after];
+    return [updateLast(root), after];
   }
   const [before, after] = split(root.left, bounds);
   root.left = after;
-  return [before, measured(root)];
+  return [before, updateLast(root)];
 }
 
 function remove<T>(root: Node<T> | undefined, bounds: Bounds): Node<T> | undefined {
@@ -127,7 +127,7 @@ function remove<T>(root: Node<T> | undefined, bounds: Bounds): Node<T> | undefin
   if (order === 0) return join(root.left, root.right);
   if (order < 0) root.left = remove(root.left, bounds);
   else root.right = remove(root.right, bounds);
-  return measured(root);
+  return updateLast(root);
 }
 
 /** All ranges of `left` must sort before those of `right`. */
@@ -136,14 +136,14 @@ function join<T>(left: Node<T> | undefined, right: Node<T> | undefined): Node<T>
   if (right === undefined) return left;
   if (left.priority > right.priority) {
     left.right = join(left.right, right);
-    return measured(left);
+    return updateLast(left);
   }
   right.left = join(left, right.left);
-  return measured(right);
+  return updateLast(right);
 }
 
 /** Recomputes `last`, and returns the node. */
-function measured<T>(node: Node<T>): Node<T> {
+function updateLast<T>(node: Node<T>): Node<T> {
   const { left, right, bounds } = node;
   let last = bounds.to;
   if (left !== undefined) last = later(last, left.last);

@@ -18,10 +18,10 @@ export const WATCH_BYTES = 1_024;
 /** Where the events of a watch go. */
 export interface EventStream {
   /**
-   * Sends as many changes of a watch as the stream has capacity for, up to `most`.
+   * Sends as many changes of a watch as the stream has capacity for, up to `limit`.
    * @returns how many. If they are fewer, the stream resumes the watch when the backpressure ends.
    */
-  put(watch: StreamWatch, revision: WatchedRevision, encoder: Encoder, most: number): number;
+  put(watch: StreamWatch, revision: WatchedRevision, encoder: Encoder, limit: number): number;
   /** A compaction has ended the watch. @param oldest The oldest revision at which a watch can begin. */
   compacted(watch: StreamWatch, oldest: number): void;
   /** The watch has ended, because some of its keys have moved to another group. */
@@ -54,7 +54,7 @@ export class StreamWatch implements WatchSink {
     this.#begin = begin;
     const mark = revision === 0 ? hub.revision : revision - 1;
     this.#position = move === 0 ? { mark } : { move };
-    if (hub.sight === undefined) this.#watch = this.#beginAfter(mark);
+    if (hub.coverage === undefined) this.#watch = this.#beginAfter(mark);
   }
 
   #beginAfter(revision: number): Watch {
@@ -68,15 +68,15 @@ export class StreamWatch implements WatchSink {
   }
 
   /** Begins, fences or ends the watch after the shard's ranges or revision have changed. It must not have ended. */
-  place(): void {
-    const sight = this.#hub.sight?.(this.#begin.range, this.#position);
-    if (sight === undefined || sight.type === 'later') return;
-    if (sight.type === 'lost') {
+  checkCoverage(): void {
+    const coverage = this.#hub.coverage?.(this.#begin.range, this.#position);
+    if (coverage === undefined || coverage.type === 'later') return;
+    if (coverage.type === 'lost') {
       this.end();
       this.#stream.compacted(this, 0);
       return;
     }
-    const { after, gone } = sight;
+    const { after, gone } = coverage;
     this.#position = { mark: after };
     if (gone !== undefined && this.#watch === undefined && after >= gone.revision) this.#stream.moved(this, gone);
     else {
@@ -87,7 +87,7 @@ export class StreamWatch implements WatchSink {
 
   /** Whether the watch waits for this shard to reach its start position. */
   get isWaiting(): boolean {
-    return this.#hub.sight !== undefined && this.#watch === undefined;
+    return this.#hub.coverage !== undefined && this.#watch === undefined;
   }
 
   grant(credit: number): void {

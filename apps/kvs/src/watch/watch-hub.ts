@@ -2,10 +2,10 @@ import type { Stepwise } from '@lolraft/app-kit';
 import type { LoggedChange } from '../state/chunk.js';
 import type { History } from '../state/history.js';
 import type { RetentionListener, Store } from '../state/store.js';
-import { Boundary } from './boundary.js';
-import type { Seer } from './sight.js';
-import { Cohort, type Interest, Watch } from './cohort.js';
-import type { WatchedRevision, WatchSink, WatchTerms } from './watch-sink.js';
+import { CompactionBoundary } from './boundary.js';
+import type { CoverageLookup } from './sight.js';
+import { Cohort, type WatchedRange, Watch } from './cohort.js';
+import type { WatchedRevision, WatchSink, WatchFilter } from './watch-sink.js';
 import { WatchedChange } from './watched-change.js';
 
 /** Cohorts that are behind stop at revisions that are multiples of this, so that they can merge there. */
@@ -14,12 +14,12 @@ const MILESTONE = 256;
  * A step ends after the revision in which it reaches so much work. One unit of work is a change that is read, an event
  * that is delivered to a watch, or `UNIT_BYTES` of such events.
  */
-const STEP = 4_096;
+const STEP_WORK = 4_096;
 const UNIT_BYTES = 256;
 /** The work of encoding one event, beside its bytes. */
 const ENCODE_WORK = 4;
 /** After so much work, a step pauses within its revision until the next turn of the event loop. */
-const PAUSE = 2 * STEP;
+const PAUSE_WORK = 2 * STEP_WORK;
 /** The approximate size of an event without its key and values. */
 const EVENT_BYTES = 32;
 /** The time slice, after which the hub yields to the event loop. */
@@ -33,7 +33,7 @@ class Step {
   history: History;
   /** The work since the step began. */
   work = 0;
-  #pauseAt = PAUSE;
+  #pauseAt = PAUSE_WORK;
   #liveStore: Store | undefined;
   leases: Store['leases'];
 
@@ -46,7 +46,7 @@ class Step {
   /** @returns whether the step has to yield now. The changes that it has read stay valid meanwhile. */
   pauses(): boolean {
     if (this.work < this.#pauseAt) return false;
-    this.#pauseAt = this.work + PAUSE;
+    this.#pauseAt = this.work + PAUSE_WORK;
     if (this.#liveStore !== undefined) ({ history: this.history, leases: this.leases } = this.#liveStore.clone());
     this.#liveStore = undefined;
     return true;
@@ -68,14 +68,14 @@ export class WatchHub {
   /** The step under way. Its cohort is not in `#cohorts`, so no watch joins it in the middle of a revision. */
   #current: { readonly cohort: Cohort; readonly step: Stepwise<void> } | undefined;
   /** Views of the store from before its last compactions, with the timers that free them. */
-  readonly #former = new Map<Store, NodeJS.Timeout>();
+  readonly #views = new Map<Store, NodeJS.Timeout>();
   /** The number of watches under backpressure, by their revision. */
   readonly #waiting = new Map<number, number>();
   /** A lower bound for the revisions of all watches that can continue. It saves a search on most writes. */
   #slowestBound = Infinity;
   /** The store before a compaction whose boundary is not recorded yet. */
   #uncompacted: Store | undefined;
-  #boundary: Boundary | undefined;
+  #boundary: CompactionBoundary | undefined;
   /** The watches that end at a revision, with their callbacks. */
   readonly #fenced = new Map<Watch, () => void>();
   /** The number of active watches. */
@@ -86,13 +86,13 @@ export class WatchHub {
   #serial = 0;
 
   /** Finds which changes this shard can deliver for keys that move. Undefined for a store without shards. */
-  readonly sight: Seer | undefined;
+  readonly coverage: CoverageLookup | undefined;
 
   /** @param keep How long compacted history stays available to watches that are behind (milliseconds). */
-  constructor(store: () => Store, keep = KEEP_MS, sight?: Seer) {
+  constructor(store: () => Store, keep = KEEP_MS, coverage?: CoverageLookup) {
     this.#store = store;
     this.#keep = keep;
-    this.sight = sight;
+    this.coverage = coverage;
   }
 
   /** The store's revision. */
@@ -104,10 +104,10 @@ export class WatchHub {
    * The matching changes of the compacted revision, without previous values.
    * @returns undefined if the watch does not begin there, or the changes are unknown: a restart loses them.
    */
-  boundary({ from, ...terms }: WatchTerms): WatchedRevision | undefined {
+  boundary({ from, ...filter }: WatchFilter): WatchedRevision | undefined {
     const boundary = this.#knownBoundary;
     if (from !== boundary?.revision) return undefined;
-    const changes = [...boundary.changes(this.#store(), terms)];
+    const changes = [...boundary.changes(this.#store(), filter)];
     return this.#revision(
       from,
       changes,
@@ -120,26 +120,26 @@ export class WatchHub {
     return this.#knownBoundary?.revision ?? this.#store().compactRevision + 1;
   }
 
-  get #knownBoundary(): Boundary | undefined {
+  get #knownBoundary(): CompactionBoundary | undefined {
     return this.#boundary?.revision === this.#store().compactRevision ? this.#boundary : undefined;
   }
 
   /** Begins a watch. Its sink is not called in this turn of the event loop. */
-  begin(terms: WatchTerms, sink: WatchSink): Watch {
-    const watch = new Watch(terms, sink);
+  begin(filter: WatchFilter, sink: WatchSink): Watch {
+    const watch = new Watch(filter, sink);
     this.#size++;
     this.#store().beforeRetention(this.#retaining);
     const { compactRevision } = this.#store();
-    if (terms.from > compactRevision) this.#join(watch);
+    if (filter.from > compactRevision) this.#join(watch);
     else {
-      watch.isLate = true;
-      setImmediate(() => this.#refuse(watch, compactRevision));
+      watch.startsCompacted = true;
+      setImmediate(() => this.#cancelCompacted(watch, compactRevision));
     }
     return watch;
   }
 
   /** Cancels a watch that needs compacted history. Retained views serve only watches from before the compaction. */
-  #refuse(watch: Watch, compactRevision: number): void {
+  #cancelCompacted(watch: Watch, compactRevision: number): void {
     if (watch.hasEnded) return;
     this.#end(watch);
     watch.sink.compacted(compactRevision + 1);
@@ -206,28 +206,28 @@ export class WatchHub {
    */
   readonly #retaining: RetentionListener = (store, revision) => {
     if (revision <= this.#slowestBound || store !== this.#store()) return;
-    for (const former of this.#former.keys()) if (revision <= former.revision) return;
+    for (const view of this.#views.keys()) if (revision <= view.revision) return;
     if (this.#slowest() < revision) this.#keepView(store.clone());
   };
 
   #keepView(view: Store): void {
-    this.#former.set(view, setTimeout(() => this.#former.delete(view), this.#keep).unref());
+    this.#views.set(view, setTimeout(() => this.#views.delete(view), this.#keep).unref());
   }
 
   /** Frees the views that every watch has passed. */
   #releaseViews(): void {
     const slowest = this.#slowest();
-    for (const [view, timer] of this.#former) {
+    for (const [view, timer] of this.#views) {
       if (view.revision > slowest) continue;
       clearTimeout(timer);
-      this.#former.delete(view);
+      this.#views.delete(view);
     }
   }
 
   /** The lowest revision of the watches whose next changes still exist. */
   #slowest(): number {
     let oldest = this.#store().compactRevision;
-    for (const { compactRevision } of this.#former.keys()) oldest = Math.min(oldest, compactRevision);
+    for (const { compactRevision } of this.#views.keys()) oldest = Math.min(oldest, compactRevision);
     let slowest = this.#current?.cohort.revision ?? Infinity;
     for (const revisions of [this.#cohorts.keys(), this.#waiting.keys()])
       for (const revision of revisions) if (revision >= oldest) slowest = Math.min(slowest, revision);
@@ -240,7 +240,7 @@ export class WatchHub {
     this.#uncompacted = undefined;
     const { compactRevision } = this.#store();
     if (before !== undefined && before.compactRevision < compactRevision)
-      this.#boundary = Boundary.of(before, compactRevision);
+      this.#boundary = CompactionBoundary.of(before, compactRevision);
   }
 
   #join(watch: Watch): void {
@@ -256,7 +256,7 @@ export class WatchHub {
   }
 
   #leave(watch: Watch): void {
-    const cohort = watch.interest?.cohort;
+    const cohort = watch.range?.cohort;
     if (cohort === undefined) return;
     cohort.remove(watch);
     if (cohort.size === 0 && this.#cohorts.get(cohort.revision) === cohort) this.#cohorts.delete(cohort.revision);
@@ -289,7 +289,7 @@ export class WatchHub {
       this.end(watch);
       onReached();
     }
-    if (this.#former.size > 0) this.#releaseViews();
+    if (this.#views.size > 0) this.#releaseViews();
   }
 
   /** Every second step goes to the newest cohort, so that it does not wait for those that are far behind. */
@@ -309,8 +309,8 @@ export class WatchHub {
   #storeFor(revision: number): Store {
     const store = this.#store();
     if (revision >= store.compactRevision) return store;
-    for (const former of this.#former.keys())
-      if (revision >= former.compactRevision && revision < former.revision) return former;
+    for (const view of this.#views.keys())
+      if (revision >= view.compactRevision && revision < view.revision) return view;
     return store;
   }
 
@@ -321,7 +321,7 @@ export class WatchHub {
     if (cohort.revision < store.compactRevision || cohort.revision > store.revision) this.#rejoin(cohort, store);
     else {
       cohort.revision = yield* this.#read(cohort, store);
-      this.#meet(cohort);
+      this.#merge(cohort);
     }
   }
 
@@ -338,11 +338,11 @@ export class WatchHub {
         watch.taken = 0;
       }
       if (revision >= store.compactRevision) this.#join(watch);
-      else this.#refuse(watch, store.compactRevision);
+      else this.#cancelCompacted(watch, store.compactRevision);
     }
   }
 
-  #meet(cohort: Cohort): void {
+  #merge(cohort: Cohort): void {
     if (cohort.size === 0) return;
     const other = this.#cohorts.get(cohort.revision);
     if (other === undefined) {
@@ -359,46 +359,46 @@ export class WatchHub {
     const milestone = (Math.floor(cohort.revision / MILESTONE) + 1) * MILESTONE;
     const last = Math.min(store.revision, milestone);
     const step = new Step(store);
-    let touched: Interest[] = [];
+    let touched: WatchedRange[] = [];
     let at = cohort.revision;
-    const look = (change: LoggedChange): void => {
+    const match = (change: LoggedChange): void => {
       const { replaced, isMove } = change;
       if (isMove) return;
       let watched: WatchedChange | undefined;
-      cohort.visit(replaced.key, (interest) => {
+      cohort.visit(replaced.key, (range) => {
         watched ??= new WatchedChange(step, change, replaced);
-        if (interest.found.length === 0) touched.push(interest);
-        interest.found.push(watched);
-        interest.foundBytes += bytesOf(watched);
+        if (range.found.length === 0) touched.push(range);
+        range.found.push(watched);
+        range.foundBytes += bytesOf(watched);
         step.work++;
       });
     };
     for (let number = step.history.firstAfter(at); ; number++) {
       const change = step.history.logged(number);
       if (change === undefined || change.revision !== at) {
-        for (const interest of touched) yield* this.#tell(cohort, interest, at, step);
+        for (const range of touched) yield* this.#deliver(cohort, range, at, step);
         touched = [];
         if (change === undefined || change.revision > last) return last;
-        if (step.work >= STEP || cohort.size === 0) return at;
+        if (step.work >= STEP_WORK || cohort.size === 0) return at;
         at = change.revision;
       }
-      look(change);
+      match(change);
       step.work++;
       if (step.pauses()) yield;
     }
   }
 
   /** Delivers the changes of one revision to the watches of this range. */
-  *#tell(cohort: Cohort, interest: Interest, revision: number, step: Step): Stepwise<void> {
-    const all = this.#revision(revision, interest.found, interest.foundBytes);
-    interest.found = [];
-    interest.foundBytes = 0;
+  *#deliver(cohort: Cohort, range: WatchedRange, revision: number, step: Step): Stepwise<void> {
+    const all = this.#revision(revision, range.found, range.foundBytes);
+    range.found = [];
+    range.foundBytes = 0;
     let puts: WatchedRevision | undefined;
     let deletions: WatchedRevision | undefined;
     let encoded: Set<unknown> | undefined;
-    for (const watch of interest.watches) {
+    for (const watch of range.watches) {
       step.work++;
-      const encoder = all.bytes > STEP * EVENT_BYTES ? watch.sink.encoder : undefined;
+      const encoder = all.bytes > STEP_WORK * EVENT_BYTES ? watch.sink.encoder : undefined;
       if (encoder !== undefined && encoded?.has(encoder) !== true) {
         (encoded ??= new Set()).add(encoder);
         yield* encode(all.changes, encoder, step);
@@ -457,8 +457,8 @@ function* encode(
 }
 
 /** Whether the watch has left its cohort because of backpressure. */
-function isWaiting({ hasEnded, isLate, interest }: Watch): boolean {
-  return !hasEnded && !isLate && interest === undefined;
+function isWaiting({ hasEnded, startsCompacted, range }: Watch): boolean {
+  return !hasEnded && !startsCompacted && range === undefined;
 }
 
 function bytesOf({ keyLength, valueLength, previousLength }: WatchedChange): number {

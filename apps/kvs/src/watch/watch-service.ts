@@ -16,15 +16,15 @@ import {
 import type { KvsAppOptions } from '../app.js';
 import type { Store } from '../state/store.js';
 import { checkNotInRepair } from '../repair.js';
-import { checkOpen } from '../users/asked.js';
+import { checkHasUser } from '../users/asked.js';
 import type { ShardedKvsAppOptions } from '../shards/sharded-app.js';
-import { Contact } from './contact.js';
-import type { Seer } from './sight.js';
+import { LeaderContact } from './contact.js';
+import type { CoverageLookup } from './sight.js';
 import { WatchHub } from './watch-hub.js';
 import { WatchStream } from './watch-stream.js';
 
 /** The interval of progress notifications. */
-const NOTICE_MS = 5_000;
+const PROGRESS_INTERVAL_MS = 5_000;
 /** Memory that the watches of a node may take: enough for a hundred thousand (bytes). */
 const MAX_BYTES = 128 * 1024 * 1024;
 
@@ -35,17 +35,17 @@ export interface GroupStream {
   /** The group does not run here any more, or its replica waits for a repair. */
   fail(error: Error): void;
   /** Only for a store with shards; see `WatchStream`. */
-  place?(isFurther: boolean): void;
+  place?(hasSameRanges: boolean): void;
 }
 
 /** What the watches of a shard need in addition. */
-export interface ShardSite {
-  readonly sight: Seer;
+export interface ShardWatchDeps {
+  readonly coverage: CoverageLookup;
   /** A cheap query that every state can serve. */
   readonly probe: Uint8Array;
 }
 
-interface Joined {
+interface Subscription {
   readonly hub: WatchHub;
   /** The value at the time of the join. */
   readonly hasLeader: boolean;
@@ -66,7 +66,7 @@ interface WatchedGroup {
   readonly probe: Uint8Array | undefined;
   readonly streams: Set<GroupStream>;
   /** Set while the group has streams. */
-  contact: Contact | undefined;
+  contact: LeaderContact | undefined;
 }
 
 function groupNamed(name: string): GroupId {
@@ -104,25 +104,25 @@ export class WatchService {
   addShard(
     id: GroupId,
     store: () => Store,
-    site: ShardSite,
+    deps: ShardWatchDeps,
   ): Required<Pick<ShardedKvsAppOptions, 'onChange' | 'onCompaction' | 'onServing'>> {
-    const { hub, streams } = this.#add(id, store, site);
-    const place = (isFurther: boolean): void => {
-      for (const stream of streams) stream.place?.(isFurther);
+    const { hub, streams } = this.#add(id, store, deps);
+    const checkCoverage = (hasSameRanges: boolean): void => {
+      for (const stream of streams) stream.place?.(hasSameRanges);
     };
     return {
       onChange: () => {
         hub.changed();
-        place(true);
+        checkCoverage(true);
       },
       onCompaction: () => hub.compacting(),
-      onServing: () => place(false),
+      onServing: () => checkCoverage(false),
     };
   }
 
-  #add(id: GroupId, store: () => Store, site?: ShardSite): WatchedGroup {
-    const hub = new WatchHub(store, this.#keep, site?.sight);
-    const group = { store, hub, probe: site?.probe, streams: new Set<GroupStream>(), contact: undefined };
+  #add(id: GroupId, store: () => Store, deps?: ShardWatchDeps): WatchedGroup {
+    const hub = new WatchHub(store, this.#keep, deps?.coverage);
+    const group = { store, hub, probe: deps?.probe, streams: new Set<GroupStream>(), contact: undefined };
     this.#groups.set(id, group);
     return group;
   }
@@ -157,16 +157,16 @@ export class WatchService {
    * @throws {GroupNotFoundError} if the group does not run here.
    * @throws {UnavailableError} if its replica waits for a repair.
    */
-  join(id: GroupId, stream: GroupStream): Joined {
+  join(id: GroupId, stream: GroupStream): Subscription {
     const group = this.#groups.get(id);
     const host = this.#host;
     if (group === undefined || host === undefined) throw new GroupNotFoundError(id);
     checkNotInRepair(host.group(id));
     const { hub, streams, probe } = group;
-    const tell = (exists: boolean): void => {
+    const notify = (exists: boolean): void => {
       for (const each of streams) each.hasLeader = exists;
     };
-    const contact = (group.contact ??= new Contact(host, id, tell, probe));
+    const contact = (group.contact ??= new LeaderContact(host, id, notify, probe));
     streams.add(stream);
     const leave = (): void => {
       streams.delete(stream);
@@ -185,30 +185,30 @@ export class WatchService {
       whenReady: (name) => this.#whenReady?.(groupNamed(name)),
       hub: (name) => {
         group = groupNamed(name);
-        this.#checkOpen(group);
+        this.#checkUsersDisabled(group);
         const joined = this.join(group, stream);
         ({ leave } = joined);
         stream.hasLeader = joined.hasLeader;
         return joined.hub;
       },
       admit: () => {
-        if (group !== undefined) this.#checkOpen(group);
+        if (group !== undefined) this.#checkUsersDisabled(group);
       },
       reserve: (bytes) => this.#reserve(bytes),
       onEnd: () => {
-        clearInterval(notices);
+        clearInterval(progressTimer);
         signal.removeEventListener('abort', onAbort);
         leave();
       },
     });
-    const notices = setInterval(() => {
+    const progressTimer = setInterval(() => {
       try {
-        if (group !== undefined) this.#checkOpen(group);
-        stream.notice();
+        if (group !== undefined) this.#checkUsersDisabled(group);
+        stream.sendProgress();
       } catch (error) {
         stream.fail(error instanceof Error ? error : new InternalError(String(error)));
       }
-    }, NOTICE_MS).unref();
+    }, PROGRESS_INTERVAL_MS).unref();
     const onAbort = (): void => {
       const reason: unknown = signal.reason;
       stream.fail(reason instanceof Error ? reason : new AbortedError('unknown', reason));
@@ -219,9 +219,9 @@ export class WatchService {
   }
 
   /** @throws {PermissionDeniedError} if etcd's users are enabled. */
-  #checkOpen(id: GroupId): void {
+  #checkUsersDisabled(id: GroupId): void {
     const store = this.#groups.get(id)?.store();
-    if (store !== undefined) checkOpen(store);
+    if (store !== undefined) checkHasUser(store);
   }
 
   #reserve(bytes: number): void {

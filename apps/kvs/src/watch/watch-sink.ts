@@ -1,7 +1,7 @@
 import type { Bounds } from '../state/keys.js';
 import type { WatchedChange } from './watched-change.js';
 
-export interface WatchTerms {
+export interface WatchFilter {
   readonly bounds: Bounds;
   /** The first revision to deliver. It may be in the future. */
   readonly from: number;

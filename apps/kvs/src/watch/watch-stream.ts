@@ -1,7 +1,7 @@
 import {
   decodeWatchRequest,
   type EncodedUpdate,
-  encodeWatchAnswer,
+  encodeWatchResponse,
   type MovedKeys,
   type WatchEnd,
 } from '@lolraft/kvs-client';
@@ -12,16 +12,16 @@ import type { WatchHub } from './watch-hub.js';
 import type { WatchedRevision } from './watch-sink.js';
 
 /** The limit for buffered events; the last event may exceed it. Further changes stay in the history. */
-const ROOM = 64 * 1024;
+const MAX_BUFFERED_BYTES = 64 * 1024;
 /** A response is complete once it has so many bytes. */
-const ANSWER_BYTES = 64 * 1024;
+const RESPONSE_BYTES = 64 * 1024;
 /** The overhead of an update, and of each further watch id in it. */
 const UPDATE_BYTES = 16;
 const ID_BYTES = 4;
 
 const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 
-export interface StreamSite {
+export interface StreamDeps {
   /** A promise if the first request has to wait. If it rejects, the stream fails. */
   whenReady?(group: string): Promise<void> | undefined;
   /** @throws {RaftError} if the group does not run here. */
@@ -35,7 +35,7 @@ export interface StreamSite {
 }
 
 /** A buffered update. `serial` and `encoder` show whether another watch can share it. */
-interface Waiting extends EncodedUpdate {
+interface BufferedUpdate extends EncodedUpdate {
   readonly ids: number[];
   readonly serial: number;
   readonly encoder: Encoder | undefined;
@@ -48,26 +48,26 @@ interface Reader {
 
 /** The watches of one call. */
 export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Array, undefined> {
-  readonly #site: StreamSite;
+  readonly #deps: StreamDeps;
   #hub: WatchHub | undefined;
   readonly #watches = new Map<number, StreamWatch>();
   /** The watches that wait because of backpressure. */
-  readonly #blocked = new BlockedWatches(() => this.#bytes < ROOM);
+  readonly #blocked = new BlockedWatches(() => this.#bytes < MAX_BUFFERED_BYTES);
   /** The serial of the changes on which a watch blocked last. */
   #blockedSerial = 0;
-  #updates: Waiting[] = [];
+  #updates: BufferedUpdate[] = [];
   /** The size of `#updates`. */
   #bytes = 0;
   #reserved = 0;
   #hasLeader: boolean | undefined;
-  #toldLeader: boolean | undefined;
-  #hasAnswered = false;
+  #sentHasLeader: boolean | undefined;
+  #hasResponded = false;
   #reader: Reader | undefined;
   #isServing = false;
   #end: { readonly error: Error | undefined } | undefined;
 
-  constructor(site: StreamSite) {
-    this.#site = site;
+  constructor(deps: StreamDeps) {
+    this.#deps = deps;
   }
 
   /** Handles requests until the client half-closes the stream, which ends no watch. Never rejects. */
@@ -75,36 +75,36 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     try {
       for await (const bytes of messages) {
         const request = decodeWatchRequest(bytes);
-        const ready = this.#hub === undefined ? this.#site.whenReady?.(request.group) : undefined;
+        const ready = this.#hub === undefined ? this.#deps.whenReady?.(request.group) : undefined;
         if (ready !== undefined) await ready;
         if (this.#end !== undefined) return;
-        this.#ask(request);
+        this.#handle(request);
       }
     } catch (error) {
       this.fail(error instanceof Error ? error : new InternalError(String(error)));
     }
   }
 
-  #ask(request: ReturnType<typeof decodeWatchRequest>): void {
-    const hub = (this.#hub ??= this.#site.hub(request.group));
+  #handle(request: ReturnType<typeof decodeWatchRequest>): void {
+    const hub = (this.#hub ??= this.#deps.hub(request.group));
     for (const id of request.end) this.#endWatch(id);
     for (const begin of request.begin) {
       if (this.#watches.has(begin.id)) throw new InvalidArgumentError(`there is a watch ${begin.id} on this stream`);
       const watch = new StreamWatch(hub, this, begin);
       this.#watches.set(begin.id, watch);
-      this.#site.reserve(watch.bytes);
+      this.#deps.reserve(watch.bytes);
       this.#reserved += watch.bytes;
-      watch.place();
+      watch.checkCoverage();
     }
     for (const { id, credit } of request.credit) this.#watches.get(id)?.grant(credit);
   }
 
   /**
    * Checks again which changes the shard can deliver to each watch.
-   * @param isFurther True if only the revision has advanced, and the shard's ranges are unchanged.
+   * @param hasSameRanges True if only the revision has advanced, and the shard's ranges are unchanged.
    */
-  place(isFurther: boolean): void {
-    for (const watch of [...this.#watches.values()]) if (!isFurther || watch.isWaiting) watch.place();
+  place(hasSameRanges: boolean): void {
+    for (const watch of [...this.#watches.values()]) if (!hasSameRanges || watch.isWaiting) watch.checkCoverage();
   }
 
   #endWatch(id: number): void {
@@ -118,21 +118,21 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#watches.delete(watch.id);
     this.#blocked.delete(watch);
     this.#reserved -= watch.bytes;
-    this.#site.reserve(-watch.bytes);
+    this.#deps.reserve(-watch.bytes);
   }
 
-  put(watch: StreamWatch, watched: WatchedRevision, encoder: Encoder, most: number): number {
+  put(watch: StreamWatch, watched: WatchedRevision, encoder: Encoder, limit: number): number {
     const { revision, changes, serial } = watched;
     const last = this.#updates.at(-1);
     // A watch that shares the last update adds only its id to the buffer.
-    if (most === changes.length && last?.serial === serial && last.encoder === encoder && !last.more) {
+    if (limit === changes.length && last?.serial === serial && last.encoder === encoder && !last.more) {
       last.ids.push(watch.id);
       this.#bytes += ID_BYTES;
-      return most;
+      return limit;
     }
     const events: Uint8Array[] = [];
     let taken = 0;
-    for (; taken < most && this.#bytes < ROOM; taken++) {
+    for (; taken < limit && this.#bytes < MAX_BUFFERED_BYTES; taken++) {
       for (const part of (changes[taken] as (typeof changes)[number]).once(encoder)) {
         events.push(part);
         this.#bytes += part.length;
@@ -145,36 +145,36 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
 
   #block(watch: StreamWatch, { bytes, serial }: WatchedRevision): void {
     // Watches of the same changes share one update, if it is complete and they are resumed together.
-    const isShared = serial === this.#blockedSerial && bytes < ROOM;
+    const isShared = serial === this.#blockedSerial && bytes < MAX_BUFFERED_BYTES;
     this.#blockedSerial = serial;
     this.#blocked.add(watch, isShared ? ID_BYTES : bytes);
   }
 
   compacted(watch: StreamWatch, oldestRevision: number): void {
     const left =
-      this.#hub?.sight === undefined
+      this.#hub?.coverage === undefined
         ? `the oldest ones left are of revision ${oldestRevision}`
         : 'begin again from now';
-    this.#tellEnd(watch, { message: `changes that the watch has not seen are compacted: ${left}`, oldestRevision });
+    this.#sendEnd(watch, { message: `changes that the watch has not seen are compacted: ${left}`, oldestRevision });
   }
 
   moved(watch: StreamWatch, moved: MovedKeys): void {
-    this.#tellEnd(watch, { message: `keys that are watched are in group ${moved.group} now`, moved });
+    this.#sendEnd(watch, { message: `keys that are watched are in group ${moved.group} now`, moved });
   }
 
-  #tellEnd(watch: StreamWatch, end: WatchEnd): void {
+  #sendEnd(watch: StreamWatch, end: WatchEnd): void {
     this.#forget(watch);
     this.#push({ ids: [watch.id], revision: 0, events: [], more: false, serial: 0, encoder: undefined, end });
   }
 
-  #push(update: Waiting): void {
+  #push(update: BufferedUpdate): void {
     this.#updates.push(update);
     this.#bytes += UPDATE_BYTES;
     this.#serve();
   }
 
   /** If no update is buffered, sends the revision of each watch. So the client knows that it has missed nothing. */
-  notice(): void {
+  sendProgress(): void {
     if (this.#updates.length > 0) return;
     const ids = new Map<number, number[]>();
     for (const { id, revision } of this.#watches.values()) {
@@ -182,8 +182,8 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
       if (same === undefined) ids.set(revision, [id]);
       else same.push(id);
     }
-    for (const [revision, those] of ids)
-      this.#push({ ids: those, revision, events: [], more: false, serial: 0, encoder: undefined });
+    for (const [revision, watchIds] of ids)
+      this.#push({ ids: watchIds, revision, events: [], more: false, serial: 0, encoder: undefined });
   }
 
   /** Whether the node has a leader, and keeps up with it. */
@@ -200,10 +200,10 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
       this.#isServing = false;
       const reader = this.#reader;
       if (reader === undefined) return;
-      if (this.#end === undefined && this.#updates.length === 0 && this.#hasLeader === this.#toldLeader) return;
+      if (this.#end === undefined && this.#updates.length === 0 && this.#hasLeader === this.#sentHasLeader) return;
       this.#reader = undefined;
       if (this.#end === undefined) this.#checkRights();
-      if (this.#end === undefined) reader.resolve({ done: false, value: this.#answer() });
+      if (this.#end === undefined) reader.resolve({ done: false, value: this.#nextResponse() });
       else if (this.#end.error === undefined) reader.resolve(DONE);
       else reader.reject(this.#end.error);
     });
@@ -211,21 +211,21 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
 
   #checkRights(): void {
     try {
-      this.#site.admit?.();
+      this.#deps.admit?.();
     } catch (error) {
       this.fail(error instanceof Error ? error : new InternalError(String(error)));
     }
   }
 
-  #answer(): Uint8Array {
+  #nextResponse(): Uint8Array {
     const updates: EncodedUpdate[] = [];
     let bytes = 0;
     let sent = 0;
-    for (; sent < this.#updates.length && bytes < ANSWER_BYTES; sent++) {
-      const update = this.#updates[sent] as Waiting;
+    for (; sent < this.#updates.length && bytes < RESPONSE_BYTES; sent++) {
+      const update = this.#updates[sent] as BufferedUpdate;
       const { events, ids } = update;
       let count = 0;
-      for (; count < events.length && bytes < ANSWER_BYTES; count++) bytes += (events[count] as Uint8Array).length;
+      for (; count < events.length && bytes < RESPONSE_BYTES; count++) bytes += (events[count] as Uint8Array).length;
       bytes += UPDATE_BYTES + ID_BYTES * (ids.length - 1);
       if (count === events.length) {
         updates.push(update);
@@ -239,12 +239,12 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     }
     this.#updates = this.#updates.slice(sent);
     this.#bytes -= bytes;
-    const hasLeader = this.#hasLeader === this.#toldLeader ? undefined : this.#hasLeader;
-    this.#toldLeader = this.#hasLeader;
-    const isSharded = !this.#hasAnswered && this.#hub?.sight !== undefined;
-    this.#hasAnswered = true;
+    const hasLeader = this.#hasLeader === this.#sentHasLeader ? undefined : this.#hasLeader;
+    this.#sentHasLeader = this.#hasLeader;
+    const isSharded = !this.#hasResponded && this.#hub?.coverage !== undefined;
+    this.#hasResponded = true;
     this.#blocked.resume();
-    return encodeWatchAnswer(updates, hasLeader, isSharded);
+    return encodeWatchResponse(updates, hasLeader, isSharded);
   }
 
   [Symbol.asyncIterator](): this {
@@ -271,9 +271,9 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
     this.#watches.clear();
     this.#blocked.clear();
     this.#updates = [];
-    this.#site.reserve(-this.#reserved);
+    this.#deps.reserve(-this.#reserved);
     this.#reserved = 0;
-    this.#site.onEnd(this);
+    this.#deps.onEnd(this);
     this.#serve();
   }
 }

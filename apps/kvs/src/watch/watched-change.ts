@@ -21,7 +21,7 @@ export class WatchedChange {
   readonly #change: LoggedChange;
   /** The previous version, which may be a tombstone. */
   readonly #replaced: Version;
-  #made: Version | undefined;
+  #written: Version | undefined;
   readonly #results = new Map<(change: WatchedChange) => unknown, unknown>();
 
   constructor(source: ChangeSource, change: LoggedChange, replaced: Version) {
@@ -45,8 +45,8 @@ export class WatchedChange {
 
   /** The new version; undefined for a deletion. */
   get kv(): KeyValue | undefined {
-    const made = this.#version;
-    return made === undefined ? undefined : toKeyValue(made);
+    const written = this.#version;
+    return written === undefined ? undefined : toKeyValue(written);
   }
 
   /** The previous version, even if its revision is compacted; undefined if the key did not exist. */
@@ -72,7 +72,7 @@ export class WatchedChange {
   }
 
   get #version(): Version | undefined {
-    return (this.#made ??= this.#source.history.madeBy(this.#change));
+    return (this.#written ??= this.#source.history.madeBy(this.#change));
   }
 
   /** Returns `make(this)`, which is computed only once for each function. */

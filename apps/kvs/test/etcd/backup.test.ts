@@ -1,4 +1,4 @@
-import { complete, Slices } from '@lolraft/app-kit';
+import { complete, TimeSlicer } from '@lolraft/app-kit';
 import type { Command, KeyValue } from '@lolraft/kvs-client';
 import { decodeMessage, scalars } from '@lolraft/proto-kit';
 import { expect } from 'chai';
@@ -7,12 +7,12 @@ import { describe, it } from 'mocha';
 import { setImmediate } from 'node:timers/promises';
 import { bucketsOf } from '../../src/etcd/backup/buckets.js';
 import { ChangeList } from '../../src/etcd/backup/change-list.js';
-import { orderOf } from '../../src/etcd/backup/order.js';
-import { tellSnapshot } from '../../src/etcd/backup/tell-snapshot.js';
+import { sortedIndexes } from '../../src/etcd/backup/order.js';
+import { streamSnapshot } from '../../src/etcd/backup/tell-snapshot.js';
 import { BoltDatabase } from '../../src/etcd/bolt/database.js';
 import { proto } from '../../src/etcd/wire.js';
 import { findFault } from '../../src/state/check.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { runs } from '../support/load.js';
@@ -24,9 +24,9 @@ import { type Bucket, BoltReader, withoutChecksum } from './bolt-reader.js';
 type Stored = Record<keyof KeyValue, string | number>;
 
 async function bucketsIn(store: Store): Promise<ReadonlyMap<string, Bucket>> {
-  const changes = await new Slices().complete(ChangeList.of(store));
+  const changes = await new TimeSlicer().complete(ChangeList.of(store));
   const pieces: Buffer[] = [];
-  for await (const piece of (await BoltDatabase.of(bucketsOf(store, changes))).pieces()) pieces.push(piece);
+  for await (const piece of (await BoltDatabase.of(bucketsOf(store, changes))).chunks()) pieces.push(piece);
   return new BoltReader(Buffer.concat(pieces)).buckets;
 }
 
@@ -67,7 +67,7 @@ describe("a store in etcd's database", () => {
         const changes =
           (await bucketsIn(isRestored ? await stateOf(stateBytes(store)) : store.clone())).get('key') ?? [];
         for (let revision = Math.max(1, store.compactRevision); revision <= store.revision; revision++) {
-          const { result } = answer(store, range('\0', '\0', { revision }));
+          const { result } = runQuery(store, range('\0', '\0', { revision }));
           if (result.type !== 'range') throw new Error(JSON.stringify(result));
           expect(keysAt(changes, revision), `revision ${revision}`).to.deep.equal(
             result.kvs.map((kv) => ({ ...kv, key: text(kv.key), value: text(kv.value) })),
@@ -131,9 +131,9 @@ describe("a store in etcd's database", () => {
     const store = storeAfter([put('a')]);
     store.put(bytes('b'), bytes('x'));
     const told: Required<proto.SnapshotResponse.$Properties>[] = [];
-    const telling = tellSnapshot(() => store, '3.5.0', {
+    const telling = streamSnapshot(() => store, '3.5.0', {
       gone: new AbortController().signal,
-      tell: async (response) => void told.push(response as (typeof told)[0]),
+      send: async (response) => void told.push(response as (typeof told)[0]),
     });
     for (let turn = 0; turn < 20; turn++) await setImmediate();
     expect(told).to.have.length(0);
@@ -160,7 +160,7 @@ describe('the radix sort', () => {
     const number = fc.oneof(fc.nat(9), fc.nat(70_000), fc.maxSafeNat());
     fc.assert(
       fc.property(fc.array(number, { maxLength: 200 }), (numbers) => {
-        const order = complete(orderOf(Float64Array.from(numbers), Math.max(0, ...numbers)));
+        const order = complete(sortedIndexes(Float64Array.from(numbers), Math.max(0, ...numbers)));
         const expected = numbers.map((_, i) => i).sort((a, b) => (numbers[a] ?? 0) - (numbers[b] ?? 0) || a - b);
         expect(Array.from(order)).to.deep.equal(expected);
       }),

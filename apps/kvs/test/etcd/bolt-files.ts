@@ -19,7 +19,7 @@ export function bucketsWith(buckets: Readonly<Record<string, Entries>>): BoltBuc
 
 export async function databaseOf(buckets: readonly BoltBucket[]): Promise<Buffer> {
   const pieces: Buffer[] = [];
-  for await (const piece of (await BoltDatabase.of(buckets)).pieces()) pieces.push(piece);
+  for await (const piece of (await BoltDatabase.of(buckets)).chunks()) pieces.push(piece);
   return Buffer.concat(pieces);
 }
 

@@ -24,7 +24,7 @@ async function written(buckets: Readonly<Record<string, Bucket>>): Promise<Reado
     Object.entries(buckets).map(([name, bucket]): BoltBucket => ({ name, entries: () => entriesOf(bucket) })),
   );
   const pieces: Buffer[] = [];
-  for await (const piece of database.pieces()) {
+  for await (const piece of database.chunks()) {
     expect(piece.length).to.be.within(1, 64 * 1024);
     pieces.push(piece);
   }

@@ -3,7 +3,7 @@ import type { TlsOptions } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { PeerCertificate } from 'node:tls';
-import { Callers } from '../../src/etcd/callers.js';
+import { Authenticator } from '../../src/etcd/callers.js';
 import { Store } from '../../src/state/store.js';
 import { ENABLE, PEOPLE } from '../users/support.js';
 
@@ -15,11 +15,11 @@ function certificateOf(CN: string, days = 1): PeerCertificate {
   return { subject, valid_to: new Date(Date.now() + days * DAY).toUTCString() } as unknown as PeerCertificate;
 }
 
-function callersWith(require: TlsOptions['require']): Callers {
+function callersWith(require: TlsOptions['require']): Authenticator {
   const store = Store.empty();
   for (const change of [...PEOPLE, ENABLE]) store.changeUsers(change);
   const tls = { cert: '', key: '', ...(require === undefined ? undefined : { require }) };
-  return new Callers({
+  return new Authenticator({
     group: {} as RaftGroup,
     state: () => store,
     security: { tls, hasPolicy: () => false, authorize: () => undefined },

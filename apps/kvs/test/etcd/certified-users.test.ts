@@ -7,7 +7,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import { etcdctl, skipWithout, type Said, serveEtcd, serveKvs, type Served } from './support.js';
+import { etcdctl, skipWithout, type CtlResult, serveEtcd, serveKvs, type Served } from './support.js';
 
 /** The name in the certificate, and the command. Both servers get the steps in this order. */
 const STEPS: readonly (readonly [name: string, ...args: string[]])[] = [
@@ -61,7 +61,7 @@ describe("etcd's users with certificates", () => {
       return [name, ['--cacert', ca, '--cert', cert, '--key', key]];
     }),
   );
-  const as = (served: Pick<Served, 'endpoints'>, name: string, args: readonly string[]): Promise<Said> =>
+  const as = (served: Pick<Served, 'endpoints'>, name: string, args: readonly string[]): Promise<CtlResult> =>
     etcdctl(
       served.endpoints.map((endpoint) => `https://${endpoint}`),
       [...(shown.get(name) ?? []), ...args],
@@ -72,7 +72,7 @@ describe("etcd's users with certificates", () => {
   before(async function () {
     skipWithout(this, 'etcdctl', 'etcd');
     const [cert, key] = filesOf('n0', authority.issue('n0'));
-    const ready = (endpoint: string): Promise<Said> => as({ endpoints: [endpoint] }, 'root', ['get', 'x']);
+    const ready = (endpoint: string): Promise<CtlResult> => as({ endpoints: [endpoint] }, 'root', ['get', 'x']);
     const ours = ['--tls-cert', cert, '--tls-key', key, '--tls-ca', ca, '--tls-require', 'everybody'];
     const theirs = ['--cert-file', cert, '--key-file', key, '--trusted-ca-file', ca, '--client-cert-auth'];
     [kvs, etcd] = await Promise.all([

@@ -3,7 +3,7 @@ import { after, before, describe, it } from 'mocha';
 import path from 'node:path';
 import { freePort, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { PROGRAM } from '../support/program.js';
-import { etcdctl, skipWithout, RunningCtl, type Said, serveEtcd, serveKvs, type Served } from './support.js';
+import { etcdctl, skipWithout, RunningCtl, type CtlResult, serveEtcd, serveKvs, type Served } from './support.js';
 
 interface Step {
   readonly args: readonly string[];
@@ -69,7 +69,7 @@ const STEPS: readonly Step[] = [
 ];
 
 /** Ids and terms are each server's own. */
-function comparable({ code, stdout, error }: Said): Said {
+function comparable({ code, stdout, error }: CtlResult): CtlResult {
   const own = /("?(?:cluster_id|member_id|raft_term|ClusterID|MemberID|RaftTerm)"?\s*:\s*)\d+/g;
   return { code, stdout: stdout.replaceAll(own, '$1?'), error };
 }
@@ -191,7 +191,7 @@ describe('etcdctl', () => {
   });
 
   it('mirrors the keys of an etcd, and its later changes', async () => {
-    const put = (key: string, value: string): Promise<Said> =>
+    const put = (key: string, value: string): Promise<CtlResult> =>
       etcdctl(etcd.endpoints, ['put', `mirrored/${key}`, value]);
     await put('1', 'before');
     await put('2', 'before');
@@ -241,7 +241,7 @@ describe('etcdctl', () => {
     const [first = ''] = kvs.endpoints;
     const port = await freePort();
     const address = `127.0.0.1:${String(port)}`;
-    const add = (): Promise<Said> => etcdctl([first], ['member', 'add', 'any', `--peer-urls=http://${address}`]);
+    const add = (): Promise<CtlResult> => etcdctl([first], ['member', 'add', 'any', `--peer-urls=http://${address}`]);
     const absent = `no node answers at ws://${address}: start it first, with --join`;
     expect((await add()).error).to.include(absent);
 

@@ -1,5 +1,5 @@
 import { MAX_KEY_BYTES, MAX_LEASE_TTL } from '@lolraft/kvs-client';
-import { Slices } from '@lolraft/app-kit';
+import { TimeSlicer } from '@lolraft/app-kit';
 import { CorruptionError, InvalidArgumentError } from '@lolraft/raft-core';
 import { hashSync } from 'bcryptjs';
 import { expect } from 'chai';
@@ -59,7 +59,7 @@ const ENABLED: Entries = [
 const ofEtcd = (buckets: Readonly<Record<string, Entries>>): BoltBucket[] =>
   bucketsWith({ key: [], meta: [['consistent_index', numberBytes(9)]], ...buckets });
 const ofKvs = async (store: Store): Promise<readonly BoltBucket[]> =>
-  bucketsOf(store, await new Slices().complete(ChangeList.of(store)));
+  bucketsOf(store, await new TimeSlicer().complete(ChangeList.of(store)));
 
 /** The store as a node has it: after its state was written and read. */
 async function importBytes(database: Buffer): Promise<ImportedStore> {
@@ -129,14 +129,14 @@ describe('the import of a database of etcd', () => {
     expect(store.users.users.get('root')).to.deep.equal({ password: HASH, since: 7, roles: ['root'] });
     expect(stateBytes(store)[0]).to.equal(7);
     const passwords = new Passwords();
-    const results = await Promise.all(['secret', 'wrong'].map((given) => passwords.isRight(given, HASH)));
+    const results = await Promise.all(['secret', 'wrong'].map((given) => passwords.verify(given, HASH)));
     expect(results).to.deep.equal([true, false]);
   });
 
   it('bounds the cost of bcrypt', async () => {
     const costly = HASH.replace('$04$', '$31$');
     await expectRefusal(ofEtcd({ authUsers: [root(HASH.replace('$04$', '$15$'))] }), '--bcrypt-cost');
-    expect(await new Passwords().isRight('secret', costly)).to.equal(false);
+    expect(await new Passwords().verify('secret', costly)).to.equal(false);
   });
 
   it('derives the secret from the password hashes, and refuses enabled users without any', async () => {

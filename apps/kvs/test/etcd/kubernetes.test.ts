@@ -22,7 +22,7 @@ interface Outcome {
 }
 
 /** What "go test -json" writes on each line, as far as it is used. */
-interface Told {
+interface GoTestEvent {
   readonly Action: string;
   readonly Package?: string;
   readonly Test?: string;
@@ -58,7 +58,7 @@ async function run(folder: string): Promise<Outcome> {
   const output = new Map<string, string>();
   const results = new Map<string, string>();
   for await (const line of createInterface(child.stdout)) {
-    const { Action, Package = '', Test = '', Output = '' } = JSON.parse(line) as Told;
+    const { Action, Package = '', Test = '', Output = '' } = JSON.parse(line) as GoTestEvent;
     const name = `${Package.replace(/^k8s.io\/apiserver\//, '')} ${Test}`;
     output.set(name, (output.get(name) ?? '') + Output);
     if (Test !== '' && /^(pass|fail)$/.test(Action)) results.set(name, Action);

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { LeaseIds } from '../../src/etcd/lease-ids.js';
-import type { StoreCalls } from '../../src/api/store-calls.js';
+import type { LocalStore } from '../../src/api/store-calls.js';
 import { leaseIdOf } from '../../src/state/lease-aliases.js';
 import { execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
@@ -15,7 +15,7 @@ describe("lease ids of etcd's API", () => {
       barriers++;
       return Promise.resolve(execute(store, { type: 'leaseGrant', id, ttl: 5_000, alias: '-1' }));
     };
-    const ids = new LeaseIds(() => store, { read } as Pick<StoreCalls, 'read'>);
+    const ids = new LeaseIds(() => store, { read } as Pick<LocalStore, 'read'>);
     expect([...(await ids.colliding([id, -1, -2]))]).to.deep.equal([id]);
     await ids.check([-1, 7]);
     expect(barriers).to.equal(1);

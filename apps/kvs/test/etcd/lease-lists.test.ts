@@ -1,12 +1,12 @@
 import { type Query, putKey } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { StoreCalls } from '../../src/api/store-calls.js';
+import type { LocalStore } from '../../src/api/store-calls.js';
 import { Views } from '../../src/api/views.js';
 import { LeaseIds } from '../../src/etcd/lease-ids.js';
 import { list, timeToLive } from '../../src/etcd/leases.js';
 import { Pages } from '../../src/etcd/long/pages.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 
 const IDS = Array.from({ length: 2_500 }, (_, i) => i + 1);
@@ -20,8 +20,8 @@ function open(beforePin: (state: Store) => unknown = () => undefined) {
     execute(state, { type: 'leaseGrant', id, ttl: 5_000 });
     execute(state, putKey(keyOf(id), '', false, { lease: 1 }));
   }
-  const read = (query: Query): Promise<unknown> => Promise.resolve(answer(state, query));
-  const store = { read, leaseTime: () => Promise.resolve({ left: 5_000, ttl: 5_000 }) } as unknown as StoreCalls;
+  const read = (query: Query): Promise<unknown> => Promise.resolve(runQuery(state, query));
+  const store = { read, leaseTime: () => Promise.resolve({ left: 5_000, ttl: 5_000 }) } as unknown as LocalStore;
   const pin = () => {
     beforePin(state);
     return new Views(() => state).pin({ gone: new AbortController().signal });
@@ -38,15 +38,15 @@ async function itemsOf<T>(pages: T[] | Pages<T> | undefined): Promise<T[]> {
 
 describe("long lists of etcd's leases", () => {
   it('come in pages, and have all leases', async () => {
-    const site = open();
-    const { leases } = (await list(site, site.ids)).answer;
+    const deps = open();
+    const { leases } = (await list(deps, deps.ids)).body;
     expect((await itemsOf(leases)).map(({ ID }) => ID)).to.deep.equal(IDS);
   });
 
   it('have all keys, and check the rights to those that came after the first read', async () => {
-    const site = open((state) => execute(state, putKey('late', '', false, { lease: 1 })));
+    const deps = open((state) => execute(state, putKey('late', '', false, { lease: 1 })));
     const checked: string[] = [];
-    const { keys } = (await timeToLive(site, { ID: 1, keys: true }, (key) => checked.push(textOf(key)))).answer;
+    const { keys } = (await timeToLive(deps, { ID: 1, keys: true }, (key) => checked.push(textOf(key)))).body;
     expect((await itemsOf(keys)).map(textOf)).to.deep.equal([...IDS.map(keyOf), 'late']);
     expect(checked).to.deep.equal(['late']);
   });

@@ -41,7 +41,7 @@ function open(failure?: Error) {
         },
       },
       header: () => ({}),
-      patiently: (attempt) => attempt(),
+      retryWithoutLeader: (attempt) => attempt(),
     },
   );
   return { stream, seen };

@@ -1,4 +1,4 @@
-import { complete, Effort } from '@lolraft/app-kit';
+import { complete, WorkBudget } from '@lolraft/app-kit';
 import { decodeCommand, decodeQuery, encodeResponse } from '@lolraft/kvs-client';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { expect } from 'chai';
@@ -12,9 +12,9 @@ import { jsonChunks, pagedMessage } from '../../src/etcd/long/paged-encoding.js'
 import { viewOf } from '../../src/etcd/long/pages.js';
 import { type View, type ViewLimits, Views } from '../../src/api/views.js';
 import { proto } from '../../src/etcd/wire.js';
-import { type KvsGroup, StoreCalls } from '../../src/api/store-calls.js';
+import { type KvsGroup, LocalStore } from '../../src/api/store-calls.js';
 import type { KeyRecord } from '../../src/state/records.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 
 type Range = proto.RangeRequest.$Properties;
@@ -26,9 +26,9 @@ const KEYS = 700;
 const keyOf = (n: number): Buffer => B(`k${1000 + n}`);
 
 /** A node with one store, whose keys take more than a page. */
-class Node implements kv.ReadSite {
+class Node implements kv.ReadDeps {
   readonly state = Store.empty();
-  readonly store: StoreCalls;
+  readonly store: LocalStore;
   readonly views: Views;
   readonly levels: unknown[] = [];
   /** Runs after each read or write, before the node goes on with the request. */
@@ -42,11 +42,11 @@ class Node implements kv.ReadSite {
     const group = {
       read: (query: Uint8Array, { level }: { level: unknown }) => {
         this.levels.push(level);
-        return done(encodeResponse(answer(this.state, decodeQuery(query))));
+        return done(encodeResponse(runQuery(this.state, decodeQuery(query))));
       },
       write: (command: Uint8Array) => done(encodeResponse(execute(this.state, decodeCommand(command)))),
     };
-    this.store = new StoreCalls('g', group as unknown as KvsGroup, () => Promise.reject(new Error('no leases')));
+    this.store = new LocalStore('g', group as unknown as KvsGroup, () => Promise.reject(new Error('no leases')));
     // With one view, a view that is not closed fails the next request.
     this.views = new Views(() => this.state, { views: 1, keys: 10_000, timeout: 1, ...limits });
     for (let i = 0; i < 1.5 * KEYS; i++) this.put((i * 37) % KEYS, i % 251);
@@ -58,13 +58,13 @@ class Node implements kv.ReadSite {
   }
 
   async range(request: Range): Promise<proto.RangeResponse> {
-    const { answer: body } = await kv.range(this, new proto.RangeRequest({ ...ALL, ...request }), CALL);
+    const { body } = await kv.range(this, new proto.RangeRequest({ ...ALL, ...request }), CALL);
     return decodeMessage('range', proto.RangeResponse, await encoded('RangeResponse', body));
   }
 
   async txn(given: proto.TxnRequest.$Properties): Promise<proto.TxnResponse> {
     const request = decodeMessage('txn', proto.TxnRequest, encodeMessage(proto.TxnRequest, given));
-    const { answer: body } = await kv.txn(this, request, CALL);
+    const { body } = await kv.txn(this, request, CALL);
     return decodeMessage('txn', proto.TxnResponse, await encoded('TxnResponse', body));
   }
 }
@@ -145,7 +145,7 @@ describe('a long range of etcd', () => {
     node.meanwhile = () => void node.state.delete(keyOf(2));
     const response = node.range({});
     for (let turn = 0; turn < 5; turn++) await setImmediate();
-    complete(node.state.undo(new Effort()));
+    complete(node.state.undo(new WorkBudget()));
     expect(summary(await response)).to.deep.equal(expected(records, {}));
   });
 
@@ -212,7 +212,7 @@ describe('a long range of etcd', () => {
     const request = { success: [{ request_txn: { success: [{ request_range: ALL }] } }, { request_range: ALL }] };
     const whole = await node.txn(request);
     const sent = decodeMessage('txn', proto.TxnRequest, encodeMessage(proto.TxnRequest, request));
-    const { answer: body } = await kv.txn(node, sent, CALL);
+    const { body } = await kv.txn(node, sent, CALL);
     let text = '';
     let most = 0;
     const to = new Writable({

@@ -14,14 +14,14 @@ import {
   type Served,
   serveKvs,
   skipWithout,
-  type Told,
+  type ClientReport,
   WRITES,
 } from './support.js';
 
 const PROGRAMS = fileURLToPath(new URL('../../../test/etcd/programs', import.meta.url));
 
 /** Runs a client program on three nodes of kvs, and kills their leader midway. Resolves with its final report. */
-async function tellThroughKill<T = Told>(
+async function runThroughKill<T = ClientReport>(
   kvs: Served,
   command: string,
   args: (endpoints: readonly string[]) => readonly string[],
@@ -117,14 +117,14 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
   it('Patroni: which of two databases leads', async function () {
     skipWithoutPython(this, 'patroni.dcs.etcd3', 'patroni');
     const script = path.join(PROGRAMS, 'patroni_members.py');
-    const told = await tellThroughKill<object>(kvs, '/usr/bin/python3', (endpoints) => [script, endpoints.join()]);
+    const told = await runThroughKill<object>(kvs, '/usr/bin/python3', (endpoints) => [script, endpoints.join()]);
     expect(told).to.deep.equal({ database: '7' });
   });
 
   it("Python's etcd3: a lock, a lease and a watch", async function () {
     skipWithoutPython(this, 'etcd3', 'python3-etcd3');
     const script = path.join(PROGRAMS, 'scenario.py');
-    expectNothingLost(await tellThroughKill(kvs, '/usr/bin/python3', ([endpoint = '']) => [script, endpoint]));
+    expectNothingLost(await runThroughKill(kvs, '/usr/bin/python3', ([endpoint = '']) => [script, endpoint]));
   });
 
   // Go needs minutes to compile it.
@@ -136,7 +136,7 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
     const folder = makeDataFolder(undefined, 'go-client');
     try {
       const program = compileGo(path.join(PROGRAMS, 'scenario.go'), folder.path);
-      expectNothingLost(await tellThroughKill(kvs, program, (endpoints) => [endpoints.join()]));
+      expectNothingLost(await runThroughKill(kvs, program, (endpoints) => [endpoints.join()]));
     } finally {
       folder.remove();
     }

@@ -11,7 +11,7 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { EtcdConversation, EtcdReader } from '../../src/etcd/contract.js';
+import type { EtcdStreamHandler, EtcdSink } from '../../src/etcd/contract.js';
 import { LEADER_WAIT_MS, Readiness } from '../../src/api/readiness.js';
 import { MAX_HELD_BYTES, WaitingStreams } from '../../src/etcd/waiting-streams.js';
 import { proto } from '../../src/etcd/wire.js';
@@ -105,8 +105,8 @@ describe('a stream that is opened before the node is ready', () => {
     const log: unknown[] = [];
     let settle: (error?: Error) => void = () => undefined;
     const ready = new Promise<void>((resolve, reject) => (settle = (error) => (error ? reject(error) : resolve())));
-    const reader: EtcdReader = { send: () => true, end: () => undefined, fail: (error) => log.push(error.message) };
-    const opened: EtcdConversation = {
+    const reader: EtcdSink = { send: () => true, end: () => undefined, fail: (error) => log.push(error.message) };
+    const opened: EtcdStreamHandler = {
       receive: (request) => log.push(request),
       heardAll: () => log.push('heardAll'),
       drained: () => log.push('drained'),

@@ -8,7 +8,7 @@ import { request } from 'node:https';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, before, describe, it } from 'mocha';
-import { etcdctl, skipWithout, type Said, serveKvs, type Served } from './support.js';
+import { etcdctl, skipWithout, type CtlResult, serveKvs, type Served } from './support.js';
 
 describe("callers of etcd's API", () => {
   const authority = new Authority('ours');
@@ -23,7 +23,7 @@ describe("callers of etcd's API", () => {
   };
   const ca = file('ca.pem', authority.cert);
   let kvs: Served | undefined;
-  const as = (user: string, ...args: readonly string[]): Promise<Said> =>
+  const as = (user: string, ...args: readonly string[]): Promise<CtlResult> =>
     etcdctl(
       [`https://${kvs?.endpoints[0] ?? ''}`],
       ['--cacert', ca, ...(user === '' ? [] : ['--user', user]), ...args],
@@ -33,7 +33,7 @@ describe("callers of etcd's API", () => {
     skipWithout(this, 'etcdctl');
     const access = file('access', `${formatToken(reader.record)}\n${formatToken(writer.record)}\n`);
     const tls = ['--tls-cert', file('cert.pem', own.cert), '--tls-key', file('key.pem', own.key), '--tls-ca', ca];
-    const ready = (endpoint: string): Promise<Said> =>
+    const ready = (endpoint: string): Promise<CtlResult> =>
       etcdctl([`https://${endpoint}`], ['--cacert', ca, '--user', `reader:${reader.token}`, 'get', 'x']);
     kvs = await serveKvs(1, [...tls, '--access-file', access], { scheme: 'wss', ready });
   });

@@ -4,7 +4,7 @@ import { after, before, describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { BoltReader, withoutChecksum } from './bolt-reader.js';
-import { etcdctl, skipWithout, type Said, serveEtcd, serveKvs, type Served } from './support.js';
+import { etcdctl, skipWithout, type CtlResult, serveEtcd, serveKvs, type Served } from './support.js';
 
 const ROOT = ['--user', 'root:rootpw'];
 
@@ -23,7 +23,7 @@ describe("etcd's snapshots", () => {
     expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
     return stdout;
   };
-  const save = (name: string, ...as: readonly string[]): Promise<Said> =>
+  const save = (name: string, ...as: readonly string[]): Promise<CtlResult> =>
     etcdctl([kvs.endpoints[asked++ % kvs.endpoints.length] ?? ''], [...as, 'snapshot', 'save', fileOf(name)]);
   const fileOf = (name: string): string => path.join(folder.path, `${name}.db`);
 

@@ -5,13 +5,13 @@ import path from 'node:path';
 import { PROGRAM } from '../support/program.js';
 
 /** Whether a program is installed. */
-export function isThere(program: string): boolean {
+export function isInstalled(program: string): boolean {
   return spawnSync(program, ['version'], { env: { ...process.env, ETCDCTL_API: '3' } }).error === undefined;
 }
 
 /** Skips a test, or a whole suite from its `before`, if one of these programs is not installed. */
 export function skipWithout(context: Mocha.Context, ...programs: readonly string[]): void {
-  if (programs.every(isThere)) return;
+  if (programs.every(isInstalled)) return;
   console.log(`      skipped: ${programs.join(' and ')} must be installed`);
   context.skip();
 }
@@ -33,7 +33,7 @@ interface Launched {
 async function serve(
   name: string,
   make: (folder: string) => Promise<readonly Launched[]>,
-  ready = (endpoint: string): Promise<Said> => etcdctl([endpoint], ['get', 'x']),
+  ready = (endpoint: string): Promise<CtlResult> => etcdctl([endpoint], ['get', 'x']),
 ): Promise<Served> {
   const folder = makeDataFolder(undefined, name);
   const launched = await make(folder.path);
@@ -81,14 +81,14 @@ export async function leaderOf({ endpoints }: Served, token?: string): Promise<n
 export const WRITES = 80;
 
 /** A client's report of those writes. */
-export interface Told {
+export interface ClientReport {
   /** The acknowledged numbers. */
   readonly written: readonly number[];
   /** The numbers that the client's watch received. */
   readonly seen: readonly number[];
 }
 
-export function expectNothingLost({ written, seen }: Told): void {
+export function expectNothingLost({ written, seen }: ClientReport): void {
   expect(written.length).to.be.at.least(WRITES - 5);
   expect(seen, 'in order, and none twice').to.deep.equal([...new Set(seen)].sort((a, b) => a - b));
   expect(written.filter((n) => !seen.includes(n))).to.deep.equal([]);
@@ -99,7 +99,7 @@ interface ServeTerms {
   /** Modules that each node loads first. */
   readonly preloads?: readonly URL[];
   /** A request that succeeds once the node serves. */
-  readonly ready?: (endpoint: string) => Promise<Said>;
+  readonly ready?: (endpoint: string) => Promise<CtlResult>;
 }
 
 export function serveKvs(nodes: number, more: readonly string[] = [], terms: ServeTerms = {}): Promise<Served> {
@@ -141,7 +141,7 @@ export function serveEtcd(more: readonly string[] = [], terms: EtcdTerms = {}): 
   return serve('etcd', make, ready);
 }
 
-export interface Said {
+export interface CtlResult {
   readonly code: number | null;
   readonly stdout: string;
   /** The error message, without the client's own log. */
@@ -149,11 +149,11 @@ export interface Said {
 }
 
 /** Runs etcdctl with this text as its standard input. */
-export function etcdctl(endpoints: readonly string[], args: readonly string[], input = ''): Promise<Said> {
+export function etcdctl(endpoints: readonly string[], args: readonly string[], input = ''): Promise<CtlResult> {
   return new Promise((resolve, reject) => {
     // It gives up after two to five seconds, which a busy machine may need.
-    const patience = { ETCDCTL_DIAL_TIMEOUT: '60s', ETCDCTL_COMMAND_TIMEOUT: '60s' };
-    const env = { ...process.env, ...patience, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoints.join() };
+    const timeouts = { ETCDCTL_DIAL_TIMEOUT: '60s', ETCDCTL_COMMAND_TIMEOUT: '60s' };
+    const env = { ...process.env, ...timeouts, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoints.join() };
     const child = spawn('etcdctl', args, { env });
     let stdout = '';
     let stderr = '';

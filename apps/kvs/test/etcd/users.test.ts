@@ -6,7 +6,16 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { PROGRAM } from '../support/program.js';
-import { etcdctl, skipWithout, leaderOf, RunningCtl, type Said, serveEtcd, serveKvs, type Served } from './support.js';
+import {
+  etcdctl,
+  skipWithout,
+  leaderOf,
+  RunningCtl,
+  type CtlResult,
+  serveEtcd,
+  serveKvs,
+  type Served,
+} from './support.js';
 
 const ROOT = ['--user', 'root:rootpw'];
 const ALICE = ['--user', 'alice:pw'];
@@ -88,7 +97,7 @@ const STEPS: readonly (readonly string[])[] = [
 ];
 
 /** Ids and terms are each server's own. */
-function comparable({ code, stdout, error }: Said): Said {
+function comparable({ code, stdout, error }: CtlResult): CtlResult {
   const own = /("?(?:cluster_id|member_id|raft_term|ClusterID|MemberID|RaftTerm)"?\s*:\s*)\d+/g;
   return { code, stdout: stdout.replaceAll(own, '$1?'), error };
 }
@@ -115,10 +124,10 @@ describe('administrators of the access file', () => {
     writeFileSync(file, `${formatToken(ops.record)}\n${formatToken(writer.record)}\n`, { mode: 0o600 });
     const asOps = ['--user', `ops:${ops.token}`];
     const asWriter = ['--user', `writer:${writer.token}`];
-    const ready = (endpoint: string): Promise<Said> => etcdctl([endpoint], [...asOps, 'get', 'x']);
+    const ready = (endpoint: string): Promise<CtlResult> => etcdctl([endpoint], [...asOps, 'get', 'x']);
     try {
       await using kvs = await serveKvs(1, ['--access-file', file], { ready });
-      const run = (...args: readonly string[]): Promise<Said> => etcdctl(kvs.endpoints, args);
+      const run = (...args: readonly string[]): Promise<CtlResult> => etcdctl(kvs.endpoints, args);
       expect((await run(...asWriter, 'user', 'add', 'root:lost')).error).to.include('permission denied');
       expect(await run(...asWriter, 'put', 'a', '1')).to.include({ code: 0 });
       for (const args of [

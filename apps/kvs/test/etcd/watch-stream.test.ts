@@ -3,11 +3,11 @@ import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as turn, setTimeout } from 'node:timers/promises';
-import type { Callers } from '../../src/etcd/callers.js';
+import type { Authenticator } from '../../src/etcd/callers.js';
 import type { EtcdCall } from '../../src/etcd/contract.js';
-import { refusal } from '../../src/etcd/errors.js';
+import { etcdError } from '../../src/etcd/errors.js';
 import { watchStreams } from '../../src/etcd/watching.js';
-import { EtcdWatches, type WatchSite } from '../../src/etcd/watches.js';
+import { EtcdWatches, type WatchDeps } from '../../src/etcd/watches.js';
 import { proto } from '../../src/etcd/wire.js';
 import { execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
@@ -22,21 +22,21 @@ class Stream {
   readonly watches: EtcdWatches;
   responses: proto.WatchResponse.$Properties[] = [];
   /** The number of responses until backpressure begins. */
-  room = Infinity;
+  capacity = Infinity;
 
-  constructor(site: Partial<WatchSite> = {}) {
+  constructor(deps: Partial<WatchDeps> = {}) {
     this.watches = new EtcdWatches(
       {
         hub: this.hub,
         header: (revision) => ({ revision }),
         admit: () => undefined,
         reserve: () => undefined,
-        ...site,
+        ...deps,
       },
       {
         send: (response) => {
           this.responses.push(response);
-          return --this.room > 0;
+          return --this.capacity > 0;
         },
         fail: (error) => expect.fail(String(error)),
       },
@@ -68,7 +68,7 @@ class Stream {
   }
 
   drain(room: number): void {
-    this.room = room;
+    this.capacity = room;
     this.watches.drained();
   }
 }
@@ -76,7 +76,7 @@ class Stream {
 describe("a stream of watches of etcd's API", () => {
   it('sends one response for all progress requests that arrive during backpressure', () => {
     const stream = new Stream();
-    stream.room = 1;
+    stream.capacity = 1;
     for (let i = 0; i < 1_000; i++) stream.watches.receive({ progress_request: {} });
     expect(stream.responses).to.have.length(1);
     stream.drain(Infinity);
@@ -90,7 +90,7 @@ describe("a stream of watches of etcd's API", () => {
     const ask = async (): Promise<void> => {
       await turn();
       stream.watches.receive({ progress_request: {} });
-      stream.watches.notice();
+      stream.watches.tick();
     };
     for (let revision = 1; revision < 3; revision++) {
       await ask();
@@ -109,7 +109,7 @@ describe("a stream of watches of etcd's API", () => {
     const stream = new Stream({
       rights: () => rights,
       permit: ({ from }) => {
-        if (from === rights.denied) throw refusal('permissionDenied');
+        if (from === rights.denied) throw etcdError('permissionDenied');
       },
     });
     for (const key of ['a', 'b']) stream.watch(key);
@@ -164,7 +164,7 @@ describe("a stream of watches of etcd's API", () => {
     const stream = new Stream();
     stream.run(...Array.from({ length: 30 }, () => put('a', 'v'.repeat(100_000))));
     stream.watch('a', { start_revision: 2 });
-    stream.room = 1;
+    stream.capacity = 1;
     for (let i = 0; i < 20; i++) await turn();
     const revisions = (): unknown[] =>
       stream.responses.flatMap(({ events }) => (events ?? []).map(({ kv }) => kv?.mod_revision));
@@ -181,7 +181,7 @@ describe("a stream of watches of etcd's API", () => {
       joined.push(stream);
       return { hub, hasLeader: true, electionTimeout: 1, leave: () => undefined, reserve: () => undefined };
     };
-    const open = watchStreams({ join } as WatchService, {} as Callers, (revision) => ({ revision }));
+    const open = watchStreams({ join } as WatchService, {} as Authenticator, (revision) => ({ revision }));
     const failures: string[] = [];
     for (const name of ['short', 'long'])
       open({ needsLeader: true } as EtcdCall, {
@@ -206,11 +206,11 @@ describe("a stream of watches of etcd's API", () => {
       resumed++;
       resume(watch);
     };
-    stream.room = 1;
+    stream.capacity = 1;
     stream.run(put('a', 'v'.repeat(40_000)));
     while (stream.responses.length < 200) {
       await turn();
-      if (stream.room <= 0) stream.drain(2);
+      if (stream.capacity <= 0) stream.drain(2);
     }
     expect(new Set(stream.responses.map(({ watch_id }) => watch_id)).size).to.equal(200);
     expect(resumed).to.be.below(400);

@@ -19,7 +19,7 @@ describe("watches of etcd's API", () => {
     const store = Store.empty();
     const told: proto.WatchResponse.$Properties[] = [];
     let free = 2_500;
-    const site = {
+    const deps = {
       hub: new WatchHub(() => store),
       header: (revision: number) => ({ revision }),
       admit: () => undefined,
@@ -28,7 +28,7 @@ describe("watches of etcd's API", () => {
         free -= bytes;
       },
     };
-    const watches = new EtcdWatches(site, {
+    const watches = new EtcdWatches(deps, {
       send: (one) => told.push(one) > 0,
       fail: (error) => expect.fail(String(error)),
     });

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { type ClientOptions, WebSocket } from 'ws';
-import type { Caller, EtcdReader, EtcdStream } from '../../src/etcd/contract.js';
+import type { Caller, EtcdSink, EtcdStream } from '../../src/etcd/contract.js';
 import { asEtcdError } from '../../src/etcd/failures.js';
 import { EtcdWebSockets } from '../../src/etcd/websocket.js';
 import { proto } from '../../src/etcd/wire.js';
@@ -115,7 +115,7 @@ describe('the limits of a WebSocket', () => {
   async function serve(checkInterval?: number) {
     const seen = { requests: 0, ends: 0, authorization: undefined as string | undefined };
     const stream = { path: '/v3/x', request: proto.PutRequest, requestName: 'PutRequest', responseName: 'KeyValue' };
-    const open = (_: EtcdStream, caller: Caller, reader: EtcdReader) => {
+    const open = (_: EtcdStream, caller: Caller, reader: EtcdSink) => {
       seen.authorization = caller.authorization;
       const receive = (): void => void reader.send({ version: ++seen.requests, value: Buffer.alloc(2 ** 20) });
       return { receive, drained: () => undefined, end: () => seen.ends++ };

@@ -28,12 +28,12 @@ describe('a long response over gRPC', () => {
     };
     const call = new UnaryCall(
       stream as unknown as Http2Stream,
-      { answer: () => Promise.resolve(message) },
+      { handle: () => Promise.resolve(message) },
       new SocketCaller(new Map(), new Peer({} as Socket)),
       { budget: { maxBytes: 1 }, failureOf: (error) => error as GrpcError },
     );
     call.data(Buffer.alloc(5));
-    call.heardAll();
+    call.inputEnded();
     await setImmediate();
     call.drained();
     await setImmediate();

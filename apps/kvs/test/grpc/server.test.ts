@@ -12,7 +12,7 @@ import {
 import { type AddressInfo, connect as connectSocket, createServer, type Server } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import type { GrpcMethod, GrpcReader, GrpcStreamMethod } from '../../src/grpc/contract.js';
+import type { GrpcMethod, GrpcResponseSink, GrpcStreamMethod } from '../../src/grpc/contract.js';
 import { withPrefix } from '../../src/grpc/messages.js';
 import { GrpcServer } from '../../src/grpc/server.js';
 import { GrpcError, GrpcStatus } from '../../src/grpc/status.js';
@@ -21,14 +21,14 @@ import { FrameOutput } from '../../src/http2/output.js';
 
 const MAX_REQUEST = 3_000_000;
 
-interface Answered {
+interface CallResult {
   readonly status: number;
   readonly message: string;
   readonly body: Buffer;
 }
 
 /** Reads the response to a call with Node's HTTP/2 client. */
-async function answerOf(stream: ClientHttp2Stream): Promise<Answered> {
+async function responseOf(stream: ClientHttp2Stream): Promise<CallResult> {
   const parts: Buffer[] = [];
   let fields: IncomingHttpHeaders = {};
   stream.on('response', (headers) => (fields = { ...fields, ...headers }));
@@ -44,7 +44,7 @@ describe('the gRPC server', () => {
   let server: Server;
   let client: ClientHttp2Session;
   let faults: unknown[];
-  let reader: GrpcReader | undefined;
+  let reader: GrpcResponseSink | undefined;
   let drained = 0;
   let hasEnded = false;
   /** Finishes the calls of `/test/Wait`. */
@@ -58,13 +58,13 @@ describe('the gRPC server', () => {
     const waited = new Promise<Uint8Array>((resolve) => (finish = resolve));
     grpc = new GrpcServer({
       methods: new Map<string, GrpcMethod | GrpcStreamMethod>([
-        ['/test/Echo', { answer: (message) => Promise.resolve(message) }],
-        ['/test/Wait', { answer: () => waited }],
+        ['/test/Echo', { handle: (message) => Promise.resolve(message) }],
+        ['/test/Wait', { handle: () => waited }],
         [
           '/test/Repeat',
-          { answer: (message) => Promise.resolve(Buffer.alloc(Buffer.from(message).readUInt32BE(), 'x')) },
+          { handle: (message) => Promise.resolve(Buffer.alloc(Buffer.from(message).readUInt32BE(), 'x')) },
         ],
-        ['/test/Fail', { answer: () => Promise.reject(new GrpcError(GrpcStatus.NOT_FOUND, '100 % “nothing”\n')) }],
+        ['/test/Fail', { handle: () => Promise.reject(new GrpcError(GrpcStatus.NOT_FOUND, '100 % “nothing”\n')) }],
         [
           '/test/Talk',
           {
@@ -72,7 +72,7 @@ describe('the gRPC server', () => {
               reader = to;
               return {
                 receive: (message) => void to.send(message),
-                heardAll: () => to.end(),
+                inputEnded: () => to.end(),
                 drained: () => drained++,
                 end: () => (hasEnded = true),
               };
@@ -86,7 +86,7 @@ describe('the gRPC server', () => {
       stopped: () => new GrpcError(GrpcStatus.UNAVAILABLE, 'stopped'),
       onFault: (error) => faults.push(error),
     });
-    server = createServer((socket) => grpc.take(socket)).listen(0, '127.0.0.1');
+    server = createServer((socket) => grpc.accept(socket)).listen(0, '127.0.0.1');
     await once(server, 'listening');
     client = connect(`http://127.0.0.1:${port()}`);
     client.on('error', () => undefined);
@@ -108,10 +108,10 @@ describe('the gRPC server', () => {
       te: 'trailers',
       ...headers,
     });
-  const call = (path: string, body: Uint8Array, headers?: Readonly<Record<string, string>>): Promise<Answered> => {
+  const call = (path: string, body: Uint8Array, headers?: Readonly<Record<string, string>>): Promise<CallResult> => {
     const stream = begin(path, headers);
     stream.end(body);
-    return answerOf(stream);
+    return responseOf(stream);
   };
   const number = (value: number): Uint8Array => {
     const bytes = Buffer.alloc(4);
@@ -125,7 +125,7 @@ describe('the gRPC server', () => {
       expect(await call('/test/Echo', message)).to.deep.equal({ status: 0, message: '', body: message });
     }
     const stream = begin('/test/Echo');
-    const answered = answerOf(stream);
+    const answered = responseOf(stream);
     const message = withPrefix(Buffer.from('by letter'));
     for (const byte of message) await new Promise((resolve) => stream.write(Buffer.of(byte), resolve));
     stream.end();
@@ -192,7 +192,7 @@ describe('the gRPC server', () => {
     await once(long, 'response');
     // The long response is not read until the other call has finished.
     expect((await call('/test/Repeat', number(3))).body).to.deep.equal(withPrefix(Buffer.from('xxx')));
-    expect((await answerOf(long)).body.length).to.equal(20_000_005);
+    expect((await responseOf(long)).body.length).to.equal(20_000_005);
   });
 
   it('notifies a stream when backpressure begins and ends', async () => {
@@ -203,7 +203,7 @@ describe('the gRPC server', () => {
     while (reader?.send(part) === true) sent++;
     expect(sent).to.be.below(100);
     expect(drained).to.equal(0);
-    const answered = answerOf(stream);
+    const answered = responseOf(stream);
     await until(() => drained > 0, 'the backpressure has ended');
     stream.end(withPrefix(part));
     expect((await answered).body.length).to.equal((sent + 1) * (part.length + 5));
@@ -220,7 +220,7 @@ describe('the gRPC server', () => {
     const waiting = call('/test/Wait', withPrefix(Buffer.from('?')));
     const talking = begin('/test/Talk');
     await once(talking, 'response');
-    const told = answerOf(talking);
+    const told = responseOf(talking);
     const closed = once(client, 'close');
     grpc.close(60_000);
     await once(client, 'goaway');

@@ -1,5 +1,5 @@
 import { decodeNamedLeases, encodeTtls } from '@lolraft/kvs-client';
-import { DEFAULT_GROUP, type GroupId, PermissionDeniedError, type SessionTerms } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type GroupId, PermissionDeniedError, type ClientSessionInfo } from '@lolraft/raft-core';
 import { type HttpRequest, HttpServer } from '@lolraft/service-kit';
 import { expect } from 'chai';
 import { after, before, beforeEach, describe, it } from 'mocha';
@@ -30,7 +30,7 @@ class OneNode implements SessionGroup {
     return Promise.resolve({ index: this.written.length, value: this.#app.query(payload) });
   }
 
-  session(): Promise<SessionTerms> {
+  session(): Promise<ClientSessionInfo> {
     return Promise.resolve({ session: 7, index: 7, ttl: 60_000, window: 1 });
   }
 }

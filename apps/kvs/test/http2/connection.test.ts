@@ -35,7 +35,7 @@ function connect(answer: (stream: Http2Stream) => void = () => undefined) {
   new Http2Connection(socket, {
     open: (opened) => ({
       data: (bytes) => heard.push(bytes.toString()),
-      heardAll: () => {
+      inputEnded: () => {
         heard.push('all');
         answer(opened);
       },

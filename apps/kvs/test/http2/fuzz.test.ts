@@ -84,13 +84,13 @@ const clientFrame = fc.oneof(
 );
 
 const METHODS = new Map<string, GrpcMethod | GrpcStreamMethod>([
-  ['/unary', { answer: (request) => Promise.resolve(request) }],
+  ['/unary', { handle: (request) => Promise.resolve(request) }],
   [
     '/stream',
     {
       open: (_, reader) => ({
         receive: (request) => void reader.send(request),
-        heardAll: () => reader.end(),
+        inputEnded: () => reader.end(),
         drained: () => undefined,
         end: () => undefined,
       }),
@@ -160,7 +160,7 @@ describe('the parsers of network input', () => {
         onFault: (error) => faults.push(error),
       });
       const client = new RawClient();
-      server.take(client.socket, ROUTES);
+      server.accept(client.socket, ROUTES);
       for (const [i, chunk] of chunksOf(Buffer.concat([PREFACE, frames]), size).entries()) {
         client.write(chunk);
         if (i % 8 === 0) await nextTurn();

@@ -40,7 +40,7 @@ function connect(memory = new MemoryBudget(BUDGET)) {
         const bytes = Buffer.from(message).readUInt32BE();
         if (bytes > 0) reader.send(Buffer.alloc(bytes));
       },
-      heardAll: () => reader.end(),
+      inputEnded: () => reader.end(),
       drained: () => undefined,
       end: () => seen.ends++,
     }),
@@ -51,7 +51,7 @@ function connect(memory = new MemoryBudget(BUDGET)) {
       open: (stream, headers) => {
         const caller = new SocketCaller(headers, new Peer(client.socket));
         return headers.get(':path') === '/unary'
-          ? new UnaryCall(stream, { answer: () => Promise.resolve(Buffer.alloc(++seen.messages)) }, caller, DEPS)
+          ? new UnaryCall(stream, { handle: () => Promise.resolve(Buffer.alloc(++seen.messages)) }, caller, DEPS)
           : new StreamCall(stream, method, caller, DEPS);
       },
       closed: () => undefined,
@@ -172,7 +172,7 @@ describe('the limits of an HTTP/2 connection', () => {
       onFault: (error) => expect.fail(String(error)),
     });
     const client = new RawClient();
-    server.take(client.socket, { maxBodyBytes: BUDGET, respond: () => new Promise(() => undefined) });
+    server.accept(client.socket, { maxBodyBytes: BUDGET, respond: () => new Promise(() => undefined) });
     client.write(PREFACE);
     for (const id of [1, 3, 5]) {
       client.send(FrameType.Headers, Flag.EndHeaders, id, headerBlock([[':path', '/']]));
@@ -267,7 +267,7 @@ describe('the limits of an HTTP/2 connection', () => {
   it('run no more requests than their reserved responses allow, and none whose client has gone', async () => {
     const client = new RawClient();
     let runs = 0;
-    const answer: GrpcMethod['answer'] = async (_message, _caller, reserve) => {
+    const answer: GrpcMethod['handle'] = async (_message, _caller, reserve) => {
       await reserve(300_000);
       runs++;
       return Buffer.alloc(300_000);
@@ -281,7 +281,7 @@ describe('the limits of an HTTP/2 connection', () => {
       memory,
       onFault,
     });
-    server.take(client.socket);
+    server.accept(client.socket);
     client.write(PREFACE);
     const headers = headerBlock([
       [':path', '/'],
@@ -378,7 +378,7 @@ describe('the limits of an HTTP/2 connection', () => {
       for (let i = 0; i < 5; i++) seen.hasCapacity = to.write(Buffer.alloc(40_000));
     };
     const response = { status: 200, headers: {}, body: Buffer.alloc(0), stream, isLast: false };
-    server.take(client.socket, { maxBodyBytes: 0, respond: () => Promise.resolve(response) });
+    server.accept(client.socket, { maxBodyBytes: 0, respond: () => Promise.resolve(response) });
     client.write(PREFACE);
     client.send(FrameType.Headers, Flag.EndHeaders | Flag.EndStream, 1, headerBlock([[':path', '/']]));
     await nextTurn();
@@ -395,7 +395,7 @@ describe('the limits of an HTTP/2 connection', () => {
     const options = { methods: new Map(), maxRequestBytes: 1, checkInterval: 1, failureOf, stopped, onFault };
     const server = new GrpcServer(options);
     const client = new RawClient();
-    server.take(client.socket);
+    server.accept(client.socket);
     client.write(PREFACE);
     client.send(FrameType.Headers, Flag.EndHeaders, 1, headerBlock([['content-type', 'application/grpc']]));
     await until(() => client.numbers(FrameType.Reset, 1).includes(ErrorCode.Cancel), 'the stream is reset');

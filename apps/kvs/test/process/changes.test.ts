@@ -39,7 +39,7 @@ describe('a cluster', function () {
   let members: readonly string[] = FOUNDERS;
 
   before(async () => {
-    fleet = await Fleet.found(FOUNDERS);
+    fleet = await Fleet.bootstrap(FOUNDERS);
   });
   after(() => fleet[Symbol.asyncDispose]());
   beforeEach(async () => {
@@ -83,9 +83,9 @@ describe('a cluster', function () {
         if (before === id) expect(rest).to.include(after);
         const goal = written.length + BETWEEN * LOAD;
         await until(() => written.length >= goal || failures.length > 0, 'calls while it is away');
-        const { commitIndex } = await fleet.says(after, 'answers', () => true);
+        const { commitIndex } = await fleet.waitForStatus(after, 'answers', () => true);
         await fleet.start(id);
-        await fleet.says(id, 'has caught up', ({ appliedIndex }) => appliedIndex >= commitIndex);
+        await fleet.waitForStatus(id, 'has caught up', ({ appliedIndex }) => appliedIndex >= commitIndex);
       }
     } finally {
       stopped = true;
@@ -146,24 +146,29 @@ describe('a cluster', function () {
       return { type: 'add', id: nodeId(id), address, role: 'learner' };
     });
     await fleet.client(...founders).changeMembership(learn);
-    for (const id of joining) await fleet.says(id, 'learns', ({ appliedIndex }) => appliedIndex >= writes.lastIndex);
+    for (const id of joining)
+      await fleet.waitForStatus(id, 'learns', ({ appliedIndex }) => appliedIndex >= writes.lastIndex);
     const changes = [
       ...joining.map((id): MemberChange => ({ type: 'promote', id: nodeId(id) })),
       ...founders.map((id): MemberChange => ({ type: 'remove', id: nodeId(id) })),
     ];
     const leader = await leaderOf(fleet, founders);
     // A learner gets a vote only once it has the entry that binds its store, and a paused one gets no entries.
-    await fleet.says(leader, 'has bound the learners', ({ membership: { committed, index, members: all }, peers }) => {
-      const isBound = committed && all.every(({ store }) => store !== undefined);
-      return isBound && peers.every(({ replication }) => (replication?.matchIndex ?? 0) >= index);
-    });
+    await fleet.waitForStatus(
+      leader,
+      'has bound the learners',
+      ({ membership: { committed, index, members: all }, peers }) => {
+        const isBound = committed && all.every(({ store }) => store !== undefined);
+        return isBound && peers.every(({ replication }) => (replication?.matchIndex ?? 0) >= index);
+      },
+    );
     // No majority of the new voters responds, so the joint configuration stays until they resume.
     const paused = joining.slice(1).map((id) => fleet.node(id).process);
     for (const process of paused) process?.kill('SIGSTOP');
     try {
       const change = fleet.client(...founders).changeMembership(changes, { force: true });
       const ended = change.catch((error: unknown) => error);
-      await fleet.says(leader, 'is in a joint configuration', ({ membership }) => membership.joint);
+      await fleet.waitForStatus(leader, 'is in a joint configuration', ({ membership }) => membership.joint);
       await fleet.kill(leader);
       const error = await ended;
       expect(error).to.be.instanceOf(RaftError).and.to.have.property('outcome', 'unknown');

@@ -19,18 +19,18 @@ const RELEASED = process.env['LOL_RELEASED_KVS'];
 
 /** The entry that raises the version of a new store must not be counted as a report. */
 async function versionRaised(fleet: Fleet): Promise<void> {
-  await fleet.says('n1', 'has raised its version', ({ clusterVersion }) => clusterVersion === 5);
+  await fleet.waitForStatus('n1', 'has raised its version', ({ clusterVersion }) => clusterVersion === 5);
 }
 
 describe('the comparison of replicas', function () {
   this.timeout(300_000);
 
   it('finds and repairs a node that has skipped a command, and keeps its state', async () => {
-    await using fleet = await Fleet.found(IDS, 3);
+    await using fleet = await Fleet.bootstrap(IDS, 3);
     await versionRaised(fleet);
     const client = fleet.client(...IDS);
     const { index } = await client.write(encodeCommand(put('lost', 'value')));
-    await fleet.says('n3', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
+    await fleet.waitForStatus('n3', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
     await fleet.terminate('n3');
     const { dataDir } = fleet.node('n3');
     const nothing = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
@@ -41,7 +41,7 @@ describe('the comparison of replicas', function () {
       () => `n3 is repaired:\n${fleet.log('n3').slice(-2_000)}`,
     );
     expect(IDS.filter((id) => fleet.log(id).includes(ALARM))).to.deep.equal(['n3']);
-    const { clusterId, divergence } = await fleet.says('n3', 'responds', () => true);
+    const { clusterId, divergence } = await fleet.waitForStatus('n3', 'responds', () => true);
     expect(divergence).to.equal(undefined);
     const kept = path.join(dataDir, 'snapshots', clusterId, DEFAULT_GROUP, 'n3', '0'.repeat(32));
     expect(readdirSync(kept)).to.have.length(1);
@@ -49,16 +49,16 @@ describe('the comparison of replicas', function () {
 
   it("gives no backup and no watch through etcd's API while a node waits for a repair", async () => {
     const [port = 0] = await freePorts(1);
-    await using fleet = await Fleet.found(['n1'], 1, ['--etcd-listen', `127.0.0.1:${port}`]);
+    await using fleet = await Fleet.bootstrap(['n1'], 1, ['--etcd-listen', `127.0.0.1:${port}`]);
     await versionRaised(fleet);
     const { index } = await fleet.client('n1').write(encodeCommand(put('lost', 'value')));
-    await fleet.says('n1', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
+    await fleet.waitForStatus('n1', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
     await fleet.kill('n1');
     const { dataDir } = fleet.node('n1');
     const nothing = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
     await (await existingFormat(dataDir)).replaceEntry(dataDir, DEFAULT_GROUP, index, () => nothing);
     await fleet.launch('n1');
-    await fleet.says('n1', 'waits for a repair', ({ divergence }) => divergence?.repairing === true);
+    await fleet.waitForStatus('n1', 'waits for a repair', ({ divergence }) => divergence?.repairing === true);
     const requests = { 'maintenance/snapshot': {}, watch: { create_request: { key: 'YQ==' } } };
     for (const [route, request] of Object.entries(requests)) {
       const post = (): Promise<Response> =>
@@ -82,7 +82,7 @@ describe('the comparison of replicas', function () {
 
   it('raises no alarm while members without it come and go, under load', async () => {
     // A released build cannot run in a store that this build has bootstrapped.
-    await using fleet = await Fleet.found(IDS, 3, [], RELEASED);
+    await using fleet = await Fleet.bootstrap(IDS, 3, [], RELEASED);
     await using load = new RecordedLoad(fleet, IDS);
     const writes = new NumberedWrites(fleet.client(...IDS));
     const administrator = fleet.client(...IDS);

@@ -18,7 +18,7 @@ describe('a node under memory pressure', function () {
     const connection = await new WsClientTransport().connect(node.address);
     const payload = encodeQuery(getKey('large'));
     // More than a connection may buffer for its client.
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       Array.from({ length: 60 }, () =>
         connection.call(
           { type: 'query', group: GROUP, level: { type: 'linearizable' }, payload },
@@ -27,7 +27,7 @@ describe('a node under memory pressure', function () {
       ),
     );
     await connection.close();
-    for (const answer of answers) expect(answer.type === 'query' && answer.value.length).to.be.above(1_500_000);
+    for (const answer of responses) expect(answer.type === 'query' && answer.value.length).to.be.above(1_500_000);
   });
 
   it('rejects puts at its quota, and accepts them again after deletes and compaction', async () => {

@@ -79,10 +79,10 @@ describe('a full store', function () {
 
   it('frees space by compacting other shards, whichever node leads them', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.found(ids, ids.length, ['--shards', '3', '--quota-bytes', String(QUOTA)]);
+    const fleet = await Fleet.bootstrap(ids, ids.length, ['--shards', '3', '--quota-bytes', String(QUOTA)]);
     await using store = new ShardedStore(fleet, ids);
     const { client } = store;
-    await store.cut(3);
+    await store.waitForShards(3);
     for (let i = 0; i < 50; i++)
       await Promise.all([client.put(Uint8Array.of(1), VALUE), client.put(Uint8Array.of(0xff), VALUE)]);
     const isPut = (key: string): Promise<boolean> =>

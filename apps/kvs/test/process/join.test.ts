@@ -10,7 +10,7 @@ describe('kvs serve --join', function () {
   this.timeout(300_000);
 
   it('waits to be added, also across a restart, and as a member starts without the others', async () => {
-    await using fleet = await Fleet.found(['n1']);
+    await using fleet = await Fleet.bootstrap(['n1']);
     const { address } = await fleet.join('n2', ['n1']);
     const waits = `waits to be added to the cluster: raftctl add n2 ${address} --endpoints ${fleet.node('n1').address}`;
     expect(fleet.log('n2')).to.include(waits);
@@ -33,8 +33,8 @@ describe('kvs serve --join', function () {
   });
 
   it('refuses a directory of another cluster', async () => {
-    await using one = await Fleet.found(['n1']);
-    await using other = await Fleet.found(['o1'], 3);
+    await using one = await Fleet.bootstrap(['n1']);
+    await using other = await Fleet.bootstrap(['o1'], 3);
     await one.join('n2', ['n1']);
     await one.terminate('n2');
     const { dataDir } = one.node('n2');
@@ -47,7 +47,7 @@ describe('kvs serve --join', function () {
   });
 
   it('exits if no member responds in time, or on a signal', async () => {
-    await using fleet = await Fleet.found([]);
+    await using fleet = await Fleet.bootstrap([]);
     fleet.declare('n1', undefined, []);
     for (const id of ['n2', 'n3']) fleet.declare(id, undefined, ['n1']);
     const restore = withEnvironment({ KVS_JOIN_TIMEOUT: '1000' });

@@ -15,7 +15,7 @@ const RELEASED = process.env['LOL_RELEASED_KVS'];
   this.timeout(300_000);
 
   it('survive a rolling upgrade under load, and keep their time once the version is raised', async () => {
-    await using fleet = await Fleet.found(IDS, 3, [], RELEASED);
+    await using fleet = await Fleet.bootstrap(IDS, 3, [], RELEASED);
     await using load = new RecordedLoad(fleet, IDS);
     const endpoints = fleet.addressesOf(...IDS);
     await using client = new KvsClient({ transport: fleet.transport, endpoints, timeout: 60_000 });

@@ -78,7 +78,7 @@ describe('leases in real processes', function () {
   this.timeout(300_000);
 
   it('delete their keys atomically and never early, whether the leader is killed or paused', async () => {
-    await using fleet = await Fleet.found(FOUNDERS);
+    await using fleet = await Fleet.bootstrap(FOUNDERS);
     await using owners = new Owners(fleet);
     await using forgetful = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf(...FOUNDERS) });
     for (let i = 0; i < 5; i++) await owners.add();

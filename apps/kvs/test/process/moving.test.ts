@@ -25,7 +25,7 @@ describe('a cluster of three processes moves to three other ones under load', fu
 
   let fleet: Fleet;
   before(async () => {
-    fleet = await Fleet.found(FOUNDERS, 9);
+    fleet = await Fleet.bootstrap(FOUNDERS, 9);
   });
   after(() => fleet[Symbol.asyncDispose]());
 

@@ -5,7 +5,7 @@ import { NumberedWrites } from '../../src/local-cluster/numbered-writes.js';
 import { put } from '../../src/local-cluster/store-calls.js';
 import { withBucket } from './support/bucket.js';
 import { Fleet } from './support/fleet.js';
-import { answered, LARGE_VALUE, until } from './support/processes.js';
+import { retryUnavailable, LARGE_VALUE, until } from './support/processes.js';
 import { bytesServed, bytesWritten, withEnvironment } from './support/resources.js';
 
 const LARGE_COUNT = 4;
@@ -35,15 +35,15 @@ class Scene {
   }
 
   static async create(): Promise<Scene> {
-    const scene = new Scene(await Fleet.found(FOUNDERS));
+    const scene = new Scene(await Fleet.bootstrap(FOUNDERS));
     const { fleet, writes } = scene;
     const client = fleet.client(...FOUNDERS);
     for (let n = 0; n < LARGE_COUNT; n++) await put(client, `large${n}`, LARGE_VALUE, { idempotent: true });
     await writes.many(25, 5);
     for (const id of FOUNDERS) {
-      await fleet.says(id, 'has all', (status) => status.appliedIndex >= writes.lastIndex);
-      await answered(() => client.takeSnapshot(fleet.node(id).address));
-      await fleet.says(id, 'has compacted', (status) => status.firstIndex > COMPACTED);
+      await fleet.waitForStatus(id, 'has all', (status) => status.appliedIndex >= writes.lastIndex);
+      await retryUnavailable(() => client.takeSnapshot(fleet.node(id).address));
+      await fleet.waitForStatus(id, 'has compacted', (status) => status.firstIndex > COMPACTED);
     }
     return scene;
   }
@@ -55,7 +55,11 @@ class Scene {
     const served = (): number => others.reduce((sum, other) => sum + bytesServed(fleet.log(other)), 0);
     const before = { written: processes.map(bytesWritten), served: served() };
     await fleet.client(...others).changeMembership([change]);
-    const status = await fleet.says(id, 'has caught up', ({ appliedIndex }) => appliedIndex >= writes.lastIndex);
+    const status = await fleet.waitForStatus(
+      id,
+      'has caught up',
+      ({ appliedIndex }) => appliedIndex >= writes.lastIndex,
+    );
     expect(status.firstIndex, 'its log begins at a snapshot').to.be.above(COMPACTED);
     expect(status.membership.members.find((member) => member.id === id)).to.include({
       role: 'voter',

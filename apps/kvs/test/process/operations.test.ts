@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Authority } from '@lolraft/raft-testkit/certificates';
-import { askHealth } from '@lolraft/service-kit';
+import { probeHealth } from '@lolraft/service-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';
@@ -42,7 +42,7 @@ describe('a process of kvs serve, for operators', () => {
   };
   const log = (): string => readFileSync(path.join(folder, 'log'), 'utf8');
   const isReady = (url: string, tls = {}): Promise<boolean> =>
-    askHealth({ url, endpoint: 'readyz', timeout: 5_000, tls }).then(
+    probeHealth({ url, endpoint: 'readyz', timeout: 5_000, tls }).then(
       ({ isPassed }) => isPassed,
       () => false,
     );
@@ -60,7 +60,7 @@ describe('a process of kvs serve, for operators', () => {
     await until(() => log().includes('"logLevel":"debug"'), 'the level changes');
     node?.kill('SIGTERM');
     await until(async () => !(await isReady(url)), 'it is not ready any more');
-    const { report } = await askHealth({ url, endpoint: 'readyz', timeout: 5_000 });
+    const { report } = await probeHealth({ url, endpoint: 'readyz', timeout: 5_000 });
     expect(report).to.contain('[-]shutdown failed').and.contain('[+]group/main/leader ok');
     expect((await fetch(`${url}/livez`)).status).to.equal(200);
     // Ten minutes of delay: the second signal cuts it short.
@@ -140,7 +140,7 @@ describe('a process of kvs serve, for operators', () => {
           ),
         'it is alive',
       );
-      const { isPassed, report } = await askHealth({ url, endpoint: 'readyz', timeout: 5_000 });
+      const { isPassed, report } = await probeHealth({ url, endpoint: 'readyz', timeout: 5_000 });
       expect(isPassed).to.equal(false);
       expect(report).to.contain('[-]started failed: the node has not started yet');
       expect((await fetch(`${url}/v1/keys/any`)).status, 'a route that may still come').to.equal(503);

@@ -29,7 +29,7 @@ describe('the backup of a store with shards', function () {
     const ids = ['n1', 'n2', 'n3'];
     await using store = await ShardedStore.found(ids, 4);
     const { admin, client, fleet } = store;
-    await store.cut(4);
+    await store.waitForShards(4);
     const lease = await client.leases.grant(600_000);
     await client.leases.grant(500_000);
     for (const letter of LETTERS) {
@@ -82,8 +82,8 @@ describe('the backup of a store with shards', function () {
       { backup: later, flags: ['--shards', '3'], from: load.counts, to: load.counts },
     ]) {
       const restoring = ['--restore', backup, '--cluster-token', 'restored', ...flags];
-      await using target = new ShardedStore(await Fleet.found(['m1'], 1, restoring), ['m1']);
-      if (flags.length > 0) await target.cut(3);
+      await using target = new ShardedStore(await Fleet.bootstrap(['m1'], 1, restoring), ['m1']);
+      if (flags.length > 0) await target.waitForShards(3);
       const found = await contents(target.client);
       for (const key of COUNTED) {
         const { value, version } = found.get(key) as KeyValue;
@@ -111,7 +111,7 @@ describe('the backup of a store with shards', function () {
   it('fails with the name of a shard that has no leader, and leaves no file', async () => {
     await using store = await ShardedStore.found(['n1'], 1);
     const { admin, fleet } = store;
-    await store.cut(1);
+    await store.waitForShards(1);
     await fleet.join('n2', ['n1']);
     await until(async () => 'n2' in (await admin.map()).hosts, 'the map has n2');
     const { shards } = await admin.split('m', { hosts: ['n2'] });

@@ -8,7 +8,7 @@ describe('a store whose shard boundaries are strings that encode no key', functi
   it('serves ranges, lists and watches over them', async () => {
     await using store = await ShardedStore.found(['n1'], 1);
     const { admin, client } = store;
-    await store.cut(1);
+    await store.waitForShards(1);
     const keys = ['a', 'a日', 'b', '日本'];
     const lease = await client.leases.grant(600_000);
     for (const key of keys) await client.put(key, 'v', { lease });

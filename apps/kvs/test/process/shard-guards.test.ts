@@ -10,7 +10,7 @@ describe('guards of a store with shards', function () {
 
   it('refuse old tokens for a key wherever it goes, also from a store that had no shards', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.found(ids, 3);
+    const fleet = await Fleet.bootstrap(ids, 3);
     await using store = new ShardedStore(fleet, ids);
     const { admin, client } = store;
     const put = (key: string, token: number, name = 'lock'): Promise<unknown> =>
@@ -25,7 +25,7 @@ describe('guards of a store with shards', function () {
       await fleet.terminate(id);
       await fleet.start(id);
     }
-    await store.cut(3);
+    await store.waitForShards(3);
     for (const key of ['a', 'i', 'z']) await refuses(key, 6, 7, 'before');
 
     await put('z', 7);

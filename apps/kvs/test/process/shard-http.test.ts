@@ -31,7 +31,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     const flags = ['--shards', '3', '--access-file', access, '--shard-token-file', token, '--http-api', 'true'];
     const first = await findFreePorts(2);
     const ids = ['n1', 'n2'];
-    const fleet = await Fleet.found(ids, 2, flags.slice(0, -2));
+    const fleet = await Fleet.bootstrap(ids, 2, flags.slice(0, -2));
     store = new ShardedStore(fleet, ids, { credential: admin.token });
     for (const [i, id] of ids.entries()) {
       urls.push(`http://127.0.0.1:${first + i}`);
@@ -39,7 +39,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
       await fleet.terminate(id);
       await fleet.start(id);
     }
-    await store.cut(3);
+    await store.waitForShards(3);
   });
   after(async () => {
     await store[Symbol.asyncDispose]();

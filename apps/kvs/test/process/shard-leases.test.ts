@@ -1,4 +1,4 @@
-import { KvsError, placeOfLease } from '@lolraft/kvs-client';
+import { KvsError, leaseRoutingKey } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { kvs } from '../support/call.js';
@@ -14,7 +14,7 @@ describe('leases of a store with shards', function () {
     const { admin, client, fleet } = store;
     const early = await client.leases.hold(5_000);
     await Promise.all(KEYS.map((key) => client.put(`${key}/early`, 'v', { lease: early })));
-    await store.cut(4);
+    await store.waitForShards(4);
     const lease = await client.leases.hold(5_000);
     const short = await client.leases.grant(1_000);
     const revoked = await client.leases.grant(60_000);
@@ -80,7 +80,7 @@ describe('leases of a store with shards', function () {
   it('expire in each shard that owns some, and accept no guarded put then', async () => {
     await using store = await ShardedStore.found(['n1'], 2);
     const { admin, client } = store;
-    await store.cut(2);
+    await store.waitForShards(2);
     const ids = [1, 2 ** 52 + 1, 2 ** 52 + 2];
     for (const id of ids) {
       await client.leases.grant(600_000, { id });
@@ -89,7 +89,7 @@ describe('leases of a store with shards', function () {
     for (const id of ids) {
       await client.leases.revoke(id);
       await gone(client, `/${id}`);
-      if (id === 1) await admin.split(placeOfLease(2 ** 52));
+      if (id === 1) await admin.split(leaseRoutingKey(2 ** 52));
     }
     await client.put('z', 'kept');
     const guard = { name: 'lock', token: 1 };
@@ -100,7 +100,7 @@ describe('leases of a store with shards', function () {
   it('spread over shards if their renewals make one busy', async () => {
     await using store = await ShardedStore.found(['n1'], 1);
     const { admin, client, fleet } = store;
-    await store.cut(1);
+    await store.waitForShards(1);
     await fleet.join('n2', ['n1']);
     const ids = await Promise.all(Array.from({ length: 64 }, async () => (await client.leases.grant(600_000)).id));
     const renewAll = (): Promise<number[]> => Promise.all(ids.map((id) => client.leases.renew(id)));
@@ -111,7 +111,7 @@ describe('leases of a store with shards', function () {
       return (await admin.map()).shards.length > 1;
     }, 'the shard is split');
     const from = (await admin.map()).shards[1]?.from ?? '';
-    expect(ids.filter((id) => placeOfLease(id) < from).length).to.be.within(1, ids.length - 1);
+    expect(ids.filter((id) => leaseRoutingKey(id) < from).length).to.be.within(1, ids.length - 1);
     expect(await renewAll()).to.deep.equal(ids.map(() => 600_000));
   });
 });

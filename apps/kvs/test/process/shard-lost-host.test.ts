@@ -12,7 +12,7 @@ describe('a store with shards that began on one node', function () {
   this.timeout(300_000);
 
   it('ends its process if its start fails after it has opened its shards', async () => {
-    await using fleet = await Fleet.found(['n1'], 1, ['--shards', '2']);
+    await using fleet = await Fleet.bootstrap(['n1'], 1, ['--shards', '2']);
     await fleet.terminate('n1');
     const [address = ''] = fleet.addressesOf('n1');
     const other = createServer().listen(Number(new URL(address).port), '127.0.0.1');
@@ -30,7 +30,7 @@ describe('a store with shards that began on one node', function () {
   });
 
   it('ends a second map of that node when a host returns that shares no group with it', async () => {
-    await using fleet = await Fleet.found(['n1'], 2, ['--shards', '1']);
+    await using fleet = await Fleet.bootstrap(['n1'], 2, ['--shards', '1']);
     await fleet.join('n2', ['n1']);
     await using admin = new ShardAdmin({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
     await until(async () => 'n2' in (await admin.map()).hosts, 'the map has n2');
@@ -53,10 +53,10 @@ describe('a store with shards that began on one node', function () {
 
   it('gets no second, empty shard when that node loses its directory, and repairs the node once it joins', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.found(['n1'], 3, ['--shards', '2']);
+    const fleet = await Fleet.bootstrap(['n1'], 3, ['--shards', '2']);
     await Promise.all(['n2', 'n3'].map((id) => fleet.join(id, ['n1'])));
     await using store = new ShardedStore(fleet, ids);
-    await store.cut(2);
+    await store.waitForShards(2);
     await until(async () => Object.keys((await store.admin.map()).hosts).length === 3, 'the map has all hosts');
     await using directory = new DirectoryClient({ transport: fleet.transport, endpoints: fleet.addressesOf(...ids) });
     const groups = Object.keys((await store.admin.map()).groups);

@@ -12,7 +12,7 @@ describe('the history of a store with shards', function () {
   it('is kept by each shard since its last move, until it is compacted or too old', async () => {
     await using store = await ShardedStore.found(['n1'], 2);
     const { admin, client, fleet } = store;
-    await store.cut(2);
+    await store.waitForShards(2);
     const valueAt = async (revision: number): Promise<string> =>
       Buffer.from((await client.get('z', { revision }))?.value ?? []).toString();
     const { revision: first } = await client.put('z', 'one');
@@ -99,7 +99,7 @@ describe('the history of a store with shards', function () {
   it('lets a range read continue while the store gets shards: every key comes once', async () => {
     await using store = await ShardedStore.found(['n1'], 1);
     const { admin, client } = store;
-    await store.cut(1);
+    await store.waitForShards(1);
     const keys = Array.from('abcdefgh');
     // Three of them fill a page.
     for (const key of keys) await client.put(key, Buffer.alloc(400_000, key));

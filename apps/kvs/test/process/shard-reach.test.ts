@@ -10,9 +10,9 @@ describe('a new node of a store with shards', function () {
   this.timeout(120_000);
 
   it('joins by a host that has no replica', async () => {
-    const fleet = await Fleet.found(['n1'], 3, ['--shards', '1', '--replicas', '1']);
+    const fleet = await Fleet.bootstrap(['n1'], 3, ['--shards', '1', '--replicas', '1']);
     await using store = new ShardedStore(fleet, ['n1']);
-    await store.cut(1);
+    await store.waitForShards(1);
     await fleet.join('n2', ['n1']);
     await fleet.join('n3', ['n2']);
     await until(async () => 'n3' in (await store.admin.map()).hosts, 'the map has n3');
@@ -26,7 +26,7 @@ describe('a new client of a store with shards', function () {
   it('reaches a healthy shard while the first group and the directory are down', async () => {
     await using store = await ShardedStore.found(['n1'], 1);
     const { admin, fleet } = store;
-    await store.cut(1);
+    await store.waitForShards(1);
     const { address } = await fleet.join('n2', ['n1']);
     await until(async () => 'n2' in (await admin.map()).hosts, 'the map has n2');
     const { epoch } = await admin.split('m', { hosts: ['n2'] });

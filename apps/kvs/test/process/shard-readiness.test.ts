@@ -10,7 +10,7 @@ describe('the readiness of a node with shards', function () {
   this.timeout(300_000);
 
   it('waits for lost replicas, and only notes a shard that has lost its majority elsewhere', async () => {
-    const fleet = await Fleet.found(IDS, IDS.length, ['--shards', '2', '--http-listen', '127.0.0.1:0']);
+    const fleet = await Fleet.bootstrap(IDS, IDS.length, ['--shards', '2', '--http-listen', '127.0.0.1:0']);
     await using store = new ShardedStore(fleet, IDS);
     const untilPage = async (id: string, path: string, ...texts: readonly string[]): Promise<string> => {
       let page = '';
@@ -25,7 +25,7 @@ describe('the readiness of a node with shards', function () {
       return page;
     };
     const [READY, PASSED] = ['/readyz?verbose', 'readyz check passed'];
-    await store.cut(2);
+    await store.waitForShards(2);
     await until(async () => (await store.admin.map()).policy !== undefined, 'the store has its policy');
     await store.admin.configure({ automatic: false });
     const { shards } = await store.admin.split('z', { hosts: ['n1', 'n3'] });

@@ -25,7 +25,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
   this.timeout(600_000);
 
   it('survive a rolling upgrade under load, and then repair themselves', async () => {
-    const fleet = await Fleet.found(FIRST, ALL.length, ['--shards', '4'], RELEASED);
+    const fleet = await Fleet.bootstrap(FIRST, ALL.length, ['--shards', '4'], RELEASED);
     await using store = new ShardedStore(fleet, FIRST);
     const { admin, client } = store;
     /** Runs the raftctl of the same build as `kvs`. */
@@ -34,7 +34,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
       const endpoints = ['--endpoints', fleet.addressesOf(...FIRST).join()];
       return (await promisify(execFile)(process.execPath, [program, ...args, ...endpoints])).stdout;
     };
-    await store.cut(4);
+    await store.waitForShards(4);
     const lease = await client.leases.hold(30_000);
     for (const prefix of PREFIXES) await client.put(`${prefix}/leased`, '', { lease });
     const counters = new Counters(
@@ -51,7 +51,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
     await fleet.start('n4');
     await until(async () => 'n4' in (await admin.map()).hosts, 'the map has n4');
     await raftctl(RELEASED, 'shards', 'apply', '--yes');
-    const { groups } = await store.cut(5);
+    const { groups } = await store.waitForShards(5);
     expect(Object.values(groups).filter(({ hosts }) => hosts.includes('n4'))).to.have.length.above(1);
 
     const restart = async (id: string, program?: string): Promise<void> => {

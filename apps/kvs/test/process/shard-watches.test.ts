@@ -18,7 +18,7 @@ describe('watches of a store with shards', function () {
     const range = await WatchReader.begin(client, { from: '5', to: 'n' });
     const load = new Counters(client, keys);
     await more(load, 20);
-    await store.cut(3);
+    await store.waitForShards(3);
     await store.splitAndMerge('m', load);
     // A split and a merge, watched by a client that knows the shards from the start.
     const lists: WatchReader[] = [];
@@ -30,7 +30,7 @@ describe('watches of a store with shards', function () {
       await more(load, 5);
     }
     await load.check();
-    expect((await store.cut(3)).moves).to.deep.equal([]);
+    expect((await store.waitForShards(3)).moves).to.deep.equal([]);
     for (const reader of [all, ...lists]) await reader.reaches(load.counts, keys);
     await one.reaches(load.counts, ['m']);
     await some.reaches(load.counts, ['m', 'mm']);

@@ -24,7 +24,7 @@ describe('a store without shards', function () {
   }
 
   async function hasAll(store: ShardedStore, kept: ReadonlyMap<string, object | undefined>): Promise<void> {
-    const { shards } = await store.cut(4);
+    const { shards } = await store.waitForShards(4);
     for (const [i, { from }] of shards.entries()) {
       const to = shards[i + 1]?.from;
       const count = await store.client.count({ from, ...(to === undefined ? undefined : { to }) });
@@ -37,7 +37,7 @@ describe('a store without shards', function () {
 
   it('gets shards by a rolling restart: revisions stay, and watches and leases continue', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    const fleet = await Fleet.found(ids, 3);
+    const fleet = await Fleet.bootstrap(ids, 3);
     await using store = new ShardedStore(fleet, ids);
     const { client } = store;
     const kept = await filled(client);
@@ -56,7 +56,7 @@ describe('a store without shards', function () {
       await more(load, 5);
       await fleet.start(id);
     }
-    await store.cut(4);
+    await store.waitForShards(4);
     await more(load, 5);
     await load.check();
     await all.reaches(load.counts, counted);
@@ -80,7 +80,7 @@ describe('a store without shards', function () {
 
   it('can be saved before the last node has shards, and can go back after a snapshot', async () => {
     const ids = ['n1', 'n2'];
-    const fleet = await Fleet.found(ids, 2);
+    const fleet = await Fleet.bootstrap(ids, 2);
     await using store = new ShardedStore(fleet, ids);
     await store.client.put('a', 'kept');
     await fleet.terminate('n1');
@@ -104,13 +104,13 @@ describe('a store without shards', function () {
   });
 
   it('is restored from a backup as a store with shards, and keeps the revisions of its keys', async () => {
-    await using source = new ShardedStore(await Fleet.found(['n1'], 1), ['n1']);
+    await using source = new ShardedStore(await Fleet.bootstrap(['n1'], 1), ['n1']);
     const kept = await filled(source.client);
     const file = path.join(source.fleet.folder, 'backup.kvs');
     await output(['snapshot', 'save', file]);
     const flags = ['--shards', '4', '--restore', file, '--cluster-token', 'restored'];
     const ids = ['m1', 'm2', 'm3'];
-    await using target = new ShardedStore(await Fleet.found(ids, 3, flags), ids);
+    await using target = new ShardedStore(await Fleet.bootstrap(ids, 3, flags), ids);
     await hasAll(target, kept);
     for (const [group, { hosts }] of Object.entries((await target.admin.map()).groups))
       expect(hosts, group).to.deep.equal(ids);

@@ -23,7 +23,7 @@ describe('kvs serve --shards', function () {
       const { client, fleet } = store;
       // The store is still being split into shards.
       await Promise.all(KEYS.map((key) => client.put(key, `value of ${key}`)));
-      const { shards } = await store.cut(6);
+      const { shards } = await store.waitForShards(6);
       expect(new Set(shards.map(({ group }) => group)).size).to.equal(6);
       // With many groups most are idle, and idle groups send nothing.
       const { settings } = await client.status();
@@ -62,7 +62,7 @@ describe('kvs serve --shards', function () {
   it('refuses what no shard can do by itself, and names the shards of a transaction over several', async () => {
     await using store = await ShardedStore.found(['n1'], 2);
     const { client } = store;
-    const { shards } = await store.cut(2);
+    const { shards } = await store.waitForShards(2);
     const crossing = await failure(client.txn([], [putKey('0', ''), putKey('z', '')]));
     expect(crossing).to.be.instanceOf(CrossShardError);
     for (const { group } of shards) expect(String(crossing)).to.include(group);
@@ -90,9 +90,9 @@ describe('kvs serve --shards', function () {
       writeFileSync(access, `${formatToken(nodes.record)}\n${formatToken(user.record)}\n`, { mode: 0o600 });
       writeFileSync(token, nodes.token, { mode: 0o600 });
       const flags = ['--shards', '3', '--access-file', access, '--shard-token-file', token];
-      await using store = new ShardedStore(await Fleet.found(['n1'], 1, flags), ['n1'], { credential: user.token });
+      await using store = new ShardedStore(await Fleet.bootstrap(['n1'], 1, flags), ['n1'], { credential: user.token });
       await store.client.put('z', 'v');
-      await store.cut(3);
+      await store.waitForShards(3);
       expect(await store.keys()).to.deep.equal(['z']);
     } finally {
       folder.remove();
@@ -103,7 +103,7 @@ describe('kvs serve --shards', function () {
     await using store = await ShardedStore.found(['n1', 'n2', 'n3'], 4);
     const { admin, client, fleet } = store;
     await Promise.all(KEYS.map((key) => client.put(key, key)));
-    await store.cut(4);
+    await store.waitForShards(4);
     await fleet.join('n4', ['n1']);
     await until(async () => Object.hasOwn((await admin.map()).hosts, 'n4'), 'the map has n4');
     await admin.apply(await admin.plan());

@@ -78,10 +78,10 @@ class Scene implements AsyncDisposable {
   }
 
   /** Kills the victim as soon as a phase begins. Returns whether it died before the phase was over. */
-  async killedWhile(isAtIt: () => boolean, isOver: () => boolean): Promise<boolean> {
-    if (!(await soon(() => isAtIt() || isOver()))) throw new Error(`it never was at it:\n${this.log}`);
+  async killedWhile(isInPhase: () => boolean, isOver: () => boolean): Promise<boolean> {
+    if (!(await soon(() => isInPhase() || isOver()))) throw new Error(`it never was at it:\n${this.log}`);
     await this.kill();
-    return isAtIt();
+    return isInPhase();
   }
 
   /** Makes the others compact the entries that the stopped victim lacks. */

@@ -9,7 +9,7 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { kvs as call } from '../support/call.js';
 import { PROGRAM } from '../support/program.js';
-import { answered, Processes, until } from './support/processes.js';
+import { retryUnavailable, Processes, until } from './support/processes.js';
 import { resources, withEnvironment } from './support/resources.js';
 import { SingleNode } from './support/serve.js';
 
@@ -117,7 +117,7 @@ describe('snapshots of three processes', function () {
       const waited = await kvs('snapshot', 'now', '--wait', '--node', node, '--json', ...cluster);
       const { index } = JSON.parse(waited.out) as { index: number };
       expect(index).to.be.at.least(3);
-      const recorded = (await answered(() => processes.client.status(node))).snapshotIndex;
+      const recorded = (await retryUnavailable(() => processes.client.status(node))).snapshotIndex;
       expect(recorded, 'the node has what was waited for').to.be.at.least(index);
 
       // A save that is interrupted while the node does not respond leaves no file.

@@ -39,9 +39,9 @@ describe('a client that reaches only a tunnel to one node', function () {
   this.timeout(120_000);
 
   it('writes, reads, watches, renews leases and takes a snapshot, with shards', async () => {
-    await using store = new ShardedStore(await Fleet.found(IDS, 3, ['--shards', '2', '--forward', 'true']), IDS);
+    await using store = new ShardedStore(await Fleet.bootstrap(IDS, 3, ['--shards', '2', '--forward', 'true']), IDS);
     const { fleet } = store;
-    await store.cut(2);
+    await store.waitForShards(2);
     const { leaderAddress } = await store.client.raft.status();
     const [follower = ''] = fleet.addressesOf(...IDS).filter((address) => address !== leaderAddress);
     const options = through(fleet, follower);
@@ -56,7 +56,7 @@ describe('a client that reaches only a tunnel to one node', function () {
   it('does so without forwarding, at a node with no replica and at one with some', async () => {
     await using store = await ShardedStore.found(['n1'], 2);
     const { admin, fleet } = store;
-    await store.cut(2);
+    await store.waitForShards(2);
     await admin.configure({ balanceAfter: 3_600_000 });
     const { address } = await fleet.join('n2', ['n1']);
     await useAllShards(through(fleet, address));

@@ -27,8 +27,8 @@ async function change(id: string, build: FleetNode['build'], fleet: Fleet, load:
   await fleet.terminate(id);
   fleet.node(id).build = build;
   await fleet.start(id);
-  const { commitIndex } = await fleet.says(await leaderOf(fleet, FOUNDERS), 'answers', () => true);
-  await fleet.says(id, 'has caught up', ({ appliedIndex }) => appliedIndex >= commitIndex);
+  const { commitIndex } = await fleet.waitForStatus(await leaderOf(fleet, FOUNDERS), 'answers', () => true);
+  await fleet.waitForStatus(id, 'has caught up', ({ appliedIndex }) => appliedIndex >= commitIndex);
   await load.more(BETWEEN);
 }
 
@@ -42,7 +42,7 @@ describe('two builds in one cluster', function () {
   this.timeout(300_000);
 
   it('survive a rolling upgrade, a downgrade, another upgrade and a version raise, under load', async () => {
-    await using fleet = await Fleet.found(FOUNDERS);
+    await using fleet = await Fleet.bootstrap(FOUNDERS);
     await using load = new RecordedLoad(fleet, FOUNDERS);
     const writes = new NumberedWrites(fleet.client(...FOUNDERS));
     const administrator = fleet.client(...FOUNDERS);
@@ -51,7 +51,11 @@ describe('two builds in one cluster', function () {
     // Upgrade some nodes, and then all, the leader last.
     const old = await leaderOf(fleet, FOUNDERS);
     for (const id of [...FOUNDERS.filter((each) => each !== old), old]) await change(id, 'next', fleet, load);
-    const { build } = await fleet.says('n1', 'is the next build', (status) => status.build?.versions.max === 6);
+    const { build } = await fleet.waitForStatus(
+      'n1',
+      'is the next build',
+      (status) => status.build?.versions.max === 6,
+    );
     expect(build?.version).to.match(/^next-/);
     await writes.many(BETWEEN, 3);
     // Downgrade: the older build can read all that was written, and can lead nodes of the newer one.
@@ -76,7 +80,8 @@ describe('two builds in one cluster', function () {
       if (error !== undefined && !(error instanceof RaftError && error.code === 'CLUSTER_VERSION')) throw error;
       return error === undefined;
     }, 'the version is raised once the leader has met all of them');
-    for (const id of FOUNDERS) await fleet.says(id, 'has version 6', ({ clusterVersion }) => clusterVersion === 6);
+    for (const id of FOUNDERS)
+      await fleet.waitForStatus(id, 'has version 6', ({ clusterVersion }) => clusterVersion === 6);
     expect(await failure(administrator.write(guarded))).to.equal(undefined);
     // The new leader begins its term with an entry that only the next build knows.
     await administrator.transferLeadership(nodeId(other));

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { answered, Processes, until } from './support/processes.js';
+import { retryUnavailable, Processes, until } from './support/processes.js';
 import { RecordedWatches } from './support/recorded-watches.js';
 import { withEnvironment } from './support/resources.js';
 
@@ -55,6 +55,6 @@ describe('watches of three processes', function () {
     await Promise.all(cluster.nodes.map(({ id }) => cluster.startNode(id)));
     await cluster.whenLed();
     await watches.more(40);
-    expect(await answered(() => watches.finish())).to.deep.equal([]);
+    expect(await retryUnavailable(() => watches.finish())).to.deep.equal([]);
   });
 });

@@ -1,4 +1,4 @@
-import { type Expiry, LeaseKeeper, type LeaseTerms } from '@lolraft/app-kit';
+import { type Expiry, LeaseKeeper, type LeaseInfo } from '@lolraft/app-kit';
 import { NotLeaderError, OverloadedError } from '@lolraft/raft-core';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
@@ -9,7 +9,7 @@ const TTL = 5_000;
 /** A keeper on a leader. The test decides the outcome of its expiry commands. */
 class Node {
   readonly clock = new VirtualClock();
-  readonly leases = new Map<number, LeaseTerms>([[7, { epoch: 1, ttl: TTL }]]);
+  readonly leases = new Map<number, LeaseInfo>([[7, { epoch: 1, ttl: TTL }]]);
   readonly expiries: { readonly expiry: Expiry<number>; readonly end: (error?: Error) => void }[] = [];
   readonly keeper = new LeaseKeeper<number>({
     clock: this.clock,

@@ -2,7 +2,7 @@ import type { LeaseResult, LeasesResult, Query } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { answer } from '../../src/state/machine.js';
+import { runQuery } from '../../src/state/machine.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { storeAfter } from '../support/states.js';
 
@@ -21,7 +21,7 @@ describe('lease queries for a part of the keys', () => {
           { key: NONE, rangeEnd: at },
           { key: at, rangeEnd: TO_THE_END },
         ];
-        const ask = <T>(query: Query): T => answer(store, query).result as T;
+        const ask = <T>(query: Query): T => runQuery(store, query).result as T;
         for (const { id, ttl, epoch, keys } of ask<LeasesResult>(ALL).leases) {
           const listed = parts.flatMap((part) =>
             ask<LeasesResult>({ ...ALL, part }).leases.filter((one) => one.id === id),

@@ -47,7 +47,7 @@ class Shard {
     new LeaseSweeper({
       ...{ clock: this.clock, feed: this.feed, store: () => this.store, isActive: () => true, hasStopped: () => false },
       client: () => ({ txn, leases: { timesToLive } }),
-      onTrouble: (error) => expect.fail(String(error)),
+      onError: (error) => expect.fail(String(error)),
     });
   }
 

@@ -1,11 +1,11 @@
-import { type Command, MAX_GUARDS, placeOfLease } from '@lolraft/kvs-client';
+import { type Command, MAX_GUARDS, leaseRoutingKey } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { createHash } from 'node:crypto';
 import { addGuards, encodeGuards } from '../../src/shards/moved-guards.js';
 import { decodeKeys, encodeKeys } from '../../src/shards/moved-keys.js';
-import { retentionAfter, toldRetention } from '../../src/shards/retention.js';
+import { retentionAfter, explicitRetention } from '../../src/shards/retention.js';
 import { digest } from '../../src/state/digest.js';
 import type { Bounds } from '../../src/state/keys.js';
 import { execute } from '../../src/state/machine.js';
@@ -37,7 +37,7 @@ function move(from: Store, to: Store, bounds: Bounds, maxBytes: number): number 
 }
 
 /** The events that a watch of all keys would get from the retained history. */
-function told({ history }: Store): unknown[] {
+function watchEvents({ history }: Store): unknown[] {
   return Array.from(changesOf(history), (change) =>
     change.isMove
       ? []
@@ -121,13 +121,14 @@ describe('keys that move to another shard', function () {
           const [source, target] = i % 2 === 0 ? stores : [stores[1], stores[0]];
           for (const command of here.filter(isKept)) execute(source, command);
           for (const command of there.filter(isKept)) execute(target, command);
-          const before = [told(source), told(target)];
+          const before = [watchEvents(source), watchEvents(target)];
           const bounds = { from: cut, to: undefined };
           move(source, target, bounds, size);
           move(source, target, bounds, size);
           source.replace(bounds, [], 0);
-          expect([told(source), told(target)]).to.deep.equal(before);
-          for (const store of stores) expect(told(await stateOf(stateBytes(store)))).to.deep.equal(told(store));
+          expect([watchEvents(source), watchEvents(target)]).to.deep.equal(before);
+          for (const store of stores)
+            expect(watchEvents(await stateOf(stateBytes(store)))).to.deep.equal(watchEvents(store));
         }
       }),
       { numRuns: 200 },
@@ -176,7 +177,7 @@ describe('keys that move to another shard', function () {
     const [first, second] = [storeAfter([]), storeAfter([])];
     first.divideLeases((id) => id > 7);
     second.divideLeases((id) => id <= 7);
-    const cut = placeOfLease(8);
+    const cut = leaseRoutingKey(8);
     move(source, first, { from: cut, to: undefined }, 10);
     move(source, second, { from: '', to: cut }, 10);
     const terms = (store: Store): unknown[] => [...store.leases.after(0)].map(([id, { ttl }]) => [id, ttl]);
@@ -196,12 +197,12 @@ describe('keys that move to another shard', function () {
     expect([encoded('')[0], encoded('a')[0]]).to.deep.equal([2, 1]);
     expect(decodeKeys(encoded('')).pastBytes).to.equal(undefined);
     expect(retentionAfter(store)).to.deep.equal({ revisions: Number.MAX_SAFE_INTEGER, bytes: 2 ** 24 });
-    execute(store, { type: 'setRetention', ...toldRetention(300) });
-    expect(retentionAfter(store)).to.deep.equal(toldRetention(300));
+    execute(store, { type: 'setRetention', ...explicitRetention(300) });
+    expect(retentionAfter(store)).to.deep.equal(explicitRetention(300));
     const [whole, part] = [decodeKeys(encoded('')), decodeKeys(encoded('a'))];
     expect([whole.pastBytes, whole.leases, whole.records.length]).to.deep.equal([300, [{ id: 7, ttl: 1_000 }], 1]);
     expect([part.pastBytes, part.leases, part.records.length]).to.deep.equal([300, [], 1]);
-    expect(retentionAfter(storeAfter([]), part.pastBytes)).to.deep.equal(toldRetention(300));
+    expect(retentionAfter(storeAfter([]), part.pastBytes)).to.deep.equal(explicitRetention(300));
   });
 
   it('do not move while etcd auth is enabled', () => {

@@ -1,5 +1,5 @@
 import { Leadership } from '@lolraft/app-kit';
-import { type Command, decodeCommand, encodeCommand, placeOfLease } from '@lolraft/kvs-client';
+import { type Command, decodeCommand, encodeCommand, leaseRoutingKey } from '@lolraft/kvs-client';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { encodeOrder, type Order, ShardApp } from '@lolraft/sharding';
 import { expect } from 'chai';
@@ -91,7 +91,7 @@ describe('a lease that moves to another shard', () => {
     const source = await withLeases(1, 2);
     source.leases.stateChanged();
     await source.wait(2 * TTL);
-    await source.give({ type: 'leave', move: 1, range: { from: placeOfLease(2) } });
+    await source.give({ type: 'leave', move: 1, range: { from: leaseRoutingKey(2) } });
     await source.give({ type: 'round', move: 1, round: 1, isLast: true });
     await source.run(2 * TTL);
     expect(source.app.store.leases.has(1)).to.equal(false);

@@ -2,8 +2,8 @@ import { checkSettings } from '@lolraft/node-kit/node';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KVS } from '../../src/node-app.js';
-import { firstCuts } from '../../src/shards/first-cuts.js';
-import { Troubles } from '../../src/shards/troubles.js';
+import { initialSplitKeys } from '../../src/shards/first-cuts.js';
+import { FailureReporter } from '../../src/shards/troubles.js';
 import { put } from '../support/requests.js';
 import { storeAfter } from '../support/states.js';
 
@@ -27,13 +27,13 @@ describe('the settings of a node with shards', () => {
 describe('the initial split keys', () => {
   it('divide the key space evenly if there are few keys, and otherwise the existing keys', () => {
     const few = storeAfter([put('user/1')]);
-    expect(firstCuts(few, 4)).to.deep.equal(['9', 'i', 'r']);
-    expect(firstCuts(few, 1)).to.deep.equal([]);
-    const cuts = firstCuts(few, 4_095);
+    expect(initialSplitKeys(few, 4)).to.deep.equal(['9', 'i', 'r']);
+    expect(initialSplitKeys(few, 1)).to.deep.equal([]);
+    const cuts = initialSplitKeys(few, 4_095);
     expect(cuts).to.have.length(4_094);
     expect([...cuts].sort()).to.deep.equal(cuts);
     const many = storeAfter(Array.from({ length: 100 }, (_, i) => put(`user/${String(i).padStart(3, '0')}`)));
-    expect(firstCuts(many, 4)).to.deep.equal(['user/025', 'user/050', 'user/075']);
+    expect(initialSplitKeys(many, 4)).to.deep.equal(['user/025', 'user/050', 'user/075']);
   });
 });
 
@@ -41,7 +41,7 @@ describe('background failures', () => {
   it('are reported if they persist, at a limited rate', () => {
     const told: string[] = [];
     let now = 0;
-    const troubles = new Troubles(
+    const troubles = new FailureReporter(
       (text) => void told.push(text),
       () => now,
     );

@@ -3,7 +3,7 @@ import { ShardApp } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardedKvsApp } from '../../src/shards/sharded-app.js';
-import { decodeUserAnswer, encodeEnvelope } from '../../src/users/envelope.js';
+import { decodeUserResponse, encodeEnvelope } from '../../src/users/envelope.js';
 import { put, range } from '../support/requests.js';
 import { ENABLE, PEOPLE } from '../users/support.js';
 
@@ -15,7 +15,7 @@ describe('the app of a shard', () => {
     const payloads = [encodeCommand(put('a', 'v')), ...changes];
     const commands = payloads.map((payload, i) => ({ index: i + 1, term: 1, time: 0, payload }));
     const answers = await app.apply(commands);
-    expect(answers.slice(1).map((answer) => decodeUserAnswer(answer)?.refused)).to.deep.equal(
+    expect(answers.slice(1).map((answer) => decodeUserResponse(answer)?.refused)).to.deep.equal(
       changes.map(() => undefined),
     );
     expect(store.store.users.areEnabled).to.equal(true);

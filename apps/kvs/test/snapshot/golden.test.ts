@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { digest } from '../../src/state/digest.js';
 import { leaseIdOf } from '../../src/state/lease-aliases.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { compact, del, listing, put, range, text, txn } from '../support/requests.js';
 import type { Store } from '../../src/state/store.js';
 import { changesOf, stateBytes, stateOf, storeAfter } from '../support/states.js';
@@ -37,8 +37,8 @@ describe('the bytes of a state, version 1', () => {
   it('are read as they always were', async () => {
     const store = await stateOf(bytes);
     expect(digest(store)).to.equal(digest(storeAfter(COMMANDS)));
-    expect(listing(answer(store, range('a', '\0')))).to.deep.equal(['a=four@8', 'b=@5', `\xff=${'x'.repeat(200)}@4`]);
-    expect(listing(answer(store, range('a', '\0', { revision: 6 })))).to.deep.equal([
+    expect(listing(runQuery(store, range('a', '\0')))).to.deep.equal(['a=four@8', 'b=@5', `\xff=${'x'.repeat(200)}@4`]);
+    expect(listing(runQuery(store, range('a', '\0', { revision: 6 })))).to.deep.equal([
       'b=@5',
       `\xff=${'x'.repeat(200)}@4`,
     ]);
@@ -107,8 +107,8 @@ describe('the bytes of a state, version 2', () => {
     const store = await stateOf(bytes);
     expect(digest(store)).to.equal(digest(storeAfter(GUARDED)));
     expect([store.newestToken('nightly'), store.newestToken('ключ')]).to.deep.equal([9, 2 ** 40 + 1]);
-    expect(listing(answer(store, range('c')))).to.deep.equal([]);
-    expect(listing(answer(store, range('c', '', { revision: 9 })))).to.deep.equal(['c=seven@9']);
+    expect(listing(runQuery(store, range('c')))).to.deep.equal([]);
+    expect(listing(runQuery(store, range('c', '', { revision: 9 })))).to.deep.equal(['c=seven@9']);
   });
 });
 
@@ -180,7 +180,7 @@ describe('the bytes of a state, version 5', () => {
     const store = await stateOf(bytes);
     expect(digest(store)).to.equal(digest(movedStore()));
     expect(store.moveRevision).to.equal(2 ** 33);
-    expect(listing(answer(store, range('a', '\0')))).to.deep.equal([
+    expect(listing(runQuery(store, range('a', '\0')))).to.deep.equal([
       ...['a=six@3', `m=here@${2 ** 33 + 1}`, `\xff=${'x'.repeat(200)}@4`],
     ]);
     const changes = Array.from(changesOf(store.history), ({ revision, isMove, replaced }) => [

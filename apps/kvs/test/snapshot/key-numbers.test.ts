@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { hashOf, newHashSeed } from '../../src/snapshot/key-hash.js';
 import { KeyNumbers } from '../../src/snapshot/key-numbers.js';
-import { neverThere } from '../../src/state/history.js';
+import { absentVersion } from '../../src/state/history.js';
 
 describe('a hash of keys', () => {
   it('depends on every byte, the length and the seed', () => {
@@ -19,9 +19,9 @@ describe('a hash of keys', () => {
 
   it('spreads similar keys', () => {
     const seed = newHashSeed();
-    const places = new Set(Array.from({ length: 4_096 }, (_, i) => hashOf(Buffer.from(`key-${i}`), seed) & 0xffff));
+    const slots = new Set(Array.from({ length: 4_096 }, (_, i) => hashOf(Buffer.from(`key-${i}`), seed) & 0xffff));
     // A random hash would hit about 3,970 slots.
-    expect(places.size).to.be.above(3_800);
+    expect(slots.size).to.be.above(3_800);
   });
 });
 
@@ -30,14 +30,14 @@ describe('a table of numbers of keys', () => {
     const names = Array.from({ length: 5_000 }, (_, i) => Buffer.from(`${i % 7}/${i}`));
     const table = new KeyNumbers((number, key) => names[Math.abs(number) - 1]?.equals(key.keyBytes) === true);
     for (const [i, name] of names.entries()) {
-      expect(table.seek(neverThere(name))).to.equal(0);
+      expect(table.seek(absentVersion(name))).to.equal(0);
       table.set(i + 1);
     }
     for (const [i, name] of names.entries()) {
-      expect(table.seek(neverThere(name))).to.equal(i + 1);
+      expect(table.seek(absentVersion(name))).to.equal(i + 1);
       if (i % 3 === 0) table.set(-(i + 1));
     }
-    expect(table.seek(neverThere(Buffer.from('none')))).to.equal(0);
+    expect(table.seek(absentVersion(Buffer.from('none')))).to.equal(0);
     expect(table.size).to.equal(names.length);
     expect([...table.values()].sort((a, b) => Math.abs(a) - Math.abs(b))).to.deep.equal(
       names.map((_, i) => (i % 3 === 0 ? -(i + 1) : i + 1)),

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/app.js';
 import { KVS_BACKUP } from '../../src/node-app.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { newRevisionsCommand } from '../../src/state/new-revisions.js';
 import type { Store } from '../../src/state/store.js';
 import { code, compact, listing, put, range, txn, when } from '../support/requests.js';
@@ -34,12 +34,12 @@ describe('a cluster that is bootstrapped from a backup', () => {
     execute(old, put('a', '2'));
     const { revision } = old;
     const store = await begun(backup, NOW);
-    expect(listing(answer(store, range('a', 'c')))).to.deep.equal(['a=1@2', 'b=1@3']);
+    expect(listing(runQuery(store, range('a', 'c')))).to.deep.equal(['a=1@2', 'b=1@3']);
     execute(store, put('a', 'other'));
     expect(store.revision).to.be.above(2 ** 40);
     const swap = txn([when('a', '=', { field: 'modRevision', number: revision })], [put('a', 'lost')], []);
     expect(execute(store, swap).result).to.include({ type: 'txn', succeeded: false });
-    expect(code(answer(store, range('a', '', { revision })))).to.equal('COMPACTED');
+    expect(code(runQuery(store, range('a', '', { revision })))).to.equal('COMPACTED');
   });
 
   it('has later revisions with each restore, also of the backup of a restored store', async () => {

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { encodeState } from '../../src/snapshot/encode-state.js';
 import { digest } from '../../src/state/digest.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import type { KeyRecord } from '../../src/state/records.js';
 import { DEFAULT_RETENTION, Store } from '../../src/state/store.js';
 import * as arbitrary from '../support/arbitraries.js';
@@ -43,7 +43,7 @@ describe('the state as bytes', function () {
       fc.asyncProperty(commands, fc.array(arbitrary.query, { maxLength: 20 }), async (before, queries) => {
         const store = storeAfter(before);
         const restored = await stateOf(stateBytes(store));
-        for (const query of queries) expect(answer(restored, query)).to.deep.equal(answer(store, query));
+        for (const query of queries) expect(runQuery(restored, query)).to.deep.equal(runQuery(store, query));
         expect([...restored.history.since(0)]).to.deep.equal([...store.history.since(0)]);
       }),
       runs(60),
@@ -117,7 +117,7 @@ describe('the state as bytes', function () {
     expect(pieces.length).to.be.below(2 * (MAX_VALUE_BYTES / (64 * 1024)));
     const restored = await stateOf(stateBytes(store));
     expect(digest(restored)).to.equal(digest(store));
-    expect(listing(answer(restored, range('d')))).to.deep.equal(['d=v@6']);
+    expect(listing(runQuery(restored, range('d')))).to.deep.equal(['d=v@6']);
   });
 
   it('of many small keys comes in pieces that are nearly full', () => {

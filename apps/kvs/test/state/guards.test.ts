@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/app.js';
 import { digest } from '../../src/state/digest.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import { compact, del, listing, put, range, txn } from '../support/requests.js';
 import { stateBytes, stateOf, storeAfter } from '../support/states.js';
@@ -15,7 +15,7 @@ const guarded = (token: number, change: GuardedRequest['change'], name = 'lock')
   change,
 });
 
-const keys = (store: Store): string[] => listing(answer(store, range('a', '\0')));
+const keys = (store: Store): string[] => listing(runQuery(store, range('a', '\0')));
 
 const NOW = { clusterVersion: CLUSTER_VERSION };
 

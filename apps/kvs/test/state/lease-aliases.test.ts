@@ -2,7 +2,7 @@ import { type Command, encodeCommand } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/app.js';
-import { ShownLeases } from '../../src/etcd/shown-leases.js';
+import { AliasRewriter } from '../../src/etcd/shown-leases.js';
 import { decodeState } from '../../src/snapshot/decode-state.js';
 import { encodeState } from '../../src/snapshot/encode-state.js';
 import { sinceOf } from '../../src/state/commands-since.js';
@@ -98,9 +98,9 @@ describe('aliases of leases', () => {
 
   it('are shown in a response that a compaction has overtaken', () => {
     const store = storeAfter(...ENDED, put());
-    const shown = new ShownLeases(() => store);
+    const shown = new AliasRewriter(() => store);
     execute(store, compact(4));
-    const response = shown.show({ range_response: { kvs: [{ lease: ID }] } });
+    const response = shown.rewrite({ range_response: { kvs: [{ lease: ID }] } });
     expect(response.range_response.kvs).to.deep.equal([{ lease: ALIAS }]);
   });
 });

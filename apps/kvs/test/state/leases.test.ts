@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import { code, del, listing, put, range, txn } from '../support/requests.js';
 
@@ -16,7 +16,7 @@ describe('the keys of a lease', () => {
     execute(store, { ...put('d'), lease: OTHER });
   });
 
-  const left = (): string[] => listing(answer(store, range('a', 'z'))).map((line) => line.slice(0, 1));
+  const left = (): string[] => listing(runQuery(store, range('a', 'z'))).map((line) => line.slice(0, 1));
 
   it('are deleted with it atomically, and no others are', () => {
     execute(store, { type: 'leaseRevoke', id: ONE });

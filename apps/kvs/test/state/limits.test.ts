@@ -16,7 +16,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { findFault } from '../../src/state/check.js';
 import { digest } from '../../src/state/digest.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import { bytes, code, del, put, range, txn, when } from '../support/requests.js';
 
@@ -91,29 +91,29 @@ describe('requests that are invalid in any state', () => {
   it('a query that changes something', () => {
     const store = Store.empty();
     for (const operation of [put('a'), txn([], [], [del('a')])]) {
-      expect(code(answer(store, txn([], [operation])))).to.equal('INVALID');
+      expect(code(runQuery(store, txn([], [operation])))).to.equal('INVALID');
     }
-    expect(code(answer(store, txn([], [range('a'), txn([], [range('a')])])))).to.equal(undefined);
+    expect(code(runQuery(store, txn([], [range('a'), txn([], [range('a')])])))).to.equal(undefined);
   });
 });
 
 describe('limits that depend on the state', () => {
   it('a page: by keys and by bytes, but never less than one key', () => {
     const small = filled(PAGE_KEYS + 5);
-    const page = answer(small, range('k', '\0')).result;
+    const page = runQuery(small, range('k', '\0')).result;
     expect(page).to.include({ type: 'range', more: true, count: PAGE_KEYS + 5 });
     expect(page.type === 'range' && page.kvs.length).to.equal(PAGE_KEYS);
 
     const large = filled(4, 'x'.repeat(PAGE_BYTES * 0.6));
-    const two = answer(large, range('k', '\0')).result;
+    const two = runQuery(large, range('k', '\0')).result;
     expect(two.type === 'range' && two.kvs.length).to.equal(2);
-    const past = answer(large, range('k', '\0', { revision: 4 })).result;
+    const past = runQuery(large, range('k', '\0', { revision: 4 })).result;
     expect(past).to.include({ more: true, count: 3 });
     expect(past.type === 'range' && past.kvs.length).to.equal(2);
-    const keys = answer(large, range('k', '\0', { keysOnly: true })).result;
+    const keys = runQuery(large, range('k', '\0', { keysOnly: true })).result;
     expect(keys.type === 'range' && keys.kvs.length).to.equal(4);
     const huge = filled(2, 'x'.repeat(3 * PAGE_BYTES));
-    const one = answer(huge, range('k', '\0')).result;
+    const one = runQuery(huge, range('k', '\0')).result;
     expect(one.type === 'range' && one.kvs.length).to.equal(1);
   });
 
@@ -144,7 +144,7 @@ describe('values', () => {
   it('may be empty, which differs from missing', () => {
     const store = Store.empty();
     execute(store, { ...put('a'), value: bytes('') });
-    const { result } = answer(store, txn([when('a', '=', { field: 'value', value: bytes('') })], []));
+    const { result } = runQuery(store, txn([when('a', '=', { field: 'value', value: bytes('') })], []));
     expect(result).to.include({ type: 'txn', succeeded: true });
   });
 });

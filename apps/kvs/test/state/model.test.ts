@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { findFault } from '../../src/state/check.js';
 import { digest } from '../../src/state/digest.js';
-import { answer, answerKey, execute } from '../../src/state/machine.js';
+import { runQuery, runKeyQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { runs } from '../support/load.js';
@@ -34,10 +34,10 @@ describe('the store, against a model of it', function () {
           const clone = store.clone();
           clones.push({ clone, digest: digest(clone) });
         } else if ('query' in one) {
-          const response = comparable(answer(store, one.query));
+          const response = comparable(runQuery(store, one.query));
           expect(response).to.deep.equal(model.answer(one.query));
           count(`query ${outcome(response)}`);
-          const quick = answerKey(store, one.query);
+          const quick = runKeyQuery(store, one.query);
           if (quick !== undefined) {
             expect(comparable(quick)).to.deep.equal(response);
             count('query of one key');

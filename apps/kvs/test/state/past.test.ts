@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { ChangeLog } from '../../src/state/change-log.js';
 import { digest } from '../../src/state/digest.js';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import { runs } from '../support/load.js';
 import { compact, del, listing, put, range, txn } from '../support/requests.js';
@@ -92,9 +92,9 @@ describe('the history, against a copy of all keys for each revision', function (
         const expectPast = (one: Store) => {
           for (let revision = Math.max(1, one.compactRevision); revision <= one.revision; revision++) {
             const expected = [...then[revision]!].sort(([a], [b]) => (a < b ? -1 : 1));
-            const found = listing(answer(one, range('k', 'l', { revision }))).map((line) => line.replace(/@.*/, ''));
+            const found = listing(runQuery(one, range('k', 'l', { revision }))).map((line) => line.replace(/@.*/, ''));
             expect(found).to.deep.equal(expected.map(([key, value]) => `${key}=${value}`));
-            const some = answer(one, range(name(100), name(200), { revision, countOnly: true })).result;
+            const some = runQuery(one, range(name(100), name(200), { revision, countOnly: true })).result;
             expect(some).to.include({ count: expected.filter(([key]) => key >= name(100) && key < name(200)).length });
           }
         };
@@ -121,11 +121,11 @@ describe('the history, against a copy of all keys for each revision', function (
     const failing = txn([], [del(name(0), name(600)), countThen, range('k', 'l', { revision: 2 ** 40 })]);
     expect(execute(store, failing).result).to.include({ type: 'failure' });
     execute(store, txn([], [del(name(300), name(600))]));
-    expect(answer(store, countThen).result).to.include({ count: 300 });
+    expect(runQuery(store, countThen).result).to.include({ count: 300 });
   });
 
   /** Counts the lookups of changes during a call. */
-  const looks = (during: () => void): number => {
+  const countLookups = (during: () => void): number => {
     let looked = 0;
     // eslint-disable-next-line @typescript-eslint/unbound-method -- called with its own `this` below
     const { at } = ChangeLog.prototype;
@@ -145,8 +145,8 @@ describe('the history, against a copy of all keys for each revision', function (
     const store = Store.empty();
     for (let i = 0; i < 10_000; i++) execute(store, put('a', String(i)));
     for (const revision of [2, 3, 4_097, 9_999, 10_001]) {
-      const looked = looks(() => {
-        const found = listing(answer(store, range('a', '', { revision })));
+      const looked = countLookups(() => {
+        const found = listing(runQuery(store, range('a', '', { revision })));
         expect(found).to.deep.equal([`a=${revision - 2}@${revision}`]);
       });
       expect(looked, `changes looked at for revision ${revision}`).to.be.below(250);
@@ -160,11 +160,11 @@ describe('the history, against a copy of all keys for each revision', function (
       execute(store, del('a'));
     }
     for (const revision of [2, 4, 4_098, 9_998, 10_000]) {
-      const looked = looks(() => {
-        expect(listing(answer(store, range('a', '', { revision })))).to.deep.equal([
+      const looked = countLookups(() => {
+        expect(listing(runQuery(store, range('a', '', { revision })))).to.deep.equal([
           `a=${(revision - 2) / 2}@${revision}`,
         ]);
-        expect(listing(answer(store, range('a', '', { revision: revision + 1 })))).to.deep.equal([]);
+        expect(listing(runQuery(store, range('a', '', { revision: revision + 1 })))).to.deep.equal([]);
       });
       expect(looked, `changes looked at for revision ${revision}`).to.be.below(250);
     }
@@ -173,7 +173,7 @@ describe('the history, against a copy of all keys for each revision', function (
   it('needs no lookup for a key with few changes, and one for every few changes otherwise', () => {
     const store = Store.empty();
     const changing = (key: string, from: number, to: number): number =>
-      looks(() => {
+      countLookups(() => {
         for (let i = from; i < to; i++) execute(store, put(key, String(i)));
       });
     // Retention makes one lookup for each change.
@@ -190,7 +190,7 @@ describe('the history, against a copy of all keys for each revision', function (
     change(first, ['a', 'b'], 0, 20);
     change(second, ['b', 'a'], 0, 20);
     change(first, ['a', 'b'], 20, 40);
-    expect(listing(answer(first, range('a', '', { revision: 5 })))).to.deep.equal(['a=a3@5']);
+    expect(listing(runQuery(first, range('a', '', { revision: 5 })))).to.deep.equal(['a=a3@5']);
   });
 });
 
@@ -198,7 +198,7 @@ describe('a returned value', () => {
   it('stays unchanged when the key is overwritten in place', () => {
     const store = Store.empty();
     execute(store, put('a', 'first'));
-    const { result } = answer(store, range('a'));
+    const { result } = runQuery(store, range('a'));
     const before = execute(store, put('a', 'other', true)).result;
     execute(store, put('a', 'third'));
     expect(listing(result as Parameters<typeof listing>[0])).to.deep.equal(['a=first@2']);

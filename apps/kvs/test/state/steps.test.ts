@@ -1,9 +1,9 @@
-import { complete, Effort, type Stepwise } from '@lolraft/app-kit';
+import { complete, WorkBudget, type Stepwise } from '@lolraft/app-kit';
 import { decodeResponse, encodeCommand, encodeQuery, MAX_TXN_KEYS } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/app.js';
-import { answer, answering, execute, executing } from '../../src/state/machine.js';
+import { runQuery, runQueryInSteps, execute, executeInSteps } from '../../src/state/machine.js';
 import { Store } from '../../src/state/store.js';
 import { compact, del, listing, put, range, txn } from '../support/requests.js';
 
@@ -37,11 +37,13 @@ describe('long requests come in steps', () => {
   it('deletes, and the compaction of their history', () => {
     const store = Store.empty();
     fill(store, MAX_TXN_KEYS);
-    const steps = stepsOf(executing(store, del('0', '\0'), PLACE, new Effort()));
+    const steps = stepsOf(executeInSteps(store, del('0', '\0'), PLACE, new WorkBudget()));
     // Each key is visited, and then deleted.
     expect(steps).to.be.above((2 * MAX_TXN_KEYS) / STEP);
     expect([store.size, store.revision]).to.deep.equal([0, 2 + MAX_TXN_KEYS / 128]);
-    expect(stepsOf(executing(store, compact(store.revision), PLACE, new Effort()))).to.be.above(MAX_TXN_KEYS / STEP);
+    expect(stepsOf(executeInSteps(store, compact(store.revision), PLACE, new WorkBudget()))).to.be.above(
+      MAX_TXN_KEYS / STEP,
+    );
     expect(store.history.size).to.equal(0);
   });
 
@@ -60,7 +62,7 @@ describe('long requests come in steps', () => {
       );
     const { revision } = store;
     const expiry = { type: 'leaseExpire', term: 1, leases: [{ id: 7, epoch: 1 }] } as const;
-    expect(stepsOf(executing(store, expiry, PLACE, new Effort()))).to.be.above(keys / STEP);
+    expect(stepsOf(executeInSteps(store, expiry, PLACE, new WorkBudget()))).to.be.above(keys / STEP);
     expect([store.size, store.revision, store.leases.size, store.leases.attached]).to.deep.equal([
       0,
       revision + 1,
@@ -73,12 +75,12 @@ describe('long requests come in steps', () => {
     const [short, long] = [16, 4_000].map((length) => {
       const store = Store.empty();
       fill(store, 2_048, length);
-      return stepsOf(executing(store, del('0', '\0'), PLACE, new Effort()));
+      return stepsOf(executeInSteps(store, del('0', '\0'), PLACE, new WorkBudget()));
     }) as [number, number];
     expect(long).to.be.above(10 * short);
     const store = Store.empty();
     for (let i = 0; i < 8; i++) execute(store, put(`v${i}`, 'x'.repeat(100_000)));
-    expect(stepsOf(answering(store, range('v', 'w'), new Effort()))).to.equal(9);
+    expect(stepsOf(runQueryInSteps(store, range('v', 'w'), new WorkBudget()))).to.equal(9);
   });
 
   it('a failure in a later step rolls back all steps', () => {
@@ -86,7 +88,7 @@ describe('long requests come in steps', () => {
     fill(store, 10_000);
     for (let i = 0; i < 40; i++) execute(store, put(`large${i}`, 'x'.repeat(1_000_000)));
     const before = [store.size, store.bytes, store.memoryBytes, store.history.size, store.revision];
-    const work = executing(store, del('0', '\0', true), PLACE, new Effort());
+    const work = executeInSteps(store, del('0', '\0', true), PLACE, new WorkBudget());
     expect(complete(work).result).to.include({ code: 'RESPONSE_TOO_LARGE' });
     expect([store.size, store.bytes, store.memoryBytes, store.history.size, store.revision]).to.deep.equal(before);
   });
@@ -121,7 +123,7 @@ describe('long requests come in steps', () => {
 
 describe('reads of old revisions', () => {
   const pastSteps = (store: Store, revision: number, limit: number) =>
-    stepsOf(answering(store, range('0', '\0', { revision, limit }), new Effort()));
+    stepsOf(runQueryInSteps(store, range('0', '\0', { revision, limit }), new WorkBudget()));
 
   it('cost in proportion to their result, however much has changed since', () => {
     const store = Store.empty();
@@ -131,7 +133,7 @@ describe('reads of old revisions', () => {
     expect(store.history.size).to.equal(21_000);
     expect(pastSteps(store, revision, 10)).to.equal(1);
     const many = txn([], Array(128).fill(range('0', '\0', { revision, limit: 1 })));
-    expect(stepsOf(answering(store, many, new Effort()))).to.be.at.most(2);
+    expect(stepsOf(runQueryInSteps(store, many, new WorkBudget()))).to.be.at.most(2);
   });
 
   it('stay cheap if thousands of newer or deleted keys precede the result', () => {
@@ -141,7 +143,7 @@ describe('reads of old revisions', () => {
     execute(store, put('9', 'old'));
     const { revision } = store;
     fill(store, 50_000);
-    const response = answer(store, range('0', '\0', { revision, limit: 1 }));
+    const response = runQuery(store, range('0', '\0', { revision, limit: 1 }));
     expect(listing(response)).to.deep.equal([`9=old@${revision}`]);
     expect(pastSteps(store, revision, 1)).to.be.at.most(20);
   });
@@ -152,7 +154,7 @@ describe('reads of old revisions', () => {
     const { revision } = store;
     fill(store, 2_048);
     execute(store, put('8b', 'new'));
-    const keys = listing(answer(store, range('0', '\0', { revision }))).map((line) => line.replace(/=.*/, ''));
+    const keys = listing(runQuery(store, range('0', '\0', { revision }))).map((line) => line.replace(/=.*/, ''));
     expect(keys).to.deep.equal(['8a', '8c', '9']);
   });
 
@@ -161,8 +163,8 @@ describe('reads of old revisions', () => {
     execute(store, { type: 'setRetention', revisions: 60_000, bytes: 2 ** 40 });
     const known: { revision: number; all: string[]; some: string[] }[] = [];
     const look = (revision: number) => ({
-      all: listing(answer(store, range('0', '\0', { revision }))),
-      some: listing(answer(store, range(name(100), name(300), { revision, limit: 7 }))),
+      all: listing(runQuery(store, range('0', '\0', { revision }))),
+      some: listing(runQuery(store, range(name(100), name(300), { revision, limit: 7 }))),
     });
     let random = 1;
     for (let i = 0; i < 50_000; i++) {
@@ -179,7 +181,7 @@ describe('reads of old revisions', () => {
         [100, 300],
         [650, 651],
       ] as const) {
-        const { result } = answer(store, range(name(from), name(to), { revision, countOnly: true }));
+        const { result } = runQuery(store, range(name(from), name(to), { revision, countOnly: true }));
         const count = all.filter((one) => one >= name(from) && one < name(to)).length;
         expect(result).to.include({ count });
       }

@@ -1,12 +1,12 @@
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
-import { answer, execute } from '../../src/state/machine.js';
+import { runQuery, execute } from '../../src/state/machine.js';
 import { DEFAULT_RETENTION, Store } from '../../src/state/store.js';
 import { code, compact, del, listing, put, range, text, txn, when } from '../support/requests.js';
 
 let store: Store;
 const run = (...commands: Parameters<typeof execute>[1][]) => commands.map((command) => execute(store, command));
-const read = (key: string, rangeEnd = '', revision = 0) => listing(answer(store, range(key, rangeEnd, { revision })));
+const read = (key: string, rangeEnd = '', revision = 0) => listing(runQuery(store, range(key, rangeEnd, { revision })));
 
 beforeEach(() => {
   store = Store.empty();
@@ -14,14 +14,14 @@ beforeEach(() => {
 
 describe('revisions', () => {
   it('begin at 1 and rise by one with each transaction that changes something', () => {
-    expect(answer(store, range('a')).revision).to.equal(1);
+    expect(runQuery(store, range('a')).revision).to.equal(1);
     const commands = [put('a'), put('a'), del('nothing'), txn([], []), txn([], [put('b'), put('c')]), del('', '\0')];
     expect(run(...commands, del('a', '\0')).map((r) => r.revision)).to.deep.equal([2, 3, 3, 3, 4, 4, 5]);
   });
 
   it('are kept for each key: its creation, its last change, and the number of its changes', () => {
     run(put('a'), put('b'), put('a'), del('a'), put('a'), put('a'));
-    const { result } = answer(store, range('a'));
+    const { result } = runQuery(store, range('a'));
     if (result.type !== 'range') throw new Error('no range');
     expect(result.kvs[0]).to.include({ createRevision: 6, modRevision: 7, version: 2, lease: 0 });
   });
@@ -52,19 +52,19 @@ describe('ranges', () => {
   });
 
   it('are counted completely, whatever the limit', () => {
-    const page = answer(store, range('a', 'c', { limit: 2 })).result;
+    const page = runQuery(store, range('a', 'c', { limit: 2 })).result;
     expect(page).to.include({ type: 'range', more: true, count: 4 });
-    expect(answer(store, range('a', 'c', { limit: 4 })).result).to.include({ more: false, count: 4 });
-    expect(answer(store, range('a', 'c', { countOnly: true })).result).to.deep.include({
+    expect(runQuery(store, range('a', 'c', { limit: 4 })).result).to.include({ more: false, count: 4 });
+    expect(runQuery(store, range('a', 'c', { countOnly: true })).result).to.deep.include({
       kvs: [],
       more: false,
       count: 4,
     });
-    expect(answer(store, range('x', 'y', { countOnly: true })).result).to.deep.include({ kvs: [], count: 0 });
+    expect(runQuery(store, range('x', 'y', { countOnly: true })).result).to.deep.include({ kvs: [], count: 0 });
   });
 
   it('have no values if only keys are requested', () => {
-    expect(listing(answer(store, range('a', 'c', { keysOnly: true, limit: 1 })))).to.deep.equal(['a=@2']);
+    expect(listing(runQuery(store, range('a', 'c', { keysOnly: true, limit: 1 })))).to.deep.equal(['a=@2']);
   });
 });
 
@@ -144,7 +144,7 @@ describe('transactions', () => {
   it('compare every key of a range, and fail any comparison with a missing value', () => {
     run(put('a', 'x'), put('b', 'y'));
     const succeeds = (...compare: Parameters<typeof when>) => {
-      const { result } = answer(store, txn([when(...compare)], []));
+      const { result } = runQuery(store, txn([when(...compare)], []));
       return result.type === 'txn' && result.succeeded;
     };
     expect(succeeds('a', '<', { field: 'value', value: Buffer.from('z') }, '\0')).to.equal(true);
@@ -170,7 +170,7 @@ describe('transactions', () => {
 describe('compaction', () => {
   it('discards history, but not the keys that it wrote', () => {
     run(put('a', '1'), put('a', '2'), put('b'), del('b'), compact(4));
-    expect(code(answer(store, range('a', '', { revision: 3 })))).to.equal('COMPACTED');
+    expect(code(runQuery(store, range('a', '', { revision: 3 })))).to.equal('COMPACTED');
     expect(read('a', '\0', 4)).to.deep.equal(['a=2@3', 'b=v@4']);
     expect(store.history.size).to.equal(1);
     expect(run(compact(4), compact(6), compact(5)).map(code)).to.deep.equal([
@@ -190,7 +190,7 @@ describe('compaction', () => {
     expect(store.compactRevision).to.equal(8);
     expect(store.history.size).to.equal(3);
     expect(read('a', '', 8)).to.deep.equal(['a=6@8']);
-    expect(code(answer(store, range('a', '', { revision: 7 })))).to.equal('COMPACTED');
+    expect(code(runQuery(store, range('a', '', { revision: 7 })))).to.equal('COMPACTED');
   });
 
   it('drops the revisions beyond the retention bytes', () => {
@@ -231,7 +231,7 @@ describe('compaction', () => {
 describe('sizes', () => {
   it('are counted as keys and values come and go', () => {
     run(put('ab', '123'), put('c', ''), put('ab', '1'), put('d', '12345'), del('d'));
-    expect(answer(store, { type: 'stats' }).result).to.deep.include({
+    expect(runQuery(store, { type: 'stats' }).result).to.deep.include({
       type: 'stats',
       keys: 2,
       bytes: 4,

@@ -12,7 +12,7 @@ import type {
   TxnRequest,
 } from '@lolraft/kvs-client';
 
-import type { Place } from '../../src/state/machine.js';
+import type { EntryPosition } from '../../src/state/machine.js';
 
 type State = ReadonlyMap<string, KeyValue>;
 
@@ -46,7 +46,7 @@ export class Model {
     return this.#states.at(-1)!;
   }
 
-  execute(command: Command, place: Place = { index: 1, term: 1 }): unknown {
+  execute(command: Command, place: EntryPosition = { index: 1, term: 1 }): unknown {
     const result = this.#perform(command, place);
     return { revision: this.revision, result };
   }
@@ -103,7 +103,7 @@ export class Model {
     return doomed.length;
   }
 
-  #perform(command: Command, place: Place): unknown {
+  #perform(command: Command, place: EntryPosition): unknown {
     if (command.type === 'leaseGrant') {
       if (this.#leases.has(command.id)) return failure('LEASE_EXISTS');
       this.#leases.set(command.id, { ttl: command.ttl, epoch: place.index });

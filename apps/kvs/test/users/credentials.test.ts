@@ -79,18 +79,18 @@ describe('passwords', () => {
     expect(hash)
       .to.match(/^scrypt\$16384\$8\$1\$/)
       .and.not.include('päss');
-    expect(await passwords.isRight('päss', hash)).to.equal(true);
-    expect(await passwords.isRight('pass', hash)).to.equal(false);
-    for (const password of ['', 'x']) expect(await passwords.isRight(password, '')).to.equal(false);
+    expect(await passwords.verify('päss', hash)).to.equal(true);
+    expect(await passwords.verify('pass', hash)).to.equal(false);
+    for (const password of ['', 'x']) expect(await passwords.verify(password, '')).to.equal(false);
   });
 
   it('are hashed through a bounded queue', async () => {
     const passwords = new Passwords(1);
-    const ends = await Promise.allSettled(Array.from({ length: 5 }, () => passwords.isRight('a', '')));
+    const ends = await Promise.allSettled(Array.from({ length: 5 }, () => passwords.verify('a', '')));
     expect(ends.map(({ status }) => status)).to.deep.equal([
       ...['fulfilled', 'fulfilled', 'fulfilled'],
       ...['rejected', 'rejected'],
     ]);
-    expect(await passwords.isRight('a', '')).to.equal(false);
+    expect(await passwords.verify('a', '')).to.equal(false);
   });
 });

@@ -7,8 +7,8 @@ import {
   type Response,
 } from '@lolraft/kvs-client';
 import type { KvsApp } from '../../src/app.js';
-import { voucherOf } from '../../src/users/asked.js';
-import { decodeUserAnswer, encodeEnvelope } from '../../src/users/envelope.js';
+import { proofOf } from '../../src/users/asked.js';
+import { decodeUserResponse, encodeEnvelope } from '../../src/users/envelope.js';
 import type { Permission } from '../../src/users/permissions.js';
 import type { UserChange, UserRefusal } from '../../src/users/user-change.js';
 
@@ -60,23 +60,23 @@ export class Log {
 
   /** Applies a command on behalf of a user. */
   as(user: string, command: Command): Response | UserRefusal {
-    const voucher = voucherOf(this.app.store.users, user);
+    const voucher = proofOf(this.app.store.users, user);
     return answerIn(this.apply(encodeEnvelope({ voucher }, encodeCommand(command))));
   }
 
   ask(user: string, query: Query): Response | UserRefusal {
-    const voucher = voucherOf(this.app.store.users, user);
+    const voucher = proofOf(this.app.store.users, user);
     return answerIn(this.app.query(encodeEnvelope({ voucher }, encodeQuery(query))));
   }
 
   /** @param user Default: no user, as before users are enabled. */
   change(change: UserChange, user?: string): UserRefusal | undefined {
-    const voucher = user === undefined ? undefined : voucherOf(this.app.store.users, user);
+    const voucher = user === undefined ? undefined : proofOf(this.app.store.users, user);
     const envelope = voucher === undefined ? { change } : { voucher, change };
-    return decodeUserAnswer(this.apply(encodeEnvelope(envelope)))?.refused;
+    return decodeUserResponse(this.apply(encodeEnvelope(envelope)))?.refused;
   }
 }
 
 function answerIn(bytes: Uint8Array): Response | UserRefusal {
-  return decodeUserAnswer(bytes)?.refused ?? decodeResponse(bytes);
+  return decodeUserResponse(bytes)?.refused ?? decodeResponse(bytes);
 }

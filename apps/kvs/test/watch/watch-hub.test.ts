@@ -1,4 +1,4 @@
-import { complete, Effort } from '@lolraft/app-kit';
+import { complete, WorkBudget } from '@lolraft/app-kit';
 import type { Command } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
@@ -11,7 +11,7 @@ import type { Change } from '../../src/state/records.js';
 import { Store } from '../../src/state/store.js';
 import type { Watch } from '../../src/watch/cohort.js';
 import { WatchHub } from '../../src/watch/watch-hub.js';
-import type { WatchedRevision, WatchSink, WatchTerms } from '../../src/watch/watch-sink.js';
+import type { WatchedRevision, WatchSink, WatchFilter } from '../../src/watch/watch-sink.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { runs } from '../support/load.js';
 import { bytes, compact, put, text } from '../support/requests.js';
@@ -27,13 +27,13 @@ const lineOf = ({ revision, key, record, previous }: Change): string =>
 /** A sink with capacity for so many changes. It takes more only after `empty`. */
 class Reader implements WatchSink {
   readonly lines: string[] = [];
-  readonly terms: WatchTerms;
+  readonly terms: WatchFilter;
   readonly size: number;
   oldest: number | undefined;
   watch: Watch | undefined;
   #room: number;
 
-  constructor(terms: WatchTerms, size: number) {
+  constructor(terms: WatchFilter, size: number) {
     this.terms = terms;
     this.size = size;
     this.#room = size;
@@ -62,7 +62,7 @@ class Reader implements WatchSink {
 
 type Step =
   | { readonly command: Command }
-  | { readonly begin: { readonly from: number; readonly size: number } & Omit<WatchTerms, 'from'> }
+  | { readonly begin: { readonly from: number; readonly size: number } & Omit<WatchFilter, 'from'> }
   | { readonly empty: number }
   | { readonly end: number }
   | { readonly turn: true }
@@ -182,7 +182,7 @@ describe('the watches of a store', function () {
     expect(slow.lines).to.deep.equal(fast.lines);
     slow.empty(hub);
     await turn();
-    expect(slow.watch.interest).to.equal(fast.watch.interest).and.not.equal(undefined);
+    expect(slow.watch.range).to.equal(fast.watch.range).and.not.equal(undefined);
   });
 
   it('continue for a while after a compaction, for readers that are behind it', async () => {
@@ -226,7 +226,7 @@ describe('the watches of a store', function () {
     it(`go on for a while after the limit of ${limit} has dropped changes, which changes no state`, async () => {
       let store = Store.empty();
       const unwatched = Store.empty();
-      for (const each of [store, unwatched]) complete(each.setRetention(retention, new Effort()));
+      for (const each of [store, unwatched]) complete(each.setRetention(retention, new WorkBudget()));
       const hub = new WatchHub(() => store, 300_000);
       const begin = (from: string, size: number): Reader => {
         const reader = new Reader({ bounds: { from, to: `${from}z` }, from: 2 }, size);
@@ -258,7 +258,7 @@ describe('the watches of a store', function () {
 
   it('keep no view of a full history for watches that are up to date', async () => {
     const store = Store.empty();
-    complete(store.setRetention({ revisions: 3, bytes: 2 ** 30 }, new Effort()));
+    complete(store.setRetention({ revisions: 3, bytes: 2 ** 30 }, new WorkBudget()));
     store.clone = () => expect.fail('the store was cloned');
     const hub = new WatchHub(() => store);
     const reader = new Reader({ bounds: { from: 'a', to: 'b' }, from: 2 }, Infinity);

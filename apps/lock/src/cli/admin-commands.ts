@@ -50,7 +50,7 @@ const NAMES: Readonly<Record<string, keyof Quotas>> = {
   'owner-bytes': 'ownerBytes',
 };
 
-function changed(quotas: Quotas, settings: readonly string[]): Quotas {
+function applySettings(quotas: Quotas, settings: readonly string[]): Quotas {
   const change: Partial<Record<keyof Quotas, number>> = {};
   for (const setting of settings) {
     const [name = '', value = ''] = setting.split('=', 2);
@@ -88,7 +88,7 @@ function quota(): Command {
         if (options.reset === true && settings.length > 0)
           throw new InvalidArgumentError('--reset leaves nothing else to be set');
         if (options.reset === true) await client.setQuotas(undefined);
-        else if (settings.length > 0) await client.setQuotas(changed((await client.quotas()).quotas, settings));
+        else if (settings.length > 0) await client.setQuotas(applySettings((await client.quotas()).quotas, settings));
         showQuotas(await client.quotas(), options.json === true);
         return EXIT.ok;
       });

@@ -26,14 +26,14 @@ export class Child {
   readonly #hasGroup: boolean;
   /** The exit code, or 128 plus the number of the signal that terminated the child. */
   readonly ended: Promise<number>;
-  #isOver = false;
+  #hasExited = false;
 
   private constructor(child: ChildProcess, hasGroup: boolean) {
     this.#process = child;
     this.#hasGroup = hasGroup;
     this.ended = new Promise((resolve) => {
       child.once('exit', (code, signal) => {
-        this.#isOver = true;
+        this.#hasExited = true;
         resolve(signal === null ? (code ?? 1) : exitCodeOf(signal));
       });
     });
@@ -67,14 +67,14 @@ export class Child {
     try {
       // A process group outlives its leader while it has other members.
       if (this.#hasGroup) process.kill(-pid, signal);
-      else if (!this.#isOver) process.kill(pid, signal);
+      else if (!this.#hasExited) process.kill(pid, signal);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
     }
   }
 
   /** Sends SIGTERM, then SIGKILL after `grace` milliseconds. Resolves when the child has exited. */
-  async end(grace: number): Promise<void> {
+  async terminate(grace: number): Promise<void> {
     this.signal('SIGTERM');
     const timer = setTimeout(() => this.signal('SIGKILL'), grace);
     await this.ended;

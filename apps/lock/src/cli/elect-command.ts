@@ -2,7 +2,7 @@ import { bytesToJson, EXIT, print } from '@lolraft/cli-kit';
 import type { Leader, LockClient } from '@lolraft/lock-client';
 import { Command } from 'commander';
 import { Interruptions } from './interruptions.js';
-import { addHoldOptions, type HoldOptions, holdTerms, noteMissingUnits, RUN_HELP } from './run-command.js';
+import { addHoldOptions, type HoldOptions, parseHoldOptions, noteMissingUnits, RUN_HELP } from './run-command.js';
 import { runHolding } from './run-holding.js';
 import { clientOf, reportFailure } from './session.js';
 import { valueText } from './text.js';
@@ -43,14 +43,14 @@ export function electCommand(): Command {
     .addHelpText('after', RUN_HELP)
     .action(async (name: string, command: readonly string[], options: ElectOptions) => {
       await reportFailure(options.json === true, async () => {
-        const { wait, ...terms } = holdTerms(options);
+        const { wait, ...holdOptions } = parseHoldOptions(options);
         if (command.length === 0) {
           await using client = clientOf(options);
           return await observe(client, name, options);
         }
         const value = options.value ?? '';
         return runHolding({
-          ...terms,
+          ...holdOptions,
           command,
           acquire: (client, signal) => {
             noteMissingUnits(options);

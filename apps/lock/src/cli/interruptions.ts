@@ -36,7 +36,7 @@ export class Interruptions implements Disposable {
   }
 
   /** Starts forwarding signals to `child`, including one that arrived while it was starting. */
-  passTo(child: Child): void {
+  forwardTo(child: Child): void {
     this.#child = child;
     if (this.#first !== undefined) child.signal(this.#first);
   }

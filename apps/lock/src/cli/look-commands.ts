@@ -5,7 +5,7 @@ import { addClientOptions, type ClientOptions, withClient } from './session.js';
 import { valueText } from './text.js';
 
 /** Rows per page. Each page has its own column widths, and is printed before the next one is read. */
-const PAGE = 1_000;
+const PAGE_ROWS = 1_000;
 
 /** Prints rows as they arrive, as a table or as JSON lines. */
 async function printAll<T>(
@@ -18,7 +18,7 @@ async function printAll<T>(
   for await (const row of rows) {
     if (json) print(JSON.stringify(row));
     else page.push(cells(row));
-    if (page.length <= PAGE) continue;
+    if (page.length <= PAGE_ROWS) continue;
     print(table(page));
     page = [];
   }
@@ -59,23 +59,25 @@ function sessions(): Command {
 }
 
 function row(state: string, { token, mode, weight, value, isLeaving, session, owner }: StakeView): string[] {
-  const notes = [
+  const details = [
     ...(mode === undefined ? [] : [mode]),
     ...(weight === 1 ? [] : [`weight ${weight}`]),
     ...(isLeaving ? ['leaving'] : []),
     ...(value.length === 0 ? [] : [valueText(value)]),
   ];
-  return [state, token === 0 ? '-' : String(token), session, owner, notes.join(', ')];
+  return [state, token === 0 ? '-' : String(token), session, owner, details.join(', ')];
 }
 
 function show({ object, holders, waiting }: ObjectDetails): void {
   const { name, kind, size, holds, waiters } = object;
   print(`${name}: ${kind}${size === 1 ? '' : ` of ${size}`}, holders ${holds}, waiting ${waiters}`);
   const header = ['STATE', 'TOKEN', 'SESSION', 'OWNER', 'NOTE'];
-  print(table([header, ...holders.map((one) => row('holds', one)), ...waiting.map((one) => row('waits', one))]));
+  print(
+    table([header, ...holders.map((stake) => row('holds', stake)), ...waiting.map((stake) => row('waits', stake))]),
+  );
 }
 
-function plain(stake: StakeView): object {
+function stakeToJson(stake: StakeView): object {
   return { ...stake, value: bytesToJson(stake.value) };
 }
 
@@ -89,7 +91,7 @@ function info(): Command {
         const found = await client.describe(name, { limit: wholeNumber(options.limit, 'limit') });
         if (options.json === true) {
           const { object, holders = [], waiting = [] } = found ?? {};
-          const details = { ...object, holders: holders.map(plain), waiting: waiting.map(plain) };
+          const details = { ...object, holders: holders.map(stakeToJson), waiting: waiting.map(stakeToJson) };
           print(JSON.stringify(object === undefined ? null : details));
         } else if (found !== undefined) show(found);
         return found === undefined ? EXIT.no : EXIT.ok;
@@ -97,6 +99,6 @@ function info(): Command {
     });
 }
 
-export function lookCommands(): Command[] {
+export function inspectCommands(): Command[] {
   return [ls(), info(), sessions()];
 }

@@ -56,7 +56,7 @@ export function noteMissingUnits({ json, ttl, grace, wait, atLeast }: HoldOption
   }
 }
 
-export function holdTerms(options: HoldOptions): {
+export function parseHoldOptions(options: HoldOptions): {
   readonly options: HoldOptions;
   readonly ttl: number;
   readonly grace: number;
@@ -76,15 +76,15 @@ function acquire(
   client: LockClient,
   name: string,
   options: RunOptions,
-  terms: { readonly wait?: number; readonly atLeastFor?: number; readonly signal: AbortSignal },
+  acquireOptions: { readonly wait?: number; readonly atLeastFor?: number; readonly signal: AbortSignal },
 ): Promise<Lock> {
   if (options.permits !== undefined) {
     const permits = wholeNumber(options.permits, 'permits');
-    return client.semaphore(name, { ...terms, permits, weight: wholeNumber(options.weight ?? '1', 'weight') });
+    return client.semaphore(name, { ...acquireOptions, permits, weight: wholeNumber(options.weight ?? '1', 'weight') });
   }
-  if (options.shared === true) return client.readLock(name, terms);
-  if (options.exclusive === true) return client.writeLock(name, terms);
-  return client.acquire(name, terms);
+  if (options.shared === true) return client.readLock(name, acquireOptions);
+  if (options.exclusive === true) return client.writeLock(name, acquireOptions);
+  return client.acquire(name, acquireOptions);
 }
 
 export function runCommand(): Command {
@@ -99,10 +99,10 @@ export function runCommand(): Command {
     .addHelpText('after', RUN_HELP)
     .action(async (name: string, command: readonly string[], options: RunOptions) => {
       await reportFailure(options.json === true, async () => {
-        const { wait, ...terms } = holdTerms(options);
+        const { wait, ...holdOptions } = parseHoldOptions(options);
         const atLeast = options.atLeast === undefined ? {} : { atLeastFor: milliseconds(options.atLeast, 'at-least') };
         return runHolding({
-          ...terms,
+          ...holdOptions,
           command,
           acquire: (client, signal) => {
             noteMissingUnits(options);

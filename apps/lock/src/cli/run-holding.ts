@@ -1,11 +1,11 @@
-import { describeFailure, EXIT, isTold } from '@lolraft/cli-kit';
+import { describeFailure, EXIT, isUserFacing } from '@lolraft/cli-kit';
 import { type Lock, type LockClient, NotAcquiredError } from '@lolraft/lock-client';
 import { Child, CommandError } from './child.js';
 import { RUN_EXIT } from './exit-codes.js';
 import { Interruptions } from './interruptions.js';
-import { type ClientOptions, clientOf, PROGRAM, tell } from './session.js';
+import { type ClientOptions, clientOf, PROGRAM, printNote } from './session.js';
 
-export interface RunTerms {
+export interface RunHoldingOptions {
   readonly options: ClientOptions;
   /** How long the session lives without a keep-alive, in milliseconds. */
   readonly ttl: number;
@@ -16,17 +16,17 @@ export interface RunTerms {
 }
 
 /** Acquires a lock and runs a command while holding it. @returns the exit code. */
-export async function runHolding(terms: RunTerms): Promise<number> {
-  const json = terms.options.json === true;
+export async function runHolding(run: RunHoldingOptions): Promise<number> {
+  const json = run.options.json === true;
   using interruptions = new Interruptions();
   try {
-    await using client = clientOf(terms.options, { ttl: terms.ttl });
-    const lock = await terms.acquire(client, interruptions.signal);
-    return await holding(lock, terms, interruptions);
+    await using client = clientOf(run.options, { ttl: run.ttl });
+    const lock = await run.acquire(client, interruptions.signal);
+    return await runAndRelease(lock, run, interruptions);
   } catch (error) {
     if (interruptions.exitCode !== undefined) return interruptions.exitCode;
-    if (!isTold(error)) throw error;
-    tell(describeFailure(PROGRAM, error, json));
+    if (!isUserFacing(error)) throw error;
+    printNote(describeFailure(PROGRAM, error, json));
     if (error instanceof NotAcquiredError) return RUN_EXIT.notAcquired;
     if (error instanceof CommandError) return error.exitCode;
     return error.code === 'INVALID_ARGUMENT' ? EXIT.usage : RUN_EXIT.unavailable;
@@ -34,9 +34,9 @@ export async function runHolding(terms: RunTerms): Promise<number> {
 }
 
 /** Runs the command, then releases the lock. Terminates the command if the lock is lost. @returns the exit code. */
-export async function holding(
+export async function runAndRelease(
   lock: Lock,
-  { command, grace, options }: Pick<RunTerms, 'command' | 'grace' | 'options'>,
+  { command, grace, options }: Pick<RunHoldingOptions, 'command' | 'grace' | 'options'>,
   interruptions: Interruptions,
 ): Promise<number> {
   const { signal } = lock;
@@ -44,7 +44,7 @@ export async function holding(
   const env = { LOL_LOCK_NAME: lock.name, LOL_LOCK_TOKEN: String(lock.token) };
   interruptions.signal.throwIfAborted();
   const child = await Child.start(command, env);
-  interruptions.passTo(child);
+  interruptions.forwardTo(child);
   const lost = new Promise<'lost'>((resolve) => {
     const onLost = (): void => resolve('lost');
     if (signal.aborted) onLost();
@@ -53,7 +53,7 @@ export async function holding(
   const end = await Promise.race([child.ended, lost]);
   if (end === 'lost') {
     report(signal.reason, options);
-    await child.end(grace);
+    await child.terminate(grace);
     return RUN_EXIT.lost;
   }
   // This process may have been paused, and lost the lock without noticing yet.
@@ -70,6 +70,6 @@ export async function holding(
 }
 
 function report(error: unknown, options: ClientOptions): void {
-  if (!isTold(error)) throw error;
-  tell(describeFailure(PROGRAM, error, options.json === true));
+  if (!isUserFacing(error)) throw error;
+  printNote(describeFailure(PROGRAM, error, options.json === true));
 }

@@ -41,7 +41,7 @@ export async function withClient(options: ClientOptions, run: (client: LockClien
   });
 }
 
-export function tell(line: string): void {
+export function printNote(line: string): void {
   processTerminal.note(line);
 }
 

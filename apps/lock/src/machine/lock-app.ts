@@ -1,9 +1,9 @@
-import { Slices } from '@lolraft/app-kit';
+import { TimeSlicer } from '@lolraft/app-kit';
 import {
   type AppComparison,
   type AppliedCommand,
   ClosedError,
-  type CommandTerms,
+  type ValidationInfo,
   type RaftApp,
   requireClusterVersion,
   type SnapshotSource,
@@ -11,12 +11,12 @@ import {
   UnknownEntryError,
 } from '@lolraft/raft-core';
 import { createHash } from 'node:crypto';
-import { encodeAnswer } from './codec/answer-codec.js';
+import { encodeQueryResponse } from './codec/answer-codec.js';
 import { decodeCommand } from './codec/command-codec.js';
 import { decodeQuery } from './codec/query-codec.js';
 import { encodeResult } from './codec/result-codec.js';
 import type { Acquire, Command } from './model/commands.js';
-import { sinceOf } from './model/commands-since.js';
+import { minClusterVersion } from './model/commands-since.js';
 import type { LockListener } from './model/events.js';
 import type { SessionId } from './model/ids.js';
 import type { SessionInfo } from './model/queries.js';
@@ -24,7 +24,7 @@ import type { AcquireResult } from './model/results.js';
 import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
 import { decided } from './state/acquire.js';
-import { answer, sessionInfo } from './state/answer.js';
+import { runQuery, sessionInfo } from './state/answer.js';
 import { execute } from './state/machine.js';
 import { Store } from './state/store.js';
 
@@ -32,7 +32,7 @@ export interface LockAppOptions {
   /** Called with the events of each command after this node has applied it. */
   readonly onEvents?: LockListener;
   /** Controls how `install` yields to the event loop. For simulations, which have none. */
-  readonly slices?: () => Pick<Slices, 'areDue' | 'pause'>;
+  readonly slices?: () => Pick<TimeSlicer, 'areDue' | 'pause'>;
 }
 
 /** The lock service's state machine as the app of a Raft group. */
@@ -40,12 +40,12 @@ export class LockApp implements RaftApp {
   /** Change `format` if a result, or the encoding of a state, changes by a single byte. */
   readonly comparison: AppComparison = { format: 'lock 1', repair: true, state: () => this.snapshot() };
   readonly #onEvents: LockListener;
-  readonly #slices: () => Pick<Slices, 'areDue' | 'pause'>;
+  readonly #slices: () => Pick<TimeSlicer, 'areDue' | 'pause'>;
   #store = Store.empty();
   /** @internal Set by this node's lock service. */
   onHandover: (() => Promise<void>) | undefined;
 
-  constructor({ onEvents = () => undefined, slices = () => new Slices() }: LockAppOptions = {}) {
+  constructor({ onEvents = () => undefined, slices = () => new TimeSlicer() }: LockAppOptions = {}) {
     this.#onEvents = onEvents;
     this.#slices = slices;
   }
@@ -66,7 +66,7 @@ export class LockApp implements RaftApp {
 
   /** @throws {ProtocolError | UnknownEntryError} if the bytes are not a valid query. */
   query(request: Uint8Array): Uint8Array {
-    return encodeAnswer(answer(this.#store, decodeQuery(request)));
+    return encodeQueryResponse(runQuery(this.#store, decodeQuery(request)));
   }
 
   /** Captures the current state in constant time. `apply` may continue while the snapshot is read. */
@@ -93,9 +93,9 @@ export class LockApp implements RaftApp {
   }
 
   /** @throws {RaftError} if this node, or a member with an older build, could not decode the command. */
-  validate(payload: Uint8Array, { clusterVersion }: CommandTerms): void {
+  validate(payload: Uint8Array, { clusterVersion }: ValidationInfo): void {
     const command = decodeCommand(payload);
-    requireClusterVersion(sinceOf(command), clusterVersion, `a command of kind ${command.type}`);
+    requireClusterVersion(minClusterVersion(command), clusterVersion, `a command of kind ${command.type}`);
   }
 
   /** Records the time that sessions have left. @throws {RaftError} if a write fails. */
@@ -109,7 +109,7 @@ export class LockApp implements RaftApp {
    */
   digest(): string {
     const hash = createHash('sha256');
-    for (const piece of encodeState(this.#store.clone())) hash.update(piece);
+    for (const chunk of encodeState(this.#store.clone())) hash.update(chunk);
     return hash.digest('hex');
   }
 

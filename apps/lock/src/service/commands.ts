@@ -1,4 +1,4 @@
-import { type Leadership, NOT_PASSED_ON } from '@lolraft/app-kit';
+import { type Leadership, NO_FORWARDING } from '@lolraft/app-kit';
 import type { MethodContext } from '@lolraft/raft-core';
 import {
   type Command,
@@ -39,7 +39,7 @@ export class Commands {
     const { value } = await this.#group.write(
       payload,
       { signal, timeout: remaining, acknowledge: 'apply' },
-      NOT_PASSED_ON,
+      NO_FORWARDING,
     );
     return resultOf<C['type']>(value ?? new Uint8Array());
   }

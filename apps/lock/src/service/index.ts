@@ -1,10 +1,10 @@
 export { LockFeed } from './feed.js';
 export type { LockGroup } from './lock-group.js';
-export { LockService, type LockServiceSite, type LockServiceStatus } from './lock-service.js';
+export { LockService, type LockServiceDeps, type LockServiceStatus } from './lock-service.js';
 export type { LockMethods } from './methods.js';
 export { DEFAULT_LOCK_SERVICE_OPTIONS, type LockServiceOptions } from './options.js';
 export { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from '@lolraft/app-kit';
 export { lockRoutes, MAX_HTTP_WAIT, type LockHttpOptions } from './http/lock-routes.js';
-export type { LockHttpAnswer, LockHttpRequest, LockRoute } from './http/route.js';
+export type { LockHttpResponse, LockHttpRequest, LockRoute } from './http/route.js';
 export { lockMetricSource } from './metrics/source.js';
 export { LOCK_METRICS, type LockMetric } from './metrics/definitions.js';

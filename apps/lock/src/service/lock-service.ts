@@ -9,22 +9,22 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import type { LockApp, LockEvent } from '../machine/index.js';
-import { answer } from '../machine/state/answer.js';
-import { Acquiring, type AcquiringSite } from './acquiring.js';
+import { runQuery } from '../machine/state/answer.js';
+import { AcquireHandler, type AcquireHandlerDeps } from './acquiring.js';
 import { Commands } from './commands.js';
 import type { LockFeed } from './feed.js';
 import { ANY_QUERY, type LockGroup } from './lock-group.js';
-import { LookUps } from './look-ups.js';
+import { QueryHandler } from './look-ups.js';
 import { LockMethods } from './methods.js';
 import { Tally } from './metrics/tally.js';
 import { mountedService } from './mount.js';
 import { DEFAULT_LOCK_SERVICE_OPTIONS, type LockServiceOptions } from './options.js';
 import { sessionCheckpoints } from './sessions/session-checkpoints.js';
 import { SessionKeeper } from './sessions/session-keeper.js';
-import { WaitRoom } from './waiting/wait-room.js';
+import { WaitRegistry } from './waiting/wait-room.js';
 import { Watches } from './watching/watches.js';
 
-export interface LockServiceSite {
+export interface LockServiceDeps {
   readonly group: LockGroup;
   /** The host's events. */
   readonly events: Events<HostEvents>;
@@ -61,20 +61,20 @@ export class LockService implements Disposable {
   readonly mounted: MountedService;
   readonly methods: LockMethods;
   readonly tally = new Tally();
-  readonly #site: LockServiceSite;
+  readonly #deps: LockServiceDeps;
   readonly #leadership: Leadership;
   readonly #keeper: SessionKeeper;
-  readonly #room: WaitRoom;
+  readonly #waits: WaitRegistry;
   readonly #watches: Watches;
-  readonly #ends: (() => void)[];
+  readonly #unsubscribes: (() => void)[];
   /** The leader term that the waiting calls belong to. */
   #term: number | undefined;
 
-  constructor(site: LockServiceSite, given: Partial<LockServiceOptions> = {}) {
-    const options = { ...DEFAULT_LOCK_SERVICE_OPTIONS, ...given };
-    const { group, app, feed, clock = systemClock() } = site;
+  constructor(deps: LockServiceDeps, overrides: Partial<LockServiceOptions> = {}) {
+    const options = { ...DEFAULT_LOCK_SERVICE_OPTIONS, ...overrides };
+    const { group, app, feed, clock = systemClock() } = deps;
     const { tally } = this;
-    this.#site = site;
+    this.#deps = deps;
     const leadership = new Leadership(group, ANY_QUERY, clock);
     this.#leadership = leadership;
     const commands = new Commands(group, leadership);
@@ -92,42 +92,42 @@ export class LockService implements Disposable {
       options.sessions,
     );
     app.onHandover = () => this.#keeper.checkpoint();
-    this.#room = new WaitRoom({
+    this.#waits = new WaitRegistry({
       clock,
       maxWaiting: options.maxWaiting,
       stateOf: (session, request) => {
-        const found = answer(app.store, { type: 'request', session, request });
+        const found = runQuery(app.store, { type: 'request', session, request });
         return found.type === 'request' ? found.state : { type: 'unknown' };
       },
-      withdraw: (session, request) => acquiring.withdraw(session, request),
+      withdraw: (session, request) => acquireHandler.withdraw(session, request),
     });
-    const acquiringSite: AcquiringSite = {
+    const handlerDeps: AcquireHandlerDeps = {
       clock,
       app,
       commands,
       leadership,
       keeper: this.#keeper,
-      room: this.#room,
+      room: this.#waits,
       tally,
     };
-    const acquiring = new Acquiring(acquiringSite);
+    const acquireHandler = new AcquireHandler(handlerDeps);
     const { maxWatches, maxWatchEvents: maxEvents } = options;
     this.#watches = new Watches({ group, app, feed, tally, maxWatches, maxEvents });
-    this.methods = new LockMethods(acquiringSite, acquiring, new LookUps(group));
+    this.methods = new LockMethods(handlerDeps, acquireHandler, new QueryHandler(group));
     this.mounted = mountedService(this.methods, this.#watches, options);
-    this.#ends = [
+    this.#unsubscribes = [
       feed.watch((index, events) => {
         this.#applied(index, events);
       }),
-      site.events.on('state', ({ group: id }) => {
+      deps.events.on('state', ({ group: id }) => {
         if (id === group.id) this.#stateChanged();
       }),
       // The group refuses new watches, because each begins with a read.
-      site.events.on('diverged', ({ group: id, repairing, message }) => {
+      deps.events.on('diverged', ({ group: id, repairing, message }) => {
         if (id === group.id && repairing) this.#watches.failAll(new UnavailableError(message, 'not_applied'));
       }),
-      site.events.on('stopped', ({ group: id, error }) => {
-        if (id === group.id) this.#room.failAll(() => error);
+      deps.events.on('stopped', ({ group: id, error }) => {
+        if (id === group.id) this.#waits.failAll(() => error);
       }),
     ];
     this.#stateChanged();
@@ -138,13 +138,13 @@ export class LockService implements Disposable {
     if (term === this.#term) return;
     this.#term = term;
     // Fail the calls even if this node is leader again. The queues are replicated, so retries keep their positions.
-    this.#room.failAll(() => this.#leadership.notLeader());
+    this.#waits.failAll(() => this.#leadership.notLeader());
     this.#keeper.stateChanged();
   }
 
   #applied(index: number, events: readonly LockEvent[]): void {
     this.#keeper.applied(events);
-    this.#room.applied(events);
+    this.#waits.applied(events);
     this.#watches.applied(index, events);
     const { tally } = this;
     for (const event of events) {
@@ -155,14 +155,14 @@ export class LockService implements Disposable {
   }
 
   status(): LockServiceStatus {
-    const { trees } = this.#site.app.store;
+    const { trees } = this.#deps.app.store;
     return {
       keepsSessions: this.#keeper.hasBegun,
       sessions: trees.sessions.size,
       objects: trees.objects.size,
       holds: trees.held.size,
       waiters: trees.waiting.size,
-      waitingRequests: this.#room.size,
+      waitingRequests: this.#waits.size,
       watches: this.#watches.size,
       confirmations: this.#leadership.confirmations,
       stoodStill: this.#keeper.stoodStill,
@@ -174,9 +174,9 @@ export class LockService implements Disposable {
    * Idempotent.
    */
   close(): void {
-    for (const end of this.#ends.splice(0)) end();
+    for (const unsubscribe of this.#unsubscribes.splice(0)) unsubscribe();
     this.#keeper.close();
-    this.#room.failAll(() => new ClosedError('the lock service', 'unknown'));
+    this.#waits.failAll(() => new ClosedError('the lock service', 'unknown'));
     this.#watches.close();
   }
 

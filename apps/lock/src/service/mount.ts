@@ -16,7 +16,7 @@ import type { LockServiceOptions } from './options.js';
 import type { Watches } from './watching/watches.js';
 
 /** @throws {InvalidArgumentError} if the bytes are too long or not a valid message of this type. */
-function decoded<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
+function decodeRequest<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
   // Check before decoding: a list of small items takes twenty times its encoded size in memory.
   if (bytes.length > MAX_REQUEST_BYTES) throw new InvalidArgumentError(requestTooLong(bytes.length));
   try {
@@ -40,7 +40,7 @@ export function mountedService(
   ): MountedMethod => ({
     ...LOCK_METHODS[name],
     passedOn: true,
-    handle: async (bytes, context) => encodeMessage(response, await handle(decoded(request, bytes), context)),
+    handle: async (bytes, context) => encodeMessage(response, await handle(decodeRequest(request, bytes), context)),
   });
   const { lookUps } = methods;
   const all = {
@@ -67,7 +67,7 @@ export function mountedService(
     Watch: {
       ...LOCK_METHODS.Watch,
       handle: async function* (bytes, context) {
-        for await (const event of watches.watch(decoded(proto.WatchRequest, bytes), context))
+        for await (const event of watches.watch(decodeRequest(proto.WatchRequest, bytes), context))
           yield encodeMessage(proto.WatchEvent, event);
       },
     },

@@ -6,7 +6,7 @@ import { type Lock, LockLostError } from '@lolraft/lock-client';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Interruptions } from '../../src/cli/interruptions.js';
-import { holding } from '../../src/cli/run-holding.js';
+import { runAndRelease } from '../../src/cli/run-holding.js';
 import { until } from './support/live-cluster.js';
 import { lives } from './support/programs.js';
 
@@ -70,7 +70,7 @@ describe('a command that runs while a lock is held', function () {
   });
 
   const run = (script: string, grace = 10_000): Promise<number> =>
-    holding(
+    runAndRelease(
       lock,
       { command: ['sh', '-c', `cd '${folder}'; exec 2>/dev/null; ${script}`], grace, options: OPTIONS },
       interruptions,

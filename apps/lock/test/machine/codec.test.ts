@@ -5,11 +5,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'mocha';
 import {
   type Command,
-  decodeAnswer,
+  decodeQueryResponse,
   decodeCommand,
   decodeQuery,
   decodeResult,
-  encodeAnswer,
+  encodeQueryResponse,
   encodeCommand,
   encodeQuery,
   encodeResult,
@@ -32,7 +32,7 @@ function encoded(): Record<string, string[]> {
     commands: commands.map((one) => hex(encodeCommand(one))),
     results: results.map((one) => hex(encodeResult(one))),
     queries: queries.map((one) => hex(encodeQuery(one))),
-    answers: answers.map((one) => hex(encodeAnswer(one))),
+    answers: answers.map((one) => hex(encodeQueryResponse(one))),
     state: [hex(stateBytes())],
   };
 }
@@ -60,7 +60,7 @@ describe('the formats of the lock machine', () => {
     expect(read('commands', decodeCommand)).to.deep.equal(commands);
     expect(read('results', decodeResult)).to.deep.equal(results);
     expect(read('queries', decodeQuery)).to.deep.equal(queries);
-    expect(read('answers', decodeAnswer)).to.deep.equal(answers);
+    expect(read('answers', decodeQueryResponse)).to.deep.equal(answers);
     const app = new LockApp();
     await app.install(storedBytes(Buffer.from(golden['state']?.[0] ?? '', 'hex'), 1));
     expect(app.digest()).to.equal(sampleWorld().app.digest());

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { LockApp, type LockEvent, type Command } from '../../src/index.js';
-import { Naive, type Place } from './support/naive.js';
+import { Naive, type ModelStake } from './support/naive.js';
 import { type DraftedStep, steps } from './support/steps.js';
 import { sessionId, stored, World } from './support/world.js';
 
@@ -48,7 +48,7 @@ class Observer {
   }
 }
 
-const holding = (places: readonly Place[]): Place[] => places.filter(({ token }) => token > 0);
+const holding = (places: readonly ModelStake[]): ModelStake[] => places.filter(({ token }) => token > 0);
 
 /** A faster deep-equal assertion: chai is slow when the values are equal. */
 function expectEqual(actual: unknown, expected: unknown): void {
@@ -84,7 +84,7 @@ function expectSameState(world: World, objects: Objects, naive: Naive): void {
     );
     for (const { name, places } of things) {
       const { holders = [], waiting = [] } = objects.get(`${namespace}/${name}`) ?? {};
-      const seen = (each: Place) => ({ session: each.session, requests: each.requests, token: each.token });
+      const seen = (each: ModelStake) => ({ session: each.session, requests: each.requests, token: each.token });
       expectEqual(
         waiting.map(({ session, requests, token }) => ({ session, requests, token })),
         places.filter(({ token }) => token === 0).map(seen),

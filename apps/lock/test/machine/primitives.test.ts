@@ -26,7 +26,7 @@ describe('a mutex', () => {
     expect(w.acquire(4, 1, 'm', mutex, { wait: false })).to.deep.equal({ type: 'busy' });
     w.takeEvents();
     expect(w.release(1, 1)).to.deep.equal({ type: 'released', token: 6, left: 0 });
-    expect(w.told()).to.deep.equal(['released 1 #1', 'granted 2 #1']);
+    expect(w.eventSummaries()).to.deep.equal(['released 1 #1', 'granted 2 #1']);
     expect(w.check('m', 6)).to.equal(false);
     expect(w.check('m', w.index)).to.equal(true);
     w.cancel(3, 1);
@@ -118,7 +118,7 @@ describe('an expiry', () => {
     w.acquire(3, 1, 'm', mutex);
     w.takeEvents();
     w.expire([1, 2]);
-    expect(w.told()).to.deep.equal([
+    expect(w.eventSummaries()).to.deep.equal([
       'released 1 #1',
       'sessionEnded 1',
       'withdrawn 2 #1',

@@ -54,8 +54,8 @@ describe('cost of the lock service', () => {
     for (let from = 0; from < WAITERS; from += 1_000) {
       for (let i = from; i < from + 1_000; i++) {
         const round = Math.floor(i / objects) + 1;
-        const patience = i % 2 === 0 ? { waitOpen: true } : { waitFor: 3_600_000 };
-        ends.push(cluster.acquire(leader, i % objects, round + 1, `lock ${(i + round) % objects}`, patience));
+        const timeout = i % 2 === 0 ? { waitOpen: true } : { waitFor: 3_600_000 };
+        ends.push(cluster.acquire(leader, i % objects, round + 1, `lock ${(i + round) % objects}`, timeout));
       }
       await clock.until(() => leader.service.status().waitingRequests === from + 1_000, 'they wait');
     }

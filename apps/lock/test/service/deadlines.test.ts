@@ -1,4 +1,4 @@
-import { type Dated, Deadlines } from '@lolraft/app-kit';
+import { type DeadlineItem, DeadlineHeap } from '@lolraft/app-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 
@@ -9,9 +9,9 @@ describe('DeadlineHeap', () => {
       seed = (seed * 48_271) % 0x7fff_ffff;
       return seed % below;
     };
-    const deadlines = new Deadlines<Dated>();
-    const known = new Set<Dated>();
-    const items = Array.from({ length: 300 }, (): Dated => ({ at: 0, slot: -1 }));
+    const deadlines = new DeadlineHeap<DeadlineItem>();
+    const known = new Set<DeadlineItem>();
+    const items = Array.from({ length: 300 }, (): DeadlineItem => ({ at: 0, slot: -1 }));
     for (let step = 0; step < 20_000; step++) {
       const item = items[random(items.length)]!;
       if (random(3) === 0) {

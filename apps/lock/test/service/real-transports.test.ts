@@ -170,7 +170,7 @@ for (const kind of KINDS)
           error = one;
         });
         expect(lockErrorCode(error)).to.equal('ENDED');
-        if (kind.scheme === 'grpc') await asStrangersDo([...nodes.values()], addresses);
+        if (kind.scheme === 'grpc') await callAsThirdParty([...nodes.values()], addresses);
       } finally {
         await client.close();
         for (const { host, service } of nodes.values()) {
@@ -225,7 +225,7 @@ describe('the client of the lock service', () => {
 });
 
 /** Calls the service by name at the leader, as a third-party client that has only the .proto file. */
-async function asStrangersDo(nodes: readonly Running[], addresses: readonly string[]): Promise<void> {
+async function callAsThirdParty(nodes: readonly Running[], addresses: readonly string[]): Promise<void> {
   const leader = nodes.find(({ service }) => service.status().keepsSessions)!;
   const at = addresses[IDS.findIndex((id) => id === leader.host.id)]!.replace('grpc://', '');
   const definition = loadSync(LOCK_PROTO.file, { includeDirs: [folder], longs: Number });

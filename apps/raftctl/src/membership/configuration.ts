@@ -15,11 +15,12 @@ export function configurationOf({ membership, clusterVersion }: NodeStatus): Con
   const { members, joint, committed } = membership;
   if (joint || !committed)
     throw new ChangeInProgressError('a change of membership is under way: wait until it is made, then look again');
-  const inRole = (role: MemberStatus['role']): Member[] => members.filter((member) => member.role === role).map(plain);
+  const inRole = (role: MemberStatus['role']): Member[] =>
+    members.filter((member) => member.role === role).map(toMember);
   return { voters: inRole('voter'), outgoing: [], learners: inRole('learner'), clusterVersion };
 }
 
-function plain({ id, address, store, priority }: MemberStatus): Member {
+function toMember({ id, address, store, priority }: MemberStatus): Member {
   return {
     id,
     address,

@@ -34,7 +34,7 @@ export interface DeclaredMembership {
 
 const MAX_ADDRESS = 512;
 /** Status fields in the output of `raftctl members --json`. A membership file may have them, and they are ignored. */
-const ACCOUNT = {
+const STATUS_FIELDS = {
   file: ['index', 'committed', 'joint', 'catchingUp', 'leader'],
   member: ['store', 'match', 'lag', 'connected'],
 } as const;
@@ -52,26 +52,27 @@ export function parseDeclared(text: string): DeclaredMembership {
   } catch (error) {
     throw new InvalidArgumentError(`it is no JSON: ${error instanceof Error ? error.message : String(error)}`);
   }
-  const { cluster, members } = fields(value, 'the file', ['cluster', 'members'], ACCOUNT.file);
-  if (cluster !== undefined) wrapped('cluster', () => clusterId(cluster as string));
-  if (!Array.isArray(members)) throw wrong('members', 'must be a list', members);
+  const { cluster, members } = fields(value, 'the file', ['cluster', 'members'], STATUS_FIELDS.file);
+  if (cluster !== undefined) withLocation('cluster', () => clusterId(cluster as string));
+  if (!Array.isArray(members)) throw invalid('members', 'must be a list', members);
   const declared = members.map((member, i) => parseMember(member, `members[${i}]`));
-  refuseTwice(declared, 'id');
-  refuseTwice(declared, 'address');
-  if (!declared.some(({ role }) => role === 'voter')) throw wrong('members', 'must have at least one voter');
+  rejectDuplicates(declared, 'id');
+  rejectDuplicates(declared, 'address');
+  if (!declared.some(({ role }) => role === 'voter')) throw invalid('members', 'must have at least one voter');
   return { cluster: cluster as string | undefined, members: declared };
 }
 
 const FIELDS = ['id', 'address', 'role', 'priority'] as const;
 
 function parseMember(value: unknown, at: string): DeclaredMember {
-  const { id, address, role = 'voter', priority: given = 0 } = fields(value, at, FIELDS, ACCOUNT.member);
-  const priority = typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
+  const { id, address, role = 'voter', priority: rawPriority = 0 } = fields(value, at, FIELDS, STATUS_FIELDS.member);
+  const priority = typeof rawPriority === 'string' && /^\d+$/.test(rawPriority) ? Number(rawPriority) : rawPriority;
   if (typeof address !== 'string' || address.length === 0 || address.length > MAX_ADDRESS || /\s/.test(address))
-    throw wrong(`${at}.address`, 'must be an address such as "ws://host:7001"', address);
-  if (role !== 'voter' && role !== 'learner') throw wrong(`${at}.role`, 'must be "voter" or "learner"', role);
-  if (!isPriority(priority)) throw wrong(`${at}.priority`, `must be a whole number from 0 to ${MAX_PRIORITY}`, given);
-  return { id: wrapped(`${at}.id`, () => memberId(id as string)), address, role, priority };
+    throw invalid(`${at}.address`, 'must be an address such as "ws://host:7001"', address);
+  if (role !== 'voter' && role !== 'learner') throw invalid(`${at}.role`, 'must be "voter" or "learner"', role);
+  if (!isPriority(priority))
+    throw invalid(`${at}.priority`, `must be a whole number from 0 to ${MAX_PRIORITY}`, rawPriority);
+  return { id: withLocation(`${at}.id`, () => memberId(id as string)), address, role, priority };
 }
 
 function isPriority(value: unknown): value is number {
@@ -84,22 +85,24 @@ function fields(
   known: readonly string[],
   ignored: readonly string[],
 ): Record<string, unknown> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw wrong(at, 'must be an object', value);
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw invalid(at, 'must be an object', value);
   const unknown = Object.keys(value).find((key) => !known.includes(key) && !ignored.includes(key));
-  if (unknown !== undefined) throw wrong(at, `has a field ${JSON.stringify(unknown)}; it may have ${known.join(', ')}`);
+  if (unknown !== undefined)
+    throw invalid(at, `has a field ${JSON.stringify(unknown)}; it may have ${known.join(', ')}`);
   // As in all files, null means that a field is not set.
   return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null));
 }
 
-function refuseTwice(members: readonly DeclaredMember[], field: 'id' | 'address'): void {
+function rejectDuplicates(members: readonly DeclaredMember[], field: 'id' | 'address'): void {
   const seen = new Set<string>();
   for (const [i, member] of members.entries()) {
-    if (seen.has(member[field])) throw wrong(`members[${i}].${field}`, 'is that of an earlier member', member[field]);
+    if (seen.has(member[field])) throw invalid(`members[${i}].${field}`, 'is that of an earlier member', member[field]);
     seen.add(member[field]);
   }
 }
 
-function wrapped<T>(at: string, parse: () => T): T {
+function withLocation<T>(at: string, parse: () => T): T {
   try {
     return parse();
   } catch (error) {
@@ -108,6 +111,6 @@ function wrapped<T>(at: string, parse: () => T): T {
   }
 }
 
-function wrong(at: string, what: string, found?: unknown): InvalidArgumentError {
+function invalid(at: string, what: string, found?: unknown): InvalidArgumentError {
   return new InvalidArgumentError(`${at} ${what}${found === undefined ? '' : `, not ${JSON.stringify(found)}`}`);
 }

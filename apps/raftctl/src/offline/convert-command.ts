@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { type Calls, late } from '../command.js';
+import { type Calls, lazy } from '../command.js';
 
 const HELP = `
 The node must not run. What the directory holds is copied, compared to the last byte, and only then put in the place of the old
@@ -15,5 +15,5 @@ export function convertCommand(calls: Calls): Command {
     .argument('<dir>', 'data directory')
     .option('--to <storage>', 'wal or rocksdb (default: wal)')
     .addHelpText('after', HELP)
-    .action(calls.offline(late(async () => (await import('./convert.js')).convert)));
+    .action(calls.offline(lazy(async () => (await import('./convert.js')).convert)));
 }

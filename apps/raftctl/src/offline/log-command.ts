@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { type Calls, late } from '../command.js';
+import { type Calls, lazy } from '../command.js';
 
 const HELP = `
 Stop the node first. Without --group, dump and verify show all groups of the directory; skip changes the group main.
@@ -16,7 +16,7 @@ export function logCommand(calls: Calls): Command {
         .option('--from <index>', 'first index')
         .option('--to <index>', 'last index')
         .option('--payload', 'show their contents too')
-        .action(calls.offline(late(async () => (await import('./log-dump.js')).logDump))),
+        .action(calls.offline(lazy(async () => (await import('./log-dump.js')).logDump))),
     )
     .addCommand(
       new Command('verify')
@@ -24,7 +24,7 @@ export function logCommand(calls: Calls): Command {
         .argument('<dir>', 'data directory')
         .option('--snapshots <dir>', 'folder of its snapshots (default: snapshots in the data directory)')
         .addHelpText('after', '\nExit codes: 0 if all is well, 1 if something is wrong.\n')
-        .action(calls.offline(late(async () => (await import('./log-verify.js')).logVerify))),
+        .action(calls.offline(lazy(async () => (await import('./log-verify.js')).logVerify))),
     )
     .addCommand(
       new Command('skip')
@@ -38,6 +38,6 @@ export function logCommand(calls: Calls): Command {
           'file to save the old entry to (default: skipped-GROUP-INDEX.entry in the directory)',
         )
         .option('--yes', 'do not ask for confirmation')
-        .action(calls.offline(late(async () => (await import('./log-skip.js')).logSkip))),
+        .action(calls.offline(lazy(async () => (await import('./log-skip.js')).logSkip))),
     );
 }

@@ -32,14 +32,14 @@ export async function logDump(call: Call<DumpFlags>, directory: string): Promise
   const to = options.to === undefined ? Infinity : wholeNumber(options.to, 'to');
   await using inspector = await (await existingFormat(directory)).inspect(directory);
   for (const problem of inspector.problems) terminal.note(`raftctl: ${problem}`);
-  for (const group of selected(inspector.groups, call.namedGroup)) {
+  for (const group of selectGroups(inspector.groups, call.namedGroup)) {
     const shown = shownGroup(group.group);
     if (!json) {
       terminal.print(`group ${groupText(shown)}:`);
       terminal.print([...COLUMNS.map(([name, width]) => name.padEnd(width)), 'STATE'].join('  '));
     }
     for await (const entry of inspector.entries(group.group, from, to)) {
-      terminal.print(json ? JSON.stringify({ ...shown, ...plain(entry, options) }) : row(entry, options));
+      terminal.print(json ? JSON.stringify({ ...shown, ...entryJson(entry, options) }) : row(entry, options));
       await terminal.drained();
     }
   }
@@ -47,7 +47,7 @@ export async function logDump(call: Call<DumpFlags>, directory: string): Promise
 }
 
 /** The group that was named, or all. @throws {InvalidArgumentError} */
-export function selected(groups: readonly InspectedGroup[], name: string | undefined): readonly InspectedGroup[] {
+export function selectGroups(groups: readonly InspectedGroup[], name: string | undefined): readonly InspectedGroup[] {
   if (name === undefined) return groups;
   const ids = groups.map(({ group }) => shownGroup(group).group);
   const found = groups.filter((_, i) => ids[i] === name);
@@ -66,15 +66,15 @@ function row(entry: InspectedEntry, flags: DumpFlags): string {
       ? [index, '-', '-', '-', bytes.length]
       : [index, header.term, kindName(header.kind), header.time, bytes.length];
   const padded = cells.map((cell, i) => String(cell).padEnd(COLUMNS[i]?.[1] ?? 0));
-  return [...padded, problem ?? `ok${said(entry, flags)}`].join('  ');
+  return [...padded, problem ?? `ok${payloadText(entry, flags)}`].join('  ');
 }
 
-function said(entry: InspectedEntry, { payload }: DumpFlags): string {
+function payloadText(entry: InspectedEntry, { payload }: DumpFlags): string {
   if (entry.header?.kind === EntryKind.Configuration) return `  ${configurationText(payloadOf(entry))}`;
   return payload === true ? `  ${JSON.stringify(readable(payloadOf(entry)))}` : '';
 }
 
-function plain(entry: InspectedEntry, flags: DumpFlags): object {
+function entryJson(entry: InspectedEntry, flags: DumpFlags): object {
   const { index, header, bytes, problem } = entry;
   return {
     index,

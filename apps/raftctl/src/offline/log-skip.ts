@@ -30,7 +30,7 @@ const WARNING = [
   'command while another one skips it has another state from then on: see docs/comparison.md.',
 ];
 
-const NOTHING = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
+const NOOP = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 
 /**
  * Turns a command that the app cannot apply into a no-op. It also clears the later copies of the command, because the
@@ -63,9 +63,9 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   const failedTimer = skipped && asFailedTimer(skipped.payload);
   const { copies, reports } =
     skipped === undefined ? { copies: [], reports: [] } : await dependentsOf(format, directory, stored, skipped);
-  for (const each of [...reports, ...copies]) await format.replaceEntry(directory, stored, each, () => NOTHING);
+  for (const each of [...reports, ...copies]) await format.replaceEntry(directory, stored, each, () => NOOP);
   await format.replaceEntry(directory, stored, index, (entry) =>
-    failedTimer === undefined ? NOTHING : { ...entry, payload: failedTimer },
+    failedTimer === undefined ? NOOP : { ...entry, payload: failedTimer },
   );
   const size = skipped?.payload.length ?? 0;
   call.show(

@@ -15,7 +15,7 @@ import {
 } from '@lolraft/raft-core';
 import { decodeStoreNotes, parseStoredMemberName } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
-import { payloadOf, selected } from './log-dump.js';
+import { payloadOf, selectGroups } from './log-dump.js';
 import { groupText, type ShownGroup, shownGroup } from './replicas.js';
 import { snapshotFolder } from './snapshot-folder.js';
 
@@ -46,7 +46,7 @@ export async function logVerify(call: Call<VerifyFlags>, directory: string): Pro
     owner = { directory: inspector.path, store, ...identity };
     problems = [...inspector.problems];
     const snapshots = await snapshotFolder(inspector.path, call.options.snapshots);
-    for (const group of selected(inspector.groups, call.namedGroup))
+    for (const group of selectGroups(inspector.groups, call.namedGroup))
       groups.push(await verifyGroup(inspector, group, snapshots));
     await snapshots?.close();
   }
@@ -93,8 +93,8 @@ async function verifyGroup(
       if (index === snapshot.index && header.term !== snapshot.term)
         problems.push(`${index}: it is of term ${header.term}, and the snapshot there of term ${snapshot.term}`);
       if (header.kind === EntryKind.Configuration) {
-        const wrong = told(() => decodeConfiguration(payloadOf(entry)));
-        if (wrong !== undefined) problems.push(`${index}: ${wrong}`);
+        const decodeError = errorMessageOf(() => decodeConfiguration(payloadOf(entry)));
+        if (decodeError !== undefined) problems.push(`${index}: ${decodeError}`);
       }
     }
     problems.push(...(await resourceProblems(snapshot, snapshots)));
@@ -150,7 +150,7 @@ async function startProblems(format: DirectoryFormat, directory: string): Promis
   }
 }
 
-function told(attempt: () => unknown): string | undefined {
+function errorMessageOf(attempt: () => unknown): string | undefined {
   try {
     attempt();
     return undefined;

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { type Calls, late } from '../command.js';
+import { type Calls, lazy } from '../command.js';
 
 const HELP = `
 Without a directory, for a service with shards: each group that has lost its majority goes on from its newest replica,
@@ -16,9 +16,9 @@ other members first: an undamaged directory has more.
 `;
 
 export function recoverCommand(calls: Calls): Command {
-  const offline = calls.offline(late(async () => (await import('./recover-cluster.js')).recoverCluster));
+  const offline = calls.offline(lazy(async () => (await import('./recover-cluster.js')).recoverCluster));
   const online = calls.online(
-    late(async () => (await import('../online/recover-shards.js')).recoverShards),
+    lazy(async () => (await import('../online/recover-shards.js')).recoverShards),
     { showsNodes: true },
   );
   return new Command('recover')

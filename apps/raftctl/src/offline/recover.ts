@@ -43,7 +43,7 @@ export interface RecoveredMember {
   readonly address: string;
 }
 
-export interface RecoveryPlaces {
+export interface RecoveryPaths {
   /** The data directory of the survivor; only read. */
   readonly from: string;
   /** Accept a damaged directory, and keep everything before the first damaged entry. Default: false. */
@@ -88,21 +88,21 @@ export interface Recovered {
  * @throws the errors of `open` of the survivor's storage, whose format the new directory has too.
  */
 export async function recover(
-  places: RecoveryPlaces,
+  paths: RecoveryPaths,
   members: readonly RecoveredMember[] | undefined,
 ): Promise<Recovered> {
-  const into = path.resolve(places.into);
+  const into = path.resolve(paths.into);
   await refuseExisting(into);
   const draft = `${into}.unfinished-${randomBytes(4).toString('hex')}`;
-  if (places.isDamaged === true) await mkdir(path.dirname(into), { recursive: true });
-  const format = await existingFormat(places.from);
+  if (paths.isDamaged === true) await mkdir(path.dirname(into), { recursive: true });
+  const format = await existingFormat(paths.from);
   const survivor =
-    places.isDamaged === true
-      ? await openDamagedSurvivor(format, places.from, `${draft}-copy`)
-      : await openSurvivor(format, places.from);
+    paths.isDamaged === true
+      ? await openDamagedSurvivor(format, paths.from, `${draft}-copy`)
+      : await openSurvivor(format, paths.from);
   try {
     const { node, cluster: formerCluster } = survivor.identity;
-    const { map, replicas = survivor.groups, shards } = (await survivingShards(survivor, places.snapshots)) ?? {};
+    const { map, replicas = survivor.groups, shards } = (await survivingShards(survivor, paths.snapshots)) ?? {};
     const memberIn = (group: GroupId): NodeId => replicaId(node, shownGroup(group).replica ?? 0);
     // The log of a replica that is still catching up does not name its host yet.
     const [known] = replicas.flatMap(({ group, configuration }) => findMember(configuration, memberIn(group)) ?? []);
@@ -113,7 +113,7 @@ export async function recover(
     await mkdir(path.dirname(into), { recursive: true });
     const cluster = clusterId(randomBytes(16).toString('hex'));
     const target = await format.open(draft);
-    const snapshots = places.openSnapshots(draft);
+    const snapshots = paths.openSnapshots(draft);
     try {
       const { store } = await target.load();
       await target.bind({ cluster, node });
@@ -128,8 +128,8 @@ export async function recover(
         const { group, snapshot, term, lastIndex, lastTerm } = surviving;
         const configuration = configurationOf(surviving);
         const owner = { cluster, group: shownGroup(group).group, node: storedMemberName(memberIn(group)), store };
-        const first = withAgreement(configuration, snapshot.configuration);
-        const record = await carrySnapshot(snapshot, first, owner, places.snapshots, snapshots);
+        const first = withSettingsOf(configuration, snapshot.configuration);
+        const record = await copySnapshot(snapshot, first, owner, paths.snapshots, snapshots);
         // Its vote was for a candidate of another cluster.
         await target.write([
           { group, snapshot: record, hardState: { term: term + RESTORE_TERM_GAP, votedFor: undefined } },
@@ -191,18 +191,18 @@ export function recoveredConfiguration(
     throw new InvalidArgumentError(
       `${node}, whose data directory it is, must be among the members: name it with its address`,
     );
-  const twice = named.find(({ id }, i) => named.findIndex((each) => each.id === id) !== i);
-  if (twice !== undefined) throw new InvalidArgumentError(`${twice.id} is named twice`);
+  const duplicate = named.find(({ id }, i) => named.findIndex((each) => each.id === id) !== i);
+  if (duplicate !== undefined) throw new InvalidArgumentError(`${duplicate.id} is named twice`);
   // A custom transport has its own address format, which cannot be checked.
   if (SCHEMES.some((scheme) => known?.address.startsWith(`${scheme}://`) === true))
     for (const { address } of members ?? []) checkMemberAddress(address, SCHEMES);
   checkVersion(former.clusterVersion, BUILD_VERSIONS);
   const removed = former.removed ?? [];
   const gone = membersOf(former).flatMap(({ id }) => (named.some((each) => each.id === id) ? [] : id));
-  const again = named.find(({ id }) => removed.includes(id));
-  if (again !== undefined)
+  const reused = named.find(({ id }) => removed.includes(id));
+  if (reused !== undefined)
     throw new InvalidArgumentError(
-      `${again.id} was removed from the cluster, and ids are never reused: name another one`,
+      `${reused.id} was removed from the cluster, and ids are never reused: name another one`,
     );
   const all = [...removed, ...gone].slice(-MAX_REMOVED);
   const learners: Member[] = named.filter(({ id }) => id !== node).map(({ id, address }) => ({ id, address }));
@@ -219,7 +219,7 @@ export function recoveredConfiguration(
 /**
  * Copies the survivor's snapshot to the new owner, with the new configuration. It is the base of the recovered log.
  */
-async function carrySnapshot(
+async function copySnapshot(
   record: SnapshotRecord,
   configuration: Configuration,
   owner: Parameters<typeof importSnapshot>[2],
@@ -232,15 +232,15 @@ async function carrySnapshot(
     throw new InvalidArgumentError(
       `the log of group ${owner.group} begins with a snapshot at ${record.index}: name the folder of the snapshots`,
     );
-  const carried = await importSnapshot(to, systemClock(), owner, configuration, () => from.open(snapshot.tag));
-  if (carried.index === record.index && carried.term === record.term) return carried;
+  const copied = await importSnapshot(to, systemClock(), owner, configuration, () => from.open(snapshot.tag));
+  if (copied.index === record.index && copied.term === record.term) return copied;
   throw new CorruptionError(
-    `the snapshot of group ${owner.group} is that at ${carried.index} of term ${carried.term}, and not that at ${record.index} of term ${record.term}`,
+    `the snapshot of group ${owner.group} is that at ${copied.index} of term ${copied.term}, and not that at ${record.index} of term ${record.term}`,
   );
 }
 
 /** The members of the first configuration, with the settings and cluster version of the second. */
-function withAgreement(
+function withSettingsOf(
   { settings: _, ...members }: Configuration,
   { clusterVersion, settings }: Configuration,
 ): Configuration {
@@ -254,7 +254,7 @@ function withMembers(batch: EntryBatch, configuration: Configuration): EntryBatc
   for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
     if (batch.kind(index) !== EntryKind.Configuration) continue;
     if (index > next) pieces.push(batch.slice(next, index - 1));
-    const payload = encodeConfiguration(withAgreement(configuration, decodeConfiguration(batch.payload(index))));
+    const payload = encodeConfiguration(withSettingsOf(configuration, decodeConfiguration(batch.payload(index))));
     const proposal = { kind: EntryKind.Configuration, session: 0, sequence: 0, payload };
     pieces.push(EntryBatch.pack(index, batch.term(index), batch.time(index), [proposal]));
     next = index + 1;

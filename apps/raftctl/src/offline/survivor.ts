@@ -76,11 +76,11 @@ export async function openSurvivor(format: DirectoryFormat, directory: string): 
       }
     };
     const found = groups.map(({ group, snapshot, hardState: { term }, lastIndex }) => {
-      const whole = { group, snapshot, term, lastIndex, lastTerm: 0 };
-      return readThrough(whole, entries(whole));
+      const stored = { group, snapshot, term, lastIndex, lastTerm: 0 };
+      return scanLog(stored, entries(stored));
     });
     return {
-      identity: known(identity, groups, directory),
+      identity: requireIdentity(identity, groups, directory),
       groups: await Promise.all(found),
       missing: [],
       problems: [],
@@ -95,18 +95,18 @@ export async function openSurvivor(format: DirectoryFormat, directory: string): 
 
 /**
  * Opens a damaged data directory. Each group's log ends before its first damaged entry.
- * @param workplace A path for a temporary copy, which `close` removes.
+ * @param scratchPath A path for a temporary copy, which `close` removes.
  * @throws {CorruptionError} if the start of a log is unknown.
  */
 export async function openDamagedSurvivor(
   format: DirectoryFormat,
   directory: string,
-  workplace: string,
+  scratchPath: string,
 ): Promise<Survivor> {
-  const inspection = await format.inspect(directory, workplace);
+  const inspection = await format.inspect(directory, scratchPath);
   try {
     const entries = ({ group, snapshot }: Pick<SurvivingGroup, 'group' | 'snapshot'>): Pages =>
-      soundEntries(inspection, group, snapshot.index + 1);
+      intactEntries(inspection, group, snapshot.index + 1);
     const groups: SurvivingGroup[] = [];
     const missing: MissingEntries[] = [];
     for (const found of inspection.groups) {
@@ -115,7 +115,7 @@ export async function openDamagedSurvivor(
         throw new CorruptionError(
           `the record of group ${group} is lost, which says where its log begins: recover from another member`,
         );
-      const surviving = await readThrough(
+      const surviving = await scanLog(
         { group, snapshot, term: hardState?.term ?? 0, lastIndex: snapshot.index, lastTerm: snapshot.term },
         entries({ group, snapshot }),
       );
@@ -124,7 +124,7 @@ export async function openDamagedSurvivor(
       if (lost !== undefined) missing.push(lost);
     }
     return {
-      identity: known(inspection.identity, inspection.groups, directory),
+      identity: requireIdentity(inspection.identity, inspection.groups, directory),
       groups,
       missing,
       problems: inspection.problems,
@@ -137,14 +137,18 @@ export async function openDamagedSurvivor(
   }
 }
 
-function known(identity: StoreIdentity | undefined, groups: readonly unknown[], directory: string): StoreIdentity {
+function requireIdentity(
+  identity: StoreIdentity | undefined,
+  groups: readonly unknown[],
+  directory: string,
+): StoreIdentity {
   if (identity === undefined || groups.length === 0)
     throw new InvalidArgumentError(`${directory} was never part of a cluster: there is nothing to recover`);
   return identity;
 }
 
 /** Scans the log for its last entry and its newest configuration. */
-async function readThrough(found: Omit<SurvivingGroup, 'configuration'>, pages: Pages): Promise<SurvivingGroup> {
+async function scanLog(found: Omit<SurvivingGroup, 'configuration'>, pages: Pages): Promise<SurvivingGroup> {
   let { configuration, index: lastIndex, term: lastTerm } = found.snapshot;
   for await (const batch of pages) {
     ({ lastIndex } = batch);
@@ -157,7 +161,7 @@ async function readThrough(found: Omit<SurvivingGroup, 'configuration'>, pages: 
 }
 
 /** The entries from `from` up to the first damaged one. */
-async function* soundEntries(inspection: StoreInspection, group: GroupId, from: number): Pages {
+async function* intactEntries(inspection: StoreInspection, group: GroupId, from: number): Pages {
   let page: EntryBatch[] = [];
   let bytes = 0;
   for await (const entry of inspection.entries(group, from)) {
@@ -180,13 +184,13 @@ async function missingFrom(
 ): Promise<MissingEntries | undefined> {
   let why: string | undefined;
   let to = Math.max(reach, from);
-  let sound = 0;
+  let intact = 0;
   for await (const { index, problem } of inspection.entries(group, from)) {
     why ??= problem;
     to = Math.max(to, index);
-    if (problem === undefined) sound++;
+    if (problem === undefined) intact++;
   }
   if (why === undefined) return undefined;
-  const behind = sound === 0 ? '' : `; ${sound} behind it are sound, and of no use without it`;
-  return { group, from, to, why: `${from}: ${why}${behind}` };
+  const suffix = intact === 0 ? '' : `; ${intact} behind it are sound, and of no use without it`;
+  return { group, from, to, why: `${from}: ${why}${suffix}` };
 }

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { type Calls, late } from '../command.js';
+import { type Calls, lazy } from '../command.js';
 
 const HELP = `
 A node stops for good if its directory is taken for a copy, or for part of a second cluster. This command lifts that.
@@ -16,5 +16,5 @@ export function trustCommand(calls: Calls): Command {
     .argument('<dir>', 'data directory')
     .option('--yes', 'do not ask')
     .addHelpText('after', HELP)
-    .action(calls.offline(late(async () => (await import('./trust.js')).trust)));
+    .action(calls.offline(lazy(async () => (await import('./trust.js')).trust)));
 }

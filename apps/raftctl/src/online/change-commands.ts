@@ -4,13 +4,13 @@ import { memberId } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { CHANGE_FORMS, parseChange } from '../membership/change-text.js';
-import { addChangeOptions, type ChangeFlags, makeChangeAsked } from './change.js';
+import { addChangeOptions, type ChangeFlags, confirmAndChange } from './change.js';
 import type { HostChange } from './hosts.js';
 import { renew, type RenewFlags } from './renew.js';
 
 type ChangeCall<Options = object> = OnlineCall<ChangeFlags & Options>;
 
-function changing(name: string, description: string): Command {
+function changeCommand(name: string, description: string): Command {
   return addChangeOptions(new Command(name).description(description));
 }
 
@@ -33,7 +33,7 @@ function renewHost(call: ChangeCall<RenewFlags>, id: string): Promise<number> {
 }
 
 function remove(call: ChangeCall, id: string): Promise<number> {
-  return forHost(call, { type: 'remove', id }, () => makeChangeAsked(call, [{ type: 'remove', id: memberId(id) }]));
+  return forHost(call, { type: 'remove', id }, () => confirmAndChange(call, [{ type: 'remove', id: memberId(id) }]));
 }
 
 function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
@@ -44,64 +44,64 @@ function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
   if (voter === true)
     throw new InvalidArgumentError('--voter does not go with --with: the new member gets the role of the old one');
   const change = { type: 'replace', id: memberId(id), by: { id: memberId(by), address } } as const;
-  return forHost(call, { type: 'replace', id, by, address }, () => makeChangeAsked(call, [change]));
+  return forHost(call, { type: 'replace', id, by, address }, () => confirmAndChange(call, [change]));
 }
 
 export function changeCommands(calls: Calls): Command[] {
   /** Builds an action that turns its arguments into one membership change. */
-  const one = <Options>(change: (options: Options, ...args: string[]) => MemberChange) =>
+  const singleChange = <Options>(change: (options: Options, ...args: string[]) => MemberChange) =>
     calls.online<ChangeFlags & Options, string[]>((call: ChangeCall<Options>, ...args) =>
-      makeChangeAsked(call, [change(call.options, ...args)]),
+      confirmAndChange(call, [change(call.options, ...args)]),
     );
   return [
-    changing('add', 'add a member; as a voter once it has caught up')
+    changeCommand('add', 'add a member; as a voter once it has caught up')
       .argument('<id>', 'an id that was never used before')
       .argument('<address>', 'address at which others reach it')
       .option('--learner', 'add it as a learner: it gets the log, but does not vote')
       .action(
-        one<{ readonly learner?: true }>(({ learner }, id = '', address = '') => ({
+        singleChange<{ readonly learner?: true }>(({ learner }, id = '', address = '') => ({
           type: 'add',
           id: memberId(id),
           address,
           role: learner === true ? 'learner' : 'voter',
         })),
       ),
-    changing('remove', 'remove a member, for ever: its id is never used again')
+    changeCommand('remove', 'remove a member, for ever: its id is never used again')
       .argument('<id>')
       .action(calls.online(remove)),
-    changing('promote', 'make a learner a voter, once it has caught up')
+    changeCommand('promote', 'make a learner a voter, once it has caught up')
       .argument('<id>')
-      .action(one((_, id = '') => ({ type: 'promote', id: memberId(id) }))),
-    changing('demote', 'make a voter a learner')
+      .action(singleChange((_, id = '') => ({ type: 'promote', id: memberId(id) }))),
+    changeCommand('demote', 'make a voter a learner')
       .argument('<id>')
-      .action(one((_, id = '') => ({ type: 'demote', id: memberId(id) }))),
-    changing('replace', 'put a new member in the place of one or, without --with, renew it')
+      .action(singleChange((_, id = '') => ({ type: 'demote', id: memberId(id) }))),
+    changeCommand('replace', 'put a new member in the place of one or, without --with, renew it')
       .argument('<id>')
       .option('--with <id>', 'id of the new member')
       .option('--address <address>', 'address at which others reach the new member')
       .option('--voter', AS_VOTER)
       .action(calls.online(replace)),
-    changing('renew', 'take a member back that has lost its data directory')
+    changeCommand('renew', 'take a member back that has lost its data directory')
       .argument('<id>')
       .option('--voter', AS_VOTER)
       .action(calls.online(renewHost)),
-    changing('move', 'reach a member at another address')
+    changeCommand('move', 'reach a member at another address')
       .argument('<id>')
       .argument('<address>')
-      .action(one((_, id = '', address = '') => ({ type: 'move', id: memberId(id), address }))),
-    changing('prioritize', 'let leadership go to a member rather than to those of lower priority')
+      .action(singleChange((_, id = '', address = '') => ({ type: 'move', id: memberId(id), address }))),
+    changeCommand('prioritize', 'let leadership go to a member rather than to those of lower priority')
       .argument('<id>')
       .argument('<priority>', 'a whole number; the default is 0')
       .action(
-        one((_, id = '', priority = '') => ({
+        singleChange((_, id = '', priority = '') => ({
           type: 'prioritize',
           id: memberId(id),
           priority: wholeNumber(priority, 'priority'),
         })),
       ),
-    changing('change', 'make several changes as one')
+    changeCommand('change', 'make several changes as one')
       .argument('<change...>', 'each as one argument, such as "add n4 ws://10.0.0.4:7001"')
       .addHelpText('after', `\nChanges:\n${CHANGE_FORMS}\n`)
-      .action(calls.online((call: ChangeCall, texts: string[]) => makeChangeAsked(call, texts.map(parseChange)))),
+      .action(calls.online((call: ChangeCall, texts: string[]) => confirmAndChange(call, texts.map(parseChange)))),
   ];
 }

@@ -33,14 +33,14 @@ export function addChangeOptions(command: Command): Command {
 }
 
 /** Whether the change permanently retires a member id or a data directory. */
-function isForEver({ type }: MemberChange): boolean {
+function isIrreversible({ type }: MemberChange): boolean {
   return type === 'remove' || type === 'replace' || type === 'renew';
 }
 
 /**
  * Like `makeChange`, but on an interactive terminal it first shows irreversible changes and prompts for confirmation.
  */
-export async function makeChangeAsked(
+export async function confirmAndChange(
   call: OnlineCall<ChangeFlags>,
   changes: readonly MemberChange[],
 ): Promise<number> {
@@ -51,7 +51,7 @@ export async function makeChangeAsked(
   if (added.length > 0 && call.namedGroup !== undefined)
     await (await import('./new-members.js')).checkNewMembers(call.connection, added);
   const isAttended = terminal.canAsk && terminal.isAttended === true;
-  if (json || options.yes === true || !isAttended || !changes.some(isForEver)) return makeChange(call, changes);
+  if (json || options.yes === true || !isAttended || !changes.some(isIrreversible)) return makeChange(call, changes);
   const status = await client.status();
   const { index, joint, committed } = status.membership;
   // During another change, the steps cannot be predicted. The leader decides whether the two are compatible.
@@ -149,12 +149,12 @@ async function progress(
 /** Describes what a change waits for, from the leader's status. Undefined if it waits for nothing. */
 export function progressLine({ membership }: NodeStatus, changes: readonly MemberChange[]): string | undefined {
   const wanted = new Set(changes.flatMap(newVoters).map((id) => resolveMember(membership.members, id)));
-  const unmet = membership.members.filter(({ id, store }) => wanted.has(id) && store === undefined);
+  const notStarted = membership.members.filter(({ id, store }) => wanted.has(id) && store === undefined);
   const parts = [
-    ...unmet.map(({ id, address }) => `waits for ${id} at ${address} to be started`),
+    ...notStarted.map(({ id, address }) => `waits for ${id} at ${address} to be started`),
     ...membership.catchingUp.map(({ id, matchIndex, target, round }) => {
-      const share = target === 0 ? 100 : Math.min(100, Math.floor((matchIndex / target) * 100));
-      return `${id} has ${share} % of ${target} entries (round ${round})`;
+      const percent = target === 0 ? 100 : Math.min(100, Math.floor((matchIndex / target) * 100));
+      return `${id} has ${percent} % of ${target} entries (round ${round})`;
     }),
   ];
   return parts.length === 0 ? undefined : parts.join(', ');

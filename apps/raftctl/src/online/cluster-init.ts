@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type NodeAnswer, survey } from '@lolraft/cli-kit';
+import { type NodeResponse, survey } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import {
   type CallOptions,
@@ -16,7 +16,7 @@ import type { OnlineCall } from '../command.js';
 import { isGroupElsewhere, locateGroup } from './group-hosts.js';
 
 /** Milliseconds between two tries. */
-const PAUSE = 200;
+const RETRY_MS = 200;
 /** Milliseconds within which a first election is normal. */
 const ELECTION_TIME = 5_000;
 /** Milliseconds that a member has to say whether it waits with a backup. */
@@ -74,7 +74,7 @@ export class ClusterInit {
         hasNoted = true;
         this.#call.terminal.note(`raftctl: waiting: ${this.#problem.message}`);
       }
-      await sleep(PAUSE);
+      await sleep(RETRY_MS);
     }
   }
 
@@ -95,7 +95,7 @@ export class ClusterInit {
     const answers = await this.#survey();
     const own = this.#result?.created === true ? this.#result : undefined;
     const statuses = answers
-      .flatMap((answer) => ('status' in answer ? answer.status : []))
+      .flatMap((response) => ('status' in response ? response.status : []))
       .filter(({ membership }) => membership.members.some(({ store }) => store !== undefined))
       .filter(({ clusterId }) => clusterId === (own?.clusterId ?? clusterId));
     const status = statuses.find(({ leader }) => leader !== undefined) ?? statuses[0];
@@ -112,7 +112,7 @@ export class ClusterInit {
   }
 
   /** With shards, an endpoint may lack the group. The hosts that its map names are then asked too. */
-  async #survey(): Promise<readonly NodeAnswer[]> {
+  async #survey(): Promise<readonly NodeResponse[]> {
     const { client, endpoints, connection } = this.#call;
     const { answers, best } = await survey(client, endpoints);
     if (best?.leader !== undefined || !answers.some((each) => 'error' in each && isGroupElsewhere(each.error)))
@@ -170,8 +170,8 @@ export class ClusterInit {
           break;
         }
         // A refusal may be caused by the cluster that an unconfirmed request has created.
-        const mayPass = error instanceof UnavailableError || isInterrupted(error) || this.#unconfirmed.size > 0;
-        if (!(error instanceof RaftError && mayPass)) throw error;
+        const isTransient = error instanceof UnavailableError || isInterrupted(error) || this.#unconfirmed.size > 0;
+        if (!(error instanceof RaftError && isTransient)) throw error;
         first ??= error;
       }
     }

@@ -4,7 +4,7 @@ import { DeadlineExceededError, InvalidArgumentError } from '@lolraft/raft-core'
 import { hostsOf, recoveryAdvice, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import type { ChangeFlags } from './change.js';
-import { applyPlans, isAgreed, timeoutOf } from './shard-plans.js';
+import { applyPlans, confirmPlan, timeoutOf } from './shard-plans.js';
 
 /** Milliseconds for which `replace` waits for the new host, unless `--timeout` is given. */
 const NEW_HOST_TIMEOUT = 60_000;
@@ -30,20 +30,22 @@ export async function changeHost(call: HostCall, change: HostChange): Promise<nu
   if (change.type === 'replace') checkAddress(health.map, change);
   if (change.type === 'renew') {
     const line = `${id} loses its votes in ${count} groups, and gets them back with an empty data directory`;
-    return (await isAgreed(call, [line])) ? await advising(call, health, renew(admin, call, id)) : EXIT.failed;
+    return (await confirmPlan(call, [line]))
+      ? await withRecoveryAdvice(call, health, renew(admin, call, id))
+      : EXIT.failed;
   }
   const learnerOf = health.hosts.find((host) => host.id === id)?.learnerOf ?? [];
   const lines = [
     ...learnerOf.map((group) => `${id} stops being a learner of ${group}`),
     `the ${count} replicas of ${id} go to other hosts, and ${id} is forgotten`,
   ];
-  if (!(await isAgreed(call, lines))) return EXIT.failed;
+  if (!(await confirmPlan(call, lines))) return EXIT.failed;
   if (change.type === 'replace') checkAddress(await untilUp(admin, call, change.by), change);
-  return await advising(call, health, remove(admin, call, id, health));
+  return await withRecoveryAdvice(call, health, remove(admin, call, id, health));
 }
 
 /** If the change fails while groups have no majority, that is the likely cause. */
-async function advising(call: HostCall, health: ServiceHealth, change: Promise<number>): Promise<number> {
+async function withRecoveryAdvice(call: HostCall, health: ServiceHealth, change: Promise<number>): Promise<number> {
   let code: number = EXIT.failed;
   try {
     code = await change;

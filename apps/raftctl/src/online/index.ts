@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Calls } from '../command.js';
 import { changeCommands } from './change-commands.js';
 import { initCommand } from './init-command.js';
-import { lookCommands } from './look-commands.js';
+import { statusCommands } from './look-commands.js';
 import { metricsCommand } from './metrics-command.js';
 import { planCommands } from './plan-commands.js';
 import { settingsCommands } from './settings-commands.js';
@@ -14,7 +14,7 @@ import { versionCommand } from './version-commands.js';
 /** The commands that talk to a cluster. */
 export function onlineCommands(calls: Calls): Command[] {
   return [
-    ...lookCommands(calls),
+    ...statusCommands(calls),
     metricsCommand(calls),
     initCommand(calls),
     ...changeCommands(calls),

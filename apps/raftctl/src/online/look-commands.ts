@@ -1,4 +1,4 @@
-import { EXIT, isHealthy as isGroupHealthy, plainAnswer, statusTable, table } from '@lolraft/cli-kit';
+import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, table } from '@lolraft/cli-kit';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
@@ -7,7 +7,7 @@ import { declarationOf } from '../membership/declared.js';
 import { tolerance } from '../membership/steps.js';
 import { isGroupElsewhere } from './group-hosts.js';
 import { hasShards } from './has-shards.js';
-import { look, requireAnswer } from './nodes.js';
+import { surveyNodes, requireResponse } from './nodes.js';
 import { type Status, statusOf } from './service-nodes.js';
 
 const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
@@ -47,7 +47,7 @@ function memberRow(status: NodeStatus, { id, role, address, store, priority }: M
 }
 
 async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<number> {
-  const { best } = await look(call);
+  const { best } = await surveyNodes(call);
   const { membership, leader, id } = best;
   if (best.role !== 'leader') call.terminal.note(`raftctl: no leader answers; this is what ${id} knows`);
   if (call.options.asFile === true) {
@@ -82,19 +82,19 @@ async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Statu
 
 async function status(call: OnlineCall): Promise<number> {
   const { nodes, shards, isHealthy } = await withoutOtherHosts(call, await statusOf(call));
-  if (shards === undefined) requireAnswer(nodes);
+  if (shards === undefined) requireResponse(nodes);
   call.show(
     () => [
       ...(nodes.answers.length > 0 ? [statusTable(nodes)] : []),
       ...(shards === undefined ? [] : ['', ...shards.lines]),
     ],
-    () => ({ nodes: nodes.answers.map(plainAnswer), shards: shards?.health }),
+    () => ({ nodes: nodes.answers.map(responseToJson), shards: shards?.health }),
   );
   return isHealthy ? EXIT.ok : EXIT.failed;
 }
 
 async function info(call: OnlineCall): Promise<number> {
-  const { best } = await look(call);
+  const { best } = await surveyNodes(call);
   const {
     clusterId: cluster,
     group,
@@ -108,8 +108,8 @@ async function info(call: OnlineCall): Promise<number> {
   } = best;
   const { index, committed, joint } = membership;
   const count = (role: MemberStatus['role']): number => membership.members.filter((each) => each.role === role).length;
-  const isAtRest = committed && !joint;
-  const mayLose = isAtRest ? tolerance(configurationOf(best)) : undefined;
+  const isStable = committed && !joint;
+  const mayLose = isStable ? tolerance(configurationOf(best)) : undefined;
   const rows: [string, string][] = [
     ['cluster', cluster],
     ['cluster version', String(clusterVersion)],
@@ -117,7 +117,7 @@ async function info(call: OnlineCall): Promise<number> {
     ['term', String(term)],
     ['leader', leader === undefined ? 'none' : `${leader} at ${leaderAddress ?? '?'}`],
     ['commit index', String(commitIndex)],
-    ['configuration', `index ${index}${isAtRest ? '' : ', a change is under way'}`],
+    ['configuration', `index ${index}${isStable ? '' : ', a change is under way'}`],
     ['voters', `${count('voter') + count('incoming')}${mayLose === undefined ? '' : `, of which ${mayLose} may fail`}`],
     ['learners', String(count('learner'))],
     ['settings', settings.map(({ name, value }) => `${name}=${String(value)}`).join(' ') || 'all as by default'],
@@ -143,7 +143,7 @@ async function info(call: OnlineCall): Promise<number> {
   return EXIT.ok;
 }
 
-export function lookCommands(calls: Calls): Command[] {
+export function statusCommands(calls: Calls): Command[] {
   return [
     new Command('members')
       .description('show the members, and how much of the log each has')

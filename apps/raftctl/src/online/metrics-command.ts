@@ -1,4 +1,4 @@
-import { EXIT, isTold, milliseconds, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, isUserFacing, milliseconds, table, wholeNumber } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import {
   type MetricsSample,
@@ -9,8 +9,8 @@ import {
 } from '@lolraft/raft-metrics/client';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
-import { type Earlier, METRICS_HEADER, metricRows, plainSample, RATE_HEADER } from './metrics-text.js';
-import { look, memberOf } from './nodes.js';
+import { type PreviousSample, METRICS_HEADER, metricRows, plainSample, RATE_HEADER } from './metrics-text.js';
+import { surveyNodes, memberOf } from './nodes.js';
 import { findNodes, type ServiceNode } from './service-nodes.js';
 
 interface MetricsFlags {
@@ -28,7 +28,7 @@ async function nodesOf(call: OnlineCall<MetricsFlags>): Promise<readonly Node[]>
   if (node !== undefined && all !== undefined)
     throw new InvalidArgumentError('name one node by --node, or all by --all');
   if (node !== undefined || all !== undefined) return (await findNodes(call, node)).nodes;
-  const { best } = await look(call);
+  const { best } = await surveyNodes(call);
   return [memberOf(best, best.leader ?? best.id)];
 }
 
@@ -51,7 +51,7 @@ async function forEach(
         await run(node);
       } catch (error) {
         // A usage error is the same on every node, so report it once.
-        if (nodes.length === 1 || !isTold(error) || error.code === 'INVALID_ARGUMENT') throw error;
+        if (nodes.length === 1 || !isUserFacing(error) || error.code === 'INVALID_ARGUMENT') throw error;
         call.terminal.note(`raftctl: ${node.id}: ${error.message}`);
         code = EXIT.failed;
       }
@@ -90,7 +90,7 @@ async function follow(
   count: number,
 ): Promise<number> {
   return forEach(call, nodes, async ({ address: node }) => {
-    let earlier: Earlier | undefined;
+    let earlier: PreviousSample | undefined;
     let seen = 0;
     for await (const sample of watchMetrics(call.client, { ...options, node })) {
       checkNamed(sample, options.prefixes ?? []);
@@ -115,10 +115,10 @@ async function metrics(call: OnlineCall<MetricsFlags>, prefixes: readonly string
       throw new InvalidArgumentError('--interval and --count are for --watch');
     return readOnce(call, await nodesOf(call), options);
   }
-  const often = interval === undefined ? undefined : { interval: milliseconds(interval, 'interval') };
-  const most = count === undefined ? Infinity : wholeNumber(count, 'count');
-  if (most === 0) throw new InvalidArgumentError('count must be above 0');
-  return follow(call, await nodesOf(call), { ...options, ...often }, most);
+  const intervalOption = interval === undefined ? undefined : { interval: milliseconds(interval, 'interval') };
+  const maxSamples = count === undefined ? Infinity : wholeNumber(count, 'count');
+  if (maxSamples === 0) throw new InvalidArgumentError('count must be above 0');
+  return follow(call, await nodesOf(call), { ...options, ...intervalOption }, maxSamples);
 }
 
 const HELP = `

@@ -1,7 +1,7 @@
 import type { HistogramFamily, HistogramSeries, MetricFamily, MetricsSample } from '@lolraft/raft-metrics/client';
 
 /** The previous sample, from which rates are computed. */
-export type Earlier = Pick<MetricsSample, 'elapsed' | 'families'>;
+export type PreviousSample = Pick<MetricsSample, 'elapsed' | 'families'>;
 
 export const METRICS_HEADER = ['NODE', 'NAME', 'LABELS', 'VALUE'];
 /** The header of the extra column of --watch. */
@@ -9,7 +9,7 @@ export const RATE_HEADER = 'PER SECOND';
 
 const DIGITS = 6;
 
-function short(value: number): string {
+function formatNumber(value: number): string {
   return String(Number.isInteger(value) ? value : Number(value.toPrecision(DIGITS)));
 }
 
@@ -22,8 +22,8 @@ function labelsText(labels: Readonly<Record<string, string>>): string {
 }
 
 /** The upper bound of the bucket that contains the quantile. */
-function within({ metric: { buckets } }: HistogramFamily, counts: readonly number[], part: number): string {
-  const wanted = total(counts) * part;
+function quantileBound({ metric: { buckets } }: HistogramFamily, counts: readonly number[], quantile: number): string {
+  const wanted = total(counts) * quantile;
   let below = 0;
   const at = counts.findIndex((count) => (below += count) >= wanted);
   const bound = buckets[at];
@@ -33,12 +33,12 @@ function within({ metric: { buckets } }: HistogramFamily, counts: readonly numbe
 function histogramText(family: HistogramFamily, { counts, sum }: HistogramSeries): string {
   const count = total(counts);
   if (count === 0) return '0';
-  const [half, most] = [0.5, 0.99].map((part) => within(family, counts, part));
-  return `${count}, mean ${short(sum / count)}, 50% ${half}, 99% ${most}`;
+  const [p50, p99] = [0.5, 0.99].map((quantile) => quantileBound(family, counts, quantile));
+  return `${count}, mean ${formatNumber(sum / count)}, 50% ${p50}, 99% ${p99}`;
 }
 
 /** The values of counters and the counts of histograms, by series. */
-function growing(families: readonly MetricFamily[]): ReadonlyMap<string, number> {
+function cumulativeValues(families: readonly MetricFamily[]): ReadonlyMap<string, number> {
   const values = new Map<string, number>();
   for (const family of families) {
     const keyOf = ({ labels }: { readonly labels: Readonly<Record<string, string>> }): string =>
@@ -53,14 +53,16 @@ function growing(families: readonly MetricFamily[]): ReadonlyMap<string, number>
  * One row for each series.
  * @param earlier If set, each row ends with the rate per second since that sample.
  */
-export function metricRows({ node, elapsed, families }: MetricsSample, earlier?: Earlier): string[][] {
-  const [now, before] = [growing(families), growing(earlier?.families ?? [])];
+export function metricRows({ node, elapsed, families }: MetricsSample, earlier?: PreviousSample): string[][] {
+  const [now, before] = [cumulativeValues(families), cumulativeValues(earlier?.families ?? [])];
   const seconds = (elapsed - (earlier?.elapsed ?? elapsed)) / 1_000;
   const rateOf = (name: string, labels: Readonly<Record<string, string>>): string[] => {
     if (earlier === undefined) return [];
     const key = JSON.stringify([name, labels]);
     const [from, to] = [before.get(key), now.get(key)];
-    return [from === undefined || to === undefined || to < from || seconds <= 0 ? '' : short((to - from) / seconds)];
+    return [
+      from === undefined || to === undefined || to < from || seconds <= 0 ? '' : formatNumber((to - from) / seconds),
+    ];
   };
   return families.flatMap((family) => {
     const { name } = family.metric;
@@ -70,7 +72,7 @@ export function metricRows({ node, elapsed, families }: MetricsSample, earlier?:
         ...rateOf(name, one.labels),
       ]);
     return family.series.map(({ labels, value }) => [
-      ...[node, name, labelsText(labels), short(value)],
+      ...[node, name, labelsText(labels), formatNumber(value)],
       ...rateOf(name, labels),
     ]);
   });

@@ -15,27 +15,27 @@ import { isGroupElsewhere } from './group-hosts.js';
  * @throws {UnauthenticatedError} if no node returns a status, and one requires a token.
  * @throws {UnavailableError} if no node returns a status for other reasons.
  */
-export async function look({ client, endpoints }: OnlineCall): Promise<Survey & { readonly best: NodeStatus }> {
-  return requireAnswer(await survey(client, endpoints));
+export async function surveyNodes({ client, endpoints }: OnlineCall): Promise<Survey & { readonly best: NodeStatus }> {
+  return requireResponse(await survey(client, endpoints));
 }
 
-/** @throws as `look` */
-export function requireAnswer({ answers, best }: Survey): Survey & { readonly best: NodeStatus } {
+/** @throws as `surveyNodes` */
+export function requireResponse({ answers, best }: Survey): Survey & { readonly best: NodeStatus } {
   if (best !== undefined) return { answers, best };
-  const stranger = answers.find((answer) => 'error' in answer && answer.error.code === 'UNAUTHENTICATED');
-  if (stranger !== undefined && 'error' in stranger)
+  const unauthenticated = answers.find((response) => 'error' in response && response.error.code === 'UNAUTHENTICATED');
+  if (unauthenticated !== undefined && 'error' in unauthenticated)
     throw new UnauthenticatedError(
-      `${stranger.endpoint} requires authentication (--token-file): ${stranger.error.message}`,
+      `${unauthenticated.endpoint} requires authentication (--token-file): ${unauthenticated.error.message}`,
     );
-  const reasons = answers.map((answer) => ('error' in answer ? answer.error.message : '')).join('; ');
-  const cause = answers.flatMap((answer) => ('error' in answer ? [answer.error] : [])).find(isGroupElsewhere);
+  const reasons = answers.map((response) => ('error' in response ? response.error.message : '')).join('; ');
+  const cause = answers.flatMap((response) => ('error' in response ? [response.error] : [])).find(isGroupElsewhere);
   throw new UnavailableError(`no node answers: ${reasons}`, 'not_applied', cause);
 }
 
 /** The member of that id. @throws {InvalidArgumentError} */
 export function memberOf({ membership }: NodeStatus, id: string): MemberStatus {
-  const meant = resolveMember(membership.members, memberId(id));
-  const member = membership.members.find((each) => each.id === meant);
+  const resolved = resolveMember(membership.members, memberId(id));
+  const member = membership.members.find((each) => each.id === resolved);
   if (member !== undefined) return member;
   throw new InvalidArgumentError(
     `${id} is not a member: the members are ${membership.members.map((each) => each.id).join(', ')}`,

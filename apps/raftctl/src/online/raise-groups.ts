@@ -73,7 +73,7 @@ async function inEachGroup(
   { namedTimeout = BUSY.timeout }: OnlineCall,
   run: (group: string) => Promise<void>,
 ): Promise<void> {
-  const runIfThere = async (group: string): Promise<void> => {
+  const runIfExists = async (group: string): Promise<void> => {
     for (const deadline = performance.now() + namedTimeout; ; ) {
       try {
         await run(group);
@@ -89,9 +89,9 @@ async function inEachGroup(
   };
   for (const done = new Set([DIRECTORY]); ; ) {
     const left = Object.keys((await shards.map()).groups).filter((group) => !done.has(group));
-    if (left.length === 0) return runIfThere(DIRECTORY);
+    if (left.length === 0) return runIfExists(DIRECTORY);
     for (const group of left) {
-      await runIfThere(group);
+      await runIfExists(group);
       done.add(group);
     }
   }

@@ -2,7 +2,7 @@ import { EXIT } from '@lolraft/cli-kit';
 import { LearnerBehindError, type NodeId, RaftError } from '@lolraft/raft-core';
 import { resolveMember } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
-import { type ChangeFlags, makeChange, makeChangeAsked } from './change.js';
+import { type ChangeFlags, makeChange, confirmAndChange } from './change.js';
 
 export interface RenewFlags {
   /** Make the member a voter, whatever its current role. */
@@ -16,9 +16,9 @@ type RenewCall = OnlineCall<ChangeFlags & RenewFlags>;
  * cluster does not store that it was a voter. That learner looks like a deliberate one, so only `--voter` promotes it.
  */
 export async function renew(call: RenewCall, id: NodeId): Promise<number> {
-  if (call.options.voter === true && (await standingOf(call, id)).isLearner) return renewAsVoter(call, id);
+  if (call.options.voter === true && (await roleOf(call, id)).isLearner) return renewAsVoter(call, id);
   try {
-    return await makeChangeAsked(call, [{ type: 'renew', id }]);
+    return await confirmAndChange(call, [{ type: 'renew', id }]);
   } catch (error) {
     if (call.options.voter === true && isNotLost(error)) return confirmVoter(call, id, error);
     if (await needsAdvice(call, id, error))
@@ -30,7 +30,7 @@ export async function renew(call: RenewCall, id: NodeId): Promise<number> {
 async function renewAsVoter(call: RenewCall, id: NodeId): Promise<number> {
   const promotion = { type: 'promote', id } as const;
   try {
-    return await makeChangeAsked(call, [{ type: 'renew', id }, promotion]);
+    return await confirmAndChange(call, [{ type: 'renew', id }, promotion]);
   } catch (error) {
     if (!isRefusal(error)) throw error;
   }
@@ -45,7 +45,7 @@ async function renewAsVoter(call: RenewCall, id: NodeId): Promise<number> {
 
 /** Checks whether the leader has finished the change of an interrupted command. @throws `refusal` if not. */
 async function confirmVoter(call: RenewCall, id: NodeId, refusal: unknown): Promise<number> {
-  const { isVoter, index } = await standingOf(call, id);
+  const { isVoter, index } = await roleOf(call, id);
   if (!isVoter) throw refusal;
   call.show(
     () => `nothing was changed: ${id} is a voter already, with its data directory, at index ${index}`,
@@ -58,7 +58,7 @@ async function confirmVoter(call: RenewCall, id: NodeId, refusal: unknown): Prom
 async function needsAdvice(call: RenewCall, id: NodeId, error: unknown): Promise<boolean> {
   if (call.json || !(isRefusal(error) || error instanceof LearnerBehindError)) return false;
   // A failure of this request must not hide that of the renewal.
-  return (await standingOf(call, id).catch(() => undefined))?.isLearner === true;
+  return (await roleOf(call, id).catch(() => undefined))?.isLearner === true;
 }
 
 /** The refusal of a renewal has no code of its own. */
@@ -70,7 +70,7 @@ function isRefusal(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'INVALID_ARGUMENT';
 }
 
-async function standingOf(
+async function roleOf(
   { client }: OnlineCall,
   id: NodeId,
 ): Promise<{ readonly isVoter: boolean; readonly isLearner: boolean; readonly index: number }> {

@@ -3,7 +3,7 @@ import { InvalidArgumentError, type MemberStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { hostsOf, type ServiceHealth, type ShardMap, shardsStatus } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
-import { memberOf, requireAnswer } from './nodes.js';
+import { memberOf, requireResponse } from './nodes.js';
 
 /** A process that a command acts on. */
 export interface ServiceNode {
@@ -44,7 +44,7 @@ export async function findNodes(call: OnlineCall, id: string | undefined): Promi
   const { nodes: survey, shards } = await statusOf(call);
   const nodeOf = (member: MemberStatus): ServiceNode => ({ id: member.id, address: member.address, groups: [group] });
   if (shards === undefined) {
-    const { best } = requireAnswer(survey);
+    const { best } = requireResponse(survey);
     return { nodes: (id === undefined ? best.membership.members : [memberOf(best, id)]).map(nodeOf), map: undefined };
   }
   const { map } = shards.health;

@@ -1,10 +1,10 @@
-import { EXIT, isTold, table, wholeNumber } from '@lolraft/cli-kit';
+import { EXIT, isUserFacing, table, wholeNumber } from '@lolraft/cli-kit';
 import { InvalidArgumentError, type Setting } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { noteOneGroup } from './has-shards.js';
 import { type AtNode, forNodes, type InReplica } from './node-replicas.js';
-import { areOfGroup, parseAssignments, settingValues } from './settings.js';
+import { areGroupSettings, parseAssignments, settingValues } from './settings.js';
 
 interface NodeFlags {
   readonly node?: string;
@@ -18,7 +18,7 @@ interface TuneFlags extends NodeFlags {
 const HEADER = ['NAME', 'VALUE', 'SCOPE', 'DEFAULT', 'UNIT', 'POSSIBLE'];
 
 /** Describes the allowed values of a setting. */
-function possible({ value, min, max, choices }: Setting): string {
+function allowedValues({ value, min, max, choices }: Setting): string {
   if (choices !== undefined) return choices.join(', ');
   if (typeof value === 'boolean') return 'true, false';
   if (min === undefined || max === undefined) return '';
@@ -28,7 +28,7 @@ function possible({ value, min, max, choices }: Setting): string {
 function settingRows(settings: readonly Setting[]): string[][] {
   return settings.map((setting) => {
     const { name, value, scope, default: initial = '', unit = '' } = setting;
-    return [name, String(value), scope, String(initial), unit, possible(setting)];
+    return [name, String(value), scope, String(initial), unit, allowedValues(setting)];
   });
 }
 
@@ -47,14 +47,14 @@ async function config(call: OnlineCall<NodeFlags>): Promise<number> {
 }
 
 /** The result for one node. */
-type Tuned =
+type TuneResult =
   | { readonly id: string; readonly settings: readonly Setting[] }
   | { readonly id: string; readonly error: Error };
 
 async function tune(call: OnlineCall<TuneFlags>, texts: readonly string[]): Promise<number> {
   const { node, all, expected } = call.options;
   const assignments = parseAssignments(texts);
-  if (areOfGroup(assignments)) {
+  if (areGroupSettings(assignments)) {
     if (node !== undefined || all !== undefined)
       throw new InvalidArgumentError('settings of the group are changed in its log: leave out --node and --all');
     return tuneGroup(call, assignments, expected === undefined ? undefined : wholeNumber(expected, 'expected'));
@@ -104,7 +104,7 @@ async function tuneGroup(
   return EXIT.ok;
 }
 
-async function tuneNode(id: string, atNode: AtNode, assignments: ReadonlyMap<string, string>): Promise<Tuned> {
+async function tuneNode(id: string, atNode: AtNode, assignments: ReadonlyMap<string, string>): Promise<TuneResult> {
   try {
     const settings = await atNode(async (client, address) =>
       client.tune(settingValues(assignments, await client.getConfig(address)), { node: address }),
@@ -112,7 +112,7 @@ async function tuneNode(id: string, atNode: AtNode, assignments: ReadonlyMap<str
     return { id, settings: settings.filter(({ name }) => assignments.has(name)) };
   } catch (error) {
     // A usage error is the same on every node, so report it once.
-    if (!isTold(error) || error.code === 'INVALID_ARGUMENT') throw error;
+    if (!isUserFacing(error) || error.code === 'INVALID_ARGUMENT') throw error;
     return { id, error };
   }
 }

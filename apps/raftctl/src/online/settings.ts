@@ -18,7 +18,7 @@ export function parseAssignments(texts: readonly string[]): ReadonlyMap<string, 
  * Whether these are group settings, which the leader changes, rather than node settings.
  * @throws {InvalidArgumentError} if the two kinds are mixed.
  */
-export function areOfGroup(assignments: ReadonlyMap<string, string>): boolean {
+export function areGroupSettings(assignments: ReadonlyMap<string, string>): boolean {
   const ofGroup = [...assignments.keys()].filter((name) => name.startsWith('group.')).length;
   if (ofGroup > 0 && ofGroup < assignments.size)
     throw new InvalidArgumentError('settings of nodes and settings of the group are changed one after the other');

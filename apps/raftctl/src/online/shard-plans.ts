@@ -14,7 +14,7 @@ export function changeLine({ group, from, to, reason }: PlannedChange): string {
 }
 
 /** Shows what will happen, and prompts for confirmation on an interactive terminal. */
-export async function isAgreed(call: OnlineCall<ShardFlags>, lines: readonly string[]): Promise<boolean> {
+export async function confirmPlan(call: OnlineCall<ShardFlags>, lines: readonly string[]): Promise<boolean> {
   const { terminal, json, options } = call;
   if (!json) for (const line of lines) terminal.note(line);
   if (json || options.yes === true || !terminal.canAsk || terminal.isAttended !== true) return true;

@@ -28,8 +28,8 @@ function parse(text: string): [string, number | boolean] {
 /** Changes the settings that are given, and shows all. */
 export async function policy(admin: ShardAdmin, call: OnlineCall, texts: readonly string[]): Promise<number> {
   const wanted = Object.fromEntries(texts.map(parse)) as Settings;
-  const founded = await admin.founded(timeoutOf(call));
-  const map = texts.length === 0 ? founded : await admin.configure(wanted, timeoutOf(call));
+  const current = await admin.founded(timeoutOf(call));
+  const map = texts.length === 0 ? current : await admin.configure(wanted, timeoutOf(call));
   const all = { replicas: map.replicas, ...DEFAULT_POLICY, ...map.policy };
   const rows = Object.entries(all).map(([name, value]) => [name, `${String(value)}${TIMES.has(name) ? 'ms' : ''}`]);
   call.show(

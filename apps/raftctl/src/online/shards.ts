@@ -13,7 +13,7 @@ import {
 import type { OnlineCall } from '../command.js';
 import { boundaryKey } from './boundary-key.js';
 import type { ShardAction, ShardFlags } from './shard-actions.js';
-import { applyPlans, changeLine, isAgreed, timeoutOf } from './shard-plans.js';
+import { applyPlans, changeLine, confirmPlan, timeoutOf } from './shard-plans.js';
 import { policy } from './shard-policy.js';
 
 const mapLines = (map: ShardMap): string[] => serviceLines(map, undefined, table);
@@ -56,16 +56,16 @@ function done(call: OnlineCall, map: ShardMap): number {
 
 async function apply(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise<number> {
   await admin.founded(timeoutOf(call));
-  const answers: boolean[] = [];
+  const confirmations: boolean[] = [];
   const mayApply = async (changes: readonly PlannedChange[]): Promise<boolean> => {
-    answers.push(await isAgreed(call, changes.map(changeLine)));
-    return !answers.includes(false);
+    confirmations.push(await confirmPlan(call, changes.map(changeLine)));
+    return !confirmations.includes(false);
   };
   const obstacles = await applyPlans(admin, call, { mayApply });
-  if (answers.includes(false)) return EXIT.failed;
+  if (confirmations.includes(false)) return EXIT.failed;
   if (obstacles.length > 0)
     throw new AppError('SHARD_PLAN_UNFINISHED', `replicas are not where they should be: ${obstacles.join('; ')}`);
-  return answers.length === 0 ? showPlan(call, [], []) : done(call, await admin.map());
+  return confirmations.length === 0 ? showPlan(call, [], []) : done(call, await admin.map());
 }
 
 async function balance(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise<number> {
@@ -77,7 +77,7 @@ async function balance(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise
       () => made,
     );
   };
-  if (changes.length > 0 && !(await isAgreed(call, changes.map(leaderLine)))) return EXIT.failed;
+  if (changes.length > 0 && !(await confirmPlan(call, changes.map(leaderLine)))) return EXIT.failed;
   try {
     await admin.applyLeaders(changes);
   } catch (error) {
@@ -101,7 +101,7 @@ async function move(admin: ShardAdmin, call: OnlineCall<ShardFlags>, at = '', gr
   if (shard?.from !== at || !map.shards.some(({ from }) => from === at))
     throw new InvalidArgumentError(`no shard begins at ${JSON.stringify(at)}: split it there first`);
   const range = { from: at, to: shard.to };
-  if (!(await isAgreed(call, [`keys from ${describeRange(range)} go from ${shard.group} to ${group}`])))
+  if (!(await confirmPlan(call, [`keys from ${describeRange(range)} go from ${shard.group} to ${group}`])))
     return EXIT.failed;
   return done(call, await admin.move(range, group, timeoutOf(call)));
 }

@@ -1,6 +1,6 @@
 import { EXIT, table } from '@lolraft/cli-kit';
 import {
-  fresh,
+  freshSnapshot,
   inspectFile,
   Interruption,
   nodeOf,
@@ -42,8 +42,8 @@ type SaveCall = OnlineCall<{ readonly node?: string; readonly force?: true }>;
 export async function save(call: SaveCall, file: string): Promise<number> {
   const { connection, namedGroup, options } = call;
   if (namedGroup !== undefined) return saveGroup(call, file, countBytes);
-  const asked = options.node === undefined ? connection : { ...connection, endpoints: [options.node] };
-  if (!(await hasShards(asked))) return saveGroup(call, file, countUnsharded);
+  const target = options.node === undefined ? connection : { ...connection, endpoints: [options.node] };
+  if (!(await hasShards(target))) return saveGroup(call, file, countUnsharded);
   if (options.node !== undefined) throw oneGroupOnly();
   // Its leases span shards, so only kvs can join them.
   if (await isKeyValueServer(call.client))
@@ -58,7 +58,7 @@ async function saveGroup(call: SaveCall, file: string, readState: typeof countBy
   if (divergence !== undefined)
     terminal.note(`raftctl: warning: this backup may have a wrong state: ${divergence.message}`);
   using interruption = new Interruption();
-  const parts = fresh(client, node, { timeout: call.namedTimeout ?? WAIT_MS, signal: interruption.signal });
+  const parts = freshSnapshot(client, node, { timeout: call.namedTimeout ?? WAIT_MS, signal: interruption.signal });
   return report(call, { node, ...(await saveFile(file, parts, readState, options.force === true, progress)) });
 }
 

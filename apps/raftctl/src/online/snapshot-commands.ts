@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { type Calls, late } from '../command.js';
+import { type Calls, lazy } from '../command.js';
 
 const actions = () => import('./snapshot-actions.js');
 
@@ -10,11 +10,11 @@ export function snapshotCommand(calls: Calls): Command {
     .argument('<file>', 'a file, pipe or device, or - for standard output')
     .option('--node <address>', 'the node (default: the leader)')
     .option('--force', 'replace the file if it exists')
-    .action(calls.online(late(async () => (await actions()).save)));
+    .action(calls.online(lazy(async () => (await actions()).save)));
   const info = new Command('info')
     .aliases(['status', 'verify'])
     .description('verify all checksums of a saved snapshot, and show where it is from')
     .argument('<file>')
-    .action(calls.offline(late(async () => (await actions()).info)));
+    .action(calls.offline(lazy(async () => (await actions()).info)));
   return new Command('snapshot').description('save and verify backups').addCommand(save).addCommand(info);
 }

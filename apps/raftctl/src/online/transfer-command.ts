@@ -8,8 +8,8 @@ async function transfer(call: OnlineCall, target: string | undefined): Promise<n
   const before = await call.client.status();
   const to = named && resolveMember(before.membership.members, named);
   // Succeed if the target already leads, so that the command is idempotent.
-  const isThere = to !== undefined && before.leader === to;
-  const { leader, term } = isThere ? { leader: to, term: before.term } : await call.client.transferLeadership(to);
+  const isLeader = to !== undefined && before.leader === to;
+  const { leader, term } = isLeader ? { leader: to, term: before.term } : await call.client.transferLeadership(to);
   call.show(
     () => `${leader} leads term ${term}`,
     () => ({ leader, term }),

@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { absentAdvice } from './absent-member.js';
 import { hasShards, noteOneGroup } from './has-shards.js';
-import { look } from './nodes.js';
+import { surveyNodes } from './nodes.js';
 
 /** What is known of one member's build. */
 interface MemberBuild {
@@ -17,11 +17,11 @@ interface MemberBuild {
 }
 
 /** Prefers a member's own status to what the leader knows about it. */
-function buildsOf(best: NodeStatus, answering: readonly NodeStatus[]): MemberBuild[] {
+function buildsOf(best: NodeStatus, responding: readonly NodeStatus[]): MemberBuild[] {
   return best.membership.members.map(({ id, role }) => {
-    const own = answering.find((each) => each.id === id)?.build;
-    const told = best.peers.find((each) => each.id === id)?.versions;
-    return { id, role, build: own?.version, versions: own?.versions ?? told };
+    const own = responding.find((each) => each.id === id)?.build;
+    const reported = best.peers.find((each) => each.id === id)?.versions;
+    return { id, role, build: own?.version, versions: own?.versions ?? reported };
   });
 }
 
@@ -38,10 +38,10 @@ function highestOf(members: readonly MemberBuild[]): number | undefined {
 async function survey(
   call: OnlineCall,
 ): Promise<{ best: NodeStatus; members: MemberBuild[]; highest: number | undefined }> {
-  const { best, answers } = await look(call);
+  const { best, answers } = await surveyNodes(call);
   const members = buildsOf(
     best,
-    answers.flatMap((answer) => ('status' in answer ? answer.status : [])),
+    answers.flatMap((response) => ('status' in response ? response.status : [])),
   );
   return { best, members, highest: highestOf(members) };
 }

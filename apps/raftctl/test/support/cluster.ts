@@ -22,7 +22,7 @@ import { listApp } from './list-app.js';
 export const FIRST_BUILD: VersionRange = { min: 1, max: 1 };
 
 /** The output and exit code of a command line. */
-export interface Said {
+export interface CommandResult {
   readonly code: number;
   readonly out: string;
   readonly err: string;
@@ -162,7 +162,7 @@ export class TestCluster implements AsyncDisposable {
   }
 
   /** Runs a command line against the cluster. */
-  async ctl(args: readonly string[], terminal = testTerminal()): Promise<Said> {
+  async ctl(args: readonly string[], terminal = testTerminal()): Promise<CommandResult> {
     const code = await run(['--endpoints', this.#endpoints.join(','), ...args], {
       terminal,
       connect: ({ endpoints, group, timeout }) => ({

@@ -9,7 +9,7 @@ import { decodeFailed, decodeResponses, encodeCommands, maxCommandBytes } from '
  * @throws {RaftError} `AppLostError` if the app was lost: it may have applied some commands, but its state is gone.
  */
 export function apply(connection: AppConnection, commands: readonly AppliedCommand[]): Promise<Uint8Array[]> {
-  connection.check();
+  connection.throwIfLost();
   const limit = maxCommandBytes(connection.limits.maxFrameBytes);
   for (const { index, payload } of commands)
     if (payload.length > limit) throw new AppFailedError(index, new EntryTooLargeError(payload.length, limit));
@@ -40,8 +40,8 @@ export function apply(connection: AppConnection, commands: readonly AppliedComma
             const { index, text } = decodeFailed(frame.body);
             connection.settle(id);
             const batch = commands.slice(first, first + count);
-            const at = batch.find((command) => command.index === index) ?? batch[part.length] ?? batch[0];
-            reject(new AppFailedError(at?.index ?? index, new AppReportedError(text)));
+            const failedCommand = batch.find((command) => command.index === index) ?? batch[part.length] ?? batch[0];
+            reject(new AppFailedError(failedCommand?.index ?? index, new AppReportedError(text)));
           } else throw new ProtocolError(`a frame of type ${frame.type} is not a response to commands`);
         },
         lost: reject,

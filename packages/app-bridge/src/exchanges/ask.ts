@@ -5,12 +5,12 @@ import { FrameType, HEAD_BYTES } from '../frame.js';
 import { decodeFailed } from '../messages.js';
 
 /** Sends a query or a digest request, and waits for its response. @throws {RaftError} without changing any state. */
-export function ask(
+export function sendQuery(
   connection: AppConnection,
   type: typeof FrameType.query | typeof FrameType.digest,
   request: Uint8Array,
 ): Promise<Uint8Array> {
-  connection.check();
+  connection.throwIfLost();
   if (connection.isInstalling) throw new UnavailableError('the app is installing a snapshot', 'not_applied');
   const limit = connection.limits.maxFrameBytes - HEAD_BYTES;
   if (request.length > limit)

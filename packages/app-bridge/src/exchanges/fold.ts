@@ -27,11 +27,11 @@ class Fold extends ReceivedStream {
   }
 
   /** Whether the old snapshot and all commands have been sent. */
-  isFed = false;
+  hasSentInput = false;
 
   override received(frame: Frame): void {
     if (frame.type === FrameType.credit) this.#outflow.received(frame.body);
-    else if (frame.type === FrameType.end && !this.isFed)
+    else if (frame.type === FrameType.end && !this.hasSentInput)
       throw new ProtocolError('the next snapshot ends before the commands that go into it');
     else super.received(frame);
   }
@@ -41,7 +41,7 @@ class Fold extends ReceivedStream {
   }
 }
 
-async function feed(
+async function sendInput(
   connection: AppConnection,
   stream: Fold,
   old: StoredSnapshot | undefined,
@@ -61,7 +61,7 @@ async function feed(
     }
   }
   connection.send(FrameType.end, id, new Uint8Array(0));
-  stream.isFed = true;
+  stream.hasSentInput = true;
 }
 
 /** Has the app build the next snapshot from the last one and the later commands, concurrently with its other work. */
@@ -70,22 +70,22 @@ export function fold(
   old: StoredSnapshot | undefined,
   commands: AsyncIterable<readonly AppliedCommand[]>,
   asError: (error: unknown) => RaftError,
-  givenUp: () => RaftError,
+  abandonedError: () => RaftError,
 ): SnapshotSource {
   let stream: Fold | undefined;
   return {
     read: () => {
-      const begun = new Fold(connection);
-      stream = begun;
-      connection.send(FrameType.fold, begun.id, encodeOrigin(old));
+      const exchange = new Fold(connection);
+      stream = exchange;
+      connection.send(FrameType.fold, exchange.id, encodeOrigin(old));
       // A failure to send fails the stream, unless the stream has already ended.
-      feed(connection, begun, old, commands).catch((error: unknown) => {
-        begun.cancel(asError(error));
+      sendInput(connection, exchange, old, commands).catch((error: unknown) => {
+        exchange.cancel(asError(error));
       });
-      return begun.read();
+      return exchange.read();
     },
     release: () => {
-      stream?.cancel(givenUp());
+      stream?.cancel(abandonedError());
     },
   };
 }

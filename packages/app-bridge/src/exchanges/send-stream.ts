@@ -4,7 +4,7 @@ import { FrameType, HEAD_BYTES } from '../frame.js';
 import type { Outflow } from '../outflow.js';
 
 /** The maximum stream data in one frame. */
-const PIECE_BYTES = 64 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 /**
  * Sends the bytes with flow control, and then an `end` frame.
@@ -16,14 +16,14 @@ export async function sendStream(
   outflow: Outflow,
   source: AsyncIterable<Uint8Array>,
 ): Promise<void> {
-  const size = Math.min(PIECE_BYTES, connection.limits.maxFrameBytes - HEAD_BYTES);
+  const size = Math.min(CHUNK_BYTES, connection.limits.maxFrameBytes - HEAD_BYTES);
   for await (const bytes of source)
-    for (let at = 0; at < bytes.length; at += size) {
+    for (let offset = 0; offset < bytes.length; offset += size) {
       // A copy: the socket may still hold it when the source reuses its buffer.
-      const piece = copyBytes(bytes.subarray(at, at + size));
-      await outflow.take(piece.length);
+      const chunk = copyBytes(bytes.subarray(offset, offset + size));
+      await outflow.take(chunk.length);
       await connection.drained();
-      connection.send(FrameType.data, id, piece);
+      connection.send(FrameType.data, id, chunk);
     }
   connection.send(FrameType.end, id, new Uint8Array(0));
 }

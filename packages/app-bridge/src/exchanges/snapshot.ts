@@ -70,18 +70,18 @@ export class ReceivedStream implements Exchange {
   }
 
   async *read(): AsyncGenerator<Uint8Array, void, undefined> {
-    for (let piece = await this.#inflow.next(); piece !== undefined; piece = await this.#inflow.next()) yield piece;
+    for (let chunk = await this.#inflow.next(); chunk !== undefined; chunk = await this.#inflow.next()) yield chunk;
   }
 }
 
 /** Requests a snapshot of the state after all earlier requests. The app streams it as the node reads it. */
-export function snapshot(connection: AppConnection, givenUp: () => RaftError): SnapshotSource {
+export function snapshot(connection: AppConnection, abandonedError: () => RaftError): SnapshotSource {
   const stream = new ReceivedStream(connection);
   connection.send(FrameType.snapshot, stream.id, new Uint8Array(0));
   return {
     read: () => stream.read(),
     release: () => {
-      stream.cancel(givenUp());
+      stream.cancel(abandonedError());
     },
   };
 }

@@ -1,6 +1,6 @@
 import type { Clock } from '@lolraft/raft-core';
 
-export interface AttentionOptions {
+export interface StallDetectionOptions {
   /** The tick interval, in milliseconds. */
   readonly beat: number;
   /** A tick that is more than this many milliseconds late counts as a stall. */
@@ -12,27 +12,27 @@ export interface AttentionOptions {
  * process or its event loop. A late tick reveals a stall. This time is never ahead of the monotonic clock, and each
  * stall postpones existing deadlines by its duration.
  */
-export class AttentiveTime {
+export class StallAwareClock {
   readonly #clock: Clock;
-  readonly #options: AttentionOptions;
-  #lastBeat: number;
-  #stoodStill = 0;
+  readonly #options: StallDetectionOptions;
+  #lastTick: number;
+  #stalledMs = 0;
   #wasLate = false;
 
-  constructor(clock: Clock, options: AttentionOptions) {
+  constructor(clock: Clock, options: StallDetectionOptions) {
     this.#clock = clock;
     this.#options = options;
-    this.#lastBeat = clock.now();
+    this.#lastTick = clock.now();
   }
 
   /** In milliseconds. Moves backwards when a stall is detected. */
   now(): number {
-    return this.#clock.now() - this.#stoodStill;
+    return this.#clock.now() - this.#stalledMs;
   }
 
   /** The total duration of detected stalls, in milliseconds. */
-  get stoodStill(): number {
-    return this.#stoodStill;
+  get stalledMs(): number {
+    return this.#stalledMs;
   }
 
   /**
@@ -40,12 +40,12 @@ export class AttentiveTime {
    * @returns whether expired deadlines may be acted on. False for one tick after a stall, so that queued requests are
    * handled first. Consecutive late ticks return true, so that a node that is always late still makes progress.
    */
-  beat(): boolean {
+  tick(): boolean {
     const now = this.#clock.now();
-    const late = now - this.#lastBeat - this.#options.beat;
-    this.#lastBeat = now;
+    const late = now - this.#lastTick - this.#options.beat;
+    this.#lastTick = now;
     const isLate = late > this.#options.tolerance;
-    if (isLate) this.#stoodStill += late;
+    if (isLate) this.#stalledMs += late;
     const mayAct = !isLate || this.#wasLate;
     this.#wasLate = isLate;
     return mayAct;

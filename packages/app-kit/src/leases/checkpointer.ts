@@ -1,7 +1,7 @@
 import { RaftError } from '@lolraft/raft-core';
 
 /** A lease gets a checkpoint after this fraction of its TTL without a renewal. Clients renew after a third. */
-const IDLE_PART = 0.6;
+const IDLE_FRACTION = 0.6;
 /** How long a lease's owner has to find a new leader. Capped by the TTL. */
 const GRACE_MS = 5_000;
 /**
@@ -9,7 +9,7 @@ const GRACE_MS = 5_000;
  */
 const CLOCK_INTERVAL_MS = 5_000;
 /** The most checkpoints that one command sets, and the most that it clears. */
-const BATCH = 1_024;
+const BATCH_SIZE = 1_024;
 /** Leases that are checked in one turn of the event loop. */
 const SCAN_SLICE = 16_384;
 /** The maximum number of commands that `flush` writes. */
@@ -27,7 +27,7 @@ export interface LeaseCheckpoints<Id> {
 }
 
 /** The checkpoints in the replicated state, as of the last command that was applied here. */
-export interface CheckpointSite<Id> {
+export interface CheckpointDeps<Id> {
   /** Whether new checkpoints may be written. */
   isEnabled(): boolean;
   /** Whether the state has this lease, and its renewals come to this group. */
@@ -78,9 +78,9 @@ export interface CheckpointTerm<Id> {
  * - A checkpoint of an earlier term is applied before this leader is confirmed, or has no effect.
  */
 export class Checkpointer<Id> {
-  readonly #site: CheckpointSite<Id>;
+  readonly #deps: CheckpointDeps<Id>;
   readonly #term: CheckpointTerm<Id>;
-  readonly #begunAt: number;
+  readonly #startedAt: number;
   /** The lease clock minus `now`. */
   readonly #offset: number;
   /** Leases with a checkpoint that may still be applied. */
@@ -91,12 +91,12 @@ export class Checkpointer<Id> {
   #clockWrittenAt: number;
 
   /** Leadership must be confirmed first, so that the state includes all commands of earlier terms. */
-  constructor(site: CheckpointSite<Id>, term: CheckpointTerm<Id>) {
-    this.#site = site;
+  constructor(deps: CheckpointDeps<Id>, term: CheckpointTerm<Id>) {
+    this.#deps = deps;
     this.#term = term;
-    this.#begunAt = term.now();
-    this.#clockWrittenAt = this.#begunAt;
-    this.#offset = site.clock() - this.#begunAt;
+    this.#startedAt = term.now();
+    this.#clockWrittenAt = this.#startedAt;
+    this.#offset = deps.clock() - this.#startedAt;
   }
 
   /**
@@ -105,7 +105,7 @@ export class Checkpointer<Id> {
    */
   inheritedDeadline(id: Id, ttl: number): number {
     const now = this.#term.now();
-    const recorded = this.#site.deadline(id);
+    const recorded = this.#deps.deadline(id);
     if (recorded === undefined) return now + ttl;
     const deadline = recorded - this.#offset;
     const grace = Math.min(ttl, GRACE_MS);
@@ -116,12 +116,12 @@ export class Checkpointer<Id> {
    * When a lease renewed now will need a checkpoint. Never if its TTL is within the grace period: that gains nothing.
    */
   idleAt(ttl: number): number {
-    return ttl <= GRACE_MS ? Infinity : this.#term.now() + ttl * IDLE_PART;
+    return ttl <= GRACE_MS ? Infinity : this.#term.now() + ttl * IDLE_FRACTION;
   }
 
   /** Whether a renewal of the lease has to wait for `clear`. */
   mustClear(id: Id): boolean {
-    return this.#undecided.has(id) || this.#site.deadline(id) !== undefined;
+    return this.#undecided.has(id) || this.#deps.deadline(id) !== undefined;
   }
 
   /**
@@ -134,13 +134,13 @@ export class Checkpointer<Id> {
   }
 
   /** Called on each tick. */
-  beat(): void {
+  tick(): void {
     if (this.#writing !== undefined) return;
     const now = this.#term.now();
     const due = this.#nextDue(now);
     // The interval doubles from the start of the term, so that a short term counts too.
-    const interval = Math.min(CLOCK_INTERVAL_MS, this.#clockWrittenAt - this.#begunAt);
-    const isClockDue = !this.#site.isEmpty() && now - this.#clockWrittenAt >= interval;
+    const interval = Math.min(CLOCK_INTERVAL_MS, this.#clockWrittenAt - this.#startedAt);
+    const isClockDue = !this.#deps.isEmpty() && now - this.#clockWrittenAt >= interval;
     // After a failure the same leases are still due, and a later tick writes them.
     if (due.length > 0 || isClockDue) this.#write(due).catch(() => undefined);
   }
@@ -159,16 +159,16 @@ export class Checkpointer<Id> {
     while (this.#writing !== undefined) await this.#writing;
     const due = this.#nextDue(Infinity);
     const isComplete = this.#scan === undefined;
-    if (due.length > 0 || !this.#site.isEmpty()) await this.#write(due);
+    if (due.length > 0 || !this.#deps.isEmpty()) await this.#write(due);
     return isComplete;
   }
 
   /** Continues the scan of all leases for one slice, or until a command is full. */
   #nextDue(now: number): TimedLease<Id>[] {
-    if (!this.#site.isEnabled() || this.#term.isResetting()) return [];
+    if (!this.#deps.isEnabled() || this.#term.isResetting()) return [];
     const scan = (this.#scan ??= this.#term.leases.values());
     const due: TimedLease<Id>[] = [];
-    for (let left = SCAN_SLICE; left > 0 && due.length < BATCH; left--) {
+    for (let left = SCAN_SLICE; left > 0 && due.length < BATCH_SIZE; left--) {
       const next = scan.next();
       if (next.done === true) {
         this.#scan = undefined;
@@ -177,7 +177,7 @@ export class Checkpointer<Id> {
       const lease = next.value;
       if (lease.checkpointAt > now) continue;
       const { id, epoch } = lease;
-      if (this.#site.deadline(id) === undefined && this.#site.isRenewedHere(id, epoch)) due.push(lease);
+      if (this.#deps.deadline(id) === undefined && this.#deps.isRenewedHere(id, epoch)) due.push(lease);
       else lease.checkpointAt = Infinity;
     }
     return due;
@@ -188,7 +188,7 @@ export class Checkpointer<Id> {
     const now = this.#term.now();
     const cleared: Id[] = [];
     for (const id of this.#toClear) {
-      if (cleared.length === BATCH) break;
+      if (cleared.length === BATCH_SIZE) break;
       this.#toClear.delete(id);
       if (this.mustClear(id)) cleared.push(id);
     }
@@ -198,7 +198,7 @@ export class Checkpointer<Id> {
     const leases = due.map(({ id, epoch, at }) => ({ id, epoch, deadline: Math.max(0, Math.ceil(clock + at - now)) }));
     const added = due.flatMap(({ id }) => (this.#undecided.has(id) ? [] : id));
     for (const id of added) this.#undecided.add(id);
-    this.#writing = this.#site
+    this.#writing = this.#deps
       .write({ term: this.#term.term, clock: Math.floor(clock), leases, cleared })
       .then(
         () => {

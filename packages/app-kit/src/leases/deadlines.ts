@@ -1,11 +1,11 @@
-/** An item with the deadline `at`. `Deadlines` maintains `slot`, the item's heap index: -1 while it is in no heap. */
-export interface Dated {
+/** An item with the deadline `at`. `DeadlineHeap` maintains `slot`, the item's heap index: -1 while it is in no heap. */
+export interface DeadlineItem {
   at: number;
   slot: number;
 }
 
 /** An indexed binary min-heap, ordered by deadline. Each change takes O(log n). */
-export class Deadlines<T extends Dated> {
+export class DeadlineHeap<T extends DeadlineItem> {
   readonly #heap: T[] = [];
 
   get size(): number {
@@ -24,8 +24,8 @@ export class Deadlines<T extends Dated> {
       item.slot = this.#heap.length;
       this.#heap.push(item);
     }
-    this.#up(item);
-    this.#down(item);
+    this.#siftUp(item);
+    this.#siftDown(item);
   }
 
   /** Does nothing if the item is in no heap. */
@@ -35,36 +35,36 @@ export class Deadlines<T extends Dated> {
     const { slot } = item;
     item.slot = -1;
     if (last === undefined || last === item) return;
-    this.#place(last, slot);
-    this.#up(last);
-    this.#down(last);
+    this.#setSlot(last, slot);
+    this.#siftUp(last);
+    this.#siftDown(last);
   }
 
-  #place(item: T, slot: number): void {
+  #setSlot(item: T, slot: number): void {
     this.#heap[slot] = item;
     item.slot = slot;
   }
 
-  #up(item: T): void {
+  #siftUp(item: T): void {
     for (;;) {
       const { slot } = item;
-      const above = this.#heap[(slot - 1) >> 1];
-      if (slot === 0 || above === undefined || above.at <= item.at) return;
-      this.#place(item, above.slot);
-      this.#place(above, slot);
+      const parent = this.#heap[(slot - 1) >> 1];
+      if (slot === 0 || parent === undefined || parent.at <= item.at) return;
+      this.#setSlot(item, parent.slot);
+      this.#setSlot(parent, slot);
     }
   }
 
-  #down(item: T): void {
+  #siftDown(item: T): void {
     for (;;) {
       const { slot } = item;
       const left = this.#heap[2 * slot + 1];
       if (left === undefined) return;
       const right = this.#heap[2 * slot + 2];
-      const below = right !== undefined && right.at < left.at ? right : left;
-      if (below.at >= item.at) return;
-      this.#place(item, below.slot);
-      this.#place(below, slot);
+      const child = right !== undefined && right.at < left.at ? right : left;
+      if (child.at >= item.at) return;
+      this.#setSlot(item, child.slot);
+      this.#setSlot(child, slot);
     }
   }
 }

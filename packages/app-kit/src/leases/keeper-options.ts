@@ -1,6 +1,6 @@
-import type { AttentionOptions } from './attentive-time.js';
+import type { StallDetectionOptions } from './attentive-time.js';
 
-export interface KeeperOptions extends AttentionOptions {
+export interface KeeperOptions extends StallDetectionOptions {
   /** The maximum number of expiry commands in flight. */
   readonly expiriesInFlight: number;
   /** The maximum number of leases in one expiry command. */

@@ -1,11 +1,11 @@
 import { type Clock, NotLeaderError, type RaftGroup } from '@lolraft/raft-core';
 
 /** The parts of a group that `Leadership` uses. */
-export type LedGroup = Pick<RaftGroup, 'read' | 'consensusState' | 'failure'>;
+export type LeadershipGroup = Pick<RaftGroup, 'read' | 'consensusState' | 'failure'>;
 
 /** Checks whether this node leads the group, either from local state or with a quorum. */
 export class Leadership {
-  readonly #group: LedGroup;
+  readonly #group: LeadershipGroup;
   readonly #query: Uint8Array;
   readonly #clock: Clock;
   /** The scheduled confirmation. All callers that arrive before it starts share it. */
@@ -13,7 +13,7 @@ export class Leadership {
   #confirmations = 0;
 
   /** @param query A cheap query that succeeds in any state. */
-  constructor(group: LedGroup, query: Uint8Array, clock: Clock) {
+  constructor(group: LeadershipGroup, query: Uint8Array, clock: Clock) {
     this.#group = group;
     this.#query = query;
     this.#clock = clock;

@@ -1,11 +1,11 @@
 import { type Clock, RaftError, type Timer } from '@lolraft/raft-core';
-import { AttentiveTime } from './attentive-time.js';
-import { Checkpointer, type CheckpointSite } from './checkpointer.js';
-import { Deadlines } from './deadlines.js';
+import { StallAwareClock } from './attentive-time.js';
+import { Checkpointer, type CheckpointDeps } from './checkpointer.js';
+import { DeadlineHeap } from './deadlines.js';
 import { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './keeper-options.js';
 
 /** A lease in the replicated state: a session, or anything else that lives only while its owner renews it. */
-export interface LeaseTerms {
+export interface LeaseInfo {
   /** Changes with each command of the owner, which invalidates any expiry decided earlier. */
   readonly epoch: number;
   /** How long the lease lives after a renewal, in milliseconds. */
@@ -19,10 +19,10 @@ export interface Expiry<Id> {
 }
 
 /** The dependencies of a `LeaseKeeper`. */
-export interface KeeperSite<Id> {
+export interface KeeperDeps<Id> {
   readonly clock: Clock;
   /** The lease as of the last locally applied command, or undefined if it does not exist. */
-  terms(id: Id): LeaseTerms | undefined;
+  terms(id: Id): LeaseInfo | undefined;
   /** All leases at the time of the call. Commands may be applied during the iteration. */
   ids(): Iterable<Id>;
   /** The current term if this node considers itself leader. */
@@ -36,10 +36,10 @@ export interface KeeperSite<Id> {
    * Without checkpoints, each new leader restarts the TTL of every lease. With them, a lease may be renewed only by
    * `keepAlive`, or by a command that changes its epoch and clears its checkpoint.
    */
-  readonly checkpoints?: CheckpointSite<Id>;
+  readonly checkpoints?: CheckpointDeps<Id>;
 }
 
-interface Kept<Id> {
+interface TrackedLease<Id> {
   readonly id: Id;
   /** The lease's last known epoch. */
   epoch: number;
@@ -49,23 +49,23 @@ interface Kept<Id> {
 }
 
 /** The state of one leader term. It is discarded when the term ends. */
-class Reign<Id> {
+class LeaderTerm<Id> {
   readonly term: number;
   /** Whether leadership is confirmed and the takeover of leases has started. */
   hasBegun = false;
   checkpointer: Checkpointer<Id> | undefined;
-  readonly leases = new Map<Id, Kept<Id>>();
-  readonly deadlines = new Deadlines<Kept<Id>>();
+  readonly leases = new Map<Id, TrackedLease<Id>>();
+  readonly deadlines = new DeadlineHeap<TrackedLease<Id>>();
   /** Leases with an expiry in flight. Each promise resolves when the outcome is known or the term ends. */
   readonly expiring = new Map<Id, Promise<void>>();
-  readonly time: AttentiveTime;
+  readonly time: StallAwareClock;
   batches = 0;
   /** Calls of `replaced` that have not reached every lease yet. */
   resets = 0;
   timer: Timer | undefined;
-  readonly onBeat: (() => void)[] = [];
+  readonly onTick: (() => void)[] = [];
 
-  constructor(term: number, time: AttentiveTime) {
+  constructor(term: number, time: StallAwareClock) {
     this.term = term;
     this.time = time;
   }
@@ -79,7 +79,7 @@ class Reign<Id> {
  * before that time has passed, unless it is closed. Delays can only make an expiry later, never earlier:
  *
  * - *The leader that responded* sets the deadline to the time at which it handled the request, plus the TTL. That is
- *   later than the client's deadline. Each keep-alive restarts the TTL, and stalls extend it (`AttentiveTime`).
+ *   later than the client's deadline. Each keep-alive restarts the TTL, and stalls extend it (`StallAwareClock`).
  * - *A deposed leader that has not noticed* may expire a lease whose keep-alives go to its successor. That entry can
  *   commit only if it is in the successor's log before the first entry of the successor's term. The successor responds
  *   to a keep-alive only after applying an entry of its own term: by then the lease is gone there too, and the
@@ -100,41 +100,41 @@ class Reign<Id> {
  *   deadlines are extended by the duration of the stall.
  */
 export class LeaseKeeper<Id> {
-  readonly #site: KeeperSite<Id>;
+  readonly #deps: KeeperDeps<Id>;
   readonly #options: KeeperOptions;
-  #reign: Reign<Id> | undefined;
+  #leaderTerm: LeaderTerm<Id> | undefined;
   #isClosed = false;
 
-  constructor(site: KeeperSite<Id>, options: Partial<KeeperOptions> = {}) {
-    this.#site = site;
+  constructor(deps: KeeperDeps<Id>, options: Partial<KeeperOptions> = {}) {
+    this.#deps = deps;
     this.#options = { ...DEFAULT_KEEPER_OPTIONS, ...options };
   }
 
   /** The number of tracked leases, including those with an expiry in flight. */
   get size(): number {
-    return this.#reign?.leases.size ?? 0;
+    return this.#leaderTerm?.leases.size ?? 0;
   }
 
   /** Whether this node has confirmed its leadership and expires leases. */
   get hasBegun(): boolean {
-    return this.#reign?.hasBegun ?? false;
+    return this.#leaderTerm?.hasBegun ?? false;
   }
 
   /** The total stall time detected in this leader term, in milliseconds. */
   get stoodStill(): number {
-    return this.#reign?.time.stoodStill ?? 0;
+    return this.#leaderTerm?.time.stalledMs ?? 0;
   }
 
   /** Call after each change of role, term or leader. */
   stateChanged(): void {
-    const term = this.#isClosed ? undefined : this.#site.term();
-    if (term === this.#reign?.term) return;
+    const term = this.#isClosed ? undefined : this.#deps.term();
+    if (term === this.#leaderTerm?.term) return;
     this.#end();
     if (term === undefined) return;
-    const reign = new Reign<Id>(term, new AttentiveTime(this.#site.clock, this.#options));
-    this.#reign = reign;
-    this.#beatLater(reign);
-    this.#confirm(reign);
+    const leaderTerm = new LeaderTerm<Id>(term, new StallAwareClock(this.#deps.clock, this.#options));
+    this.#leaderTerm = leaderTerm;
+    this.#scheduleTick(leaderTerm);
+    this.#confirm(leaderTerm);
   }
 
   close(): void {
@@ -143,60 +143,60 @@ export class LeaseKeeper<Id> {
   }
 
   #end(): void {
-    const reign = this.#reign;
-    if (reign === undefined) return;
-    this.#reign = undefined;
-    reign.timer?.cancel();
-    for (const go of reign.onBeat.splice(0)) go();
+    const leaderTerm = this.#leaderTerm;
+    if (leaderTerm === undefined) return;
+    this.#leaderTerm = undefined;
+    leaderTerm.timer?.cancel();
+    for (const callback of leaderTerm.onTick.splice(0)) callback();
   }
 
   /** Confirms leadership, retrying on the next tick until it succeeds or the term ends. */
-  #confirm(reign: Reign<Id>): void {
-    this.#site.confirm().then(
+  #confirm(leaderTerm: LeaderTerm<Id>): void {
+    this.#deps.confirm().then(
       (term) => {
-        if (this.#reign === reign && term === reign.term) this.#begin(reign);
+        if (this.#leaderTerm === leaderTerm && term === leaderTerm.term) this.#begin(leaderTerm);
       },
       () => {
-        reign.onBeat.push(() => {
-          if (this.#reign === reign && !reign.hasBegun) this.#confirm(reign);
+        leaderTerm.onTick.push(() => {
+          if (this.#leaderTerm === leaderTerm && !leaderTerm.hasBegun) this.#confirm(leaderTerm);
         });
       },
     );
   }
 
-  #begin(reign: Reign<Id>): void {
-    if (reign.hasBegun) return;
-    reign.hasBegun = true;
-    const { checkpoints } = this.#site;
-    const { term, leases, time } = reign;
-    const view = { term, leases, now: () => time.now(), isResetting: () => reign.resets > 0 };
-    reign.checkpointer = checkpoints && new Checkpointer(checkpoints, view);
-    this.#keepAll(reign, this.#site.ids()[Symbol.iterator](), (id) => this.#takeOver(reign, id));
+  #begin(leaderTerm: LeaderTerm<Id>): void {
+    if (leaderTerm.hasBegun) return;
+    leaderTerm.hasBegun = true;
+    const { checkpoints } = this.#deps;
+    const { term, leases, time } = leaderTerm;
+    const view = { term, leases, now: () => time.now(), isResetting: () => leaderTerm.resets > 0 };
+    leaderTerm.checkpointer = checkpoints && new Checkpointer(checkpoints, view);
+    this.#forEachInSlices(leaderTerm, this.#deps.ids()[Symbol.iterator](), (id) => this.#takeOver(leaderTerm, id));
   }
 
   /**
    * Works in slices, so that a million leases do not block the event loop. Leases created or removed meanwhile are
    * reported through `begun` and `ended`.
    */
-  #keepAll(reign: Reign<Id>, ids: Iterator<Id>, keep: (id: Id) => void): void {
+  #forEachInSlices(leaderTerm: LeaderTerm<Id>, ids: Iterator<Id>, visit: (id: Id) => void): void {
     for (let left = this.#options.slice; left > 0; left--) {
       const next = ids.next();
       if (next.done === true) return;
-      keep(next.value);
+      visit(next.value);
     }
-    this.#site.clock.defer(() => {
-      if (this.#reign === reign) this.#keepAll(reign, ids, keep);
+    this.#deps.clock.defer(() => {
+      if (this.#leaderTerm === leaderTerm) this.#forEachInSlices(leaderTerm, ids, visit);
     });
   }
 
   /** Gives a lease of a former term its deadline, unless it has one. */
-  #takeOver(reign: Reign<Id>, id: Id): void {
-    const terms = this.#site.terms(id);
-    if (terms === undefined || reign.leases.has(id)) return;
-    const now = reign.time.now();
-    const kept = { id, epoch: terms.epoch, at: 0, slot: -1, checkpointAt: now };
-    reign.leases.set(id, kept);
-    reign.deadlines.put(kept, reign.checkpointer?.inheritedDeadline(id, terms.ttl) ?? now + terms.ttl);
+  #takeOver(leaderTerm: LeaderTerm<Id>, id: Id): void {
+    const info = this.#deps.terms(id);
+    if (info === undefined || leaderTerm.leases.has(id)) return;
+    const now = leaderTerm.time.now();
+    const lease = { id, epoch: info.epoch, at: 0, slot: -1, checkpointAt: now };
+    leaderTerm.leases.set(id, lease);
+    leaderTerm.deadlines.put(lease, leaderTerm.checkpointer?.inheritedDeadline(id, info.ttl) ?? now + info.ttl);
   }
 
   /**
@@ -204,7 +204,7 @@ export class LeaseKeeper<Id> {
    * @throws {RaftError} if a write fails. The next leader then gives leases more time.
    */
   async checkpoint(): Promise<void> {
-    await this.#reign?.checkpointer?.flush();
+    await this.#leaderTerm?.checkpointer?.flush();
   }
 
   /** Call when a lease was added to the state. */
@@ -214,34 +214,34 @@ export class LeaseKeeper<Id> {
 
   /** Call when a lease was removed from the state. */
   ended(id: Id): void {
-    if (this.#reign !== undefined) forget(this.#reign, id);
+    if (this.#leaderTerm !== undefined) forget(this.#leaderTerm, id);
   }
 
   /** Call when the entire state was replaced. */
   replaced(): void {
-    const reign = this.#reign;
-    if (reign?.hasBegun !== true) return;
-    for (const id of [...reign.leases.keys()]) if (this.#site.terms(id) === undefined) forget(reign, id);
-    reign.resets++;
-    this.#keepAll(reign, this.#idsToReset(reign), (id) => this.#prolong(reign, id));
+    const leaderTerm = this.#leaderTerm;
+    if (leaderTerm?.hasBegun !== true) return;
+    for (const id of [...leaderTerm.leases.keys()]) if (this.#deps.terms(id) === undefined) forget(leaderTerm, id);
+    leaderTerm.resets++;
+    this.#forEachInSlices(leaderTerm, this.#idsToReset(leaderTerm), (id) => this.#renew(leaderTerm, id));
   }
 
-  *#idsToReset(reign: Reign<Id>): Generator<Id, void, undefined> {
-    yield* this.#site.ids();
-    reign.resets--;
+  *#idsToReset(leaderTerm: LeaderTerm<Id>): Generator<Id, void, undefined> {
+    yield* this.#deps.ids();
+    leaderTerm.resets--;
   }
 
   /** Renews a lease in memory. Call when handling a request from its owner. */
   heard(id: Id): void {
-    const reign = this.#reign;
-    if (reign?.hasBegun === true) this.#prolong(reign, id);
+    const leaderTerm = this.#leaderTerm;
+    if (leaderTerm?.hasBegun === true) this.#renew(leaderTerm, id);
   }
 
   /** Call after a command that the service wrote itself. Records the new epoch without renewing the lease. */
   wasOwn(id: Id): void {
-    const kept = this.#reign?.leases.get(id);
-    const terms = this.#site.terms(id);
-    if (kept !== undefined && terms !== undefined) kept.epoch = terms.epoch;
+    const lease = this.#leaderTerm?.leases.get(id);
+    const info = this.#deps.terms(id);
+    if (lease !== undefined && info !== undefined) lease.epoch = info.epoch;
   }
 
   /**
@@ -253,14 +253,14 @@ export class LeaseKeeper<Id> {
   async keepAlive(ids: readonly Id[]): Promise<number[]> {
     // Renew before confirming leadership: the client is alive either way.
     for (const id of ids) this.heard(id);
-    const reign = await this.#decided(ids);
+    const leaderTerm = await this.#confirmAndAwaitExpiries(ids);
     for (;;) {
       // Renew in the same turn as the check, so that any later checkpoint has the new deadline.
-      const ttls = ids.map((id) => this.#prolong(reign, id));
-      const recorded = ids.filter((id) => reign.checkpointer?.mustClear(id));
+      const ttls = ids.map((id) => this.#renew(leaderTerm, id));
+      const recorded = ids.filter((id) => leaderTerm.checkpointer?.mustClear(id));
       if (recorded.length === 0) return ttls;
-      await reign.checkpointer?.clear(recorded);
-      await this.#expiriesDecided(reign, ids);
+      await leaderTerm.checkpointer?.clear(recorded);
+      await this.#awaitExpiries(leaderTerm, ids);
     }
   }
 
@@ -270,94 +270,98 @@ export class LeaseKeeper<Id> {
    * @throws {NotLeaderError} if this node is not the leader, or loses leadership meanwhile.
    */
   async timeLeft(ids: readonly Id[]): Promise<(number | undefined)[]> {
-    const reign = await this.#decided(ids);
+    const leaderTerm = await this.#confirmAndAwaitExpiries(ids);
     return ids.map((id) => {
-      const terms = this.#site.terms(id);
-      this.#takeOver(reign, id);
-      const left = terms && (reign.leases.get(id)?.at ?? Infinity) - reign.time.now();
-      return terms && left && Math.min(terms.ttl, Math.max(0, left));
+      const info = this.#deps.terms(id);
+      this.#takeOver(leaderTerm, id);
+      const left = info && (leaderTerm.leases.get(id)?.at ?? Infinity) - leaderTerm.time.now();
+      return info && left && Math.min(info.ttl, Math.max(0, left));
     });
   }
 
   /** Confirms leadership, then waits until none of these leases has an expiry in flight. */
-  async #decided(ids: readonly Id[]): Promise<Reign<Id>> {
-    const term = await this.#site.confirm();
-    const reign = this.#reign;
-    if (reign?.term !== term) throw this.#site.notLeader();
-    this.#begin(reign);
-    await this.#expiriesDecided(reign, ids);
-    return reign;
+  async #confirmAndAwaitExpiries(ids: readonly Id[]): Promise<LeaderTerm<Id>> {
+    const term = await this.#deps.confirm();
+    const leaderTerm = this.#leaderTerm;
+    if (leaderTerm?.term !== term) throw this.#deps.notLeader();
+    this.#begin(leaderTerm);
+    await this.#awaitExpiries(leaderTerm, ids);
+    return leaderTerm;
   }
 
   /** @throws {NotLeaderError} if the leader term has ended. */
-  async #expiriesDecided(reign: Reign<Id>, ids: readonly Id[]): Promise<void> {
+  async #awaitExpiries(leaderTerm: LeaderTerm<Id>, ids: readonly Id[]): Promise<void> {
     for (;;) {
-      if (this.#reign !== reign) throw this.#site.notLeader();
-      const pending = ids.flatMap((id) => reign.expiring.get(id) ?? []);
+      if (this.#leaderTerm !== leaderTerm) throw this.#deps.notLeader();
+      const pending = ids.flatMap((id) => leaderTerm.expiring.get(id) ?? []);
       if (pending.length === 0) break;
       await Promise.all(pending);
     }
   }
 
   /** @returns the lease's TTL, or 0 if the lease is gone. */
-  #prolong(reign: Reign<Id>, id: Id): number {
-    const terms = this.#site.terms(id);
-    if (terms === undefined) return 0;
-    let kept = reign.leases.get(id);
-    if (kept === undefined) {
-      kept = { id, epoch: 0, at: 0, slot: -1, checkpointAt: 0 };
-      reign.leases.set(id, kept);
+  #renew(leaderTerm: LeaderTerm<Id>, id: Id): number {
+    const info = this.#deps.terms(id);
+    if (info === undefined) return 0;
+    let lease = leaderTerm.leases.get(id);
+    if (lease === undefined) {
+      lease = { id, epoch: 0, at: 0, slot: -1, checkpointAt: 0 };
+      leaderTerm.leases.set(id, lease);
     }
-    kept.epoch = terms.epoch;
-    kept.checkpointAt = reign.checkpointer?.idleAt(terms.ttl) ?? Infinity;
-    const at = reign.time.now() + terms.ttl;
+    lease.epoch = info.epoch;
+    lease.checkpointAt = leaderTerm.checkpointer?.idleAt(info.ttl) ?? Infinity;
+    const at = leaderTerm.time.now() + info.ttl;
     // The expiry in flight may have no effect, and a checkpoint must not pair the new epoch with the old deadline.
-    if (reign.expiring.has(id)) kept.at = at;
-    else reign.deadlines.put(kept, at);
-    return terms.ttl;
+    if (leaderTerm.expiring.has(id)) lease.at = at;
+    else leaderTerm.deadlines.put(lease, at);
+    return info.ttl;
   }
 
-  #beatLater(reign: Reign<Id>): void {
-    reign.timer = this.#site.clock.setTimer(this.#options.beat, () => {
+  #scheduleTick(leaderTerm: LeaderTerm<Id>): void {
+    leaderTerm.timer = this.#deps.clock.setTimer(this.#options.beat, () => {
       // `stateChanged` is not called when the node stops.
-      if (this.#site.term() !== reign.term) {
+      if (this.#deps.term() !== leaderTerm.term) {
         this.stateChanged();
         return;
       }
-      const mayAct = reign.time.beat();
-      this.#beatLater(reign);
-      for (const go of reign.onBeat.splice(0)) go();
-      if (!mayAct || !reign.hasBegun) return;
+      const mayAct = leaderTerm.time.tick();
+      this.#scheduleTick(leaderTerm);
+      for (const callback of leaderTerm.onTick.splice(0)) callback();
+      if (!mayAct || !leaderTerm.hasBegun) return;
       // Handle requests that have already arrived first.
-      this.#site.clock.defer(() => {
-        if (this.#reign !== reign) return;
-        this.#expireDue(reign);
-        reign.checkpointer?.beat();
+      this.#deps.clock.defer(() => {
+        if (this.#leaderTerm !== leaderTerm) return;
+        this.#expireDue(leaderTerm);
+        leaderTerm.checkpointer?.tick();
       });
     });
   }
 
-  #expireDue(reign: Reign<Id>): void {
-    while (reign.batches < this.#options.expiriesInFlight) {
-      const due = this.#takeDue(reign);
+  #expireDue(leaderTerm: LeaderTerm<Id>): void {
+    while (leaderTerm.batches < this.#options.expiriesInFlight) {
+      const due = this.#takeDue(leaderTerm);
       if (due.length === 0) return;
-      reign.batches++;
-      const outcome = this.#expire(reign, due);
-      for (const { id } of due) reign.expiring.set(id, outcome);
+      leaderTerm.batches++;
+      const outcome = this.#expire(leaderTerm, due);
+      for (const { id } of due) leaderTerm.expiring.set(id, outcome);
     }
   }
 
-  #takeDue(reign: Reign<Id>): Kept<Id>[] {
-    const now = reign.time.now();
-    const due: Kept<Id>[] = [];
-    for (let next = reign.deadlines.first; next !== undefined && next.at <= now; next = reign.deadlines.first) {
+  #takeDue(leaderTerm: LeaderTerm<Id>): TrackedLease<Id>[] {
+    const now = leaderTerm.time.now();
+    const due: TrackedLease<Id>[] = [];
+    for (
+      let next = leaderTerm.deadlines.first;
+      next !== undefined && next.at <= now;
+      next = leaderTerm.deadlines.first
+    ) {
       if (due.length >= this.#options.expiryBatch) break;
-      const terms = this.#site.terms(next.id);
-      if (terms === undefined) forget(reign, next.id);
+      const info = this.#deps.terms(next.id);
+      if (info === undefined) forget(leaderTerm, next.id);
       // A command of the owner was written without going through this service.
-      else if (terms.epoch !== next.epoch) this.#prolong(reign, next.id);
+      else if (info.epoch !== next.epoch) this.#renew(leaderTerm, next.id);
       else {
-        reign.deadlines.remove(next);
+        leaderTerm.deadlines.remove(next);
         due.push(next);
       }
     }
@@ -365,40 +369,40 @@ export class LeaseKeeper<Id> {
   }
 
   /** Never rejects. */
-  async #expire(reign: Reign<Id>, due: readonly Kept<Id>[]): Promise<void> {
+  async #expire(leaderTerm: LeaderTerm<Id>, due: readonly TrackedLease<Id>[]): Promise<void> {
     const leases = due.map(({ id, epoch }) => ({ id, epoch }));
-    const isDecided = await this.#decide(reign, { term: reign.term, leases });
-    reign.batches--;
-    for (const { id } of due) reign.expiring.delete(id);
-    if (this.#reign !== reign) return;
+    const isApplied = await this.#writeExpiry(leaderTerm, { term: leaderTerm.term, leases });
+    leaderTerm.batches--;
+    for (const { id } of due) leaderTerm.expiring.delete(id);
+    if (this.#leaderTerm !== leaderTerm) return;
     // A lease survives if a command preceded the expiry, or if nothing was appended. In the latter case it stays due.
-    for (const kept of due)
-      if (this.#site.terms(kept.id) === undefined) forget(reign, kept.id);
+    for (const lease of due)
+      if (this.#deps.terms(lease.id) === undefined) forget(leaderTerm, lease.id);
       // A new lease may have reused the id.
-      else if (isDecided || reign.leases.get(kept.id) !== kept) this.#prolong(reign, kept.id);
-      else reign.deadlines.put(kept, kept.at);
+      else if (isApplied || leaderTerm.leases.get(lease.id) !== lease) this.#renew(leaderTerm, lease.id);
+      else leaderTerm.deadlines.put(lease, lease.at);
   }
 
   /** @returns whether the expiry was applied. If not, it was never appended, or the term has ended. */
-  async #decide(reign: Reign<Id>, expiry: Expiry<Id>): Promise<boolean> {
+  async #writeExpiry(leaderTerm: LeaderTerm<Id>, expiry: Expiry<Id>): Promise<boolean> {
     let mayBeAppended = false;
-    while (this.#reign === reign) {
+    while (this.#leaderTerm === leaderTerm) {
       try {
-        await this.#site.expire(expiry);
+        await this.#deps.expire(expiry);
         return true;
       } catch (error) {
         mayBeAppended ||= !(error instanceof RaftError) || error.outcome === 'unknown';
       }
-      if (!mayBeAppended || this.#reign !== reign) return false;
-      await new Promise<void>((resolve) => reign.onBeat.push(resolve));
+      if (!mayBeAppended || this.#leaderTerm !== leaderTerm) return false;
+      await new Promise<void>((resolve) => leaderTerm.onTick.push(resolve));
     }
     return false;
   }
 }
 
-function forget<Id>(reign: Reign<Id>, id: Id): void {
-  const kept = reign.leases.get(id);
-  if (kept === undefined) return;
-  reign.deadlines.remove(kept);
-  reign.leases.delete(id);
+function forget<Id>(leaderTerm: LeaderTerm<Id>, id: Id): void {
+  const lease = leaderTerm.leases.get(id);
+  if (lease === undefined) return;
+  leaderTerm.deadlines.remove(lease);
+  leaderTerm.leases.delete(id);
 }

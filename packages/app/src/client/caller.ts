@@ -1,6 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import type { CallerOptions, ReadOptions } from '@lolraft/raft-client';
-import { AppError, checkOptionNames, InvalidArgumentError, readAnswer, systemClock, waitFor } from '@lolraft/raft-core';
+import {
+  AppError,
+  checkOptionNames,
+  InvalidArgumentError,
+  unwrapResponse,
+  systemClock,
+  waitFor,
+} from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
@@ -27,8 +34,8 @@ export interface DeclaredClientOptions {
 }
 
 /** The initial and maximum retry delay of a call that waits for a deploy. */
-const FIRST_PAUSE = 25;
-const LAST_PAUSE = 400;
+const MIN_RETRY_DELAY_MS = 25;
+const MAX_RETRY_DELAY_MS = 400;
 /**
  * The maximum number of open streams per client, across all shards. Streams share a connection with calls, and a node
  * allows 4,096 of both together. Further watches poll.
@@ -56,13 +63,13 @@ export class Caller<K extends string | undefined> {
     this.#route = route;
     this.#names = { app: name, cluster: options.cluster ?? name, version };
     this.#timeout = options.timeout ?? 10_000;
-    this.commands = methods(app.commands, async (each, input, given) =>
-      this.write('call', each, input, route.keyOf(each, input), given),
+    this.commands = methods(app.commands, async (each, input, callOptions) =>
+      this.write('call', each, input, route.keyOf(each, input), callOptions),
     );
-    this.queries = methods(app.queries, async (each, input, given) =>
-      this.read('query', each, input, route.keyOf(each, input), given),
+    this.queries = methods(app.queries, async (each, input, callOptions) =>
+      this.read('query', each, input, route.keyOf(each, input), callOptions),
     );
-    this.watch = methods(app.queries, (each, input, given) => this.#watch(each, input, given));
+    this.watch = methods(app.queries, (each, input, callOptions) => this.#watch(each, input, callOptions));
   }
 
   /** @throws {AppError} `INVALID_VALUE` */
@@ -83,7 +90,7 @@ export class Caller<K extends string | undefined> {
   ): Promise<unknown> {
     const request = this.request(type, name, input, key);
     return decodeResult(
-      await this.#call(options, async (each) => readAnswer((await this.#route.write(request, key, each)).value)),
+      await this.#call(options, async (each) => unwrapResponse((await this.#route.write(request, key, each)).value)),
     );
   }
 
@@ -100,16 +107,17 @@ export class Caller<K extends string | undefined> {
   /** Retries a call that the cluster has rejected because the client's version is not active yet. */
   async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<Uint8Array> {
     const deadline = clock.now() + (options.timeout ?? this.#timeout);
-    let pause = FIRST_PAUSE;
+    let delay = MIN_RETRY_DELAY_MS;
     for (let attempt = options; ; attempt = { ...options, timeout: deadline - clock.now() }) {
       try {
         return await send(attempt);
       } catch (error) {
         const isPending = error instanceof AppError && error.appCode === VERSION_PENDING;
         // The last attempt gets enough time for a response, so that the caller learns the outcome.
-        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 2 * LAST_PAUSE) throw error;
-        await waitFor(clock, pause, options.signal);
-        pause = Math.min(2 * pause, LAST_PAUSE);
+        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 2 * MAX_RETRY_DELAY_MS)
+          throw error;
+        await waitFor(clock, delay, options.signal);
+        delay = Math.min(2 * delay, MAX_RETRY_DELAY_MS);
       }
     }
   }

@@ -19,8 +19,8 @@ const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /** The initial and maximum delay before a broken stream is reopened, without jitter. */
-const FIRST_PAUSE = 100;
-const LAST_PAUSE = 1_000;
+const MIN_RETRY_DELAY_MS = 100;
+const MAX_RETRY_DELAY_MS = 1_000;
 const clock = systemClock();
 
 function isPermanent(error: unknown): boolean {
@@ -45,10 +45,10 @@ export function watch(
   const stop = new AbortController();
   const results = latestResults(source, stop, signals);
   // `return` of a generator waits for a pending `next`, which waits for a change that may never come.
-  const leave = results.return.bind(results);
+  const originalReturn = results.return.bind(results);
   results.return = (value) => {
     stop.abort();
-    return leave(value);
+    return originalReturn(value);
   };
   return results;
 }
@@ -68,14 +68,14 @@ async function* latestResults(
     each?.addEventListener('abort', end, { once: true, signal });
   }
 
-  const take = (bytes: Uint8Array): void => {
+  const onResult = (bytes: Uint8Array): void => {
     received.text = textOf(bytes);
     wake?.();
   };
   // Clients and nodes limit their streams. Without polling, a watch that gets no stream would silently go stale.
   const poll = async (): Promise<void> => {
     try {
-      take(await source.read(signal));
+      onResult(await source.read(signal));
     } catch (error) {
       if (isPermanent(error)) throw error;
       // A read fails over if a node closes, so `CLOSED` means that the Raft client itself is closed.
@@ -83,20 +83,20 @@ async function* latestResults(
     }
   };
   const receive = async (): Promise<void> => {
-    take(await source.read(signal));
-    for (let pause = FIRST_PAUSE; !signal.aborted; pause = Math.min(2 * pause, LAST_PAUSE)) {
+    onResult(await source.read(signal));
+    for (let delay = MIN_RETRY_DELAY_MS; !signal.aborted; delay = Math.min(2 * delay, MAX_RETRY_DELAY_MS)) {
       let results = 0;
       try {
         for await (const bytes of source.stream(signal)) {
           results++;
-          take(bytes);
+          onResult(bytes);
         }
       } catch (error) {
         if (isPermanent(error)) throw error;
       }
-      if (results > 0) pause = FIRST_PAUSE;
+      if (results > 0) delay = MIN_RETRY_DELAY_MS;
       else await poll();
-      await waitFor(clock, pause * (1 + clock.random()), signal);
+      await waitFor(clock, delay * (1 + clock.random()), signal);
     }
   };
   receive().catch((error: unknown) => {

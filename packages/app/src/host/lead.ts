@@ -1,7 +1,7 @@
 import { waitFor } from '@lolraft/raft-core';
 import { errorStack } from '../errors.js';
 import type { Leader } from './leader.js';
-import { retryPause } from './scheduler.js';
+import { retryDelay } from './scheduler.js';
 import type { Lead } from './workers.js';
 
 /** Runs the work of `lead` until it returns or the term ends. Never rejects. */
@@ -20,6 +20,6 @@ export async function runLead(
       if (hasEnded()) return;
       log(`the work of lead() has failed, and is started again: ${errorStack(error)}`);
     }
-    await waitFor(clock, retryPause(failures), signal);
+    await waitFor(clock, retryDelay(failures), signal);
   }
 }

@@ -1,4 +1,4 @@
-import { type AppHost, type Clock, RaftError, readAnswer, waitFor } from '@lolraft/raft-core';
+import { type AppHost, type Clock, RaftError, unwrapResponse, waitFor } from '@lolraft/raft-core';
 import type { Machine } from '../machine/machine.js';
 import type { Operation } from '../machine/messages.js';
 import type { Requests } from './requests.js';
@@ -23,7 +23,7 @@ export interface Leader {
 }
 
 /** The delay before a rejected entry is written again. */
-const RETRY_PAUSE = 100;
+const RETRY_DELAY_MS = 100;
 
 /**
  * Writes an entry, retrying until it is applied or the term ends. Entries are idempotent. Resolves with false if the
@@ -42,10 +42,10 @@ export async function writeEntry(
       throw error;
     });
     if (response !== undefined) {
-      readAnswer(response);
+      unwrapResponse(response);
       return true;
     }
-    await waitFor(host.clock, RETRY_PAUSE, signal);
+    await waitFor(host.clock, RETRY_DELAY_MS, signal);
   }
   return false;
 }

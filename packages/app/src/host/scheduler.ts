@@ -28,12 +28,12 @@ const MAX_STARTS = 9;
 const SUSPECT_DELAY = 10_000;
 /** A suspect may run for hours. After this many milliseconds, other tasks overtake the suspects that wait for it. */
 const LONG_SUSPECT = 60_000;
-const FIRST_RETRY = 1_000;
-const LAST_RETRY = 300_000;
+const MIN_RETRY_DELAY_MS = 1_000;
+const MAX_RETRY_DELAY_MS = 300_000;
 
 /** Milliseconds to wait after this many failures. */
-export function retryPause(failures: number): number {
-  return Math.min(LAST_RETRY, FIRST_RETRY * 2 ** Math.min(failures - 1, 20));
+export function retryDelay(failures: number): number {
+  return Math.min(MAX_RETRY_DELAY_MS, MIN_RETRY_DELAY_MS * 2 ** Math.min(failures - 1, 20));
 }
 
 function isSuspect({ starts = 0 }: Task): boolean {
@@ -205,14 +205,14 @@ export class Scheduler {
     const attempt = task.attempts + 1;
     const key = this.#serves && task.key;
     const starts = (task.starts ?? 0) + 1;
-    const endsLeaders = starts > MAX_STARTS;
+    const crashesLeaders = starts > MAX_STARTS;
     // Only a task that was due before this term can have been interrupted. Other tasks skip this entry.
-    if (!endsLeaders && (task.due <= this.#startedAt || starts > 1)) {
+    if (!crashesLeaders && (task.due <= this.#startedAt || starts > 1)) {
       const begun = writeEntry(this.#leader, { type: 'begin', id: task.id, due: task.due, starts, key });
       this.#lastBegin = Promise.allSettled([begun]);
       await begun;
     } else await this.#lastBegin;
-    const failure = endsLeaders
+    const failure = crashesLeaders
       ? {
           error: new Error('leader after leader has stopped while it ran: its handler may end the process'),
         }
@@ -220,9 +220,9 @@ export class Scheduler {
     // The next leader runs the task again.
     if (signal.aborted) return;
     let settlement: Settlement = { type: 'settle', id: task.id, due: task.due };
-    const isFinal = failure === undefined || endsLeaders || attempt >= handler.attempts;
+    const isFinal = failure === undefined || crashesLeaders || attempt >= handler.attempts;
     if (failure !== undefined) {
-      const retryAt = isFinal ? undefined : clock.date() + retryPause(attempt);
+      const retryAt = isFinal ? undefined : clock.date() + retryDelay(attempt);
       settlement = { ...settlement, error: errorMessage(failure.error), retryAt };
       const what = `the ${task.kind} ${task.name} with the key ${runKey(task)}`;
       if (isFinal) log(`${what} has failed for good, and is listed by failures(): ${errorStack(failure.error)}`);
@@ -234,7 +234,7 @@ export class Scheduler {
       settlement = {
         ...settlement,
         next: handler.cron.next(after),
-        nextStarts: endsLeaders ? SUSPECT_STARTS : undefined,
+        nextStarts: crashesLeaders ? SUSPECT_STARTS : undefined,
       };
     }
     await writeEntry(this.#leader, { ...settlement, key });

@@ -11,8 +11,8 @@ const POLL_INTERVAL = 250;
 /** The poll interval if no deploy seems to be in progress. */
 const SLOW_POLL_INTERVAL = 5_000;
 /** Milliseconds before a failed migration is tried again. Each attempt pauses commands, so the wait doubles. */
-const FIRST_RETRY = 60_000;
-const LAST_RETRY = 3_600_000;
+const MIN_RETRY_DELAY_MS = 60_000;
+const MAX_RETRY_DELAY_MS = 3_600_000;
 /** Milliseconds for which a pause waits for a member that does not respond, beyond the time of a migration. */
 const MEMBER_GRACE = 2_000;
 /** The maximum number of trials in one pause. Each member needs at most one, unless its process crashes. */
@@ -95,7 +95,7 @@ export class Upgrader {
   async #endPause(leader: Leader): Promise<void> {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
-    const trial = await this.#try(leader);
+    const trial = await this.#runTrial(leader);
     if (trial === undefined) return;
     // Members may have rolled back since the pause began, or may be busy with their own trial.
     const deadline = host.clock.now() + MEMBER_GRACE + 2 * trial.milliseconds;
@@ -117,19 +117,19 @@ export class Upgrader {
   }
 
   /** Undefined if the term has ended before the trial began. */
-  async #try(leader: Leader): Promise<Trial | undefined> {
+  async #runTrial(leader: Leader): Promise<Trial | undefined> {
     const { machine, host } = leader;
     if (this.#trial !== undefined && this.#trial.pause === machine.meta.pause?.index) return this.#trial;
     // If the migration crashes the process, this entry is the only record of the attempt.
     if (!(await writeEntry(leader, { type: 'trial' }))) return undefined;
     const { pause } = machine.meta;
-    const begun = host.clock.now();
-    const isHopeless = (pause?.trials ?? 0) > MAX_TRIALS;
-    const error = isHopeless
+    const startedAt = host.clock.now();
+    const isOutOfTrials = (pause?.trials ?? 0) > MAX_TRIALS;
+    const error = isOutOfTrials
       ? `${MAX_TRIALS} attempts of migrate have ended their process`
       : findMigrationError(leader);
-    if (isHopeless) leader.log(`the old version stays in force: ${error ?? ''}`);
-    this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - begun };
+    if (isOutOfTrials) leader.log(`the old version stays in force: ${error ?? ''}`);
+    this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - startedAt };
     return this.#trial;
   }
 }
@@ -154,7 +154,7 @@ function awaitedMembers(members: readonly Member[], target: Manifest, failure: U
 
 function mayRetry({ starts, date, count }: UpgradeFailure, members: readonly Member[], now: number): boolean {
   const isNewCode = members.every(([, code]) => starts?.includes(code?.start ?? '') === false);
-  return isNewCode || now >= date + Math.min(LAST_RETRY, FIRST_RETRY * 2 ** Math.min(count - 1, 10));
+  return isNewCode || now >= date + Math.min(MAX_RETRY_DELAY_MS, MIN_RETRY_DELAY_MS * 2 ** Math.min(count - 1, 10));
 }
 
 function newFailure(

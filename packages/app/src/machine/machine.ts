@@ -76,15 +76,15 @@ export class Machine implements Contents {
       : { meta: NO_META, state: NO_STATE, tasks: new Tasks(), classSnapshot: [] };
     const { meta, classSnapshot } = contents;
     const hosted = meta.manifest === undefined ? this.#classHost : undefined;
-    let ofClass = isDeclared ? undefined : snapshot;
+    let classData = isDeclared ? undefined : snapshot;
     if (snapshot !== undefined && classSnapshot.length > 0) {
       const { index, term, time } = snapshot;
-      ofClass = { index, term, time, read: () => inOrder(classSnapshot) };
+      classData = { index, term, time, read: () => inOrder(classSnapshot) };
     }
-    if (hosted === undefined && ofClass !== undefined) throw wrongCode(CLASS_DATA);
-    await hosted?.app.install(ofClass);
+    if (hosted === undefined && classData !== undefined) throw wrongCode(CLASS_DATA);
+    await hosted?.app.install(classData);
     this.#class = hosted;
-    this.hasClassData = ofClass !== undefined;
+    this.hasClassData = classData !== undefined;
     ({ meta: this.meta, state: this.state, tasks: this.tasks } = contents);
     this.rules = meta.manifest && rulesFor(this.latest, meta.manifest);
     this.#migrated = undefined;
@@ -103,13 +103,13 @@ export class Machine implements Contents {
   comparableState(): SnapshotSource {
     const { manifest, pausedFor, pause, upgradeFailure, now, sequence } = this.meta;
     const own = Buffer.from(JSON.stringify([manifest, pausedFor, pause, upgradeFailure, now, sequence, this.#digest]));
-    const ofClass = this.classApp?.comparison?.state?.();
+    const classData = this.classApp?.comparison?.state?.();
     return {
       async *read() {
         yield own;
-        yield* ofClass?.read() ?? [];
+        yield* classData?.read() ?? [];
       },
-      release: () => ofClass?.release?.(),
+      release: () => classData?.release?.(),
     };
   }
 
@@ -154,7 +154,7 @@ export class Machine implements Contents {
     const { tasks, meta } = this;
     switch (entry.type) {
       case 'command':
-        return this.#refusal(entry.name, entry.version) ?? this.#run(entry.name, input, info);
+        return this.#pendingError(entry.name, entry.version) ?? this.#run(entry.name, input, info);
       case 'fire':
         return this.#fire(entry, input, info);
       case 'begin':
@@ -193,7 +193,7 @@ export class Machine implements Contents {
   /**
    * Returns why a command cannot run now, although it may later. `version` is the version that validated its input.
    */
-  #refusal(name: string, version: number): AppError | undefined {
+  #pendingError(name: string, version: number): AppError | undefined {
     const { pausedFor } = this.meta;
     if (pausedFor !== undefined) return migrating(pausedFor);
     const manifest = this.meta.manifest as Manifest;

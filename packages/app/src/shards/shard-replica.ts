@@ -32,10 +32,10 @@ const TASKS_PER_TURN = 500;
 /** The key ranges of an entry without a key. */
 const NO_KEYS: readonly ShardKeyRange[] = [];
 
-/** A declared app in one group of a sharded service, on one host. Its methods are those of a `PartedApp`. */
+/** A declared app in one group of a sharded service, on one host. Its methods are those of a `ShardableApp`. */
 export class ShardReplica {
   readonly replica: Replica;
-  /** The part of a `PartedApp` that is a `RaftApp`. */
+  /** The part of a `ShardableApp` that is a `RaftApp`. */
   readonly app: RaftApp;
   readonly #options: ShardReplicaOptions;
   readonly #machine: Machine;

@@ -13,7 +13,7 @@ import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from '
 import { entriesOf, shardKeyOf, shardKeysIn } from './shard-keys.js';
 
 /** The size of a shard key is cached if it is at least this large. Smaller keys are quick to measure. */
-const REMEMBERED_BYTES = 4 * 1024;
+const MIN_CACHED_BYTES = 4 * 1024;
 
 /** @throws {InvalidArgumentError} unless the state of each version of the app consists of empty tables. */
 export function checkShardable(app: DeclaredApp): void {
@@ -82,7 +82,7 @@ export class ShardRunner extends Runner {
       );
     const size = (this.#sizes.get(key) ?? rowBytesOf(before, key)) + growth;
     if (size > MAX_ROW_BYTES && growth > 0) return tooManyRows(key, size);
-    if (size >= REMEMBERED_BYTES) this.#sizes.set(key, size);
+    if (size >= MIN_CACHED_BYTES) this.#sizes.set(key, size);
     else this.#sizes.delete(key);
     this.#sizesOf = after;
     return undefined;

@@ -60,21 +60,21 @@ export function decodeKey(encoded: string): Key {
   if (encoded.startsWith(ESCAPED)) return encoded.slice(ESCAPED.length);
   if (encoded.startsWith(NUMBER)) return decodeNumber(encoded.slice(NUMBER.length));
   const parts: (string | number)[] = [];
-  for (let at = TUPLE.length; at < encoded.length; ) {
-    const isNumber = encoded[at++] === 'n';
-    const end = isNumber ? at + NUMBER_DIGITS : encoded.indexOf(STRING_END, at);
-    const text = encoded.slice(at, end);
+  for (let offset = TUPLE.length; offset < encoded.length; ) {
+    const isNumber = encoded[offset++] === 'n';
+    const end = isNumber ? offset + NUMBER_DIGITS : encoded.indexOf(STRING_END, offset);
+    const text = encoded.slice(offset, end);
     parts.push(isNumber ? decodeNumber(text) : text.replaceAll('\0\x01', '\0'));
-    at = isNumber ? end : end + STRING_END.length;
+    offset = isNumber ? end : end + STRING_END.length;
   }
   return parts;
 }
 
 /** The least string above all strings that begin with `prefix`; undefined if there is none. */
 export function prefixEnd(prefix: string): string | undefined {
-  for (let at = prefix.length - 1; at >= 0; at--) {
-    const code = prefix.charCodeAt(at);
-    if (code < 0xffff) return prefix.slice(0, at) + String.fromCharCode(code + 1);
+  for (let offset = prefix.length - 1; offset >= 0; offset--) {
+    const code = prefix.charCodeAt(offset);
+    if (code < 0xffff) return prefix.slice(0, offset) + String.fromCharCode(code + 1);
   }
   return undefined;
 }

@@ -26,7 +26,7 @@ export class Rows {
   readonly #access: Access | undefined;
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */
-  #unplaced: string[] = [];
+  #pendingKeys: string[] = [];
 
   constructor(tree: RowTree = newRowTree(), access?: Access) {
     this.#stored = tree;
@@ -37,9 +37,9 @@ export class Rows {
   /** The tree with the present keys. Its values may be outdated. @throws {AppError} `OUTSIDE_COMMAND` */
   get tree(): RowTree {
     const tree = this.#readable();
-    if (this.#unplaced.length === 0) return tree;
-    for (const key of this.#unplaced) if (!this.#tree.has(key)) this.#ownTree().set(key, '');
-    this.#unplaced = [];
+    if (this.#pendingKeys.length === 0) return tree;
+    for (const key of this.#pendingKeys) if (!this.#tree.has(key)) this.#ownTree().set(key, '');
+    this.#pendingKeys = [];
     return this.#tree;
   }
 
@@ -83,7 +83,7 @@ export class Rows {
 
   set(key: string, value: unknown): void {
     this.#checkWritable();
-    if (!this.#decoded.has(key)) this.#unplaced.push(key);
+    if (!this.#decoded.has(key)) this.#pendingKeys.push(key);
     this.#decoded.set(key, value);
   }
 
@@ -97,7 +97,7 @@ export class Rows {
   clear(): void {
     this.#checkWritable();
     this.#tree = newRowTree();
-    this.#unplaced = [];
+    this.#pendingKeys = [];
     this.#decoded.clear();
   }
 

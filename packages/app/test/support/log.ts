@@ -1,4 +1,10 @@
-import { type AppError, type AppliedCommand, readAnswer, type StoredSnapshot, systemClock } from '@lolraft/raft-core';
+import {
+  type AppError,
+  type AppliedCommand,
+  unwrapResponse,
+  type StoredSnapshot,
+  systemClock,
+} from '@lolraft/raft-core';
 import { Replica } from '../../src/host/replica.js';
 import { Workers } from '../../src/host/workers.js';
 import type { DeclaredApp } from '../../src/index.js';
@@ -42,7 +48,7 @@ export class TestLog {
     const [response] = this.replica.app.apply([entry]) as Uint8Array[];
     this.entries.push(entry);
     this.responses.push(response!);
-    return decodeResult(readAnswer(response!));
+    return decodeResult(unwrapResponse(response!));
   }
 
   call(name: string, input?: unknown): unknown {

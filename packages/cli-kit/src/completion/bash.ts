@@ -1,7 +1,7 @@
 import type { DeclaredCommand } from './declarations.js';
-import { lookups, type Place, placesOf, quoted, valuedFlags } from './shell-text.js';
+import { lookups, type Position, positionsOf, quoted, valuedFlags } from './shell-text.js';
 
-function declared(command: DeclaredCommand): string {
+function commandCase(command: DeclaredCommand): string {
   const { path, commands, options } = command;
   return [
     `    ${quoted(path)})`,
@@ -11,7 +11,7 @@ function declared(command: DeclaredCommand): string {
   ].join('\n');
 }
 
-function place({ patterns, values }: Place): string {
+function positionCase({ patterns, values }: Position): string {
   const set = typeof values === 'string' ? `kind=${values}` : `words=${quoted(values.join(' '))}`;
   return `    ${patterns.join(' | ')}) ${set} ;;`;
 }
@@ -21,7 +21,7 @@ export function bashScript(program: string, all: readonly DeclaredCommand[]): st
   const name = `_${program}_complete`;
   return `# Completion of ${program} for bash. Load it by: source <(${program} completion bash)
 
-${lookups(name, all.map(declared), all.flatMap(placesOf).map(place))}
+${lookups(name, all.map(commandCase), all.flatMap(positionsOf).map(positionCase))}
 
 ${name}() {
   local IFS=$' \\t\\n' at=${program} count=0 word i option='' ended='' head='' kind='' words=''

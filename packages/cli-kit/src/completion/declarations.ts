@@ -47,14 +47,17 @@ export function declarationsOf(command: Command, parents = ''): DeclaredCommand[
   const help = command.createHelp();
   const path = `${parents}${command.name()}`;
   // Commander adds `help`, which says no more than --help.
-  const inner = help.visibleCommands(command).filter((one) => one.name() !== 'help');
+  const subcommands = help.visibleCommands(command).filter((subcommand) => subcommand.name() !== 'help');
   return [
     {
       path,
-      commands: inner.map((one) => ({ name: one.name(), description: help.subcommandDescription(one) })),
+      commands: subcommands.map((subcommand) => ({
+        name: subcommand.name(),
+        description: help.subcommandDescription(subcommand),
+      })),
       options: [...help.visibleOptions(command), ...help.visibleGlobalOptions(command)].map(optionOf),
       arguments: command.registeredArguments.map(argumentOf),
     },
-    ...inner.flatMap((one) => declarationsOf(one, `${path} `)),
+    ...subcommands.flatMap((subcommand) => declarationsOf(subcommand, `${path} `)),
   ];
 }

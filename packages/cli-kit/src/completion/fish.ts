@@ -1,5 +1,5 @@
 import type { DeclaredCommand } from './declarations.js';
-import { type Place, placesOf, quoted, valuedFlags } from './shell-text.js';
+import { type Position, positionsOf, quoted, valuedFlags } from './shell-text.js';
 
 /** Quotes a string for fish, which treats a backslash as an escape even within single quotes. */
 function literal(text: string): string {
@@ -19,9 +19,11 @@ function table(all: readonly DeclaredCommand[], itemsOf: (command: DeclaredComma
     .join('\n');
 }
 
-function place({ patterns, values }: Place): string {
+function positionCase({ patterns, values }: Position): string {
   // In a fish `case`, a quoted star is still a wildcard.
-  const fitting = patterns.map((pattern) => (pattern.endsWith('*') ? `${pattern.slice(0, -2)}*'` : pattern)).join(' ');
+  const casePatterns = patterns
+    .map((pattern) => (pattern.endsWith('*') ? `${pattern.slice(0, -2)}*'` : pattern))
+    .join(' ');
   const offer =
     values === 'files'
       ? '__fish_complete_path $argv[2]'
@@ -30,7 +32,7 @@ function place({ patterns, values }: Place): string {
         : values === 'any'
           ? 'true'
           : `printf '%s\\n' ${values.map(literal).join(' ')}`;
-  return `        case ${fitting}\n            ${offer}`;
+  return `        case ${casePatterns}\n            ${offer}`;
 }
 
 export function fishScript(program: string, all: readonly DeclaredCommand[]): string {
@@ -59,7 +61,7 @@ end
 # Takes the commands so far, with an option or the number of an argument; and what is typed of the value.
 function ${name}_values
     switch $argv[1]
-${all.flatMap(placesOf).map(place).join('\n')}
+${all.flatMap(positionsOf).map(positionCase).join('\n')}
     end
 end
 

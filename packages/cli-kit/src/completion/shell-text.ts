@@ -6,20 +6,20 @@ export function quoted(text: string): string {
 }
 
 /** A position in a command line, with its completions. */
-export interface Place {
+export interface Position {
   /** Alternative `case` patterns: the command path, followed by an option or an argument number. */
   readonly patterns: readonly string[];
   readonly values: Values;
 }
 
 /** The positions of a command. The first match wins. */
-export function placesOf({ path, options, arguments: args }: DeclaredCommand): Place[] {
+export function positionsOf({ path, options, arguments: args }: DeclaredCommand): Position[] {
   const ofOptions = options.flatMap(({ flags, values }) =>
     values === undefined || values === 'any'
       ? []
       : [{ patterns: flags.map((flag) => quoted(`${path} ${flag}`)), values }],
   );
-  const ofArguments = args.flatMap(({ values, isRepeated }, i): Place[] => [
+  const ofArguments = args.flatMap(({ values, isRepeated }, i): Position[] => [
     { patterns: [quoted(`${path} #${i}`)], values },
     // A program name is followed by its arguments.
     ...(isRepeated
@@ -33,7 +33,7 @@ export function placesOf({ path, options, arguments: args }: DeclaredCommand): P
  * Generates two lookup functions for bash and zsh from `case` branches. `_declared` sets the subcommands and options
  * of a command path. `_values` sets the completions for a position.
  */
-export function lookups(name: string, commands: readonly string[], places: readonly string[]): string {
+export function lookups(name: string, commands: readonly string[], positions: readonly string[]): string {
   return `# $1: the commands so far.
 ${name}_declared() {
   case "$1" in
@@ -44,7 +44,7 @@ ${commands.join('\n')}
 # $1: the commands so far, and an option or the number of an argument.
 ${name}_values() {
   case "$1" in
-${places.join('\n')}
+${positions.join('\n')}
   esac
 }`;
 }

@@ -1,11 +1,11 @@
 import type { DeclaredCommand } from './declarations.js';
-import { lookups, type Place, placesOf, quoted, valuedFlags } from './shell-text.js';
+import { lookups, type Position, positionsOf, quoted, valuedFlags } from './shell-text.js';
 
 function list(items: readonly (readonly [string, string])[]): string {
   return `(${items.map(([name, description]) => quoted(`${name}:${description}`)).join(' ')})`;
 }
 
-function declared(command: DeclaredCommand): string {
+function commandCase(command: DeclaredCommand): string {
   const { path, commands, options } = command;
   return [
     `    ${quoted(path)})`,
@@ -15,7 +15,7 @@ function declared(command: DeclaredCommand): string {
   ].join('\n');
 }
 
-function place({ patterns, values }: Place): string {
+function positionCase({ patterns, values }: Position): string {
   const set = typeof values === 'string' ? `kind=${values}` : `choices=(${values.map(quoted).join(' ')})`;
   return `    ${patterns.join(' | ')}) ${set} ;;`;
 }
@@ -26,7 +26,7 @@ export function zshScript(program: string, all: readonly DeclaredCommand[]): str
   return `#compdef ${program}
 # Completion of ${program} for zsh. Load it by: source <(${program} completion zsh)
 
-${lookups(name, all.map(declared), all.flatMap(placesOf).map(place))}
+${lookups(name, all.map(commandCase), all.flatMap(positionsOf).map(positionCase))}
 
 ${name}() {
   local at=${program} word='' option='' ended='' valued='' kind=''

@@ -16,8 +16,8 @@ export class ApplyLag {
       this.#since = now;
       return undefined;
     }
-    const late = now - this.#since;
-    if (late <= this.#limit) return undefined;
-    return `applied up to ${applied}; ${this.#target} was committed ${Math.round(late)} ms ago`;
+    const elapsed = now - this.#since;
+    if (elapsed <= this.#limit) return undefined;
+    return `applied up to ${applied}; ${this.#target} was committed ${Math.round(elapsed)} ms ago`;
   }
 }

@@ -2,19 +2,19 @@ import { request as plainRequest } from 'node:http';
 import { request as tlsRequest } from 'node:https';
 import { UnavailableError } from '@lolraft/raft-core';
 
-export interface AskTls {
+export interface HealthProbeTls {
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;
 }
 
-export interface AskHealth {
+export interface HealthProbeOptions {
   /** As `HttpServer.url`. */
   readonly url: string;
   readonly endpoint: 'livez' | 'readyz';
   /** Milliseconds. */
   readonly timeout: number;
-  readonly tls?: AskTls;
+  readonly tls?: HealthProbeTls;
 }
 
 const MAX_REPORT = 64 * 1024;
@@ -24,26 +24,26 @@ const MAX_REPORT = 64 * 1024;
  * identifies the server.
  * @throws {UnavailableError} if the server does not respond.
  */
-export async function askHealth({
+export async function probeHealth({
   url,
   endpoint,
   timeout,
   tls,
-}: AskHealth): Promise<{ readonly isPassed: boolean; readonly report: string }> {
+}: HealthProbeOptions): Promise<{ readonly isPassed: boolean; readonly report: string }> {
   const request = url.startsWith('https:') ? tlsRequest : plainRequest;
   return new Promise((resolve, reject) => {
     const fail = (error: unknown): void => {
-      const why = error instanceof Error ? error.message : String(error);
-      reject(new UnavailableError(`${url} does not answer: ${why}`, 'not_applied', error));
+      const reason = error instanceof Error ? error.message : String(error);
+      reject(new UnavailableError(`${url} does not answer: ${reason}`, 'not_applied', error));
     };
-    const asked = request(
+    const outgoing = request(
       `${url}/${endpoint}?verbose`,
       { ...tls, agent: false, signal: AbortSignal.timeout(timeout), checkServerIdentity: () => undefined },
       (response) => {
         let report = '';
         response.setEncoding('utf8');
-        response.on('data', (piece: string) => {
-          if (report.length < MAX_REPORT) report += piece;
+        response.on('data', (chunk: string) => {
+          if (report.length < MAX_REPORT) report += chunk;
         });
         response.once('end', () => {
           resolve({ isPassed: response.statusCode === 200, report });
@@ -51,7 +51,7 @@ export async function askHealth({
         response.once('error', fail);
       },
     );
-    asked.once('error', fail);
-    asked.end();
+    outgoing.once('error', fail);
+    outgoing.end();
   });
 }

@@ -10,8 +10,8 @@ export type Barrier = (
 ) => Promise<unknown>;
 
 /** The timeout of one read, and the delay after a failed one. */
-const EACH_MS = 5_000;
-const PAUSE_MS = 100;
+const READ_TIMEOUT_MS = 5_000;
+const RETRY_DELAY_MS = 100;
 
 /** Tracks whether a node has applied all entries that were committed when it learned of its current leader. */
 export class CatchUp {
@@ -19,13 +19,13 @@ export class CatchUp {
   readonly #barrier: Barrier;
   #leadership: string | undefined;
   #isDone = false;
-  #trying = new AbortController();
+  #abort = new AbortController();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(group: RaftGroup, barrier: Barrier) {
     this.#group = group;
     this.#barrier = barrier;
-    this.look();
+    this.checkLeader();
   }
 
   get isDone(): boolean {
@@ -33,7 +33,7 @@ export class CatchUp {
   }
 
   /** Call whenever the leader may have changed. */
-  look(): void {
+  checkLeader(): void {
     const { leader, term } = this.#group.status();
     const leadership = leader === undefined ? undefined : `${leader} ${term}`;
     if (leadership === this.#leadership) return;
@@ -41,26 +41,26 @@ export class CatchUp {
     this.#leadership = leadership;
     this.#isDone = false;
     if (leadership === undefined) return;
-    this.#trying = new AbortController();
-    void this.#try(this.#trying.signal);
+    this.#abort = new AbortController();
+    void this.#runBarrier(this.#abort.signal);
   }
 
-  async #try(signal: AbortSignal): Promise<void> {
+  async #runBarrier(signal: AbortSignal): Promise<void> {
     try {
-      await this.#barrier(this.#group, { signal, timeout: EACH_MS });
+      await this.#barrier(this.#group, { signal, timeout: READ_TIMEOUT_MS });
       if (!signal.aborted) this.#isDone = true;
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
       if (signal.aborted || this.#group.failure !== undefined) return;
       this.#timer = setTimeout(() => {
-        void this.#try(signal);
-      }, PAUSE_MS);
+        void this.#runBarrier(signal);
+      }, RETRY_DELAY_MS);
       this.#timer.unref();
     }
   }
 
   stop(): void {
-    this.#trying.abort();
+    this.#abort.abort();
     clearTimeout(this.#timer);
     this.#leadership = undefined;
   }

@@ -2,7 +2,7 @@ import { ClosedError, type GroupId, type RaftGroup, type RaftHost, StorageFailed
 import { ApplyLag } from './apply-lag.js';
 import { type Barrier, CatchUp } from './catch-up.js';
 import type { Check, CheckResult } from './check.js';
-import { type CheckedGroup, type Placement, placedResults } from './placement.js';
+import { type CheckedGroup, type Placement, placementResults } from './placement.js';
 
 export interface HealthOptions {
   /** The app's checks, in addition to the host's. A failed `live` check means that a restart helps. */
@@ -49,9 +49,9 @@ export class Health implements Disposable {
       this.#watched.set(id, { group, catchUp: new CatchUp(group, barrier), lag: new ApplyLag(limit) });
     };
     for (const [id, group] of host.groups) watch(id, group);
-    const ends = [
+    const unsubscribers = [
       host.events.on('state', ({ group }) => {
-        this.#watched.get(group)?.catchUp.look();
+        this.#watched.get(group)?.catchUp.checkLeader();
       }),
       // A group that is stopped on purpose does not make the host unhealthy.
       host.events.on('groupChanged', ({ group: id, change }) => {
@@ -61,7 +61,7 @@ export class Health implements Disposable {
       }),
     ];
     this.#unwatch = () => {
-      for (const end of ends) end();
+      for (const unsubscribe of unsubscribers) unsubscribe();
     };
   }
 
@@ -78,7 +78,7 @@ export class Health implements Disposable {
       // A response proves that the event loop runs.
       ok('event-loop'),
       { name: 'storage', problem: storage?.message },
-      ...results(this.#options.live),
+      ...runChecks(this.#options.live),
     ];
   }
 
@@ -89,12 +89,12 @@ export class Health implements Disposable {
       { name: 'started', problem: this.#startProblem() },
     ];
     const groups = new Map([...this.#watched].map(([id, watched]) => [id, checkGroup(id, watched)]));
-    const ofGroups =
+    const groupResults =
       this.#placement === undefined
         ? [...groups.values()].flatMap(({ own, shared }) => [...own, ...shared])
-        : placedResults(this.#placement, groups);
-    const notes = results(this.#options.notes).map((note) => ({ ...note, isNote: true }));
-    return [...checks, ...ofGroups, ...results(this.#options.ready), ...notes];
+        : placementResults(this.#placement, groups);
+    const warnings = runChecks(this.#options.notes).map((warning) => ({ ...warning, isNote: true }));
+    return [...checks, ...groupResults, ...runChecks(this.#options.ready), ...warnings];
   }
 
   #startProblem(): string | undefined {
@@ -109,24 +109,27 @@ export class Health implements Disposable {
   }
 }
 
-function results(checks: readonly Check[] = []): CheckResult[] {
+function runChecks(checks: readonly Check[] = []): CheckResult[] {
   return checks.map((check) => ({ name: check.name, problem: check.problem() }));
 }
 
 function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup {
   const status = group.status();
   const { leader, appliedIndex, commitIndex, membership, failure, divergence } = status;
-  const of = (what: string, problem: string | undefined): CheckResult => ({ name: `group/${id}/${what}`, problem });
-  const lead =
+  const result = (check: string, problem: string | undefined): CheckResult => ({
+    name: `group/${id}/${check}`,
+    problem,
+  });
+  const leaderProblem =
     leader !== undefined
       ? undefined
       : membership.members.length === 0
         ? 'the node waits to be added'
         : 'no leader is known';
-  const late = lag.problem(performance.now(), appliedIndex, commitIndex);
-  const behind = catchUp.isDone ? late : 'the node is not known to have what the leader had committed';
-  const own = [of('running', failure)];
+  const lagProblem = lag.problem(performance.now(), appliedIndex, commitIndex);
+  const applyProblem = catchUp.isDone ? lagProblem : 'the node is not known to have what the leader had committed';
+  const own = [result('running', failure)];
   // A replica that goes on serving stays ready: all nodes may report the same dispute.
-  if (divergence !== undefined) own.push({ ...of('replica', divergence.message), isNote: !divergence.repairing });
-  return { status, own, shared: [of('leader', lead), of('applied', behind)] };
+  if (divergence !== undefined) own.push({ ...result('replica', divergence.message), isNote: !divergence.repairing });
+  return { status, own, shared: [result('leader', leaderProblem), result('applied', applyProblem)] };
 }

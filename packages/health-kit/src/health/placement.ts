@@ -24,7 +24,7 @@ export interface CheckedGroup {
  * The checks of all groups of a host with a placement. A replica that is missing makes the host unready. One that
  * arrives or leaves does not, and neither does a group that has lost its majority on other hosts.
  */
-export function placedResults(placement: Placement, running: ReadonlyMap<string, CheckedGroup>): CheckResult[] {
+export function placementResults(placement: Placement, running: ReadonlyMap<string, CheckedGroup>): CheckResult[] {
   const placed = placement.groups();
   const required = new Set(placed);
   // If no group works here, this host may be the one that is cut off.
@@ -34,9 +34,9 @@ export function placedResults(placement: Placement, running: ReadonlyMap<string,
   for (const id of required)
     results.push({ name: `group/${id}/voter`, problem: voterProblem(running.get(id)?.status) });
   for (const [id, { status, own, shared }] of running)
-    if (!required.has(id)) results.push(...asNotes([...own, ...shared], 'the replica is being added or removed'));
+    if (!required.has(id)) results.push(...asWarnings([...own, ...shared], 'the replica is being added or removed'));
     else if (isAnyWorking && !isPassed(shared) && (!reachesMajority(status) || placement.hasLostMajority(id)))
-      results.push(...own, ...asNotes(shared, 'the group has lost its majority'));
+      results.push(...own, ...asWarnings(shared, 'the group has lost its majority'));
     else results.push(...own, ...shared);
   return results;
 }
@@ -52,6 +52,6 @@ function reachesMajority({ peers }: NodeStatus): boolean {
   return 2 * (voters.filter(({ connected }) => connected).length + 1) > voters.length + 1;
 }
 
-function asNotes(results: readonly CheckResult[], reason: string): CheckResult[] {
+function asWarnings(results: readonly CheckResult[], reason: string): CheckResult[] {
   return results.map(({ name, problem }) => ({ name, problem: problem && `${problem}; ${reason}`, isNote: true }));
 }

@@ -9,14 +9,14 @@ import {
   RaftError,
 } from '@lolraft/raft-core';
 
-/** The parts of an HTTP request that `answerAppCall` uses. */
+/** The parts of an HTTP request that `handleAppCall` uses. */
 export interface AppRequest {
   readonly path: string;
   readonly query: URLSearchParams;
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
 }
 
-export interface JsonAnswer {
+export interface JsonResponse {
   readonly status: number;
   readonly type: 'application/json';
   readonly body: string;
@@ -33,7 +33,7 @@ export interface FailureBody {
   readonly details?: Readonly<Record<string, unknown>>;
 }
 
-export interface AppCallOptions<R extends AppRequest, A = JsonAnswer> {
+export interface AppCallOptions<R extends AppRequest, A = JsonResponse> {
   /** The HTTP address of a node, such as `https://one.example:8443`. Undefined if unknown. */
   readonly leaderUrl?: ((leader: LeaderHint) => string | undefined) | undefined;
   /**
@@ -65,7 +65,7 @@ const STATUS: Partial<Readonly<Record<ErrorCode, number>>> = {
   DEADLINE_EXCEEDED: 504,
 };
 
-export function json(status: number, value: unknown, headers: Readonly<Record<string, string>> = {}): JsonAnswer {
+export function json(status: number, value: unknown, headers: Readonly<Record<string, string>> = {}): JsonResponse {
   return { status, type: 'application/json', body: `${JSON.stringify(value)}\n`, headers };
 }
 
@@ -74,12 +74,12 @@ export function json(status: number, value: unknown, headers: Readonly<Record<st
  * redirected otherwise. Failures become responses: only bugs are thrown.
  * @param handle receives a function that checks a further role, for requests that turn out to need one.
  */
-export async function answerAppCall<R extends AppRequest, A = JsonAnswer>(
+export async function handleAppCall<R extends AppRequest, A = JsonResponse>(
   request: R,
   role: AccessRole,
   options: AppCallOptions<R, A>,
-  handle: (needs: (role: AccessRole) => Promise<void>) => Promise<A>,
-): Promise<A | JsonAnswer> {
+  handle: (requireRole: (role: AccessRole) => Promise<void>) => Promise<A>,
+): Promise<A | JsonResponse> {
   const needs = (needed: AccessRole): Promise<void> => authorize(request, needed, options);
   try {
     await needs(role);
@@ -88,10 +88,10 @@ export async function answerAppCall<R extends AppRequest, A = JsonAnswer>(
     const { leaderUrl, passOn } = options;
     const leader = error instanceof NotLeaderError ? error.leader : undefined;
     const url = leader === undefined ? undefined : leaderUrl?.(leader);
-    const passed = url === undefined ? undefined : passOn?.(url, request);
-    if (passed === undefined) return failure(error, request, options);
+    const forwarded = url === undefined ? undefined : passOn?.(url, request);
+    if (forwarded === undefined) return errorResponse(error, request, options);
     // An unreachable leader is usually down, so the caller should retry later instead of being redirected to it.
-    return passed.catch((lost: unknown) => failure(lost, request, options));
+    return forwarded.catch((forwardError: unknown) => errorResponse(forwardError, request, options));
   }
 }
 
@@ -100,12 +100,12 @@ export async function refuseAppCall<R extends AppRequest, A>(
   request: R,
   role: AccessRole,
   options: AppCallOptions<R, A>,
-): Promise<JsonAnswer | undefined> {
+): Promise<JsonResponse | undefined> {
   try {
     await authorize(request, role, options);
     return undefined;
   } catch (error) {
-    return failure(error, request, options);
+    return errorResponse(error, request, options);
   }
 }
 
@@ -123,8 +123,8 @@ async function authorize<R extends AppRequest, A>(
 }
 
 /** Another port of localhost is the same site, and another origin. Old browsers send only `Origin`. */
-function isCrossOrigin({ headers: { 'sec-fetch-site': site, origin, host } }: AppRequest): boolean {
-  if (site !== undefined) return site === 'cross-site' || site === 'same-site';
+function isCrossOrigin({ headers: { 'sec-fetch-site': fetchSite, origin, host } }: AppRequest): boolean {
+  if (fetchSite !== undefined) return fetchSite === 'cross-site' || fetchSite === 'same-site';
   return typeof origin === 'string' && origin.replace(/^https?:\/\//, '') !== host;
 }
 
@@ -132,13 +132,13 @@ function isCrossOrigin({ headers: { 'sec-fetch-site': site, origin, host } }: Ap
  * Converts an error to JSON: `code`, `message`, `outcome`, `retryable`, and `details` for the app's own errors.
  * `NotLeaderError` becomes a redirect if the leader's HTTP address is known.
  */
-function failure<R extends AppRequest, A>(
+function errorResponse<R extends AppRequest, A>(
   error: unknown,
   { path, query }: R,
   { leaderUrl, failureOf }: AppCallOptions<R, A>,
-): JsonAnswer {
-  const own = failureOf?.(error);
-  if (own !== undefined) return json(own.status, own.body);
+): JsonResponse {
+  const appFailure = failureOf?.(error);
+  if (appFailure !== undefined) return json(appFailure.status, appFailure.body);
   if (!(error instanceof RaftError)) throw error;
   const { code, message, outcome, retryable } = error;
   if (error instanceof NotLeaderError) {
@@ -146,19 +146,19 @@ function failure<R extends AppRequest, A>(
     const url = leader === undefined ? undefined : leaderUrl?.(leader);
     const body = { code, message, outcome, retryable, leader };
     if (url === undefined) return json(503, body, { 'retry-after': '1' });
-    const question = query.size === 0 ? '' : `?${query.toString()}`;
-    return json(307, body, { location: `${url.replace(/\/$/, '')}${encodedPath(path)}${question}` });
+    const search = query.size === 0 ? '' : `?${query.toString()}`;
+    return json(307, body, { location: `${url.replace(/\/$/, '')}${encodedPath(path)}${search}` });
   }
   const status = STATUS[code] ?? (retryable ? 503 : 500);
-  const isOurs = status === 500;
+  const isInternal = status === 500;
   return json(
     status,
-    { code, message: isOurs ? 'an internal error: see the log of the node' : message, outcome, retryable },
+    { code, message: isInternal ? 'an internal error: see the log of the node' : message, outcome, retryable },
     status === 503 ? { 'retry-after': '1' } : {},
   );
 }
 
 /** Escapes the path for use in a header. Servers may supply it raw or decoded, so it can contain line breaks. */
 function encodedPath(path: string): string {
-  return path.replace(/[^A-Za-z0-9\-._~!$&'()*+,;=:@/%]/gu, (one) => encodeURIComponent(one));
+  return path.replace(/[^A-Za-z0-9\-._~!$&'()*+,;=:@/%]/gu, (char) => encodeURIComponent(char));
 }

@@ -28,24 +28,24 @@ export async function readBody(message: IncomingMessage, maxBytes: number): Prom
   const chunks: Buffer[] = [];
   let size = 0;
   return new Promise((resolve, reject) => {
-    const take = (chunk: Buffer): void => {
+    const onData = (chunk: Buffer): void => {
       size += chunk.length;
       if (size <= maxBytes) {
         chunks.push(chunk);
         return;
       }
-      message.off('data', take);
+      message.off('data', onData);
       message.pause();
       reject(tooLarge(maxBytes));
     };
-    message.on('data', take);
+    message.on('data', onData);
     message.once('end', () => {
       // `Buffer.concat` may return a part of a pool, and to copy that out would double the work for a large body.
       const body = new Uint8Array(size);
-      let at = 0;
+      let offset = 0;
       for (const chunk of chunks) {
-        body.set(chunk, at);
-        at += chunk.length;
+        body.set(chunk, offset);
+        offset += chunk.length;
       }
       resolve(body);
     });

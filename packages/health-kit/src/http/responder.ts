@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { Socket } from 'node:net';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
 import { announcedBytes } from './body.js';
-import { type HttpAnswer, HttpError, type HttpRequest, type Route } from './route.js';
+import { type HttpResponse, HttpError, type HttpRequest, type Route } from './route.js';
 import { Router } from './router.js';
 
 /** A request of any version of HTTP, before its route is known. */
@@ -26,7 +26,7 @@ export interface RawHttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
-  readonly stream: HttpAnswer['stream'];
+  readonly stream: HttpResponse['stream'];
   /** Whether a connection of HTTP/1 has to end after it. */
   readonly isLast: boolean;
 }
@@ -37,7 +37,7 @@ export interface ResponderOptions {
   /** While this returns true, a path without a route gets 503 instead of 404: its route may still be mounted. */
   readonly isStarting?: () => boolean;
   /** Builds the response for an `HttpError`, including the server's own. Default: the message as plain text. */
-  readonly errorAnswer?: (error: HttpError) => HttpAnswer;
+  readonly errorAnswer?: (error: HttpError) => HttpResponse;
   /**
    * Sees each request first, and returns more headers for its response. With it, `OPTIONS` gets 200 at any path.
    * @throws {HttpError} to refuse the request.
@@ -45,13 +45,13 @@ export interface ResponderOptions {
   readonly cors?: (request: Pick<RawHttpRequest, 'method' | 'headers'>) => Readonly<Record<string, string>>;
 }
 
-const DEFAULT_ROUTE_MS = 10_000;
+const DEFAULT_ROUTE_TIMEOUT_MS = 10_000;
 /** Larger bodies are read only if their route admits them. */
 const SMALL_BODY_BYTES = 64 * 1024;
 /** The limit on the total size of large bodies in progress. A single body is accepted whatever its size. */
 const MAX_BODIES_BYTES = 64 * 1024 * 1024;
 const NO_BODY = new Uint8Array(0);
-const PREFLIGHT: HttpAnswer = { status: 200, body: NO_BODY };
+const PREFLIGHT: HttpResponse = { status: 200, body: NO_BODY };
 
 /** Runs the route of each request within its limits and its timeout, whatever protocol carries the request. */
 export class Responder {
@@ -84,8 +84,8 @@ export class Responder {
     let response: RawHttpResponse;
     try {
       cors = this.#options.cors?.(raw);
-      const answer = cors !== undefined && raw.method === 'OPTIONS' ? PREFLIGHT : await this.#answer(raw);
-      response = responseOf(answer, raw.method, this.#isClosing);
+      const result = cors !== undefined && raw.method === 'OPTIONS' ? PREFLIGHT : await this.#route(raw);
+      response = responseOf(result, raw.method, this.#isClosing);
     } catch (error) {
       response = this.failure(error, raw.method);
     }
@@ -96,14 +96,17 @@ export class Responder {
    * Converts an error to a response. Anything but an `HttpError` goes to `onError`, and the client gets no details.
    */
   failure(error: unknown, method: string): RawHttpResponse {
-    const told = error instanceof HttpError ? error : new HttpError(500, 'internal error');
-    if (told !== error) this.#options.onError?.(error);
-    const answer = this.#options.errorAnswer?.(told) ?? { status: told.status, body: `${told.message}\n` };
+    const httpError = error instanceof HttpError ? error : new HttpError(500, 'internal error');
+    if (httpError !== error) this.#options.onError?.(error);
+    const result = this.#options.errorAnswer?.(httpError) ?? {
+      status: httpError.status,
+      body: `${httpError.message}\n`,
+    };
     // The rest of the request was not read, so nothing can follow it on a connection of HTTP/1.
-    return responseOf({ ...answer, headers: { ...told.headers, ...answer.headers } }, method, true);
+    return responseOf({ ...result, headers: { ...httpError.headers, ...result.headers } }, method, true);
   }
 
-  async #answer(raw: RawHttpRequest): Promise<HttpAnswer> {
+  async #route(raw: RawHttpRequest): Promise<HttpResponse> {
     const { method, headers, socket, ended } = raw;
     const url = targetOf(raw.target);
     const { route, parameters } = this.#router.find(method, url.pathname, this.#options.isStarting);
@@ -137,19 +140,19 @@ export class Responder {
     }
   }
 
-  async #handle(route: Route, request: HttpRequest, ended: AbortController): Promise<HttpAnswer> {
+  async #handle(route: Route, request: HttpRequest, ended: AbortController): Promise<HttpResponse> {
     if (this.#isClosing) ended.abort();
     this.#running.add(ended);
     let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<never>((_resolve, reject) => {
+    const timedOut = new Promise<never>((_resolve, reject) => {
       timer = setTimeout(() => {
         // Reject first: an abort listener may make the route respond at once.
         reject(new HttpError(503, 'it takes too long'));
         ended.abort();
-      }, route.timeout ?? DEFAULT_ROUTE_MS);
+      }, route.timeout ?? DEFAULT_ROUTE_TIMEOUT_MS);
     });
     try {
-      return await Promise.race([Promise.resolve(route.handle(request)), late]);
+      return await Promise.race([Promise.resolve(route.handle(request)), timedOut]);
     } finally {
       clearTimeout(timer);
       this.#running.delete(ended);
@@ -170,15 +173,15 @@ function certificateOf(socket: Socket): PeerCertificate | undefined {
   return Object.keys(certificate).length > 0 ? certificate : undefined;
 }
 
-function responseOf(answer: HttpAnswer, method: string, isLast: boolean): RawHttpResponse {
-  const { status, body, type = 'text/plain; charset=utf-8', stream } = answer;
+function responseOf(result: HttpResponse, method: string, isLast: boolean): RawHttpResponse {
+  const { status, body, type = 'text/plain; charset=utf-8', stream } = result;
   const bytes = typeof body === 'string' ? Buffer.from(body) : body;
   const headers = {
     'content-type': type,
     ...(stream === undefined ? { 'content-length': String(bytes.byteLength) } : undefined),
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
-    ...answer.headers,
+    ...result.headers,
   };
   return { status, headers, body: method === 'HEAD' ? NO_BODY : bytes, stream, isLast };
 }

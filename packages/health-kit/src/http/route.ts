@@ -30,7 +30,7 @@ export interface HttpRequest {
   readonly reserve?: ((bytes: number) => Promise<boolean>) | undefined;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly body: string | Uint8Array;
   /** Default: `text/plain; charset=utf-8`. */
@@ -54,9 +54,9 @@ export interface Route {
    * Called before a body of over 64 KiB is read, with an empty `body`. Return a response to refuse the request without
    * reading it. Smaller requests skip this, so `handle` must check every request itself.
    */
-  admit?(request: HttpRequest): MaybePromise<HttpAnswer | undefined>;
+  admit?(request: HttpRequest): MaybePromise<HttpResponse | undefined>;
   /** @throws {HttpError} to send an error response. Any other error results in 500 without details. */
-  handle(request: HttpRequest): MaybePromise<HttpAnswer>;
+  handle(request: HttpRequest): MaybePromise<HttpResponse>;
 }
 
 /** An error whose status and message are sent to the client. */
@@ -72,6 +72,6 @@ export class HttpError extends Error {
   }
 }
 
-export function jsonAnswer(value: unknown, status = 200): HttpAnswer {
+export function jsonHttpResponse(value: unknown, status = 200): HttpResponse {
   return { status, type: 'application/json', body: `${JSON.stringify(value)}\n` };
 }

@@ -44,16 +44,16 @@ export class Router {
    */
   find(method: string, path: string, isStarting?: () => boolean): Match {
     const segments = decoded(path);
-    const fitting = this.#routes.filter(({ segments: wanted }) => fits(wanted, segments));
-    if (fitting.length === 0 && isStarting?.() === true)
+    const matching = this.#routes.filter(({ segments: wanted }) => matches(wanted, segments));
+    if (matching.length === 0 && isStarting?.() === true)
       throw new HttpError(503, 'the node is starting: try again', { 'retry-after': '1' });
-    if (fitting.length === 0) throw new HttpError(404, 'there is nothing here');
+    if (matching.length === 0) throw new HttpError(404, 'there is nothing here');
     const wanted = method === 'HEAD' ? 'GET' : method;
-    const [found] = fitting
+    const [found] = matching
       .filter(({ route }) => route.method === wanted)
       .sort((a, b) => a.segments.filter(isParameter).length - b.segments.filter(isParameter).length);
     if (found === undefined) {
-      const methods = new Set(fitting.flatMap(({ route: r }) => (r.method === 'GET' ? ['GET', 'HEAD'] : [r.method])));
+      const methods = new Set(matching.flatMap(({ route: r }) => (r.method === 'GET' ? ['GET', 'HEAD'] : [r.method])));
       throw new HttpError(405, `${method} is not possible here`, { allow: [...methods].join(', ') });
     }
     const parameters: Record<string, string> = {};
@@ -71,7 +71,7 @@ function decoded(path: string): string[] {
   }
 }
 
-function fits(wanted: readonly string[], segments: readonly string[]): boolean {
+function matches(wanted: readonly string[], segments: readonly string[]): boolean {
   return (
     wanted.length === segments.length &&
     wanted.every((segment, i) => (isParameter(segment) ? segments[i] !== '' : segment === segments[i]))

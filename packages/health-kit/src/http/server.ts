@@ -39,7 +39,7 @@ export interface HttpServerOptions extends ResponderOptions {
 
 const DEFAULT_MAX_CONNECTIONS = 256;
 /** How long responses in flight may take once the server is closing. */
-const CLOSE_MS = 1_000;
+const CLOSE_GRACE_MS = 1_000;
 
 /** Bounds the cost of slow, idle or oversized requests. Milliseconds and bytes. */
 const LIMITS = {
@@ -51,7 +51,7 @@ const LIMITS = {
   connectionsCheckingInterval: 1_000,
 } as const satisfies ServerOptions;
 /** Listen errors that a retry cannot fix: no permission for the port, or an invalid host. */
-const LASTING = new Set(['EACCES', 'ENOTFOUND', 'EINVAL']);
+const PERMANENT_LISTEN_ERRORS = new Set(['EACCES', 'ENOTFOUND', 'EINVAL']);
 const MAX_REQUESTS_PER_SOCKET = 1_000;
 /**
  * The memory limit for pipelined requests waiting on one connection, and the estimated overhead of a request and of a
@@ -131,8 +131,10 @@ export class HttpServer implements AsyncDisposable {
       await once(http.#server, 'listening');
     } catch (error) {
       const { code = '', message } = error as NodeJS.ErrnoException;
-      const why = `the HTTP server cannot listen on ${options.listen}: ${message}`;
-      throw LASTING.has(code) ? new InvalidArgumentError(why) : new UnavailableError(why, 'not_applied', error);
+      const reason = `the HTTP server cannot listen on ${options.listen}: ${message}`;
+      throw PERMANENT_LISTEN_ERRORS.has(code)
+        ? new InvalidArgumentError(reason)
+        : new UnavailableError(reason, 'not_applied', error);
     }
     const { address: host, port } = http.#server.address() as AddressInfo;
     http.#url = localUrl({ host, port }, http.#isTls);
@@ -176,7 +178,7 @@ export class HttpServer implements AsyncDisposable {
     this.#responder.close();
     const timer = setTimeout(() => {
       this.#server.closeAllConnections();
-    }, CLOSE_MS);
+    }, CLOSE_GRACE_MS);
     this.#server.closeIdleConnections();
     await closed;
     clearTimeout(timer);
@@ -250,18 +252,18 @@ export class HttpServer implements AsyncDisposable {
 function write(message: IncomingMessage, response: ServerResponse, raw: RawHttpResponse): void {
   if (response.destroyed || response.headersSent) return;
   // The connection cannot be reused after an unread body.
-  const isCut = !message.complete;
+  const hasUnreadBody = !message.complete;
   const { status, headers, body, stream, isLast } = raw;
-  response.writeHead(status, { ...headers, ...(isLast || isCut ? { connection: 'close' } : undefined) });
+  response.writeHead(status, { ...headers, ...(isLast || hasUnreadBody ? { connection: 'close' } : undefined) });
   if (stream !== undefined) {
     response.write(body);
     stream(response);
-  } else if (isCut) endLate(message, response, body);
+  } else if (hasUnreadBody) endAfterLinger(message, response, body);
   else response.end(body);
 }
 
 /** Delays the close so that the client can read the response. A client that is cut off while sending may lose it. */
-function endLate(message: IncomingMessage, response: ServerResponse, body: Uint8Array): void {
+function endAfterLinger(message: IncomingMessage, response: ServerResponse, body: Uint8Array): void {
   const end = (): void => {
     clearTimeout(timer);
     response.end();

@@ -1,7 +1,7 @@
 import type { NodeStatus } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { type CheckedGroup, placedResults } from '../../src/health/placement.js';
+import { type CheckedGroup, placementResults } from '../../src/health/placement.js';
 
 interface Replica {
   readonly hasLeader?: boolean;
@@ -23,7 +23,7 @@ function checked(id: string, { hasLeader = true, connected = 2, role = 'voter', 
 /** The checks with a problem, prefixed with `-` for failures and `!` for warnings. */
 function problems(placed: string[] | undefined, replicas: Record<string, Replica>, lost: string[] = []): string[] {
   const running = new Map(Object.entries(replicas).map(([id, replica]) => [id, checked(id, replica)]));
-  return placedResults({ groups: () => placed, hasLostMajority: (id) => lost.includes(id) }, running)
+  return placementResults({ groups: () => placed, hasLostMajority: (id) => lost.includes(id) }, running)
     .filter(({ problem }) => problem !== undefined)
     .map(({ name, isNote }) => `${isNote === true ? '!' : '-'}${name}`);
 }
@@ -41,7 +41,7 @@ describe('the readiness of a host with a placement', () => {
 
   it('fails if the host is not part of the service', () => {
     const placement = { groups: () => [], hasLostMajority: () => false, problem: () => 'n1 was removed' };
-    expect(placedResults(placement, new Map())).to.deep.equal([{ name: 'placement', problem: 'n1 was removed' }]);
+    expect(placementResults(placement, new Map())).to.deep.equal([{ name: 'placement', problem: 'n1 was removed' }]);
   });
 
   it('only warns about a group that has lost its majority elsewhere', () => {

@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { HttpServer, jsonAnswer, type Route } from '../../src/index.js';
+import { HttpServer, jsonHttpResponse, type Route } from '../../src/index.js';
 import { until } from '../support/wait.js';
 
 /** The default idle timeout of load balancers, in seconds. */
@@ -34,7 +34,7 @@ describe('the HTTP server behind proxies and load balancers', () => {
     const url = await start({
       method: 'POST',
       maxBodyBytes: 10,
-      handle: ({ body, headers }) => jsonAnswer([Buffer.from(body).toString(), headers.authorization]),
+      handle: ({ body, headers }) => jsonHttpResponse([Buffer.from(body).toString(), headers.authorization]),
     });
     const added = Array.from({ length: 200 }, (_, i) => [`x-hop-${i}`, 'x'] as const);
     const answer = await new Promise<string>((resolve, reject) => {

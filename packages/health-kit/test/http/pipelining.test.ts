@@ -2,17 +2,17 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { HttpAnswer, HttpRequest } from '../../src/http/route.js';
+import type { HttpResponse, HttpRequest } from '../../src/http/route.js';
 import { HttpServer } from '../../src/http/server.js';
 
 describe('pipelined requests', () => {
   it('each run when the response before them is sent, and know their connection', async () => {
     const events: string[] = [];
     const connections = new Set<object | undefined>();
-    const handle = ({ connection }: HttpRequest): HttpAnswer => {
+    const handle = ({ connection }: HttpRequest): HttpResponse => {
       connections.add(connection);
       events.push('run');
-      const stream: HttpAnswer['stream'] = (to) =>
+      const stream: HttpResponse['stream'] = (to) =>
         void setImmediate(() => {
           events.push('sent');
           to.end();
@@ -29,7 +29,7 @@ describe('pipelined requests', () => {
   });
 
   it('close their connection if too many wait', async () => {
-    const handle = (): HttpAnswer => ({ status: 200, body: 'x', stream: () => undefined });
+    const handle = (): HttpResponse => ({ status: 200, body: 'x', stream: () => undefined });
     await using server = await HttpServer.start({ listen: '0', routes: [{ method: 'GET', path: '/', handle }] });
     const socket = connect(Number(new URL(server.url).port), '127.0.0.1').resume();
     socket.on('error', () => undefined).write('GET / HTTP/1.1\r\nhost: a\r\n\r\n'.repeat(100));

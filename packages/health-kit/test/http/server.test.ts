@@ -9,7 +9,7 @@ import {
   HttpError,
   HttpServer,
   type HttpServerOptions,
-  jsonAnswer,
+  jsonHttpResponse,
   listenAddress,
   type Route,
 } from '../../src/index.js';
@@ -20,7 +20,7 @@ const echo: Route = {
   path: '/locks/:name',
   maxBodyBytes: 10,
   handle: ({ parameters, body, query }) =>
-    jsonAnswer({ name: parameters['name'], body: Buffer.from(body).toString(), wait: query.get('wait') }, 201),
+    jsonHttpResponse({ name: parameters['name'], body: Buffer.from(body).toString(), wait: query.get('wait') }, 201),
 };
 const hello: Route = { method: 'GET', path: '/hello', handle: () => ({ status: 200, body: 'hello' }) };
 

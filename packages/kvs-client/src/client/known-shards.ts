@@ -10,7 +10,7 @@ export class KnownShards {
   readonly #options: RaftClientOptions;
   #known: ShardClient | undefined;
   /** Created on first use. It becomes `#known` once the store is known to have shards. */
-  #found: ShardClient | undefined;
+  #client: ShardClient | undefined;
   /** Addresses of nodes with a map request in flight. */
   readonly #requested = new Set<string>();
   #isClosed = false;
@@ -30,7 +30,7 @@ export class KnownShards {
   find(): ShardClient {
     const { group: _, ...options } = this.#options;
     // The caller's endpoints may be retired by now.
-    return (this.#found ??= new ShardClient({ ...options, endpoints: this.#raft.addresses }));
+    return (this.#client ??= new ShardClient({ ...options, endpoints: this.#raft.addresses }));
   }
 
   /**
@@ -81,6 +81,6 @@ export class KnownShards {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await this.#found?.close();
+    await this.#client?.close();
   }
 }

@@ -32,14 +32,14 @@ import { type Bytes, EVERYTHING, copyKeyRange, copyRange, type Range, rangeOf, s
 import { Leases } from './leases.js';
 import { compareKey, deleteKey, deleteKeys, getKey, putKey } from './operations.js';
 import { resultOf } from './result-of.js';
-import { countKeys, type GetOptions, type RangeOptions, readPages, type Stretch } from './range-pages.js';
+import { countKeys, type GetOptions, type RangeOptions, readPages, type RangeSegment } from './range-pages.js';
 import { type PartStats, type RangePage, StoreCalls } from './store-calls.js';
 import { GroupWatches, isGone } from '../shards/group-watches.js';
-import { type Leg, legsAfter, ShardWatch, type ShardWatchSite } from '../shards/shard-watch.js';
+import { type WatchPart, partsAfterMove, ShardWatch, type ShardWatchDeps } from '../shards/shard-watch.js';
 import { KeysMoved, noRevisions } from '../watch/keys-moved.js';
-import { type BegunWatch, Watch } from '../watch/watch.js';
+import { type ActiveWatch, Watch } from '../watch/watch.js';
 import { WatchCalls } from '../watch/watch-calls.js';
-import type { FeedTerms } from '../watch/watch-feed.js';
+import type { FeedOptions } from '../watch/watch-feed.js';
 import { KvsError, NotOnShardsError } from './kvs-error.js';
 
 export interface ChangeOptions extends WriteOptions {
@@ -118,7 +118,7 @@ export class KvsClient implements AsyncDisposable {
   readonly raft: RaftClient;
   readonly #group: string;
   readonly #watches: WatchCalls;
-  readonly #shardWatches: ShardWatchSite;
+  readonly #shardWatches: ShardWatchDeps;
   /** Leases, for keys that expire when their owner stops renewing them. */
   readonly leases: Leases;
   /** The store's own commands and queries, for gateways that speak another protocol. */
@@ -139,7 +139,7 @@ export class KvsClient implements AsyncDisposable {
   #change<R>(
     change: GuardedRequest['change'],
     options: ChangeOptions,
-    read: (answer: Answer) => R,
+    read: (response: Answer) => R,
     resolve: (result: R) => void,
     reject: (error: unknown) => void,
   ): void {
@@ -202,73 +202,78 @@ export class KvsClient implements AsyncDisposable {
     const one = typeof keys === 'object' && 'key' in keys;
     const range = copyKeyRange(one ? singleKey(keys.key) : rangeOf(keys));
     if (range.key.length === 0) throw new InvalidArgumentError('the key is empty');
-    const terms = { range, previous: prevKv, only };
-    return new Watch(async (over) => {
-      if (fromRevision === undefined) return this.#watchFromNow(terms, over);
-      if (this.calls.hasShards || this.#watches.isSharded) return this.#watchShard(terms, fromRevision, over);
-      return this.#watchFrom({ ...terms, isNamed: true }, fromRevision);
+    const feedOptions = { range, previous: prevKv, only };
+    return new Watch(async (ended) => {
+      if (fromRevision === undefined) return this.#watchFromNow(feedOptions, ended);
+      if (this.calls.hasShards || this.#watches.isSharded) return this.#watchShard(feedOptions, fromRevision, ended);
+      return this.#watchFrom({ ...feedOptions, isNamed: true }, fromRevision);
     }, signal);
   }
 
   /** The newest revision; undefined if the store has shards, which have none in common. */
-  async #revisionUnlessSharded(ask: () => Promise<{ readonly revision: number }>): Promise<number | undefined> {
+  async #revisionUnlessSharded(request: () => Promise<{ readonly revision: number }>): Promise<number | undefined> {
     if (this.calls.hasShards) return undefined;
     try {
-      return (await ask()).revision;
+      return (await request()).revision;
     } catch (error) {
       if (error instanceof NotOnShardsError) return undefined;
       throw error;
     }
   }
 
-  async #watchFromNow(terms: FeedTerms, signal: AbortSignal): Promise<BegunWatch> {
-    const revision = await this.#revisionUnlessSharded(() => patiently(() => this.stats({ signal })));
-    if (revision !== undefined) return this.#watchFrom(terms, revision + 1);
-    const legs: Leg[] = [];
-    for (let rest: KeyRange | undefined = terms.range; rest !== undefined; ) {
+  async #watchFromNow(feedOptions: FeedOptions, signal: AbortSignal): Promise<ActiveWatch> {
+    const revision = await this.#revisionUnlessSharded(() => retryOnTimeout(() => this.stats({ signal })));
+    if (revision !== undefined) return this.#watchFrom(feedOptions, revision + 1);
+    const parts: WatchPart[] = [];
+    for (let rest: KeyRange | undefined = feedOptions.range; rest !== undefined; ) {
       const page: RangePage = await this.#countFrom(rest, signal);
       // The store has shards, but the first still serves the entire range, and is called like an unsharded store.
-      if (!page.isOfShard) return this.#watchFrom(terms, page.revision + 1);
+      if (!page.isOfShard) return this.#watchFrom(feedOptions, page.revision + 1);
       const { group, rest: next } = page;
-      if (group !== undefined) legs.push({ range: upTo(rest, next), group, from: page.revision + 1 });
+      if (group !== undefined) parts.push({ range: upTo(rest, next), group, from: page.revision + 1 });
       rest = next;
     }
-    return this.#watchShards(terms, legs);
+    return this.#watchShards(feedOptions, parts);
   }
 
   /** Watches in an unsharded store, or in the first shard for as long as it has the keys. */
-  #watchFrom(terms: FeedTerms, from: number): BegunWatch {
-    const { range } = terms;
-    const begun = this.#watches.begin(terms, from);
-    const follow = async (why: unknown, signal: AbortSignal): Promise<BegunWatch | undefined> => {
-      if (why instanceof KeysMoved) return this.#watchShards(terms, legsAfter({ range, group: this.#group }, why));
+  #watchFrom(feedOptions: FeedOptions, from: number): ActiveWatch {
+    const { range } = feedOptions;
+    const started = this.#watches.begin(feedOptions, from);
+    const follow = async (why: unknown, signal: AbortSignal): Promise<ActiveWatch | undefined> => {
+      if (why instanceof KeysMoved)
+        return this.#watchShards(feedOptions, partsAfterMove({ range, group: this.#group }, why));
       // Nodes without a replica of the first group cannot say that the store has shards.
-      const isMisrouted = isGone(why) && terms.isNamed === true && begun.feed.position.from === from;
-      return why instanceof NotOnShardsError || isMisrouted ? this.#watchShard(terms, from, signal) : undefined;
+      const isMisrouted = isGone(why) && feedOptions.isNamed === true && started.feed.position.from === from;
+      return why instanceof NotOnShardsError || isMisrouted ? this.#watchShard(feedOptions, from, signal) : undefined;
     };
-    return { ...begun, follow };
+    return { ...started, follow };
   }
 
   /**
    * Watches from an explicit revision of the shard that has the keys.
    * @throws {NotOnShardsError} if the keys span several shards.
    */
-  async #watchShard({ isNamed: _, ...terms }: FeedTerms, from: number, signal: AbortSignal): Promise<BegunWatch> {
-    const { isOfShard, group, rest } = await this.#countFrom(terms.range, signal);
-    if (!isOfShard) return this.#watchFrom(terms, from);
+  async #watchShard(
+    { isNamed: _, ...feedOptions }: FeedOptions,
+    from: number,
+    signal: AbortSignal,
+  ): Promise<ActiveWatch> {
+    const { isOfShard, group, rest } = await this.#countFrom(feedOptions.range, signal);
+    if (!isOfShard) return this.#watchFrom(feedOptions, from);
     if (group === undefined || rest !== undefined) throw noRevisions();
-    return this.#watchShards(terms, [{ range: terms.range, group, from }]);
+    return this.#watchShards(feedOptions, [{ range: feedOptions.range, group, from }]);
   }
 
-  #watchShards(terms: FeedTerms, legs: readonly Leg[]): BegunWatch & { readonly feed: ShardWatch } {
-    const feed = new ShardWatch(terms, legs, this.#shardWatches);
+  #watchShards(feedOptions: FeedOptions, parts: readonly WatchPart[]): ActiveWatch & { readonly feed: ShardWatch } {
+    const feed = new ShardWatch(feedOptions, parts, this.#shardWatches);
     return { feed, end: () => feed.stop(new ClosedError('the watch')) };
   }
 
   /** Sends a count request, only to find the first shard of a range and its revision. */
   #countFrom(range: KeyRange, signal: AbortSignal): Promise<RangePage> {
-    const asked = { type: 'range', limit: 0, revision: 0, keysOnly: true, countOnly: true } as const;
-    return patiently(() => this.calls.page({ ...asked, ...range }, { signal }));
+    const request = { type: 'range', limit: 0, revision: 0, keysOnly: true, countOnly: true } as const;
+    return retryOnTimeout(() => this.calls.page({ ...request, ...range }, { signal }));
   }
 
   /**
@@ -277,12 +282,12 @@ export class KvsClient implements AsyncDisposable {
    */
   async listAndWatch(range: Range, options: Omit<WatchKeysOptions, 'fromRevision'> = {}): Promise<ListedKeys> {
     const { signal } = options;
-    const reading = signal === undefined ? {} : { signal };
-    const revision = await this.#revisionUnlessSharded(() => this.stats(reading));
+    const readOptions = signal === undefined ? {} : { signal };
+    const revision = await this.#revisionUnlessSharded(() => this.stats(readOptions));
     if (revision === undefined) return this.#listShards(range, options);
     return {
       revision,
-      kvs: this.range(range, { ...reading, revision }),
+      kvs: this.range(range, { ...readOptions, revision }),
       changes: this.watch(range, { ...options, fromRevision: revision + 1 }),
     };
   }
@@ -290,23 +295,23 @@ export class KvsClient implements AsyncDisposable {
   /** Watches each segment of the range from the revision at which it was read. */
   #listShards(range: Range, { prevKv = false, only, signal }: Omit<WatchKeysOptions, 'fromRevision'>): ListedKeys {
     const listed = copyRange(range);
-    const terms = { range: copyKeyRange(rangeOf(listed)), previous: prevKv, only };
-    let waiting: Leg[] = [];
+    const feedOptions = { range: copyKeyRange(rangeOf(listed)), previous: prevKv, only };
+    let waiting: WatchPart[] = [];
     let feed: ShardWatch | undefined;
-    const onStretch = ({ range: read, group = this.#group, revision }: Stretch): void => {
-      const leg = { range: read, group, from: revision + 1 };
-      if (feed === undefined) waiting.push(leg);
-      else feed.follow([leg]);
+    const onSegment = ({ range: read, group = this.#group, revision }: RangeSegment): void => {
+      const part = { range: read, group, from: revision + 1 };
+      if (feed === undefined) waiting.push(part);
+      else feed.follow([part]);
     };
     return {
       revision: 0,
-      kvs: readPages(this.calls, listed, signal === undefined ? {} : { signal }, onStretch),
+      kvs: readPages(this.calls, listed, signal === undefined ? {} : { signal }, onSegment),
       changes: new Watch(() => {
-        const legs = waiting;
+        const parts = waiting;
         waiting = [];
-        const begun = this.#watchShards(terms, legs);
-        feed = begun.feed;
-        return Promise.resolve(begun);
+        const started = this.#watchShards(feedOptions, parts);
+        feed = started.feed;
+        return Promise.resolve(started);
       }, signal),
     };
   }
@@ -352,14 +357,14 @@ export class KvsClient implements AsyncDisposable {
       await this.calls.write({ type: 'compact', revision }, options);
       return;
     }
-    const { idempotent: _, ...reading } = options ?? {};
-    const newest = await this.#revisionUnlessSharded(() => this.stats(reading));
+    const { idempotent: _, ...readOptions } = options ?? {};
+    const newest = await this.#revisionUnlessSharded(() => this.stats(readOptions));
     if (newest !== undefined)
       await this.calls.write({ type: 'compact', revision: newest }, options).catch((error: unknown) => {
         // There is no history before that revision, which is what the caller wants.
         if (!(error instanceof KvsError && error.code === 'COMPACTED')) throw error;
       });
-    else for await (const { range } of this.shardStats(reading)) await this.calls.compactPart(range, reading);
+    else for await (const { range } of this.shardStats(readOptions)) await this.calls.compactPart(range, readOptions);
   }
 
   /**
@@ -373,16 +378,16 @@ export class KvsClient implements AsyncDisposable {
       await this.calls.write({ type: 'setRetention', revisions, bytes }, options);
       return;
     }
-    const { idempotent: _, ...reading } = options ?? {};
-    const isWhole = (await this.#revisionUnlessSharded(() => this.stats(reading))) !== undefined;
-    for await (const { range, retention } of this.shardStats(reading)) {
-      if (isWhole || bytes === undefined) {
+    const { idempotent: _, ...readOptions } = options ?? {};
+    const isUnsharded = (await this.#revisionUnlessSharded(() => this.stats(readOptions))) !== undefined;
+    for await (const { range, retention } of this.shardStats(readOptions)) {
+      if (isUnsharded || bytes === undefined) {
         const { revisions: present, bytes: presentBytes } = retention;
         const wanted = { revisions: revisions ?? present, bytes: bytes ?? presentBytes };
         await this.calls.write({ type: 'setRetention', ...wanted }, options);
         return;
       }
-      await this.calls.retainPart(range, bytes, reading);
+      await this.calls.retainPart(range, bytes, readOptions);
     }
   }
 
@@ -395,12 +400,12 @@ export class KvsClient implements AsyncDisposable {
 
   /** The stats of each shard in key order, read at different times. An unsharded store counts as one shard. */
   async *shardStats(options?: ReadOptions): AsyncGenerator<ShardStats, void, undefined> {
-    const whole = await this.stats(options).catch((error: unknown) => {
+    const unsharded = await this.stats(options).catch((error: unknown) => {
       if (error instanceof NotOnShardsError) return undefined;
       throw error;
     });
-    if (whole !== undefined) {
-      yield { range: EVERYTHING, ...whole };
+    if (unsharded !== undefined) {
+      yield { range: EVERYTHING, ...unsharded };
       return;
     }
     for (let left: KeyRange | undefined = EVERYTHING; left !== undefined; ) {
@@ -435,10 +440,10 @@ export class KvsClient implements AsyncDisposable {
 }
 
 /** Retries after every timeout: a watch waits indefinitely for an unresponsive cluster. */
-async function patiently<T>(ask: () => Promise<T>): Promise<T> {
+async function retryOnTimeout<T>(request: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
-      return await ask();
+      return await request();
     } catch (error) {
       if (!(error instanceof DeadlineExceededError)) throw error;
     }

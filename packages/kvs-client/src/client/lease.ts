@@ -23,7 +23,7 @@ export interface Lease extends AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-export interface LeaseParts {
+export interface LeaseDeps {
   readonly clock: Clock;
   readonly keepAlive: KeepAlive<HeldLease>;
   /** Revokes the lease in the cluster. Succeeds if it no longer exists. */
@@ -34,19 +34,19 @@ export interface LeaseParts {
 export class HeldLease implements Lease, KeptLease {
   readonly id: number;
   readonly ttl: number;
-  readonly #parts: LeaseParts;
+  readonly #deps: LeaseDeps;
   readonly #time: LeaseTime;
   readonly #ended = new AbortController();
   #timer: Timer | undefined;
   /** Why the last renewal has failed. */
-  #trouble: unknown;
+  #lastError: unknown;
   #revoking: Promise<void> | undefined;
 
   /** @param sentAt When the request was sent. The `ttl` counts from then. */
-  constructor(id: number, ttl: number, parts: LeaseParts, sentAt: number) {
+  constructor(id: number, ttl: number, deps: LeaseDeps, sentAt: number) {
     this.id = id;
     this.ttl = ttl;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#time = new LeaseTime(sentAt, ttl);
     this.#arm();
   }
@@ -61,7 +61,7 @@ export class HeldLease implements Lease, KeptLease {
   }
 
   #arm(): void {
-    const { clock } = this.#parts;
+    const { clock } = this.#deps;
     this.#timer = clock.setTimer(Math.max(0, this.#time.until - clock.now()), () => {
       // The lease may have been renewed meanwhile.
       if (this.check()) this.#arm();
@@ -71,13 +71,13 @@ export class HeldLease implements Lease, KeptLease {
   /** Whether the lease is alive by the local clock. If not, ends it permanently. */
   check(): boolean {
     if (this.#ended.signal.aborted) return false;
-    if (!this.#time.isOver(this.#parts.clock.now())) return true;
-    this.#end(new LeaseLostError(this.id, 'it could not be renewed in time', this.#trouble));
+    if (!this.#time.isOver(this.#deps.clock.now())) return true;
+    this.#end(new LeaseLostError(this.id, 'it could not be renewed in time', this.#lastError));
     return false;
   }
 
   prolong(sentAt: number, ttl: number): void {
-    this.#trouble = undefined;
+    this.#lastError = undefined;
     this.#time.extend(sentAt, ttl);
     this.check();
   }
@@ -87,15 +87,15 @@ export class HeldLease implements Lease, KeptLease {
   }
 
   failed(error: unknown): void {
-    this.#trouble = error;
+    this.#lastError = error;
     this.check();
   }
 
   #end(reason: Error): void {
     if (this.#ended.signal.aborted) return;
     this.#timer?.cancel();
-    this.#parts.keepAlive.remove(this);
-    this.#parts.onEnd(this);
+    this.#deps.keepAlive.remove(this);
+    this.#deps.onEnd(this);
     this.#ended.abort(reason);
   }
 
@@ -106,13 +106,13 @@ export class HeldLease implements Lease, KeptLease {
 
   async #revoke(): Promise<void> {
     this.#end(new ClosedError('the lease'));
-    await this.#parts.revoke(this.id);
+    await this.#deps.revoke(this.id);
   }
 
   /** Ends the lease locally when the client closes. @returns a function that revokes it in the cluster. */
   end(): (timeout: number) => Promise<void> {
     this.#end(new ClosedError('the client'));
-    return (timeout) => this.#parts.revoke(this.id, timeout);
+    return (timeout) => this.#deps.revoke(this.id, timeout);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -7,13 +7,13 @@ import { MAX_KEPT_LEASES, PAGE_KEYS } from '../model/limits.js';
 import type { LeaseRequest } from '../model/requests.js';
 import type { LeaseInfo, LeaseResult, LeasesResult } from '../model/responses.js';
 import { KvsError, LeaseLostError } from './kvs-error.js';
-import { HeldLease, type Lease, type LeaseParts } from './lease.js';
+import { HeldLease, type Lease, type LeaseDeps } from './lease.js';
 import type { StoreCalls } from './store-calls.js';
 
 /** Timeout of a revocation when the client closes, in milliseconds. Leases that are not revoked expire. */
 const CLOSE_TIMEOUT = 2_000;
 /** Leases that are revoked at once when a client closes. */
-const REVOKED_AT_ONCE = 128;
+const REVOKE_CONCURRENCY = 128;
 
 export interface GrantOptions extends WriteOptions {
   /** A positive integer. Default: a random one. */
@@ -28,7 +28,7 @@ export class Leases {
   readonly #calls: StoreCalls;
   readonly #group: string;
   readonly #clock: Clock;
-  readonly #parts: LeaseParts;
+  readonly #leaseDeps: LeaseDeps;
   readonly #held = new Set<HeldLease>();
   #isClosed = false;
 
@@ -38,7 +38,7 @@ export class Leases {
     this.#group = group;
     this.#clock = clock;
     calls.checkLeases = (ids, options) => this.#check(ids, options);
-    this.#parts = {
+    this.#leaseDeps = {
       clock,
       keepAlive: new KeepAlive<HeldLease>(clock, {
         most: MAX_KEPT_LEASES,
@@ -48,7 +48,7 @@ export class Leases {
             { timeout },
           ),
       }),
-      revoke: (id, timeout) => this.#revokeIfThere(id, timeout === undefined ? {} : { timeout }),
+      revoke: (id, timeout) => this.#revokeIfExists(id, timeout === undefined ? {} : { timeout }),
       onEnd: (lease) => this.#held.delete(lease),
     };
   }
@@ -68,12 +68,12 @@ export class Leases {
         throw new LeaseLostError(id, 'it has ended before its grant was answered');
     }
     if (this.#isClosed) {
-      await this.#revokeIfThere(id, { timeout: CLOSE_TIMEOUT }).catch(() => undefined);
+      await this.#revokeIfExists(id, { timeout: CLOSE_TIMEOUT }).catch(() => undefined);
       throw new ClosedError('the client', 'unknown');
     }
-    const lease = new HeldLease(id, ttl, this.#parts, sentAt);
+    const lease = new HeldLease(id, ttl, this.#leaseDeps, sentAt);
     this.#held.add(lease);
-    this.#parts.keepAlive.add(lease, sentAt);
+    this.#leaseDeps.keepAlive.add(lease, sentAt);
     return lease;
   }
 
@@ -104,7 +104,7 @@ export class Leases {
     return { revision, deleted: result.deleted };
   }
 
-  async #revokeIfThere(id: number, options: WriteOptions): Promise<void> {
+  async #revokeIfExists(id: number, options: WriteOptions): Promise<void> {
     try {
       await this.revoke(id, options);
     } catch (error) {
@@ -119,7 +119,7 @@ export class Leases {
   }
 
   #renew(leases: readonly number[], options?: CallerOptions): Promise<readonly number[]> {
-    return this.#ask('KeepAlive', leases, decodeTtls, options);
+    return this.#callLessor('KeepAlive', leases, decodeTtls, options);
   }
 
   /** The remaining time of a lease. Undefined if it does not exist. */
@@ -130,33 +130,33 @@ export class Leases {
 
   /** Like `timeToLive`, for up to 1,024 leases. The results are in the order of `ids`. */
   timesToLive(ids: readonly number[], options?: CallerOptions): Promise<readonly (LeaseTime | undefined)[]> {
-    return this.#ask('TimeToLive', ids, decodeLeaseTimes, options);
+    return this.#callLessor('TimeToLive', ids, decodeLeaseTimes, options);
   }
 
-  #ask<T>(
+  #callLessor<T>(
     method: keyof typeof LESSOR_METHODS,
     leases: readonly number[],
-    decode: (answer: Uint8Array) => readonly T[],
+    decode: (response: Uint8Array) => readonly T[],
     options?: CallerOptions,
   ): Promise<readonly T[]> {
-    const ask = async (
+    const send = async (
       client: RaftClient,
-      some: readonly number[],
+      ids: readonly number[],
       group: string | undefined,
       rest: CallerOptions,
     ): Promise<readonly T[]> => {
-      const request = encodeNamedLeases({ group: group ?? this.#group, leases: some });
+      const request = encodeNamedLeases({ group: group ?? this.#group, leases: ids });
       return decode(await client.call(LESSOR_SERVICE, method, request, { ...rest, idempotent: true }));
     };
-    return this.#calls.aboutLeases(leases, ask, options);
+    return this.#calls.aboutLeases(leases, send, options);
   }
 
   /** @throws {KvsError} `LEASE_NOT_FOUND` */
   async #check(ids: readonly number[], options: CallerOptions | undefined): Promise<void> {
-    const unsure = ids.filter((id) => ![...this.#held].some((lease) => lease.id === id && lease.isAlive));
-    if (unsure.length === 0) return;
-    const times = await this.timesToLive(unsure, options);
-    const gone = unsure.find((_, i) => times[i] === undefined);
+    const unverified = ids.filter((id) => ![...this.#held].some((lease) => lease.id === id && lease.isAlive));
+    if (unverified.length === 0) return;
+    const times = await this.timesToLive(unverified, options);
+    const gone = unverified.find((_, i) => times[i] === undefined);
     if (gone !== undefined) throw new KvsError('LEASE_NOT_FOUND', `there is no lease ${gone}, or not any more`);
   }
 
@@ -183,12 +183,12 @@ export class Leases {
   /** Revokes the leases that this client holds. Gives up after the first failure. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    const untold = [...this.#held].map((lease) => lease.end());
-    const tell = async (): Promise<void> => {
-      for (let next = untold.pop(); next !== undefined; next = untold.pop())
-        await next(CLOSE_TIMEOUT).catch(() => (untold.length = 0));
+    const pending = [...this.#held].map((lease) => lease.end());
+    const revokePending = async (): Promise<void> => {
+      for (let next = pending.pop(); next !== undefined; next = pending.pop())
+        await next(CLOSE_TIMEOUT).catch(() => (pending.length = 0));
     };
-    await Promise.all(Array.from({ length: Math.min(REVOKED_AT_ONCE, untold.length) }, tell));
+    await Promise.all(Array.from({ length: Math.min(REVOKE_CONCURRENCY, pending.length) }, revokePending));
   }
 }
 

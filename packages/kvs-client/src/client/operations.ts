@@ -7,15 +7,15 @@ export function compareKey(key: Bytes, relation: Compare['relation'], target: Co
   return { ...singleKey(key), relation, target };
 }
 
-/** @param terms A lease for the key, or whether it keeps its current lease or value. */
+/** @param options A lease for the key, or whether it keeps its current lease or value. */
 export function putKey(
   key: Bytes,
   value: Bytes,
   prevKv = false,
-  terms?: Pick<PutRequest, 'lease' | 'keepLease' | 'keepValue'>,
+  options?: Pick<PutRequest, 'lease' | 'keepLease' | 'keepValue'>,
 ): PutRequest {
   const put = { type: 'put', key: toBytes(key), value: toBytes(value), prevKv } as const;
-  return terms === undefined ? put : { ...put, ...terms };
+  return options === undefined ? put : { ...put, ...options };
 }
 
 export function getKey(key: Bytes): RangeRequest {

@@ -19,7 +19,7 @@ export interface RangeOptions extends GetOptions {
 }
 
 /** A part of a range that was read from one group at one revision. */
-export interface Stretch {
+export interface RangeSegment {
   readonly range: KeyRange;
   /** Undefined if the store is not known to have shards. */
   readonly group: string | undefined;
@@ -28,15 +28,15 @@ export interface Stretch {
 
 /**
  * The keys of a range, page by page, and shard by shard if the store has shards.
- * @param onStretch Called when a segment has been read completely.
+ * @param onSegment Called when a segment has been read completely.
  */
 export async function* readPages(
   calls: StoreCalls,
   range: Range,
   options: RangeOptions,
-  onStretch?: (stretch: Stretch) => void,
+  onSegment?: (segment: RangeSegment) => void,
 ): AsyncGenerator<KeyValue, void, undefined> {
-  const { limit = 0, keysOnly = false, revision = 0, ...given } = options;
+  const { limit = 0, keysOnly = false, revision = 0, ...baseOptions } = options;
   if (!Number.isSafeInteger(limit) || limit < 0)
     throw new InvalidArgumentError(`limit must be a whole number, and 0 for all keys, not ${limit}`);
   let next: RangeRequest | undefined = {
@@ -47,40 +47,41 @@ export async function* readPages(
     keysOnly,
     countOnly: false,
   };
-  let reading: ReadOptions = given;
-  let stretch: (Pick<Stretch, 'group' | 'revision'> & { readonly key: Uint8Array }) | undefined;
-  const endStretch = (rangeEnd: Uint8Array): void => {
+  let readOptions: ReadOptions = baseOptions;
+  let stretch: (Pick<RangeSegment, 'group' | 'revision'> & { readonly key: Uint8Array }) | undefined;
+  const endSegment = (rangeEnd: Uint8Array): void => {
     if (stretch === undefined) return;
     const { key, group, revision: from } = stretch;
     stretch = undefined;
-    onStretch?.({ range: { key, rangeEnd }, group, revision: from });
+    onSegment?.({ range: { key, rangeEnd }, group, revision: from });
   };
   for (let left = limit === 0 ? Infinity : limit; left > 0 && next !== undefined; ) {
-    const asked: RangeRequest = { ...next, limit: left === Infinity ? 0 : left };
-    const page: ReadPage | undefined = await readPage(calls, asked, reading, revision === 0);
+    const request: RangeRequest = { ...next, limit: left === Infinity ? 0 : left };
+    const page: ReadPage | undefined = await readPage(calls, request, readOptions, revision === 0);
     if (page === undefined) {
-      endStretch(asked.key);
-      next = asOfNow(asked);
+      endSegment(request.key);
+      next = asOfNow(request);
       continue;
     }
     if (stretch !== undefined && stretch.group !== page.group) {
       // The keys have moved without a new revision. The former group may never have had those after this page.
       const { revision: pinned } = stretch;
-      endStretch(asked.key);
-      stretch = { key: asked.key, group: page.group, revision: pinned };
+      endSegment(request.key);
+      stretch = { key: request.key, group: page.group, revision: pinned };
     }
-    stretch ??= { key: asked.key, group: page.group, revision: page.revision };
+    stretch ??= { key: request.key, group: page.group, revision: page.revision };
     yield* page.result.kvs;
     left -= page.result.kvs.length;
     next = page.next;
     if (!page.result.more) {
-      endStretch(page.rest?.key ?? asked.rangeEnd);
-      reading = given;
+      endSegment(page.rest?.key ?? request.rangeEnd);
+      readOptions = baseOptions;
       continue;
     }
     // The next page may come from another node, which must have applied this index.
-    if (isLocal(given.level) && !page.isOfShard) reading = { ...given, level: { type: 'local', minIndex: page.index } };
-    if (next === undefined) endStretch(asked.rangeEnd);
+    if (isLocal(baseOptions.level) && !page.isOfShard)
+      readOptions = { ...baseOptions, level: { type: 'local', minIndex: page.index } };
+    if (next === undefined) endSegment(request.rangeEnd);
   }
 }
 
@@ -93,20 +94,20 @@ export interface ReadPage extends RangePage {
 /**
  * Reads one page. Returns undefined if the shard cannot serve the previous page's revision, for example because the
  * keys have moved since. Then retry with `asOfNow`.
- * @param isFree Whether the user left the revision open. If not, an unavailable revision throws.
+ * @param mayUnpin Whether the user left the revision open. If not, an unavailable revision throws.
  */
 export async function readPage(
   calls: Pick<StoreCalls, 'page' | 'hasShards'>,
   request: RangeRequest,
   options: ReadOptions,
-  isFree: boolean,
+  mayUnpin: boolean,
 ): Promise<ReadPage | undefined> {
   try {
     const page = await calls.page(request, options);
     return { ...page, next: nextRequest(request, page) };
   } catch (error) {
     const isOfShard = request.shardRevision !== undefined || calls.hasShards;
-    if (isFree && isPinned(request) && isGone(error, isOfShard)) return undefined;
+    if (mayUnpin && isPinned(request) && isRevisionGone(error, isOfShard)) return undefined;
     throw error;
   }
 }
@@ -116,7 +117,7 @@ function isPinned({ revision, shardRevision }: RangeRequest): boolean {
 }
 
 /** Whether a shard no longer has the pinned revision. In an unsharded store, compaction is reported to the caller. */
-function isGone(error: unknown, isOfShard: boolean): boolean {
+function isRevisionGone(error: unknown, isOfShard: boolean): boolean {
   if (error instanceof CrossShardError) return true;
   if (!(error instanceof KvsError)) return false;
   return error.code === 'MOVED' || (isOfShard && (error.code === 'COMPACTED' || error.code === 'FUTURE_REVISION'));
@@ -127,14 +128,17 @@ export function asOfNow({ shardRevision: _, ...request }: RangeRequest): RangeRe
   return { ...request, revision: 0 };
 }
 
-function nextRequest(asked: RangeRequest, { result, rest, isOfShard, revision }: RangePage): RangeRequest | undefined {
+function nextRequest(
+  request: RangeRequest,
+  { result, rest, isOfShard, revision }: RangePage,
+): RangeRequest | undefined {
   const last = result.kvs.at(-1);
-  if (!result.more || last === undefined) return rest && { ...asOfNow(asked), ...rest };
+  if (!result.more || last === undefined) return rest && { ...asOfNow(request), ...rest };
   const key = nextKey(last.key);
   if (key === undefined) return undefined;
   // Later pages keep the revision of the first.
-  if (asked.revision !== 0 || asked.shardRevision !== undefined) return { ...asked, key };
-  return isOfShard ? { ...asked, key, shardRevision: revision } : { ...asked, key, revision };
+  if (request.revision !== 0 || request.shardRevision !== undefined) return { ...request, key };
+  return isOfShard ? { ...request, key, shardRevision: revision } : { ...request, key, revision };
 }
 
 /** How many keys a range has, over all shards. */
@@ -143,10 +147,10 @@ export async function countKeys(
   range: KeyRange,
   { revision = 0, ...options }: GetOptions = {},
 ): Promise<number> {
-  const asked = { type: 'range', limit: 0, revision, keysOnly: false, countOnly: true } as const;
+  const request = { type: 'range', limit: 0, revision, keysOnly: false, countOnly: true } as const;
   let count = 0;
   for (let next: KeyRange | undefined = range; next !== undefined; ) {
-    const page: RangePage = await calls.page({ ...asked, ...next }, options);
+    const page: RangePage = await calls.page({ ...request, ...next }, options);
     count += page.result.count;
     next = page.rest;
   }

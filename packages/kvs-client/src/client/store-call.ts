@@ -1,5 +1,5 @@
 import type { Answer, AnswerEnd } from '@lolraft/raft-client';
-import { copyBytes, readAnswer } from '@lolraft/raft-core';
+import { copyBytes, unwrapResponse } from '@lolraft/raft-core';
 import type { ShardClient } from '@lolraft/sharding/client';
 import { asKvsError } from './kvs-error.js';
 
@@ -10,7 +10,7 @@ interface ShardFinder {
 }
 
 /** How to send one kind of request, to an unsharded store and to shards. */
-export interface Way<O> {
+export interface Route<O> {
   atStore(payload: Uint8Array, options: O | undefined, end: AnswerEnd): void;
   atShards(shards: ShardClient, payload: Uint8Array, options: O | undefined): Promise<Answer>;
 }
@@ -18,23 +18,23 @@ export interface Way<O> {
 /** One command or query. It goes to the store, and on to the shards if the store says that there are some. */
 export class StoreCall<T, O> implements AnswerEnd {
   readonly #shards: ShardFinder;
-  readonly #way: Way<O>;
+  readonly #route: Route<O>;
   readonly #options: O | undefined;
-  readonly #read: (answer: Answer) => T;
+  readonly #read: (response: Answer) => T;
   readonly #resolve: (result: T) => void;
   readonly #reject: (error: unknown) => void;
 
   /** @param read Converts the response to the value for `resolve`. */
   constructor(
     shards: ShardFinder,
-    way: Way<O>,
+    route: Route<O>,
     options: O | undefined,
-    read: (answer: Answer) => T,
+    read: (response: Answer) => T,
     resolve: (result: T) => void,
     reject: (error: unknown) => void,
   ) {
     this.#shards = shards;
-    this.#way = way;
+    this.#route = route;
     this.#options = options;
     this.#read = read;
     this.#resolve = resolve;
@@ -44,23 +44,25 @@ export class StoreCall<T, O> implements AnswerEnd {
   /** The payload is copied before this returns. */
   begin(payload: Uint8Array): void {
     const { known } = this.#shards;
-    if (known === undefined) this.#way.atStore(payload, this.#options, this);
-    else this.#settle(this.#way.atShards(known, copyBytes(payload), this.#options));
+    if (known === undefined) this.#route.atStore(payload, this.#options, this);
+    else this.#settle(this.#route.atShards(known, copyBytes(payload), this.#options));
   }
 
   /** Called with the store's response. */
-  resolve(answer: Answer): void {
+  resolve(response: Answer): void {
     // Throws if the response encodes an app error, as that of a write can.
-    readAnswer(answer.value);
-    this.#resolve(this.#read(answer));
+    unwrapResponse(response.value);
+    this.#resolve(this.#read(response));
   }
 
   /** Called if the call fails. Retries at the shards if the error shows that there are some. */
   reject(error: unknown, { payload }: { readonly payload: Uint8Array }): void {
-    this.#settle(this.#shards.after(error).then((shards) => this.#way.atShards(shards, payload, this.#options)));
+    this.#settle(this.#shards.after(error).then((shards) => this.#route.atShards(shards, payload, this.#options)));
   }
 
-  #settle(answer: Promise<Answer>): void {
-    answer.then((given) => this.#resolve(this.#read(given))).catch((error: unknown) => this.#reject(asKvsError(error)));
+  #settle(response: Promise<Answer>): void {
+    response
+      .then((received) => this.#resolve(this.#read(received)))
+      .catch((error: unknown) => this.#reject(asKvsError(error)));
   }
 }

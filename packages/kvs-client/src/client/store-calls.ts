@@ -7,7 +7,7 @@ import type {
   ReadOptions,
   WriteOptions,
 } from '@lolraft/raft-client';
-import { AppError, DEFAULT_GROUP, readAnswer } from '@lolraft/raft-core';
+import { AppError, DEFAULT_GROUP, unwrapResponse } from '@lolraft/raft-core';
 import { CrossShardError, keyOfBytes, rangeOf, type ShardClient } from '@lolraft/sharding/client';
 import { decodeCommand, lendCommand } from '../codec/command-codec.js';
 import { decodeQuery, encodeQuery, lendQuery } from '../codec/query-codec.js';
@@ -23,12 +23,12 @@ import type {
 } from '../model/requests.js';
 import type { RangeResult, Result, StatsResult } from '../model/responses.js';
 import { gather } from '../shards/gather.js';
-import { firstKeyFrom, keysOf, placeOfLease } from '../shards/shard-keys.js';
+import { firstKeyFrom, keysOf, leaseRoutingKey } from '../shards/shard-keys.js';
 import { TO_THE_END } from './keys.js';
 import { KnownShards } from './known-shards.js';
 import { asKvsError, NOT_ON_SHARDS } from './kvs-error.js';
-import { resultOf, type StoreAnswer } from './result-of.js';
-import { StoreCall, type Way } from './store-call.js';
+import { resultOf, type StoreResponse } from './result-of.js';
+import { StoreCall, type Route } from './store-call.js';
 
 const NO_COMMON_STATS =
   'this store has shards, which have no revision in common: ' +
@@ -43,7 +43,7 @@ type LeaseCall<T> = (
 ) => Promise<readonly T[]>;
 
 /** The response of the first shard that overlaps a key range. */
-export interface PartAnswer {
+export interface PartResponse {
   readonly index: number;
   readonly revision: number;
   /** Whether the response, and so its revision, comes from one shard of a sharded store. */
@@ -55,12 +55,12 @@ export interface PartAnswer {
 }
 
 /** A page of a range. */
-export interface RangePage extends PartAnswer {
+export interface RangePage extends PartResponse {
   readonly result: RangeResult;
 }
 
 /** The stats of the first shard that overlaps a key range. */
-export interface PartStats extends PartAnswer {
+export interface PartStats extends PartResponse {
   readonly result: StatsResult;
 }
 
@@ -85,8 +85,8 @@ export class StoreCalls {
   write<T extends Result['type']>(
     command: Command & { readonly type: T },
     options?: WriteOptions,
-  ): Promise<StoreAnswer<T>> {
-    const read = ({ value }: Answer): StoreAnswer<T> => resultOf<T>(command.type, value);
+  ): Promise<StoreResponse<T>> {
+    const read = ({ value }: Answer): StoreResponse<T> => resultOf<T>(command.type, value);
     return new Promise((resolve, reject) => this.writeThen(command, options, read, resolve, reject));
   }
 
@@ -94,7 +94,7 @@ export class StoreCalls {
   writeThen<R>(
     command: Command,
     options: WriteOptions | undefined,
-    read: (answer: Answer) => R,
+    read: (response: Answer) => R,
     resolve: (result: R) => void,
     reject: (error: unknown) => void,
   ): void {
@@ -104,35 +104,35 @@ export class StoreCalls {
 
   /** Sends an encoded command. @throws {KvsError | RaftError} */
   append(payload: Uint8Array, options?: WriteOptions): Promise<Answer> {
-    return this.#ask(this.#writes, payload, options);
+    return this.#send(this.#writes, payload, options);
   }
 
-  readonly #writes: Way<WriteOptions> = {
+  readonly #writes: Route<WriteOptions> = {
     atStore: (payload, options, end) => this.raft.writeThen(payload, options, end),
     atShards: async (shards, payload, options) => {
-      const asked = decodeCommand(payload);
+      const request = decodeCommand(payload);
       // The shard of the keys does not know whether there is such a lease.
-      await this.checkLeases(leasesOf(asked), options);
-      return shards.write(placeOf(asked), payload, options);
+      await this.checkLeases(leasesOf(request), options);
+      return shards.write(routingKeysOf(request), payload, options);
     },
   };
 
   /** As `append`, and names the group in whose log the index is. @throws {KvsError | RaftError} */
   async appendWithGroup(payload: Uint8Array, options: CallerOptions): Promise<Answer & { readonly group: string }> {
     let group = this.#group;
-    const atShards: Way<WriteOptions>['atShards'] = async (shards, command) => {
-      const asked = decodeCommand(command);
-      await this.checkLeases(leasesOf(asked), options);
+    const atShards: Route<WriteOptions>['atShards'] = async (shards, command) => {
+      const request = decodeCommand(command);
+      await this.checkLeases(leasesOf(request), options);
       const write = async (client: RaftClient, at: string, timeout: number): Promise<Answer> => {
-        const answer = await client.write(command, { ...options, timeout });
+        const response = await client.write(command, { ...options, timeout });
         // Throws `NOT_HERE` if the keys have moved: then `callAt` follows them.
-        readAnswer(answer.value);
+        unwrapResponse(response.value);
         group = at;
-        return answer;
+        return response;
       };
-      return shards.callAt(placeOf(asked), write, options);
+      return shards.callAt(routingKeysOf(request), write, options);
     };
-    const answer = await this.#ask({ ...this.#writes, atShards }, payload, options);
+    const answer = await this.#send({ ...this.#writes, atShards }, payload, options);
     return { ...answer, group };
   }
 
@@ -144,9 +144,9 @@ export class StoreCalls {
   async appendIn(group: string, payload: Uint8Array, options: NumberedOptions): Promise<Answer> {
     try {
       await this.checkLeases(leasesOf(decodeCommand(payload)), options);
-      const answer = await this.shards().inGroup(group, (client) => client.write(payload, options));
-      readAnswer(answer.value);
-      return answer;
+      const response = await this.shards().inGroup(group, (client) => client.write(payload, options));
+      unwrapResponse(response.value);
+      return response;
     } catch (error) {
       throw asKvsError(error);
     }
@@ -159,8 +159,8 @@ export class StoreCalls {
   read<T extends Result['type']>(
     query: Query & { readonly type: T },
     options?: ReadOptions,
-  ): Promise<StoreAnswer<T> & { index: number }> {
-    const read = ({ index, value }: Answer): StoreAnswer<T> & { index: number } => ({
+  ): Promise<StoreResponse<T> & { index: number }> {
+    const read = ({ index, value }: Answer): StoreResponse<T> & { index: number } => ({
       index,
       ...resultOf<T>(query.type, value),
     });
@@ -171,7 +171,7 @@ export class StoreCalls {
   readThen<R>(
     query: Query,
     options: ReadOptions | undefined,
-    read: (answer: Answer) => R,
+    read: (response: Answer) => R,
     resolve: (result: R) => void,
     reject: (error: unknown) => void,
   ): void {
@@ -181,23 +181,23 @@ export class StoreCalls {
 
   /** As `append`, with an encoded query. */
   ask(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
-    return this.#ask(this.#reads, payload, options);
+    return this.#send(this.#reads, payload, options);
   }
 
-  readonly #reads: Way<ReadOptions> = {
+  readonly #reads: Route<ReadOptions> = {
     atStore: (payload, options, end) => this.raft.readThen(payload, options, end),
     atShards: async (shards, payload, options) => {
-      const asked = decodeQuery(payload);
+      const request = decodeQuery(payload);
       // Every shard would refuse it, and the first one may have no leader.
-      if (asked.type === 'stats' && asked.part === undefined) throw new AppError(NOT_ON_SHARDS, NO_COMMON_STATS);
-      return gather(shards, asked, options) ?? shards.read(placeOf(asked), payload, options);
+      if (request.type === 'stats' && request.part === undefined) throw new AppError(NOT_ON_SHARDS, NO_COMMON_STATS);
+      return gather(shards, request, options) ?? shards.read(routingKeysOf(request), payload, options);
     },
   };
 
-  #ask<O>(way: Way<O>, payload: Uint8Array, options: O | undefined): Promise<Answer> {
+  #send<O>(route: Route<O>, payload: Uint8Array, options: O | undefined): Promise<Answer> {
     const read = ({ index, value }: Answer): Answer => ({ index, value });
     return new Promise((resolve, reject) =>
-      new StoreCall(this.#shards, way, options, read, resolve, reject).begin(payload),
+      new StoreCall(this.#shards, route, options, read, resolve, reject).begin(payload),
     );
   }
 
@@ -207,7 +207,7 @@ export class StoreCalls {
    * @throws {CrossShardError | KvsError | RaftError}
    */
   async page(request: RangeRequest, options?: ReadOptions): Promise<RangePage> {
-    const { value, ...part } = await this.#askFirst(encodeQuery(request), options);
+    const { value, ...part } = await this.#readFirstShard(encodeQuery(request), options);
     return { ...part, ...resultOf<'range'>('range', value) };
   }
 
@@ -216,7 +216,7 @@ export class StoreCalls {
    * @throws {KvsError | RaftError}
    */
   async partStats(part: KeyRange, options?: ReadOptions): Promise<PartStats> {
-    const { value, ...rest } = await this.#askFirst(encodeQuery({ type: 'stats', part }), options);
+    const { value, ...rest } = await this.#readFirstShard(encodeQuery({ type: 'stats', part }), options);
     return { ...rest, ...resultOf<'stats'>('stats', value) };
   }
 
@@ -225,54 +225,54 @@ export class StoreCalls {
    * @throws {KvsError | RaftError}
    */
   compactPart(part: KeyRange, options?: CallerOptions): Promise<void> {
-    return this.#tellShard('Compact', '', part, options);
+    return this.#callShard('Compact', '', part, options);
   }
 
   /** Like `compactPart`, but sets the shard's history limit in bytes. */
   retainPart(part: KeyRange, bytes: number, options?: CallerOptions): Promise<void> {
-    return this.#tellShard('Retain', `${bytes} `, part, options);
+    return this.#callShard('Retain', `${bytes} `, part, options);
   }
 
-  async #tellShard(
+  async #callShard(
     method: keyof typeof SHARD_METHODS,
-    what: string,
+    prefix: string,
     part: KeyRange,
     options: CallerOptions = {},
   ): Promise<void> {
-    const tell = (client: RaftClient, group: string, timeout = options.timeout): Promise<Uint8Array> =>
-      client.call(SHARD_SERVICE, method, new TextEncoder().encode(`${what}${group}`), {
+    const send = (client: RaftClient, group: string, timeout = options.timeout): Promise<Uint8Array> =>
+      client.call(SHARD_SERVICE, method, new TextEncoder().encode(`${prefix}${group}`), {
         ...options,
         ...(timeout !== undefined && { timeout }),
         idempotent: true,
       });
     try {
       const { known } = this.#shards;
-      if (known === undefined) await tell(this.raft, this.#group);
-      else await known.callAt(keyOfBytes(part.key), tell, options);
+      if (known === undefined) await send(this.raft, this.#group);
+      else await known.callAt(keyOfBytes(part.key), send, options);
     } catch (error) {
       throw asKvsError(error);
     }
   }
 
-  async #askFirst(
+  async #readFirstShard(
     payload: Uint8Array,
     options: ReadOptions | undefined,
-  ): Promise<Answer & Omit<PartAnswer, 'revision'>> {
-    let part: Pick<PartAnswer, 'rest' | 'group'> | undefined;
+  ): Promise<Answer & Omit<PartResponse, 'revision'>> {
+    let part: Pick<PartResponse, 'rest' | 'group'> | undefined;
     const atShards = async (shards: ShardClient): Promise<Answer> => {
-      const asked = decodeQuery(payload) as PartQuery;
-      const [range] = keysOf(asked);
-      if (range === undefined || (asked.type === 'range' && asked.revision !== 0)) {
+      const request = decodeQuery(payload) as PartQuery;
+      const [range] = keysOf(request);
+      if (range === undefined || (request.type === 'range' && request.revision !== 0)) {
         part = {};
         return shards.read(range ?? '', payload, options);
       }
-      const answer = await shards.readFirst(range, ({ to }) => encodeQuery(upTo(asked, to)), options);
-      const { to } = answer.range;
+      const response = await shards.readFirst(range, ({ to }) => encodeQuery(upTo(request, to)), options);
+      const { to } = response.range;
       const key = to === undefined || to === range.to ? undefined : firstKeyFrom(to);
-      part = { rest: key && { key, rangeEnd: keysIn(asked).rangeEnd }, group: answer.group };
-      return answer;
+      part = { rest: key && { key, rangeEnd: keysIn(request).rangeEnd }, group: response.group };
+      return response;
     };
-    const { index, value } = await this.#ask({ ...this.#reads, atShards }, payload, options);
+    const { index, value } = await this.#send({ ...this.#reads, atShards }, payload, options);
     return { index, value, isOfShard: part !== undefined, ...part };
   }
 
@@ -287,19 +287,19 @@ export class StoreCalls {
           shards = await this.#shards.after(error);
         }
       }
-      return await this.#atHomes(shards, ids, call, options);
+      return await this.#callOwners(shards, ids, call, options);
     } catch (error) {
       throw asKvsError(error);
     }
   }
 
-  async #atHomes<T>(
+  async #callOwners<T>(
     shards: ShardClient,
     ids: readonly number[],
     call: LeaseCall<T>,
     options: CallerOptions,
   ): Promise<readonly T[]> {
-    const keys = ids.map((id) => rangeOf(placeOfLease(id)));
+    const keys = ids.map((id) => rangeOf(leaseRoutingKey(id)));
     try {
       return await shards.callAt(
         keys,
@@ -310,7 +310,7 @@ export class StoreCalls {
       if (!(error instanceof CrossShardError)) throw error;
       const middle = Math.ceil(ids.length / 2);
       const halves = [ids.slice(0, middle), ids.slice(middle)];
-      return (await Promise.all(halves.map((half) => this.#atHomes(shards, half, call, options)))).flat();
+      return (await Promise.all(halves.map((half) => this.#callOwners(shards, half, call, options)))).flat();
     }
   }
 
@@ -344,7 +344,7 @@ function leasesOf(request: Command | Operation): number[] {
 }
 
 /** The keys to route a request by. A request without keys goes to the first shard, which rejects it. */
-function placeOf(request: Command | Query): ReturnType<typeof keysOf> | string {
+function routingKeysOf(request: Command | Query): ReturnType<typeof keysOf> | string {
   const keys = keysOf(request);
   return keys.length === 0 ? '' : keys;
 }

@@ -62,11 +62,11 @@ class Parts {
 
   /** A field whose content is what `write` adds. */
   *inner(field: number, write: Iterable<undefined>): Steps<void> {
-    const place = this.#parts.push(new Uint8Array(0)) - 1;
+    const slot = this.#parts.push(new Uint8Array(0)) - 1;
     const start = this.#length;
     yield* write;
     const head = headOf(field, this.#length - start);
-    this.#parts[place] = head;
+    this.#parts[slot] = head;
     this.#length += head.length;
   }
 

@@ -22,10 +22,10 @@ const MAX_VARINT_BYTES = 8;
  * Fast path for a put in its usual encoding, four times faster than the generated code. Returns undefined for any
  * other input. The key and value are views.
  */
-export function decodePut(given: Uint8Array): PutRequest | undefined {
-  const end = given.length;
-  if (end < 4 || given[0] !== COMMAND_PUT) return undefined;
-  const bytes = plainBytes(given);
+export function decodePut(input: Uint8Array): PutRequest | undefined {
+  const end = input.length;
+  if (end < 4 || input[0] !== COMMAND_PUT) return undefined;
+  const bytes = plainBytes(input);
   const cursor = { at: 1 };
   if (readLength(bytes, cursor) !== end - cursor.at) return undefined;
   const key = readField(bytes, cursor, KEY);
@@ -62,7 +62,7 @@ function readField(bytes: Uint8Array, cursor: { at: number }, tag: number): Uint
 }
 
 /** Encodes the response to a put. @param revision A positive safe integer. */
-export function encodePutAnswer(revision: number): Uint8Array {
+export function encodePutResponse(revision: number): Uint8Array {
   let length = 4;
   for (let rest = revision; rest >= 0x80; rest /= 0x80) length++;
   const bytes = new Uint8Array(length);
@@ -75,8 +75,8 @@ export function encodePutAnswer(revision: number): Uint8Array {
   return bytes;
 }
 
-/** The revision in a response from `encodePutAnswer`. Undefined for any other input. */
-export function decodePutAnswer(bytes: Uint8Array): number | undefined {
+/** The revision in a response from `encodePutResponse`. Undefined for any other input. */
+export function decodePutResponse(bytes: Uint8Array): number | undefined {
   const end = bytes.length - 2;
   if (end < 2 || end > 1 + MAX_VARINT_BYTES || bytes[0] !== REVISION) return undefined;
   if (bytes[end] !== RESPONSE_PUT || bytes[end + 1] !== 0 || (bytes[end - 1] as number) >= 0x80) return undefined;

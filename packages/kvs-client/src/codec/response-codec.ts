@@ -3,7 +3,7 @@ import { ProtocolError } from '@lolraft/raft-core';
 import type { KeyValue } from '../model/key-value.js';
 import type { Failure, FailureCode, LeaseInfo, OperationResult, Response, Result } from '../model/responses.js';
 import { proto } from './generated.js';
-import { decodePutAnswer, encodePutAnswer } from './put-codec.js';
+import { decodePutResponse, encodePutResponse } from './put-codec.js';
 
 /** Far more than a range page or a transaction's response has. */
 const MAX_FIELDS = 4_000_000;
@@ -25,7 +25,7 @@ const CODE_NAMES = new Map(Object.entries(CODES).map(([name, value]) => [value, 
 
 export function encodeResponse({ revision, result }: Response): Uint8Array {
   if (result.type === 'put' && result.prevKv === undefined && revision > 0 && Number.isSafeInteger(revision))
-    return encodePutAnswer(revision);
+    return encodePutResponse(revision);
   return encodeWith(writing({ revision, result }));
 }
 
@@ -97,7 +97,7 @@ function operationToProto(result: OperationResult): proto.OperationResult.$Prope
  * @throws {ProtocolError} if the response is malformed or of an unknown kind.
  */
 export function decodeResponse(bytes: Uint8Array): Response {
-  const put = decodePutAnswer(bytes);
+  const put = decodePutResponse(bytes);
   if (put !== undefined) return { revision: put, result: { type: 'put', prevKv: undefined } };
   return decodeWith('a response', bytes, { maxFields: MAX_FIELDS, strict: false }, (reader) => {
     const message = proto.Response.decode(reader);

@@ -14,23 +14,23 @@ import { firstKeyFrom } from './shard-keys.js';
  * queries, which go to one shard.
  */
 export function gather(shards: ShardClient, query: Query, options?: ReadOptions): Promise<Answer> | undefined {
-  const parts = new Parts(shards, options);
+  const reader = new ShardReader(shards, options);
   switch (query.type) {
     case 'lease':
-      return query.part === undefined ? answered(gatherLease(parts, query)) : undefined;
+      return query.part === undefined ? asResponse(gatherLease(reader, query)) : undefined;
     case 'leases':
-      return query.part === undefined ? answered(gatherLeases(parts, query)) : undefined;
+      return query.part === undefined ? asResponse(gatherLeases(reader, query)) : undefined;
     default:
       return undefined;
   }
 }
 
 /** Encodes the result as an unsharded store would, but with revision 0. */
-async function answered(gathering: Promise<Result>): Promise<Answer> {
-  return { index: 0, value: encodeResponse({ revision: 0, result: await gathering }) };
+async function asResponse(pending: Promise<Result>): Promise<Answer> {
+  return { index: 0, value: encodeResponse({ revision: 0, result: await pending }) };
 }
 
-class Parts {
+class ShardReader {
   readonly #shards: ShardClient;
   readonly #options: ReadOptions | undefined;
 
@@ -39,12 +39,12 @@ class Parts {
     this.#options = options;
   }
 
-  /** The results of all shards in key order. @param ask Builds each shard's query just before it is sent. */
+  /** The results of all shards in key order. @param buildQuery Builds each shard's query just before it is sent. */
   async *results<T extends 'lease' | 'leases'>(
     type: T,
-    ask: (part: KeyRange) => Query & { readonly type: T },
+    buildQuery: (part: KeyRange) => Query & { readonly type: T },
   ): AsyncGenerator<ResultOf<T>, void, undefined> {
-    const queryOf = (part: ShardKeys): Uint8Array => encodeQuery(ask(partOf(part)));
+    const queryOf = (part: ShardKeys): Uint8Array => encodeQuery(buildQuery(partOf(part)));
     for await (const { value } of this.#shards.readRange(ALL_KEYS, queryOf, this.#options))
       yield resultOf<T>(type, value).result;
   }
@@ -57,54 +57,54 @@ function partOf({ from, to }: ShardKeys): KeyRange {
   return key === undefined ? NOTHING : { key, rangeEnd: end ?? TO_THE_END };
 }
 
-async function gatherLease(parts: Parts, { id, limit, after }: LeaseRequest): Promise<LeaseResult> {
-  let home: LeaseInfo | undefined;
+async function gatherLease(reader: ShardReader, { id, limit, after }: LeaseRequest): Promise<LeaseResult> {
+  let owned: LeaseInfo | undefined;
   let count = 0;
   let more = false;
   const keys: Uint8Array[] = [];
   // Keys beyond the limit are only counted.
-  const ask = (part: KeyRange): LeaseRequest => ({
+  const buildQuery = (part: KeyRange): LeaseRequest => ({
     type: 'lease',
     id,
     limit: more ? 0 : limit - keys.length,
     after,
     part,
   });
-  for await (const result of parts.results('lease', ask)) {
+  for await (const result of reader.results('lease', buildQuery)) {
     const { lease } = result;
     if (lease === undefined) continue;
-    if (lease.ttl > 0) home = lease;
+    if (lease.ttl > 0) owned = lease;
     count += lease.keys;
     more ||= result.more || (limit > 0 && keys.length >= limit && lease.keys > 0);
     keys.push(...result.keys);
   }
   // The lease has ended, and its keys are about to be deleted.
-  if (home === undefined) return { type: 'lease', lease: undefined, keys: [], more: false };
-  return { type: 'lease', lease: { ...home, keys: count }, keys, more };
+  if (owned === undefined) return { type: 'lease', lease: undefined, keys: [], more: false };
+  return { type: 'lease', lease: { ...owned, keys: count }, keys, more };
 }
 
-async function gatherLeases(parts: Parts, { after, limit }: LeasesRequest): Promise<LeasesResult> {
-  const most = limit === 0 ? PAGE_KEYS : Math.min(limit, PAGE_KEYS);
+async function gatherLeases(reader: ShardReader, { after, limit }: LeasesRequest): Promise<LeasesResult> {
+  const maxLeases = limit === 0 ? PAGE_KEYS : Math.min(limit, PAGE_KEYS);
   const leases: LeaseInfo[] = [];
   for (let from = after; ; ) {
     const found = new Map<number, LeaseInfo>();
     /** All shards have listed their leases up to this id. */
     let end = Infinity;
-    const ask = (part: KeyRange): LeasesRequest => ({ type: 'leases', after: from, limit: most, part });
-    for await (const { leases: some, more } of parts.results('leases', ask)) {
-      for (const one of some) found.set(one.id, joined(one, found.get(one.id)));
+    const buildQuery = (part: KeyRange): LeasesRequest => ({ type: 'leases', after: from, limit: maxLeases, part });
+    for await (const { leases: some, more } of reader.results('leases', buildQuery)) {
+      for (const one of some) found.set(one.id, mergeLeaseInfo(one, found.get(one.id)));
       if (more) end = Math.min(end, some.at(-1)?.id ?? Infinity);
     }
     const known = [...found.values()].filter(({ id, ttl }) => id <= end && ttl > 0);
     leases.push(...known.sort((a, b) => a.id - b.id));
-    if (leases.length > most) return { type: 'leases', leases: leases.slice(0, most), more: true };
+    if (leases.length > maxLeases) return { type: 'leases', leases: leases.slice(0, maxLeases), more: true };
     if (end === Infinity) return { type: 'leases', leases, more: false };
     from = end;
   }
 }
 
 /** Merges two shards' records of a lease. Only the owner's record has the TTL. */
-function joined(one: LeaseInfo, other: LeaseInfo | undefined): LeaseInfo {
+function mergeLeaseInfo(one: LeaseInfo, other: LeaseInfo | undefined): LeaseInfo {
   if (other === undefined) return one;
   return { ...(one.ttl > 0 ? one : other), keys: one.keys + other.keys };
 }

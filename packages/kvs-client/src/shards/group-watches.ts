@@ -1,7 +1,7 @@
 import { type Clock, ClosedError, RaftError } from '@lolraft/raft-core';
 import { GROUP_ELSEWHERE, type ShardClient } from '@lolraft/sharding/client';
 import { WatchCalls } from '../watch/watch-calls.js';
-import type { FeedTerms, WatchFeed } from '../watch/watch-feed.js';
+import type { FeedOptions, WatchFeed } from '../watch/watch-feed.js';
 
 export function isGone(error: unknown): error is RaftError {
   return error instanceof RaftError && GROUP_ELSEWHERE.has(error.code);
@@ -15,7 +15,7 @@ export interface GroupWatch {
 }
 
 /** A group's stream, which stays open while it has watches. */
-interface Entry {
+interface GroupStream {
   readonly calls: WatchCalls;
   /** @param error Set if the group has moved, so that the next watch locates it again. */
   readonly leave: (error?: RaftError) => void;
@@ -26,7 +26,7 @@ interface Entry {
 export class GroupWatches {
   readonly #shards: () => ShardClient;
   readonly #clock: Clock;
-  readonly #entries = new Map<string, Promise<Entry>>();
+  readonly #entries = new Map<string, Promise<GroupStream>>();
   #isClosed = false;
 
   constructor(shards: () => ShardClient, clock: Clock) {
@@ -38,9 +38,9 @@ export class GroupWatches {
    * @throws {GroupNotFoundError} if the group no longer exists.
    * @throws {RaftError} if the shard map cannot be read.
    */
-  async begin(group: string, terms: FeedTerms, from: number): Promise<GroupWatch> {
-    let opening: Promise<Entry>;
-    let entry: Entry;
+  async begin(group: string, options: FeedOptions, from: number): Promise<GroupWatch> {
+    let opening: Promise<GroupStream>;
+    let entry: GroupStream;
     do {
       if (this.#isClosed) throw new ClosedError('the client');
       opening = this.#entries.get(group) ?? this.#open(group);
@@ -57,7 +57,7 @@ export class GroupWatches {
       entry.leave(lost);
     };
     try {
-      const { feed, end } = entry.calls.begin(terms, from);
+      const { feed, end } = entry.calls.begin(options, from);
       return {
         feed,
         end: (why) => {
@@ -79,8 +79,8 @@ export class GroupWatches {
     return map === undefined || Object.hasOwn(map.groups, group);
   }
 
-  #open(group: string): Promise<Entry> {
-    const opening = new Promise<Entry>((resolve, reject) => {
+  #open(group: string): Promise<GroupStream> {
+    const opening = new Promise<GroupStream>((resolve, reject) => {
       const use = this.#shards().inGroup(
         group,
         (client) =>

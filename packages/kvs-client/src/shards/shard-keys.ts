@@ -9,10 +9,10 @@ const ID_BYTES = 8;
  * The routing key of a lease. The shard with this key owns the lease. Routing keys sort like the ids, and before all
  * printable keys.
  */
-export function placeOfLease(id: number): string {
-  const place = new DataView(new ArrayBuffer(ID_BYTES));
-  place.setBigUint64(0, BigInt(id));
-  return keyOfBytes(new Uint8Array(place.buffer));
+export function leaseRoutingKey(id: number): string {
+  const view = new DataView(new ArrayBuffer(ID_BYTES));
+  view.setBigUint64(0, BigInt(id));
+  return keyOfBytes(new Uint8Array(view.buffer));
 }
 
 /** The first lease id whose routing key is at or after `key`. Infinity if there is none. */
@@ -24,7 +24,7 @@ export function firstLeaseFrom(key: string): number {
 }
 
 function leaseKeys(id: number): ShardKeys {
-  const from = placeOfLease(id);
+  const from = leaseRoutingKey(id);
   return { from, to: keyAfter(from) };
 }
 
@@ -84,10 +84,10 @@ export function rangeOfKeys({ from, to }: ShardKeys): KeyRange {
 /** The first byte key at or after a shard boundary, if there is one. A boundary may have characters above 0xff. */
 export function firstKeyFrom(boundary: string): Uint8Array | undefined {
   const codes = Array.from({ length: boundary.length }, (_, i) => boundary.charCodeAt(i));
-  const strange = codes.findIndex((code) => code > 0xff);
-  if (strange < 0) return Uint8Array.from(codes);
+  const wideAt = codes.findIndex((code) => code > 0xff);
+  if (wideAt < 0) return Uint8Array.from(codes);
   // That character sorts after every byte, so all keys with the prefix before it are before the boundary.
-  let end = strange;
+  let end = wideAt;
   while (end > 0 && codes[end - 1] === 0xff) end--;
   if (end === 0) return undefined;
   const key = Uint8Array.from(codes.slice(0, end));

@@ -4,7 +4,7 @@ import type { KeyRange } from '../model/requests.js';
 import type { RevisionChanges } from '../watch/changes.js';
 import { CompactedError } from '../watch/compacted-error.js';
 import { KeysMoved } from '../watch/keys-moved.js';
-import type { ChangeSource, FeedTerms, WatchFeed } from '../watch/watch-feed.js';
+import type { ChangeSource, FeedOptions, WatchFeed } from '../watch/watch-feed.js';
 import { type GroupWatches, isGone } from './group-watches.js';
 import { rangeOfKeys, shardKeys } from './shard-keys.js';
 
@@ -13,7 +13,7 @@ const FIRST_PAUSE_MS = 10;
 const LAST_PAUSE_MS = 1_000;
 
 /** The part of a watch that one group serves. */
-export interface Leg {
+export interface WatchPart {
   readonly range: KeyRange;
   readonly group: string;
   /** The first revision of the group that is still needed. Ignored if `move` is set. */
@@ -22,7 +22,7 @@ export interface Leg {
   readonly move?: number | undefined;
 }
 
-export interface ShardWatchSite {
+export interface ShardWatchDeps {
   readonly groups: GroupWatches;
   readonly clock: Clock;
 }
@@ -50,37 +50,37 @@ export class ShardWatch implements ChangeSource {
   readonly first = 1;
   readonly revision = undefined;
   wantsProgress = false;
-  readonly #terms: Pick<FeedTerms, 'previous' | 'only'>;
-  readonly #site: ShardWatchSite;
-  readonly #over = new AbortController();
+  readonly #options: Pick<FeedOptions, 'previous' | 'only'>;
+  readonly #deps: ShardWatchDeps;
+  readonly #ended = new AbortController();
   readonly #feeds = new Set<WatchFeed>();
   #offers: Offer[] = [];
   #waiter: Waiter | undefined;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(terms: Pick<FeedTerms, 'previous' | 'only'>, legs: readonly Leg[], site: ShardWatchSite) {
-    this.#terms = terms;
-    this.#site = site;
-    this.follow(legs);
+  constructor(options: Pick<FeedOptions, 'previous' | 'only'>, parts: readonly WatchPart[], deps: ShardWatchDeps) {
+    this.#options = options;
+    this.#deps = deps;
+    this.follow(parts);
   }
 
   /** Adds parts to the watch. */
-  follow(legs: readonly Leg[]): void {
-    for (const leg of legs) void this.#follow(leg);
+  follow(parts: readonly WatchPart[]): void {
+    for (const part of parts) void this.#follow(part);
   }
 
   /** Runs until the watch ends or the keys move. Never rejects. */
-  async #follow(first: Leg): Promise<void> {
-    let leg = first;
-    for (let failures = 0; !this.#isOver(); failures++) {
+  async #follow(first: WatchPart): Promise<void> {
+    let part = first;
+    for (let failures = 0; !this.#hasEnded(); failures++) {
       try {
-        const { groups } = this.#site;
-        const { range, group, move, from } = leg;
-        const { feed, end } = await groups.begin(group, { ...this.#terms, range, move }, from);
+        const { groups } = this.#deps;
+        const { range, group, move, from } = part;
+        const { feed, end } = await groups.begin(group, { ...this.#options, range, move }, from);
         this.#feeds.add(feed);
         let why: unknown;
         try {
-          while (!this.#isOver()) {
+          while (!this.#hasEnded()) {
             await this.#offer(await feed.next());
             failures = 0;
           }
@@ -88,34 +88,34 @@ export class ShardWatch implements ChangeSource {
           why = error;
           throw error;
         } finally {
-          leg = { ...leg, ...feed.position };
+          part = { ...part, ...feed.position };
           this.#feeds.delete(feed);
           end(why);
         }
       } catch (error) {
-        if (this.#isOver()) return;
+        if (this.#hasEnded()) return;
         if (error instanceof KeysMoved) {
-          this.follow(legsAfter(leg, error));
+          this.follow(partsAfterMove(part, error));
           return;
         }
-        const final = await this.#finalOf(leg, error);
-        if (final !== undefined) this.#fail(final);
+        const fatal = await this.#fatalErrorOf(part, error);
+        if (fatal !== undefined) this.#fail(fatal);
       }
       const pause = Math.min(LAST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** Math.min(failures, 10));
-      await waitFor(this.#site.clock, pause * (0.5 + this.#site.clock.random() / 2), this.#over.signal);
+      await waitFor(this.#deps.clock, pause * (0.5 + this.#deps.clock.random() / 2), this.#ended.signal);
     }
   }
 
   /** The error that ends the watch, or undefined if it should retry. */
-  async #finalOf({ group }: Leg, error: unknown): Promise<unknown> {
+  async #fatalErrorOf({ group }: WatchPart, error: unknown): Promise<unknown> {
     if (!isGone(error)) return error instanceof RaftError && error.retryable ? undefined : error;
-    if (await this.#site.groups.exists(group)) return undefined;
+    if (await this.#deps.groups.exists(group)) return undefined;
     const what = `changes that the watch has not seen were in group ${group}, which is gone: begin again from now`;
     return new CompactedError(what, 0);
   }
 
-  #isOver(): boolean {
-    return this.#over.signal.aborted;
+  #hasEnded(): boolean {
+    return this.#ended.signal.aborted;
   }
 
   /** Resolves when the reader has taken the revision, or the watch is stopped. */
@@ -149,7 +149,7 @@ export class ShardWatch implements ChangeSource {
   /** Ends the watch. The reader still gets the revisions that have arrived. */
   #fail(error: unknown): void {
     this.#failure ??= { error };
-    this.#over.abort();
+    this.#ended.abort();
     for (const feed of this.#feeds) feed.stop(error);
     this.#serve();
   }
@@ -163,7 +163,7 @@ export class ShardWatch implements ChangeSource {
 }
 
 /** The parts that replace a part after some of its keys have moved. */
-export function legsAfter({ range, group }: Pick<Leg, 'range' | 'group'>, { keys }: KeysMoved): Leg[] {
+export function partsAfterMove({ range, group }: Pick<WatchPart, 'range' | 'group'>, { keys }: KeysMoved): WatchPart[] {
   const [gone] = shardKeys(keys.range);
   const [all] = shardKeys(range);
   const moved = gone && all && commonRange(gone, all);

@@ -83,7 +83,7 @@ function encoded(event: proto.WatchEvent.$Properties): Uint8Array {
  * @param hasLeader Undefined if unchanged.
  * @param sharded Whether to report that the store has shards.
  */
-export function encodeWatchAnswer(
+export function encodeWatchResponse(
   updates: readonly EncodedUpdate[],
   hasLeader: boolean | undefined,
   sharded = false,
@@ -127,7 +127,7 @@ export interface WatchUpdate {
   readonly end: WatchEnd | undefined;
 }
 
-export interface WatchAnswer {
+export interface WatchResponse {
   readonly updates: readonly WatchUpdate[];
   /** Undefined if unchanged. */
   readonly hasLeader: boolean | undefined;
@@ -135,12 +135,12 @@ export interface WatchAnswer {
 }
 
 /** Decodes the responses of one stream, in order. */
-export class WatchAnswers {
+export class WatchResponseDecoder {
   /** The first part of an event that is split in two. */
   #previous: KeyValue | undefined;
 
   /** The result is safe to keep. @throws {ProtocolError} */
-  decode(bytes: Uint8Array): WatchAnswer {
+  decode(bytes: Uint8Array): WatchResponse {
     const { updates, leader, sharded } = decodeWith('an answer to a watch', bytes, {}, (reader) =>
       proto.WatchAnswer.decode(reader),
     );

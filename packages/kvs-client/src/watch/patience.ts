@@ -7,12 +7,12 @@ const SILENCE_MS = 7_000;
 const PROBE_MS = 5_000;
 
 /** Aborts a stream if its node is silent and fails a probe, as a suspended process would. */
-export class Patience {
+export class StreamWatchdog {
   readonly #raft: RaftClient;
   readonly #clock: Clock;
   readonly #address: string;
   readonly #controller = new AbortController();
-  #heardAt: number;
+  #receivedAt: number;
   #leaveAt = Infinity;
   #isLost = false;
 
@@ -20,7 +20,7 @@ export class Patience {
     this.#raft = raft;
     this.#clock = clock;
     this.#address = address;
-    this.#heardAt = clock.now();
+    this.#receivedAt = clock.now();
     void this.#watch();
   }
 
@@ -34,8 +34,8 @@ export class Patience {
     return this.#isLost;
   }
 
-  heard(): void {
-    this.#heardAt = this.#clock.now();
+  received(): void {
+    this.#receivedAt = this.#clock.now();
   }
 
   /** Abandons the node after this delay, because it cannot serve the stream. Infinity cancels that. */
@@ -48,15 +48,15 @@ export class Patience {
     const { signal } = this;
     while (!signal.aborted) {
       const now = this.#clock.now();
-      const left = this.#heardAt + SILENCE_MS - now;
+      const left = this.#receivedAt + SILENCE_MS - now;
       if (now >= this.#leaveAt) this.#giveUp();
       else if (left > 0) await waitFor(this.#clock, left, signal);
-      else if (await this.#answers()) this.heard();
+      else if (await this.#probe()) this.received();
       else this.#giveUp();
     }
   }
 
-  async #answers(): Promise<boolean> {
+  async #probe(): Promise<boolean> {
     try {
       await this.#raft.status(this.#address, { timeout: PROBE_MS, signal: this.signal });
       return true;

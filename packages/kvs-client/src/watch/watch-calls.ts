@@ -11,12 +11,12 @@ import {
   waitFor,
 } from '@lolraft/raft-core';
 import { asKvsError } from '../client/kvs-error.js';
-import { type WatchUpdate, WatchAnswers } from './answer-codec.js';
+import { type WatchUpdate, WatchResponseDecoder } from './answer-codec.js';
 import { CompactedError } from './compacted-error.js';
 import { KeysMoved, noRevisions } from './keys-moved.js';
-import { Patience } from './patience.js';
+import { StreamWatchdog } from './patience.js';
 import { WATCH_SERVICE } from './protocol.js';
-import { type FeedTerms, WatchFeed } from './watch-feed.js';
+import { type FeedOptions, WatchFeed } from './watch-feed.js';
 import { WatchRequests } from './watch-requests.js';
 
 /** Timeout of a status request. */
@@ -33,14 +33,14 @@ const MAX_SLOW_PAUSE_MS = 16_000;
 const STAY_MS = 10_000;
 
 /** Errors that every node would return, so a retry is pointless. */
-const OF_THE_CALLER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const CALLER_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'IDENTITY_MISMATCH',
   'INVALID_ARGUMENT',
   'PERMISSION_DENIED',
   'UNAUTHENTICATED',
 ]);
 /** Errors that are fatal only if every node returns one. */
-const OF_THE_HOST: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND', 'METHOD_NOT_FOUND', 'PROTOCOL']);
+const HOST_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND', 'METHOD_NOT_FOUND', 'PROTOCOL']);
 
 /**
  * Multiplexes a client's watches on one stream from one node. If the node fails or loses its leader, each watch
@@ -57,14 +57,14 @@ export class WatchCalls {
   #requests: WatchRequests | undefined;
   #leave: (() => void) | undefined;
   #isRunning = false;
-  #isLearning = false;
+  #isRefreshing = false;
   #isSharded = false;
   /** The cluster of the first stream. The positions of the watches are revisions of that one. */
   #cluster: string | undefined;
   /** Nodes in a row that knew no leader. */
   #leaderless = 0;
   /** Round-robin counter that selects the address of the next stream. */
-  #turn: number;
+  #nextAddress: number;
   readonly #closed = new AbortController();
 
   /** @param hasShards Whether other calls have found shards. This group may have no node left to report that. */
@@ -74,7 +74,7 @@ export class WatchCalls {
     this.#clock = clock;
     this.#group = group;
     // A random start spreads clients over the nodes.
-    this.#turn = Math.floor(clock.random() * 1_000);
+    this.#nextAddress = Math.floor(clock.random() * 1_000);
   }
 
   /** Whether a node has reported shards. Watches with an explicit start revision are then rejected here. */
@@ -83,19 +83,19 @@ export class WatchCalls {
   }
 
   /** @returns the feed, and a function that ends the watch. */
-  begin(terms: FeedTerms, from: number): { readonly feed: WatchFeed; readonly end: () => void } {
+  begin(options: FeedOptions, from: number): { readonly feed: WatchFeed; readonly end: () => void } {
     if (this.#closed.signal.aborted) throw new ClosedError('the client');
     const id = ++this.#lastId;
-    const feed = new WatchFeed(terms, from, (credit) => this.#requests?.grant(id, credit));
+    const feed = new WatchFeed(options, from, (credit) => this.#requests?.grant(id, credit));
     this.#feeds.set(id, feed);
-    if (this.#requests !== undefined) this.#ask(this.#requests, id, feed);
+    if (this.#requests !== undefined) this.#requestWatch(this.#requests, id, feed);
     if (!this.#isRunning) void this.#run();
     return { feed, end: () => this.#end(id) };
   }
 
-  #ask(requests: WatchRequests, id: number, feed: WatchFeed): void {
+  #requestWatch(requests: WatchRequests, id: number, feed: WatchFeed): void {
     const { from, move, credit } = feed.begin();
-    requests.begin(id, { ...feed.terms, move }, from, credit);
+    requests.begin(id, { ...feed.options, move }, from, credit);
   }
 
   #end(id: number): void {
@@ -116,14 +116,14 @@ export class WatchCalls {
   }
 
   /** Refreshes the member list, since all known members may be replaced before this node fails. Never rejects. */
-  async #learn(delay: number): Promise<void> {
-    if (this.#isLearning) return;
-    this.#isLearning = true;
+  async #refreshMembers(delay: number): Promise<void> {
+    if (this.#isRefreshing) return;
+    this.#isRefreshing = true;
     const { signal } = this.#closed;
     await waitFor(this.#clock, delay, signal);
     // Best effort: calls that need a leader report its absence themselves.
     await this.#raft.status(undefined, { timeout: STATUS_MS, signal }).catch(() => undefined);
-    this.#isLearning = false;
+    this.#isRefreshing = false;
   }
 
   /** Opens one stream after another while there are watches. Never rejects. */
@@ -136,25 +136,25 @@ export class WatchCalls {
       /** When the attempt began. Infinity once the stream works. */
       let since = this.#clock.now();
       const { addresses } = this.#raft;
-      const address = addresses[this.#turn++ % addresses.length] as string;
+      const address = addresses[this.#nextAddress++ % addresses.length] as string;
       // Some known addresses may be gone permanently.
-      if (failures + slow > 1) void this.#learn(0);
+      if (failures + slow > 1) void this.#refreshMembers(0);
       try {
         await this.#stream(address, () => {
           since = Infinity;
           failures = 0;
           slow = 0;
           refusals.clear();
-          void this.#learn(SPREAD_MS * this.#clock.random());
+          void this.#refreshMembers(SPREAD_MS * this.#clock.random());
         });
       } catch (thrown) {
         const error = thrown instanceof RaftError ? thrown : new InternalError('a watch failed', thrown);
-        if (OF_THE_HOST.has(error.code)) refusals.set(address, error);
+        if (HOST_ERRORS.has(error.code)) refusals.set(address, error);
         else refusals.delete(address);
-        const isFinal = OF_THE_CALLER.has(error.code) || (error instanceof AppError && !error.retryable);
+        const isFinal = CALLER_ERRORS.has(error.code) || (error instanceof AppError && !error.retryable);
         if (isFinal || addresses.every((one) => refusals.has(one))) this.#failAll(asKvsError(error));
       }
-      if (this.#hasShards()) this.#refuseNamed();
+      if (this.#hasShards()) this.#rejectExplicitRevisions();
       if (this.#feeds.size === 0) break;
       // Back off longer from a busy node: immediate retries would keep it overloaded.
       const isSlow = this.#clock.now() - since >= SLOW_MS;
@@ -167,40 +167,40 @@ export class WatchCalls {
   }
 
   /** @throws the error that ended the stream, unless no watches are left. */
-  async #stream(address: string, onBegun: () => void): Promise<void> {
+  async #stream(address: string, onStarted: () => void): Promise<void> {
     const requests = new WatchRequests(this.#group);
-    for (const [id, feed] of this.#feeds) this.#ask(requests, id, feed);
+    for (const [id, feed] of this.#feeds) this.#requestWatch(requests, id, feed);
     this.#requests = requests;
-    const answers = new WatchAnswers();
-    const patience = new Patience(this.#raft, this.#clock, address);
-    this.#leave = () => patience.end();
-    const options = { node: address, signal: patience.signal };
+    const decoder = new WatchResponseDecoder();
+    const watchdog = new StreamWatchdog(this.#raft, this.#clock, address);
+    this.#leave = () => watchdog.end();
+    const options = { node: address, signal: watchdog.signal };
     try {
-      await this.#checkCluster(address, patience.signal);
+      await this.#checkCluster(address, watchdog.signal);
       for await (const bytes of this.#raft.duplex(WATCH_SERVICE, 'Watch', requests, options)) {
-        patience.heard();
-        const { updates, hasLeader, isSharded } = answers.decode(bytes);
+        watchdog.received();
+        const { updates, hasLeader, isSharded } = decoder.decode(bytes);
         if (isSharded) this.#isSharded = true;
-        if (this.#isSharded) this.#refuseNamed();
-        for (const update of updates) this.#tell(update);
+        if (this.#isSharded) this.#rejectExplicitRevisions();
+        for (const update of updates) this.#dispatch(update);
         if (this.#feeds.size === 0) return;
         if (hasLeader === true) {
           this.#leaderless = 0;
-          patience.leaveAfter(Infinity);
-          onBegun();
+          watchdog.leaveAfter(Infinity);
+          onStarted();
         } else if (hasLeader === false) {
           if (this.#leaderless++ < this.#raft.addresses.length)
             throw new UnavailableError(`${address} has lost sight of the leader`, 'not_applied');
-          patience.leaveAfter(STAY_MS);
+          watchdog.leaveAfter(STAY_MS);
         }
       }
       throw new UnavailableError(`${address} has ended the watches`, 'not_applied');
     } catch (error) {
       if (this.#feeds.size > 0)
-        throw patience.isLost ? new UnavailableError(`${address} is of no use`, 'not_applied') : error;
+        throw watchdog.isLost ? new UnavailableError(`${address} is of no use`, 'not_applied') : error;
     } finally {
       this.#requests = undefined;
-      patience.end();
+      watchdog.end();
     }
   }
 
@@ -219,16 +219,16 @@ export class WatchCalls {
   }
 
   /** Fails watches with an explicit start revision before they receive events: it may be another shard's revision. */
-  #refuseNamed(): void {
+  #rejectExplicitRevisions(): void {
     for (const [id, feed] of this.#feeds) {
       // A watch that has advanced continues. The store was unsharded then, and its group is now the first shard.
-      if (feed.terms.isNamed !== true || feed.position.from !== feed.first) continue;
+      if (feed.options.isNamed !== true || feed.position.from !== feed.first) continue;
       this.#end(id);
       feed.fail(noRevisions());
     }
   }
 
-  #tell(update: WatchUpdate): void {
+  #dispatch(update: WatchUpdate): void {
     for (const id of update.ids) {
       const feed = this.#feeds.get(id);
       if (feed === undefined) continue;

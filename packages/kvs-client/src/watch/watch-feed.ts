@@ -7,7 +7,7 @@ import { creditOf } from './protocol.js';
 /** The credit window of a watch: about how many bytes are buffered for a slow reader. */
 const WINDOW = 256 * 1024;
 
-export interface FeedTerms {
+export interface FeedOptions {
   readonly range: KeyRange;
   readonly previous: boolean;
   readonly only: 'puts' | 'deletions' | undefined;
@@ -31,7 +31,7 @@ export interface ChangeSource {
 }
 
 /** The changes of one revision that have arrived so far. */
-interface Kept extends RevisionChanges {
+interface BufferedRevision extends RevisionChanges {
   readonly changes: Change[];
   /** The credit that the changes have consumed. */
   credit: number;
@@ -47,14 +47,14 @@ interface Waiter {
  * change is lost or duplicated.
  */
 export class WatchFeed implements ChangeSource {
-  readonly terms: FeedTerms;
+  readonly options: FeedOptions;
   /** The start revision. */
   readonly first: number;
   /** The first revision that has not arrived completely. */
   #from: number;
-  #kept: Kept[] = [];
+  #buffer: BufferedRevision[] = [];
   /** A revision that has arrived only in part. */
-  #part: Kept | undefined;
+  #partial: BufferedRevision | undefined;
   /** Bytes that the reader has not taken. */
   #unread = 0;
   /** Credit that the node has left; it may have overdrawn it. */
@@ -64,27 +64,27 @@ export class WatchFeed implements ChangeSource {
   #failure: { readonly error: unknown } | undefined;
   /** Whether the reader wants progress notifications for revisions without changes. */
   wantsProgress = false;
-  #told: number;
+  #delivered: number;
 
   /** @param grant Gives the node more credit. */
-  constructor(terms: FeedTerms, from: number, grant: (credit: number) => void) {
-    this.terms = terms;
+  constructor(options: FeedOptions, from: number, grant: (credit: number) => void) {
+    this.options = options;
     this.first = from;
     this.#from = from;
-    this.#told = from - 1;
+    this.#delivered = from - 1;
     this.#grant = grant;
   }
 
   /** Resets the feed for a new stream. @returns the position to resume at, and the node's initial credit. */
   begin(): { readonly from: number; readonly move: number | undefined; readonly credit: number } {
-    this.#part = undefined;
+    this.#partial = undefined;
     this.#credit = Math.max(0, WINDOW - this.#unread);
     return { ...this.position, credit: this.#credit };
   }
 
   /** The position to resume at: a revision, or a move if nothing has arrived yet. */
   get position(): { readonly from: number; readonly move: number | undefined } {
-    return { from: this.#from, move: this.#from === this.first ? this.terms.move : undefined };
+    return { from: this.#from, move: this.#from === this.first ? this.options.move : undefined };
   }
 
   /** @throws {ProtocolError} if the node repeats a revision, or leaves one incomplete. */
@@ -92,25 +92,25 @@ export class WatchFeed implements ChangeSource {
     if (this.#failure !== undefined) return;
     if (changes.length === 0 && !more) {
       // A progress notification. It is ignored while a revision is incomplete.
-      if (this.#part !== undefined || revision < this.#from) return;
+      if (this.#partial !== undefined || revision < this.#from) return;
       this.#from = revision + 1;
       this.#serve();
       return;
     }
-    const part = this.#part ?? { revision, changes: [], credit: 0 };
-    if (revision < this.#from || part.revision !== revision)
+    const partial = this.#partial ?? { revision, changes: [], credit: 0 };
+    if (revision < this.#from || partial.revision !== revision)
       throw new ProtocolError(`a watch that is at revision ${this.#from} was told of revision ${revision}`);
     for (const change of changes) {
       const credit = creditOf(change);
       this.#credit -= credit;
-      part.credit += credit;
-      part.changes.push(change);
+      partial.credit += credit;
+      partial.changes.push(change);
     }
-    this.#part = more ? part : undefined;
+    this.#partial = more ? partial : undefined;
     if (!more) {
       this.#from = revision + 1;
-      this.#unread += part.credit;
-      this.#kept.push(part);
+      this.#unread += partial.credit;
+      this.#buffer.push(partial);
       this.#serve();
     }
     // A partial revision cannot be read, so credit for its remainder must not wait for the reader.
@@ -132,13 +132,13 @@ export class WatchFeed implements ChangeSource {
 
   /** Like `fail`, but discards the buffered changes. */
   stop(error: unknown): void {
-    this.#kept = [];
+    this.#buffer = [];
     this.fail(error);
   }
 
   /** The reader has consumed everything up to this revision. */
   get revision(): number {
-    return this.#told;
+    return this.#delivered;
   }
 
   next(): Promise<RevisionChanges> {
@@ -151,21 +151,21 @@ export class WatchFeed implements ChangeSource {
   #serve(): void {
     const waiter = this.#waiter;
     if (waiter === undefined) return;
-    const next = this.#kept.shift();
+    const next = this.#buffer.shift();
     if (next !== undefined) {
       this.#waiter = undefined;
       this.#unread -= next.credit;
-      this.#told = next.revision;
+      this.#delivered = next.revision;
       if (this.#failure === undefined) this.#refill();
       waiter.resolve({ revision: next.revision, changes: next.changes });
     } else if (this.#failure !== undefined) {
       this.#waiter = undefined;
       waiter.reject(this.#failure.error);
-    } else if (this.#from - 1 > this.#told) {
-      this.#told = this.#from - 1;
+    } else if (this.#from - 1 > this.#delivered) {
+      this.#delivered = this.#from - 1;
       if (!this.wantsProgress) return;
       this.#waiter = undefined;
-      waiter.resolve({ revision: this.#told, changes: [] });
+      waiter.resolve({ revision: this.#delivered, changes: [] });
     }
   }
 }

@@ -1,6 +1,6 @@
 import { encodeMessage } from '@lolraft/proto-kit';
 import { proto } from '../codec/generated.js';
-import type { FeedTerms } from './watch-feed.js';
+import type { FeedOptions } from './watch-feed.js';
 
 /** Approximate size limit of one message. */
 const MESSAGE_BYTES = 256 * 1024;
@@ -15,17 +15,17 @@ export class WatchRequests implements AsyncIterableIterator<Uint8Array> {
   #end: number[] = [];
   readonly #credit = new Map<number, number>();
   #wake: (() => void) | undefined;
-  #isOver = false;
+  #isClosed = false;
 
   constructor(group: string) {
     this.#group = group;
   }
 
-  begin(id: number, { range, previous, only, move }: FeedTerms, revision: number, credit: number): void {
+  begin(id: number, { range, previous, only, move }: FeedOptions, revision: number, credit: number): void {
     const { key, rangeEnd } = range;
     const filters = { noPuts: only === 'deletions', noDeletes: only === 'puts' };
-    const place = move === undefined ? { revision } : { move };
-    this.#begin.push({ id, key, rangeEnd, ...place, previous, ...filters, credit });
+    const position = move === undefined ? { revision } : { move };
+    this.#begin.push({ id, key, rangeEnd, ...position, previous, ...filters, credit });
     this.#wake?.();
   }
 
@@ -47,12 +47,12 @@ export class WatchRequests implements AsyncIterableIterator<Uint8Array> {
   }
 
   async next(): Promise<IteratorResult<Uint8Array, undefined>> {
-    while (!this.#isOver && this.#hasBegun && this.#begin.length + this.#end.length + this.#credit.size === 0)
+    while (!this.#isClosed && this.#hasBegun && this.#begin.length + this.#end.length + this.#credit.size === 0)
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
     this.#wake = undefined;
-    if (this.#isOver) return { done: true, value: undefined };
+    if (this.#isClosed) return { done: true, value: undefined };
     return { done: false, value: this.#message() };
   }
 
@@ -65,7 +65,7 @@ export class WatchRequests implements AsyncIterableIterator<Uint8Array> {
     }
     const begin = this.#begin.splice(0, count);
     const waiting = new Set(this.#begin.map(({ id }) => id));
-    const credit = [...this.#credit].flatMap(([id, given]) => (waiting.has(id) ? [] : [{ id, credit: given }]));
+    const credit = [...this.#credit].flatMap(([id, granted]) => (waiting.has(id) ? [] : [{ id, credit: granted }]));
     for (const { id } of credit) this.#credit.delete(id);
     const end = this.#end;
     this.#end = [];
@@ -75,7 +75,7 @@ export class WatchRequests implements AsyncIterableIterator<Uint8Array> {
   }
 
   return(): Promise<IteratorResult<Uint8Array, undefined>> {
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#wake?.();
     return Promise.resolve({ done: true, value: undefined });
   }

@@ -3,13 +3,13 @@ import type { Change, RevisionChanges } from './changes.js';
 import type { ChangeSource } from './watch-feed.js';
 
 /** A running watch. */
-export interface BegunWatch {
+export interface ActiveWatch {
   readonly feed: ChangeSource;
   readonly end: () => void;
   /**
    * Returns the watch that replaces this one after a failure, such as a move of its keys. Undefined if there is none.
    */
-  readonly follow?: (why: unknown, signal: AbortSignal) => Promise<BegunWatch | undefined>;
+  readonly follow?: (why: unknown, signal: AbortSignal) => Promise<ActiveWatch | undefined>;
 }
 
 const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
@@ -22,19 +22,19 @@ const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
  * read, if another cluster has taken the place of the first (`IdentityMismatchError`), or if the client is closed.
  */
 export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDisposable {
-  readonly #begin: (signal: AbortSignal) => Promise<BegunWatch>;
+  readonly #begin: (signal: AbortSignal) => Promise<ActiveWatch>;
   readonly #signal: AbortSignal | undefined;
   readonly #onAbort = (): void => this.#stop(new AbortedError('not_applied', this.#signal?.reason));
   /** Fires when the watch is over. */
-  readonly #over = new AbortController();
-  #started: Promise<BegunWatch> | undefined;
-  #begun: BegunWatch | undefined;
+  readonly #ended = new AbortController();
+  #started: Promise<ActiveWatch> | undefined;
+  #active: ActiveWatch | undefined;
   #stopped: { readonly error: unknown } | undefined;
-  #hasLeft = false;
+  #hasReturned = false;
   readonly #changes = this.#eachChange();
 
   /** @param begin Called once. Its signal aborts if the watch ends before it has started. */
-  constructor(begin: (signal: AbortSignal) => Promise<BegunWatch>, signal: AbortSignal | undefined) {
+  constructor(begin: (signal: AbortSignal) => Promise<ActiveWatch>, signal: AbortSignal | undefined) {
     this.#begin = begin;
     this.#signal = signal;
   }
@@ -50,21 +50,21 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
 
   /** You have read everything up to this revision; undefined before the watch has begun, and if the store has shards. */
   get revision(): number | undefined {
-    return this.#begun?.feed.revision;
+    return this.#active?.feed.revision;
   }
 
-  #start(): Promise<BegunWatch> {
+  #start(): Promise<ActiveWatch> {
     return (this.#started ??= this.#startOnce());
   }
 
-  async #startOnce(): Promise<BegunWatch> {
+  async #startOnce(): Promise<ActiveWatch> {
     if (this.#signal?.aborted === true) this.#onAbort();
     this.#signal?.addEventListener('abort', this.#onAbort, { once: true });
     try {
       this.#throwIfStopped();
-      this.#begun = await this.#begin(this.#over.signal);
+      this.#active = await this.#begin(this.#ended.signal);
       this.#throwIfStopped();
-      return this.#begun;
+      return this.#active;
     } catch (error) {
       this.#release();
       this.#throwIfStopped();
@@ -78,14 +78,14 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
 
   #stop(error: unknown): void {
     this.#stopped ??= { error };
-    this.#begun?.feed.stop(error);
+    this.#active?.feed.stop(error);
     this.#release();
   }
 
   #release(): void {
     this.#signal?.removeEventListener('abort', this.#onAbort);
-    this.#over.abort();
-    this.#begun?.end();
+    this.#ended.abort();
+    this.#active?.end();
   }
 
   async *#read(progress: boolean): AsyncGenerator<RevisionChanges, undefined, undefined> {
@@ -93,7 +93,7 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
       await this.#start();
       for (;;) yield await this.#next(progress);
     } catch (error) {
-      if (this.#hasLeft) return undefined;
+      if (this.#hasReturned) return undefined;
       throw error;
     } finally {
       this.#release();
@@ -102,25 +102,25 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
 
   async #next(progress: boolean): Promise<RevisionChanges> {
     for (;;) {
-      const begun = this.#begun as BegunWatch;
-      begun.feed.wantsProgress = progress;
+      const active = this.#active as ActiveWatch;
+      active.feed.wantsProgress = progress;
       try {
-        return await begun.feed.next();
+        return await active.feed.next();
       } catch (error) {
         this.#throwIfStopped();
-        this.#begun = await this.#follow(begun, error);
+        this.#active = await this.#follow(active, error);
       }
     }
   }
 
   /** Returns the replacement of a failed watch. @throws `why` if there is none. */
-  async #follow(begun: BegunWatch, why: unknown): Promise<BegunWatch> {
+  async #follow(active: ActiveWatch, why: unknown): Promise<ActiveWatch> {
     try {
-      const next = await begun.follow?.(why, this.#over.signal);
+      const next = await active.follow?.(why, this.#ended.signal);
       if (next === undefined) throw why;
       // A concurrent stop could not end the replacement, so end it here.
       if (this.#stopped !== undefined) next.end();
-      begun.end();
+      active.end();
       return next;
     } finally {
       this.#throwIfStopped();
@@ -160,7 +160,7 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
   }
 
   async return(): Promise<IteratorResult<Change, undefined>> {
-    this.#hasLeft = true;
+    this.#hasReturned = true;
     this.#stop(new AbortedError('not_applied'));
     await this.#changes.return(undefined);
     return DONE;

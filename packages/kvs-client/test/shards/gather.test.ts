@@ -10,7 +10,7 @@ import {
   type LeaseInfo,
   type LeaseRequest,
   type LeasesRequest,
-  placeOfLease,
+  leaseRoutingKey,
   type Result,
 } from '../../src/index.js';
 import { gather } from '../../src/shards/gather.js';
@@ -35,7 +35,7 @@ class Model {
     const keysIn = (id: number): string[] =>
       this.#keys.flatMap(({ key, lease }) => (lease === id && holdsKey(within, key) ? [key] : [])).sort();
     const infoOf = (id: number): LeaseInfo | undefined => {
-      const isHere = this.#leases.includes(id) && holdsKey(within, placeOfLease(id));
+      const isHere = this.#leases.includes(id) && holdsKey(within, leaseRoutingKey(id));
       return query.part === undefined && !isHere
         ? undefined
         : { id, ttl: isHere ? 1_000 + id : 0, epoch: isHere ? id : 0, keys: keysIn(id).length };
@@ -62,7 +62,7 @@ describe('a lease query over all shards', () => {
   it('gives the result of an unsharded store, for any shard boundaries', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), minLength: 1, maxLength: 2 });
     const id = fc.integer({ min: 1, max: 9 });
-    const boundary = fc.oneof(key, id.map(placeOfLease), fc.constantFrom('a\u0100', '\uffff'));
+    const boundary = fc.oneof(key, id.map(leaseRoutingKey), fc.constantFrom('a\u0100', '\uffff'));
     const limit = fc.integer({ min: 1, max: 4 });
     const query: fc.Arbitrary<LeaseRequest | LeasesRequest> = fc.oneof(
       fc.record({

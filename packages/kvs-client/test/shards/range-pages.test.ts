@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { readPages, type Stretch } from '../../src/client/range-pages.js';
+import { readPages, type RangeSegment } from '../../src/client/range-pages.js';
 import type { RangePage, StoreCalls } from '../../src/client/store-calls.js';
 
 describe('the pages of a range over shards', () => {
@@ -12,7 +12,7 @@ describe('the pages of a range over shards', () => {
     };
     const pages = [pageOf(1, 'main', true), pageOf(2, 'shard-2', false)];
     const calls = { page: async () => pages.shift(), hasShards: true } as unknown as StoreCalls;
-    const stretches: Stretch[] = [];
+    const stretches: RangeSegment[] = [];
     for await (const { key } of readPages(calls, 'all', {}, (one) => stretches.push(one)))
       expect(key).to.have.length(1);
     const seen = stretches.map(({ range, group, revision }) => [[...range.key], [...range.rangeEnd], group, revision]);

@@ -2,8 +2,8 @@ import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { rangeOf as rangeOfKeys } from '../../src/client/keys.js';
-import { firstLeaseFrom, placeOfLease } from '../../src/index.js';
-import { legsAfter } from '../../src/shards/shard-watch.js';
+import { firstLeaseFrom, leaseRoutingKey } from '../../src/index.js';
+import { partsAfterMove } from '../../src/shards/shard-watch.js';
 import { KeysMoved } from '../../src/watch/keys-moved.js';
 
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1');
@@ -12,7 +12,7 @@ describe('a watch whose keys have moved', () => {
   const after = (from: string, to: string | undefined, gone: { from: string; to?: string }): unknown[] => {
     const range = rangeOfKeys({ from, ...(to === undefined ? undefined : { to }) });
     const moved = new KeysMoved({ range: rangeOfKeys(gone), revision: 9, move: 7, group: 'shard-7' });
-    return legsAfter({ range, group: 'main' }, moved).map((leg) => [
+    return partsAfterMove({ range, group: 'main' }, moved).map((leg) => [
       ...[text(leg.range.key), text(leg.range.rangeEnd), leg.group, leg.move ?? leg.from],
     ]);
   };
@@ -39,12 +39,12 @@ describe('the routing keys of leases', () => {
   it('are in the order of their ids, and divided by any key as the ids are', () => {
     const id = fc.oneof(fc.integer({ min: 1, max: 300 }), fc.maxSafeNat());
     const key = fc.oneof(
-      id.map(placeOfLease),
+      id.map(leaseRoutingKey),
       fc.string({ unit: fc.constantFrom('\0', '\x01', '\x1f', 'a'), maxLength: 10 }),
     );
     fc.assert(
       fc.property(id, key, (lease, boundary) => {
-        expect(placeOfLease(lease) >= boundary).to.equal(lease >= firstLeaseFrom(boundary));
+        expect(leaseRoutingKey(lease) >= boundary).to.equal(lease >= firstLeaseFrom(boundary));
       }),
     );
   });

@@ -1,7 +1,12 @@
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { encodeEvent, encodeWatchAnswer, type WatchEvent, WatchAnswers } from '../../src/watch/answer-codec.js';
+import {
+  encodeEvent,
+  encodeWatchResponse,
+  type WatchEvent,
+  WatchResponseDecoder,
+} from '../../src/watch/answer-codec.js';
 import { decodeWatchRequest } from '../../src/watch/request-codec.js';
 import { WatchRequests } from '../../src/watch/watch-requests.js';
 
@@ -34,7 +39,7 @@ describe('messages of watches', () => {
     const leader = fc.option(fc.boolean(), { nil: undefined });
     fc.assert(
       fc.property(fc.array(update, { maxLength: 5 }), leader, fc.boolean(), (updates, hasLeader, isSharded) => {
-        const encoded = encodeWatchAnswer(
+        const encoded = encodeWatchResponse(
           updates.map(({ events, end: why, ...rest }) => ({
             ...rest,
             events: events.flatMap(encodeEvent),
@@ -47,7 +52,7 @@ describe('messages of watches', () => {
           kv === undefined
             ? { type: 'delete', revision, key, prevKv: previous }
             : { type: 'put', revision, ...kv, prevKv: previous };
-        expect(new WatchAnswers().decode(encoded)).to.deep.equal({
+        expect(new WatchResponseDecoder().decode(encoded)).to.deep.equal({
           updates: updates.map(({ events, ...rest }) => ({
             ...rest,
             changes: events.map((one) => changeOf(one, rest.revision)),
@@ -67,9 +72,9 @@ describe('messages of watches', () => {
       previous: { ...kv, value: large.slice(1) },
     });
     expect(parts).to.have.length(2);
-    const answers = new WatchAnswers();
+    const answers = new WatchResponseDecoder();
     const [first, second] = parts.map((part, i) =>
-      answers.decode(encodeWatchAnswer([{ ids: [1], revision: 3, events: [part], more: i === 0 }], undefined)),
+      answers.decode(encodeWatchResponse([{ ids: [1], revision: 3, events: [part], more: i === 0 }], undefined)),
     );
     expect(first?.updates[0]?.changes).to.deep.equal([]);
     const [change] = second?.updates[0]?.changes ?? [];

@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import type { Change, RevisionChanges } from '../../src/watch/changes.js';
 import { creditOf } from '../../src/watch/protocol.js';
-import { type FeedTerms, WatchFeed } from '../../src/watch/watch-feed.js';
+import { type FeedOptions, WatchFeed } from '../../src/watch/watch-feed.js';
 
 const WINDOW = 256 * 1024;
-const TERMS: FeedTerms = {
+const TERMS: FeedOptions = {
   range: { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) },
   previous: false,
   only: undefined,
@@ -19,7 +19,7 @@ function change(revision: number, i: number, bytes: number): Change {
 }
 
 /** A fake node that sends events while it has credit, in parts of any size, with occasional progress notifications. */
-class Teller {
+class FakeNode {
   readonly #truth: readonly RevisionChanges[];
   readonly #feed: WatchFeed;
   credit: number;
@@ -84,11 +84,11 @@ describe('the feed of a watch', function () {
           revision: 2 + 2 * i,
           changes: each.map((bytes, key) => change(2 + 2 * i, key, bytes)),
         }));
-        let node: Teller | undefined;
+        let node: FakeNode | undefined;
         const feed = new WatchFeed(TERMS, 2, (credit) => {
           if (node !== undefined) node.credit += credit;
         });
-        node = new Teller(truth, feed);
+        node = new FakeNode(truth, feed);
         const read: RevisionChanges[] = [];
         let reading: Promise<void> | undefined;
         const readOne = async (): Promise<void> => {
@@ -110,7 +110,7 @@ describe('the feed of a watch', function () {
           else if (one.does === 'break') {
             // One revision may be larger than the window.
             expect(unread()).to.be.below(WINDOW + 5 * 101_000);
-            node = new Teller(truth, feed);
+            node = new FakeNode(truth, feed);
           } else {
             reading ??= readOne();
             await Promise.resolve();

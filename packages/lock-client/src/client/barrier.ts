@@ -46,7 +46,7 @@ export class ClientBarrier implements Barrier {
   /** Closes the barrier's own session, if it opened one. */
   readonly #dispose: () => Promise<void>;
   /** Set while this party is inside, and still set if its hold is lost. */
-  #place: { readonly hold: Hold; readonly session: ClientSession } | undefined;
+  #entered: { readonly hold: Hold; readonly session: ClientSession } | undefined;
   #isBusy = false;
 
   constructor(name: string, parties: number, session: () => Promise<ClientSession>, dispose: () => Promise<void>) {
@@ -56,40 +56,40 @@ export class ClientBarrier implements Barrier {
     this.#dispose = dispose;
   }
 
-  #inside(): { readonly hold: Hold; readonly session: ClientSession } {
-    if (this.#place === undefined) throw new NotHeldError(`barrier ${this.name} was not entered`);
-    return this.#place;
+  #requireEntered(): { readonly hold: Hold; readonly session: ClientSession } {
+    if (this.#entered === undefined) throw new NotHeldError(`barrier ${this.name} was not entered`);
+    return this.#entered;
   }
 
   get token(): number {
-    return this.#inside().hold.token;
+    return this.#requireEntered().hold.token;
   }
 
   get signal(): AbortSignal {
-    return this.#inside().hold.signal;
+    return this.#requireEntered().hold.signal;
   }
 
   async enter(options: BarrierWait = {}): Promise<void> {
     checkWait(options);
-    if (this.#place?.hold.isHeld === true) throw new InvalidArgumentError(`barrier ${this.name} is entered already`);
-    await this.#alone(async () => {
+    if (this.#entered?.hold.isHeld === true) throw new InvalidArgumentError(`barrier ${this.name} is entered already`);
+    await this.#runExclusively(async () => {
       const session = await this.#session();
       const hold = await session.requests.acquire(this.name, barrierWant(this.#parties), options);
-      this.#place = { hold, session };
+      this.#entered = { hold, session };
     });
   }
 
   async leave(options: BarrierWait = {}): Promise<void> {
     checkWait(options);
-    const { hold, session } = this.#inside();
+    const { hold, session } = this.#requireEntered();
     if (!hold.isHeld) throw hold.signal.reason;
-    await this.#alone(async () => {
+    await this.#runExclusively(async () => {
       await session.requests.leave(hold, options);
-      this.#place = undefined;
+      this.#entered = undefined;
     });
   }
 
-  async #alone(run: () => Promise<void>): Promise<void> {
+  async #runExclusively(run: () => Promise<void>): Promise<void> {
     if (this.#isBusy) throw new InvalidArgumentError(`barrier ${this.name} is being entered or left`);
     this.#isBusy = true;
     try {
@@ -100,9 +100,9 @@ export class ClientBarrier implements Barrier {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    const place = this.#place;
-    this.#place = undefined;
-    await place?.hold[Symbol.asyncDispose]();
+    const entered = this.#entered;
+    this.#entered = undefined;
+    await entered?.hold[Symbol.asyncDispose]();
     await this.#dispose();
   }
 }

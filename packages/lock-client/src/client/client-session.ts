@@ -28,14 +28,14 @@ export interface Session extends AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-export interface SessionTerms {
+export interface SessionInfo {
   readonly idBytes: Uint8Array;
   readonly namespace: string;
   readonly owner: string;
   readonly ttl: number;
 }
 
-export interface SessionParts {
+export interface SessionDeps {
   readonly clock: Clock;
   readonly calls: LockCalls;
   readonly keepAlive: KeepAlive<ClientSession>;
@@ -53,23 +53,23 @@ export class ClientSession implements Session, KeptLease {
   readonly owner: string;
   readonly ttl: number;
   readonly requests: Requests;
-  readonly #parts: SessionParts;
+  readonly #deps: SessionDeps;
   readonly #lease: LeaseTime;
   #timer: Timer | undefined;
   readonly #ended = new EndSignal();
   /** The error of the last keep-alive, if it failed. */
-  #trouble: unknown;
+  #keepAliveError: unknown;
   #closing: Promise<void> | undefined;
 
   /** @param sentAt When the request that opened the session was sent. The TTL counts from then. */
-  constructor(terms: SessionTerms, parts: SessionParts, sentAt: number) {
-    this.idBytes = terms.idBytes;
-    this.id = sessionHex(terms.idBytes);
-    this.namespace = terms.namespace;
-    this.owner = terms.owner;
-    this.ttl = terms.ttl;
-    this.#parts = parts;
-    this.#lease = new LeaseTime(sentAt, terms.ttl);
+  constructor(info: SessionInfo, deps: SessionDeps, sentAt: number) {
+    this.idBytes = info.idBytes;
+    this.id = sessionHex(info.idBytes);
+    this.namespace = info.namespace;
+    this.owner = info.owner;
+    this.ttl = info.ttl;
+    this.#deps = deps;
+    this.#lease = new LeaseTime(sentAt, info.ttl);
     this.requests = new Requests(
       {
         idBytes: this.idBytes,
@@ -77,9 +77,9 @@ export class ClientSession implements Session, KeptLease {
         ended: this.#ended,
         check: () => this.check(),
         gone: (error) => this.gone(error),
-        isInDoubt: () => parts.keepAlive.hurry(this),
+        isInDoubt: () => deps.keepAlive.hurry(this),
       },
-      parts,
+      deps,
     );
     this.#arm();
   }
@@ -99,7 +99,7 @@ export class ClientSession implements Session, KeptLease {
   }
 
   #arm(): void {
-    const { clock } = this.#parts;
+    const { clock } = this.#deps;
     this.#timer = clock.setTimer(Math.max(0, this.#lease.until - clock.now()), () => {
       // The session may have been renewed since the timer was set.
       if (this.check()) this.#arm();
@@ -107,25 +107,25 @@ export class ClientSession implements Session, KeptLease {
   }
 
   /** Whether the session belongs to the client with these dependencies. */
-  isOf(parts: SessionParts): boolean {
-    return this.#parts === parts;
+  belongsTo(deps: SessionDeps): boolean {
+    return this.#deps === deps;
   }
 
   /** Whether the session is still alive by the local clock. If not, ends it permanently. */
   check(): boolean {
     if (this.#ended.isOver) return false;
-    if (!this.#lease.isOver(this.#parts.clock.now())) return true;
+    if (!this.#lease.isOver(this.#deps.clock.now())) return true;
     this.#end(
-      new SessionExpiredError('no keep-alive was acknowledged within the time to live', this.#trouble),
+      new SessionExpiredError('no keep-alive was acknowledged within the time to live', this.#keepAliveError),
       'expired',
     );
     // The session may still exist in the cluster and block other clients.
-    this.#parts.background(this.#tellEnd().catch(() => undefined));
+    this.#deps.background(this.#sendClose().catch(() => undefined));
     return false;
   }
 
   prolong(sentAt: number, ttl: number): void {
-    this.#trouble = undefined;
+    this.#keepAliveError = undefined;
     this.#lease.extend(sentAt, ttl);
     this.check();
   }
@@ -135,7 +135,7 @@ export class ClientSession implements Session, KeptLease {
   }
 
   failed(error: unknown): void {
-    this.#trouble = error;
+    this.#keepAliveError = error;
     this.check();
   }
 
@@ -145,8 +145,8 @@ export class ClientSession implements Session, KeptLease {
     this.#timer?.cancel();
     this.requests.loseAll(why, reason.cause);
     this.#ended.end(reason);
-    this.#parts.keepAlive.remove(this);
-    this.#parts.onEnd(this);
+    this.#deps.keepAlive.remove(this);
+    this.#deps.onEnd(this);
   }
 
   close(): Promise<void> {
@@ -157,10 +157,10 @@ export class ClientSession implements Session, KeptLease {
   async #close(): Promise<void> {
     if (this.#ended.isOver) return;
     this.#end(new ClosedError('the session'), 'closed');
-    await this.#tellEnd();
+    await this.#sendClose();
   }
 
-  /** Ends the session locally when the client closes. @returns whether `tellClosed` must still notify the cluster. */
+  /** Ends the session locally when the client closes. @returns whether `notifyClosed` must still notify the cluster. */
   end(): boolean {
     if (this.#closing !== undefined || this.#ended.isOver) return false;
     this.#end(new ClosedError('the client'), 'closed');
@@ -168,19 +168,19 @@ export class ClientSession implements Session, KeptLease {
   }
 
   /** @returns whether the cluster acknowledged the close within `timeout` milliseconds. */
-  async tellClosed(timeout: number): Promise<boolean> {
+  async notifyClosed(timeout: number): Promise<boolean> {
     try {
-      await this.#tellEnd(timeout);
+      await this.#sendClose(timeout);
       return true;
     } catch {
       return false;
     }
   }
 
-  async #tellEnd(timeout = this.#parts.timeout): Promise<void> {
-    const { calls } = this.#parts;
+  async #sendClose(timeout = this.#deps.timeout): Promise<void> {
+    const { calls } = this.#deps;
     try {
-      await calls.ask(CLOSE_SESSION, { session: this.idBytes }, { timeout });
+      await calls.call(CLOSE_SESSION, { session: this.idBytes }, { timeout });
     } catch (error) {
       if (!(error instanceof SessionExpiredError)) throw error;
     }

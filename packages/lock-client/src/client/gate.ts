@@ -1,13 +1,13 @@
 import type { Clock, Timer } from '@lolraft/raft-core';
 import { NotAcquiredError } from './lock-error.js';
 
-interface Waiting {
+interface Waiter {
   readonly isShared: boolean;
-  readonly let: () => void;
+  readonly grant: () => void;
 }
 
 /** A wait ends at the clock time `until`, or when the signal fires. */
-export interface Patience {
+export interface WaitLimit {
   readonly until: number;
   readonly signal: AbortSignal;
 }
@@ -20,8 +20,8 @@ export class Gate {
   readonly #name: string;
   readonly #clock: Clock;
   readonly #onFree: () => void;
-  readonly #waiting = new Set<Waiting>();
-  #inside = 0;
+  readonly #waiting = new Set<Waiter>();
+  #holders = 0;
   #isShared = false;
 
   /** `onFree` is called whenever the gate has no holders and no waiters. */
@@ -35,16 +35,16 @@ export class Gate {
    * Acquires the gate, and resolves with a function that releases it.
    * @throws {NotAcquiredError} at the deadline, or the signal's reason if it fires.
    */
-  async enter(isShared: boolean, { until, signal }: Patience): Promise<() => void> {
+  async enter(isShared: boolean, { until, signal }: WaitLimit): Promise<() => void> {
     signal.throwIfAborted();
-    if (this.#waiting.size === 0 && this.#fits(isShared)) return this.#let(isShared);
+    if (this.#waiting.size === 0 && this.#fits(isShared)) return this.#grant(isShared);
     const left = until - this.#clock.now();
     if (left <= 0) throw new NotAcquiredError(this.#name);
     return new Promise((resolve, reject) => {
       const end = (): void => {
         timer?.cancel();
         signal.removeEventListener('abort', onAbort);
-        this.#waiting.delete(waiting);
+        this.#waiting.delete(waiter);
       };
       const onAbort = (): void => {
         giveUp(signal.reason);
@@ -55,32 +55,32 @@ export class Gate {
         reject(reason);
         this.#admit();
       };
-      const waiting: Waiting = {
+      const waiter: Waiter = {
         isShared,
-        let: () => {
+        grant: () => {
           end();
-          resolve(this.#let(isShared));
+          resolve(this.#grant(isShared));
         },
       };
       const timer: Timer | undefined =
         left === Infinity ? undefined : this.#clock.setTimer(left, () => giveUp(new NotAcquiredError(this.#name)));
       signal.addEventListener('abort', onAbort, { once: true });
-      this.#waiting.add(waiting);
+      this.#waiting.add(waiter);
     });
   }
 
   #fits(isShared: boolean): boolean {
-    return this.#inside === 0 || (isShared && this.#isShared);
+    return this.#holders === 0 || (isShared && this.#isShared);
   }
 
-  #let(isShared: boolean): () => void {
-    this.#inside++;
+  #grant(isShared: boolean): () => void {
+    this.#holders++;
     this.#isShared = isShared;
     let hasLeft = false;
     return () => {
       if (hasLeft) return;
       hasLeft = true;
-      this.#inside--;
+      this.#holders--;
       this.#admit();
     };
   }
@@ -88,8 +88,8 @@ export class Gate {
   #admit(): void {
     for (const next of this.#waiting) {
       if (!this.#fits(next.isShared)) return;
-      next.let();
+      next.grant();
     }
-    if (this.#inside === 0) this.#onFree();
+    if (this.#holders === 0) this.#onFree();
   }
 }

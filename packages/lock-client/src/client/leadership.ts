@@ -54,7 +54,7 @@ export class HeldLeadership implements Leadership {
     const done = this.#last.then(async () => {
       const { name, token } = this.#hold;
       const message = { session: this.#session.idBytes, name, token, value: valueBytes(value) };
-      await this.#calls.ask(PROCLAIM, message, options);
+      await this.#calls.call(PROCLAIM, message, options);
     });
     this.#last = done.catch(() => undefined);
     return done;

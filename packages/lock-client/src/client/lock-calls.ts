@@ -27,22 +27,26 @@ export class LockCalls {
    * @throws {InvalidArgumentError} if the request exceeds `MAX_REQUEST_BYTES`.
    * @throws {RaftError} on any other failure.
    */
-  async ask<Q, A>({ name, request, response }: Method<Q, A>, message: Q, options: ServiceCallOptions = {}): Promise<A> {
+  async call<Q, A>(
+    { name, request, response }: Method<Q, A>,
+    message: Q,
+    options: ServiceCallOptions = {},
+  ): Promise<A> {
     const payload = encodeMessage(request, message);
     // Reject locally: sending an oversized request would delay the keep-alives behind it.
     if (payload.length > MAX_REQUEST_BYTES) throw new InvalidArgumentError(requestTooLong(payload.length));
-    let answer: Uint8Array;
+    let responseBytes: Uint8Array;
     try {
-      answer = await this.#raft.call(LOCK_SERVICE, name, payload, { idempotent: true, ...options });
+      responseBytes = await this.#raft.call(LOCK_SERVICE, name, payload, { idempotent: true, ...options });
     } catch (error) {
       throw asLockError(error);
     }
-    return decodeMessage(`an answer to ${name}`, response, answer);
+    return decodeMessage(`an answer to ${name}`, response, responseBytes);
   }
 
   /** Streams events from one node, starting with the current state. Throws if the stream from that node breaks. */
   async *watch(
-    what: proto.WatchRequest.$Properties,
+    target: proto.WatchRequest.$Properties,
     signal: AbortSignal | undefined,
   ): AsyncGenerator<LockEvent, void, undefined> {
     const options = { idempotent: true, ...(signal === undefined ? undefined : { signal }) };
@@ -50,7 +54,7 @@ export class LockCalls {
       for await (const bytes of this.#raft.stream(
         LOCK_SERVICE,
         'Watch',
-        encodeMessage(proto.WatchRequest, what),
+        encodeMessage(proto.WatchRequest, target),
         options,
       ))
         yield decodeMessage('an event', proto.WatchEvent, bytes);

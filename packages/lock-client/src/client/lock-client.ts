@@ -66,11 +66,11 @@ export class LockClient implements AsyncDisposable {
    * @throws {InvalidArgumentError} that says which option is wrong.
    */
   constructor(options: LockClientOptions) {
-    const { ttl, owner, namespace, clock = systemClock(), timeout = 10_000, ...rest } = options;
+    const { ttl, owner, namespace, clock = systemClock(), timeout = 10_000, ...raftOptions } = options;
     this.#defaults = checkedSession(defined({ ttl, owner, namespace }), DEFAULT_SESSION);
     this.#clock = clock;
     // No Raft client session is needed: the lock service deduplicates by its own request ids.
-    this.raft = new RaftClient({ ...rest, clock, timeout, session: false });
+    this.raft = new RaftClient({ ...raftOptions, clock, timeout, session: false });
     this.#calls = new LockCalls(this.raft, this.#closed);
     this.#pool = new SessionPool(clock, this.#calls, timeout);
   }
@@ -83,7 +83,7 @@ export class LockClient implements AsyncDisposable {
     return this.#pool.open(checkedSession(options, this.#defaults), options.signal);
   }
 
-  async #in({ session, ttl, namespace }: InSession, signal?: AbortSignal): Promise<ClientSession> {
+  async #sessionFor({ session, ttl, namespace }: InSession, signal?: AbortSignal): Promise<ClientSession> {
     if (session === undefined)
       return this.#pool.shared(checkedSession(defined({ ttl, namespace }), this.#defaults), signal);
     if (session instanceof ClientSession && this.#pool.has(session)) return session;
@@ -92,7 +92,7 @@ export class LockClient implements AsyncDisposable {
 
   async #acquire(name: string, want: Want, options: AcquireOptions): Promise<{ hold: Hold; session: ClientSession }> {
     checkWait(options);
-    const session = await this.#in(options, options.signal);
+    const session = await this.#sessionFor(options, options.signal);
     return { session, hold: await session.requests.acquire(name, want, options) };
   }
 
@@ -160,7 +160,7 @@ export class LockClient implements AsyncDisposable {
   barrier(name: string, options: BarrierOptions): Barrier {
     let own: Promise<ClientSession> | undefined;
     const session = async (): Promise<ClientSession> => {
-      if (options.session !== undefined) return this.#in(options);
+      if (options.session !== undefined) return this.#sessionFor(options);
       const known = await own?.catch(() => undefined);
       if (known?.check() === true) return known;
       const { ttl, namespace } = options;
@@ -184,10 +184,10 @@ export class LockClient implements AsyncDisposable {
     token: number,
     options: NamespaceOptions = {},
   ): Promise<{ readonly isCurrent: boolean; readonly newest: number }> {
-    const { current, newest } = await this.#calls.ask(
+    const { current, newest } = await this.#calls.call(
       CHECK,
       { ...this.#namespace(options), name, token },
-      caller(options),
+      callerOptions(options),
     );
     return { isCurrent: current, newest };
   }
@@ -198,7 +198,7 @@ export class LockClient implements AsyncDisposable {
     options: NamespaceOptions & { readonly limit?: number } = {},
   ): Promise<ObjectDetails | undefined> {
     const request = { ...this.#namespace(options), name, limit: options.limit ?? 0 };
-    const { object, holders, waiting } = await this.#calls.ask(DESCRIBE, request, caller(options));
+    const { object, holders, waiting } = await this.#calls.call(DESCRIBE, request, callerOptions(options));
     if (!object) return undefined;
     return { object: objectView(object), holders: holders.map(stakeView), waiting: waiting.map(stakeView) };
   }
@@ -207,7 +207,7 @@ export class LockClient implements AsyncDisposable {
   async *list(options: NamespaceOptions = {}): AsyncGenerator<ObjectView, void, undefined> {
     for (let after = ''; ; ) {
       const request = { ...this.#namespace(options), after };
-      const { objects, more } = await this.#calls.ask(LIST_OBJECTS, request, caller(options));
+      const { objects, more } = await this.#calls.call(LIST_OBJECTS, request, callerOptions(options));
       const page = objects.map(objectView);
       yield* page;
       const last = page.at(-1);
@@ -220,7 +220,7 @@ export class LockClient implements AsyncDisposable {
   async *sessions(options: NamespaceOptions = {}): AsyncGenerator<SessionView, void, undefined> {
     for (let after = new Uint8Array(); ; ) {
       const request: proto.ListSessionsRequest.$Properties = { ...this.#namespace(options), after };
-      const { sessions, more } = await this.#calls.ask(LIST_SESSIONS, request, caller(options));
+      const { sessions, more } = await this.#calls.call(LIST_SESSIONS, request, callerOptions(options));
       const page = sessions.map(sessionView);
       yield* page;
       const last = page.at(-1);
@@ -231,13 +231,13 @@ export class LockClient implements AsyncDisposable {
 
   /** The quotas of a namespace, and its current usage. */
   async quotas(options: NamespaceOptions = {}): Promise<NamespaceView> {
-    return namespaceView(await this.#calls.ask(NAMESPACE, this.#namespace(options), caller(options)));
+    return namespaceView(await this.#calls.call(NAMESPACE, this.#namespace(options), callerOptions(options)));
   }
 
   /** Sets all quotas of a namespace; undefined restores the defaults. For administrators. */
   async setQuotas(quotas: Quotas | undefined, options: NamespaceOptions = {}): Promise<void> {
     const request = { ...this.#namespace(options), quotas: quotas ?? null };
-    await this.#calls.ask(SET_QUOTAS, request, { ...caller(options), idempotent: false });
+    await this.#calls.call(SET_QUOTAS, request, { ...callerOptions(options), idempotent: false });
   }
 
   /**
@@ -247,7 +247,7 @@ export class LockClient implements AsyncDisposable {
    */
   async break(name: string, token: number, options: NamespaceOptions = {}): Promise<number> {
     const request = { ...this.#namespace(options), name, token };
-    const { holds } = await this.#calls.ask(BREAK, request, { ...caller(options), idempotent: false });
+    const { holds } = await this.#calls.call(BREAK, request, { ...callerOptions(options), idempotent: false });
     return holds;
   }
 
@@ -271,7 +271,7 @@ export class LockClient implements AsyncDisposable {
   }
 }
 
-function caller({ signal, timeout, traceparent, tracestate }: CallerOptions): CallerOptions {
+function callerOptions({ signal, timeout, traceparent, tracestate }: CallerOptions): CallerOptions {
   return defined({ signal, timeout, traceparent, tracestate });
 }
 

@@ -8,7 +8,7 @@ import type { KindName } from '../protocol/kinds.js';
 /** The error codes of the service, plus those that the client raises itself. */
 export type LockFailureCode = ServiceCode | 'NOT_ACQUIRED' | 'LOCK_LOST';
 
-export interface LockErrorTerms {
+export interface LockErrorOptions {
   readonly outcome?: Outcome;
   readonly retryable?: boolean;
   readonly cause?: unknown;
@@ -24,7 +24,7 @@ export class LockError extends Error {
   constructor(
     code: LockFailureCode,
     message: string,
-    { outcome = 'not_applied', retryable = false, cause }: LockErrorTerms = {},
+    { outcome = 'not_applied', retryable = false, cause }: LockErrorOptions = {},
   ) {
     super(message, cause === undefined ? undefined : { cause });
     this.name = new.target.name;
@@ -53,8 +53,8 @@ export class NotAcquiredError extends LockError {
 
 /** The session does not hold this, or the token does not hold anything. */
 export class NotHeldError extends LockError {
-  constructor(message: string, terms?: LockErrorTerms) {
-    super('NOT_HELD', message, terms);
+  constructor(message: string, options?: LockErrorOptions) {
+    super('NOT_HELD', message, options);
   }
 }
 
@@ -62,8 +62,8 @@ export class NotHeldError extends LockError {
 export class KindMismatchError extends LockError {
   readonly kind: KindName;
 
-  constructor(message: string, kind: KindName, terms?: LockErrorTerms) {
-    super('KIND_MISMATCH', message, { ...terms, retryable: true });
+  constructor(message: string, kind: KindName, options?: LockErrorOptions) {
+    super('KIND_MISMATCH', message, { ...options, retryable: true });
     this.kind = kind;
   }
 }
@@ -72,23 +72,23 @@ export class KindMismatchError extends LockError {
 export class SizeMismatchError extends LockError {
   readonly size: number;
 
-  constructor(message: string, size: number, terms?: LockErrorTerms) {
-    super('SIZE_MISMATCH', message, { ...terms, retryable: true });
+  constructor(message: string, size: number, options?: LockErrorOptions) {
+    super('SIZE_MISMATCH', message, { ...options, retryable: true });
     this.size = size;
   }
 }
 
 /** The session has the lock for reading. If it waited to write, it would wait for itself. */
 export class UpgradeRefusedError extends LockError {
-  constructor(message: string, terms?: LockErrorTerms) {
-    super('UPGRADE_REFUSED', message, terms);
+  constructor(message: string, options?: LockErrorOptions) {
+    super('UPGRADE_REFUSED', message, options);
   }
 }
 
 /** The id of a session or request was used for something else before. */
 export class RequestReusedError extends LockError {
-  constructor(message: string, terms?: LockErrorTerms) {
-    super('REUSED', message, terms);
+  constructor(message: string, options?: LockErrorOptions) {
+    super('REUSED', message, options);
   }
 }
 
@@ -97,8 +97,8 @@ export class QuotaExceededError extends LockError {
   readonly quota: string;
   readonly limit: number;
 
-  constructor(message: string, quota: string, limit: number, terms?: LockErrorTerms) {
-    super('QUOTA_EXCEEDED', message, { ...terms, retryable: true });
+  constructor(message: string, quota: string, limit: number, options?: LockErrorOptions) {
+    super('QUOTA_EXCEEDED', message, { ...options, retryable: true });
     this.quota = quota;
     this.limit = limit;
   }
@@ -109,8 +109,8 @@ export class RequestEndedError extends LockError {
   /** Such as `broken`. */
   readonly ending: string;
 
-  constructor(message: string, ending: string, terms?: LockErrorTerms) {
-    super('ENDED', message, { ...terms, retryable: true });
+  constructor(message: string, ending: string, options?: LockErrorOptions) {
+    super('ENDED', message, { ...options, retryable: true });
     this.ending = ending;
   }
 }
@@ -151,24 +151,24 @@ export function asLockError(error: unknown): unknown {
   if (!(error instanceof AppError)) return error;
   const { appCode, message, details: bytes } = error;
   const details = decodeMessage('details of an error', proto.ErrorDetails, bytes);
-  const terms = { outcome: error.outcome, cause: error };
+  const options = { outcome: error.outcome, cause: error };
   switch (appCode) {
     case 'SESSION_GONE':
       return new SessionExpiredError(message, error);
     case 'NOT_HELD':
-      return new NotHeldError(message, terms);
+      return new NotHeldError(message, options);
     case 'KIND_MISMATCH':
-      return new KindMismatchError(message, kindOf(details.kind), terms);
+      return new KindMismatchError(message, kindOf(details.kind), options);
     case 'SIZE_MISMATCH':
-      return new SizeMismatchError(message, details.size, terms);
+      return new SizeMismatchError(message, details.size, options);
     case 'UPGRADE_REFUSED':
-      return new UpgradeRefusedError(message, terms);
+      return new UpgradeRefusedError(message, options);
     case 'REUSED':
-      return new RequestReusedError(message, terms);
+      return new RequestReusedError(message, options);
     case 'QUOTA_EXCEEDED':
-      return new QuotaExceededError(message, details.quota, details.limit, terms);
+      return new QuotaExceededError(message, details.quota, details.limit, options);
     case 'ENDED':
-      return new RequestEndedError(message, details.ending, terms);
+      return new RequestEndedError(message, details.ending, options);
     default:
       return error;
   }

@@ -5,8 +5,8 @@ const MAX_PAUSE = 1_000;
 
 /** Waits before a retry, with exponential backoff up to a second and jitter. Resolves early if `signal` fires. */
 export function pause(clock: Clock, failures: number, signal: AbortSignal | undefined): Promise<void> {
-  const most = Math.min(MAX_PAUSE, MIN_PAUSE * 2 ** Math.min(failures, 10));
-  return waitFor(clock, most * (0.5 + clock.random() / 2), signal);
+  const maxDelay = Math.min(MAX_PAUSE, MIN_PAUSE * 2 ** Math.min(failures, 10));
+  return waitFor(clock, maxDelay * (0.5 + clock.random() / 2), signal);
 }
 
 /**

@@ -25,7 +25,7 @@ export interface RequestsSession {
   isInDoubt(): void;
 }
 
-export interface RequestsParts {
+export interface RequestsDeps {
   readonly clock: Clock;
   readonly calls: LockCalls;
   /** Milliseconds that a call may take. */
@@ -33,13 +33,13 @@ export interface RequestsParts {
   readonly background: (task: Promise<void>) => void;
 }
 
-export interface WaitTerms {
+export interface WaitOptions {
   /** Milliseconds to wait in the queue; undefined for no limit. */
   readonly wait?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface AcquireTerms extends WaitTerms {
+export interface RequestOptions extends WaitOptions {
   /** See `AcquireOptions`. */
   readonly atLeastFor?: number | undefined;
 }
@@ -60,7 +60,7 @@ interface Entry {
 }
 
 /** How long one call of a long wait lasts, before it is repeated with the same request id. */
-const LONG = 600_000;
+const LONG_POLL_MS = 600_000;
 
 /**
  * The lock requests of one session. Each is retried under the same id until its outcome is known, and is reliably
@@ -68,16 +68,16 @@ const LONG = 600_000;
  */
 export class Requests implements Holder {
   readonly #session: RequestsSession;
-  readonly #parts: RequestsParts;
+  readonly #deps: RequestsDeps;
   readonly #numbers = new RequestNumbers();
   readonly #entries = new Map<number, Entry>();
   readonly #gates = new Map<string, Gate>();
   readonly #watch: SessionWatch;
 
-  constructor(session: RequestsSession, parts: RequestsParts) {
+  constructor(session: RequestsSession, deps: RequestsDeps) {
     this.#session = session;
-    this.#parts = parts;
-    this.#watch = new SessionWatch(session, parts, {
+    this.#deps = deps;
+    this.#watch = new SessionWatch(session, deps, {
       onState: () => {
         for (const entry of this.#entries.values()) this.#verifyIfOld(entry);
       },
@@ -98,35 +98,35 @@ export class Requests implements Holder {
    * If this throws, nothing is held: a request that may be queued or granted is withdrawn in the background.
    * @throws {LockError} such as `NotAcquiredError` if the wait times out; {RaftError} otherwise.
    */
-  async acquire(name: string, want: Want, { wait, signal, atLeastFor = 0 }: AcquireTerms): Promise<Hold> {
+  async acquire(name: string, want: Want, { wait, signal, atLeastFor = 0 }: RequestOptions): Promise<Hold> {
     const { ended } = this.#session;
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
     if (!this.check()) throw ended.reason;
-    const until = wait === undefined ? Infinity : this.#parts.clock.now() + wait;
+    const until = wait === undefined ? Infinity : this.#deps.clock.now() + wait;
     using linked = new LinkedSignal(signal, ended);
     try {
-      const leave = await this.#enter(name, want, until, linked.signal);
+      const leave = await this.#enterGate(name, want, until, linked.signal);
       const entry = this.#begin(name, want, leave);
       const hold = await this.#acquire(entry, until, linked.signal);
       // The grant came just before now, so this keeps the hold for at least `atLeastFor`.
-      entry.keptUntil = this.#parts.clock.now() + atLeastFor;
+      entry.keptUntil = this.#deps.clock.now() + atLeastFor;
       return hold;
     } catch (error) {
-      throw this.#explained(error, signal);
+      throw this.#callerError(error, signal);
     }
   }
 
-  #explained(error: unknown, signal: AbortSignal | undefined): unknown {
+  #callerError(error: unknown, signal: AbortSignal | undefined): unknown {
     const { ended } = this.#session;
     if (ended.isOver) return ended.reason;
     return signal?.aborted === true ? new AbortedError('unknown', signal.reason) : error;
   }
 
-  async #enter(name: string, { within }: Want, until: number, signal: AbortSignal): Promise<() => void> {
+  async #enterGate(name: string, { within }: Want, until: number, signal: AbortSignal): Promise<() => void> {
     if (within === 'free') return () => undefined;
     let gate = this.#gates.get(name);
     if (gate === undefined) {
-      gate = new Gate(name, this.#parts.clock, () => this.#gates.delete(name));
+      gate = new Gate(name, this.#deps.clock, () => this.#gates.delete(name));
       this.#gates.set(name, gate);
     }
     return gate.enter(within === 'shared', { until, signal });
@@ -144,7 +144,7 @@ export class Requests implements Holder {
   async #acquire(entry: Entry, until: number, signal: AbortSignal): Promise<Hold> {
     const { request, name } = entry;
     try {
-      const token = await this.#ask(entry, until, signal);
+      const token = await this.#sendAcquire(entry, until, signal);
       // During the call, the session may have expired or the caller may have aborted.
       if (!this.check()) throw this.#session.ended.reason;
       signal.throwIfAborted();
@@ -155,19 +155,19 @@ export class Requests implements Holder {
       else this.#verifyIfOld(entry);
       return hold;
     } catch (error) {
-      this.#note(error);
+      this.#endIfExpired(error);
       if (error instanceof LockError) this.#forget(entry);
-      else this.#parts.background(this.#withdraw(entry));
+      else this.#deps.background(this.#withdraw(entry));
       throw error;
     }
   }
 
   /** Sends the request under the same id until there is a response. @returns the token. */
-  async #ask({ request, name, want }: Entry, until: number, signal: AbortSignal): Promise<number> {
-    const { clock, calls, timeout } = this.#parts;
+  async #sendAcquire({ request, name, want }: Entry, until: number, signal: AbortSignal): Promise<number> {
+    const { clock, calls, timeout } = this.#deps;
     for (;;) {
       const left = Math.max(0, Math.ceil(until - clock.now()));
-      const isLong = left > LONG;
+      const isLong = left > LONG_POLL_MS;
       const message = {
         session: this.#session.idBytes,
         request,
@@ -176,20 +176,20 @@ export class Requests implements Holder {
         want: want.message,
         ...(isLong ? { waitOpen: true } : { waitFor: left }),
       };
-      const options = { signal, waits: true, timeout: isLong ? LONG : left + timeout };
+      const options = { signal, waits: true, timeout: isLong ? LONG_POLL_MS : left + timeout };
       try {
-        const { token, busy } = await calls.ask(ACQUIRE, message, options);
+        const { token, busy } = await calls.call(ACQUIRE, message, options);
         if (busy === true) throw new NotAcquiredError(name);
         if (typeof token === 'number') return token;
         throw new ProtocolError('a request that waits was answered with its place in the queue');
       } catch (error) {
-        if (!isLong || !isLate(error)) throw error;
+        if (!isLong || !isTimeout(error)) throw error;
       }
     }
   }
 
   /** If one request finds the session gone, ends it for all requests. */
-  #note(error: unknown): void {
+  #endIfExpired(error: unknown): void {
     if (error instanceof SessionExpiredError) this.#session.gone(error);
   }
 
@@ -200,20 +200,20 @@ export class Requests implements Holder {
     entry.leave();
   }
 
-  giveBack(hold: Hold, { signal, timeout = this.#parts.timeout }: ReleaseOptions): Promise<void> {
+  giveBack(hold: Hold, { signal, timeout = this.#deps.timeout }: ReleaseOptions): Promise<void> {
     const entry = this.#entries.get(hold.request);
     if (entry === undefined || this.#session.ended.isOver) return Promise.resolve();
     const task = this.#withdraw(entry);
-    this.#parts.background(task);
-    return this.#inTime(task, timeout + this.#keptFor(entry), signal);
+    this.#deps.background(task);
+    return this.#withTimeout(task, timeout + this.#keptFor(entry), signal);
   }
 
   /** Waits for a task. A timeout or abort ends the wait but not the task. */
-  async #inTime(task: Promise<void>, timeout: number, signal: AbortSignal | undefined): Promise<void> {
+  async #withTimeout(task: Promise<void>, timeout: number, signal: AbortSignal | undefined): Promise<void> {
     const over = new EndSignal();
     using linked = new LinkedSignal(signal, over);
     const isDone = task.then(() => true);
-    const isOver = waitFor(this.#parts.clock, timeout, linked.signal).then(() => false);
+    const isOver = waitFor(this.#deps.clock, timeout, linked.signal).then(() => false);
     try {
       if (await Promise.race([isDone, isOver])) return;
     } finally {
@@ -224,27 +224,27 @@ export class Requests implements Holder {
 
   /** Releases or withdraws a request in any state, retrying for as long as the session lives. */
   #withdraw(entry: Entry): Promise<void> {
-    entry.givingBack ??= this.#releaseInTime(entry).then(() => this.#forget(entry));
+    entry.givingBack ??= this.#releaseWhenDue(entry).then(() => this.#forget(entry));
     return entry.givingBack;
   }
 
   /** The remaining milliseconds of `atLeastFor`. */
   #keptFor({ keptUntil }: Entry): number {
-    return Math.max(0, keptUntil - this.#parts.clock.now());
+    return Math.max(0, keptUntil - this.#deps.clock.now());
   }
 
-  #releaseInTime(entry: Entry): Promise<void> {
+  #releaseWhenDue(entry: Entry): Promise<void> {
     const left = this.#keptFor(entry);
-    return left === 0 ? this.#release(entry.request) : this.#keep(left).then(() => this.#release(entry.request));
+    return left === 0 ? this.#release(entry.request) : this.#sleep(left).then(() => this.#release(entry.request));
   }
 
-  async #keep(milliseconds: number): Promise<void> {
+  async #sleep(milliseconds: number): Promise<void> {
     using linked = new LinkedSignal(undefined, this.#session.ended);
-    await waitFor(this.#parts.clock, milliseconds, linked.signal);
+    await waitFor(this.#deps.clock, milliseconds, linked.signal);
   }
 
   async #release(request: number): Promise<void> {
-    const { clock, calls, timeout } = this.#parts;
+    const { clock, calls, timeout } = this.#deps;
     const { ended, idBytes: session } = this.#session;
     using linked = new LinkedSignal(undefined, ended);
     const { signal } = linked;
@@ -252,10 +252,10 @@ export class Requests implements Holder {
     this.#numbers.settle(request);
     for (let failures = 1; !signal.aborted; failures++) {
       try {
-        await calls.ask(RELEASE, { session, request, floor: this.#numbers.floor }, { signal, timeout });
+        await calls.call(RELEASE, { session, request, floor: this.#numbers.floor }, { signal, timeout });
         return;
       } catch (error) {
-        this.#note(error);
+        this.#endIfExpired(error);
         // The request is not held or has already ended. Only a quota error is retried, because capacity may be freed.
         if (error instanceof LockError && error.code !== 'QUOTA_EXCEEDED') return;
       }
@@ -267,22 +267,22 @@ export class Requests implements Holder {
    * Waits until all parties have left the barrier, which ends the hold.
    * @throws as `acquire`. The party is then still inside.
    */
-  async leave(hold: Hold, { wait, signal }: WaitTerms): Promise<void> {
+  async leave(hold: Hold, { wait, signal }: WaitOptions): Promise<void> {
     const { ended, idBytes: session } = this.#session;
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
     if (!this.check()) throw ended.reason;
-    const until = wait === undefined ? Infinity : this.#parts.clock.now() + wait;
+    const until = wait === undefined ? Infinity : this.#deps.clock.now() + wait;
     const request = this.#numbers.next();
     using linked = new LinkedSignal(signal, ended);
     try {
       const message = { session, request, floor: this.#numbers.floor, name: hold.name };
-      await this.#askToLeave(message, until, linked.signal);
+      await this.#sendLeave(message, until, linked.signal);
     } catch (error) {
-      this.#note(error);
-      if (!(error instanceof LockError)) this.#parts.background(this.#release(request));
-      throw isLate(error) && !ended.isOver
+      this.#endIfExpired(error);
+      if (!(error instanceof LockError)) this.#deps.background(this.#release(request));
+      throw isTimeout(error) && !ended.isOver
         ? new NotAcquiredError(hold.name, `not all have left ${hold.name}`)
-        : this.#explained(error, signal);
+        : this.#callerError(error, signal);
     } finally {
       this.#numbers.settle(request);
     }
@@ -291,21 +291,21 @@ export class Requests implements Holder {
     if (entry !== undefined) this.#forget(entry);
   }
 
-  async #askToLeave(
+  async #sendLeave(
     message: { session: Uint8Array; request: number; floor: number; name: string },
     until: number,
     signal: AbortSignal,
   ): Promise<void> {
-    const { clock, calls } = this.#parts;
+    const { clock, calls } = this.#deps;
     for (;;) {
       const left = until - clock.now();
       try {
-        await calls.ask(LEAVE, message, { signal, waits: true, timeout: Math.min(LONG, left) });
+        await calls.call(LEAVE, message, { signal, waits: true, timeout: Math.min(LONG_POLL_MS, left) });
         return;
       } catch (error) {
         // The response to an earlier attempt was lost.
         if (error instanceof RequestEndedError && error.ending === 'left') return;
-        if (left <= LONG || !isLate(error)) throw error;
+        if (left <= LONG_POLL_MS || !isTimeout(error)) throw error;
       }
     }
   }
@@ -329,13 +329,13 @@ export class Requests implements Holder {
   #verifyIfOld(entry: Entry): void {
     const { hold } = entry;
     if (hold !== undefined && hold.grantedToken <= this.#watch.beganAt)
-      this.#parts.background(this.#verify(entry, hold));
+      this.#deps.background(this.#verify(entry, hold));
   }
 
   /** Checks that the hold still exists, by repeating its request: the response then has the same token. */
   async #verify(entry: Entry, hold: Hold): Promise<void> {
     const { request, name, want } = entry;
-    const { clock, calls, timeout } = this.#parts;
+    const { clock, calls, timeout } = this.#deps;
     const { ended, idBytes: session } = this.#session;
     using linked = new LinkedSignal(undefined, ended);
     const { signal } = linked;
@@ -343,11 +343,11 @@ export class Requests implements Holder {
     const message = { session, request, floor: 0, name, want: want.message, waitFor: 0 };
     for (let failures = 1; hold.isHeld; failures++) {
       try {
-        const { token } = await calls.ask(ACQUIRE, message, { signal, timeout });
+        const { token } = await calls.call(ACQUIRE, message, { signal, timeout });
         if (token === hold.grantedToken) return;
         this.#broken([request]);
       } catch (error) {
-        this.#note(error);
+        this.#endIfExpired(error);
         if (error instanceof RequestEndedError) this.#broken([request]);
         if (error instanceof LockError) return;
       }
@@ -356,6 +356,6 @@ export class Requests implements Holder {
   }
 }
 
-function isLate(error: unknown): boolean {
+function isTimeout(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'DEADLINE_EXCEEDED';
 }

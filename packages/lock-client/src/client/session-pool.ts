@@ -3,7 +3,7 @@ import { AbortedError, type Clock, ClosedError, OverloadedError } from '@lolraft
 import { CLOSE_SESSION, KEEP_ALIVE, OPEN_SESSION } from '../codec/methods.js';
 import { MAX_KEPT_SESSIONS } from '../protocol/limits.js';
 import { SESSION_BYTES } from '../protocol/session-id.js';
-import { ClientSession, type SessionParts } from './client-session.js';
+import { ClientSession, type SessionDeps } from './client-session.js';
 import type { LockCalls } from './lock-calls.js';
 import { SessionExpiredError } from './lock-error.js';
 import type { CheckedSession } from './options.js';
@@ -14,11 +14,11 @@ const CLOSE_TIMEOUT = 2_000;
 /**
  * How many sessions are closed concurrently: enough to share disk writes, and few enough to stay within the timeout.
  */
-const CLOSED_AT_ONCE = 128;
+const CLOSE_CONCURRENCY = 128;
 
 /** The sessions of a client, and their background tasks. */
 export class SessionPool {
-  readonly #parts: SessionParts;
+  readonly #deps: SessionDeps;
   readonly #sessions = new Set<ClientSession>();
   /** The sessions that the client opened for itself, by namespace and TTL. */
   readonly #shared = new Map<string, Promise<ClientSession>>();
@@ -27,7 +27,7 @@ export class SessionPool {
   #isClosed = false;
 
   constructor(clock: Clock, calls: LockCalls, timeout: number) {
-    this.#parts = {
+    this.#deps = {
       clock,
       calls,
       timeout,
@@ -35,7 +35,7 @@ export class SessionPool {
         most: MAX_KEPT_SESSIONS,
         async send(sessions, limit) {
           const ids = sessions.map(({ idBytes }) => idBytes);
-          const { sessions: kept } = await calls.ask(KEEP_ALIVE, { sessions: ids }, { timeout: limit });
+          const { sessions: kept } = await calls.call(KEEP_ALIVE, { sessions: ids }, { timeout: limit });
           return kept.map(({ ttl }) => ttl ?? 0);
         },
       }),
@@ -49,7 +49,7 @@ export class SessionPool {
   }
 
   has(session: ClientSession): boolean {
-    return session.isOf(this.#parts);
+    return session.belongsTo(this.#deps);
   }
 
   /**
@@ -66,7 +66,7 @@ export class SessionPool {
     try {
       return await this.#open(id, options, signal);
     } catch (error) {
-      if (this.#isOpen()) this.#run(this.#forsake(id));
+      if (this.#isOpen()) this.#run(this.#closeAbandoned(id));
       throw error;
     } finally {
       this.#opening--;
@@ -74,28 +74,28 @@ export class SessionPool {
   }
 
   async #open(idBytes: Uint8Array, options: CheckedSession, signal: AbortSignal | undefined): Promise<ClientSession> {
-    const { clock, calls, timeout, keepAlive } = this.#parts;
+    const { clock, calls, timeout, keepAlive } = this.#deps;
     const { namespace, owner, ttl } = options;
-    const end = clock.now() + timeout;
+    const deadline = clock.now() + timeout;
     for (;;) {
       const sentAt = clock.now();
-      if (sentAt >= end) throw new SessionExpiredError('the session could not be opened within its time to live');
-      const terms = { timeout: end - sentAt, ...(signal === undefined ? undefined : { signal }) };
-      const answer = await calls.ask(OPEN_SESSION, { session: idBytes, namespace, owner, ttl }, terms);
+      if (sentAt >= deadline) throw new SessionExpiredError('the session could not be opened within its time to live');
+      const callOptions = { timeout: deadline - sentAt, ...(signal === undefined ? undefined : { signal }) };
+      const response = await calls.call(OPEN_SESSION, { session: idBytes, namespace, owner, ttl }, callOptions);
       if (signal?.aborted === true) throw new AbortedError('unknown', signal.reason);
       if (!this.#isOpen()) throw new ClosedError('the client', 'unknown');
       // If the response took longer than the TTL, open the session again, which renews it.
-      if (new LeaseTime(sentAt, answer.ttl).isOver(clock.now())) continue;
-      const session = new ClientSession({ idBytes, namespace, owner, ttl: answer.ttl }, this.#parts, sentAt);
+      if (new LeaseTime(sentAt, response.ttl).isOver(clock.now())) continue;
+      const session = new ClientSession({ idBytes, namespace, owner, ttl: response.ttl }, this.#deps, sentAt);
       this.#sessions.add(session);
       keepAlive.add(session, sentAt);
       return session;
     }
   }
 
-  async #forsake(session: Uint8Array): Promise<void> {
-    const { calls, timeout } = this.#parts;
-    await calls.ask(CLOSE_SESSION, { session }, { timeout }).catch(() => undefined);
+  async #closeAbandoned(session: Uint8Array): Promise<void> {
+    const { calls, timeout } = this.#deps;
+    await calls.call(CLOSE_SESSION, { session }, { timeout }).catch(() => undefined);
   }
 
   /** The client's own session for this namespace and time to live; opened if there is none. */
@@ -132,11 +132,11 @@ export class SessionPool {
    */
   async close(): Promise<void> {
     this.#isClosed = true;
-    const untold = [...this.#sessions].filter((session) => session.end());
-    const tell = async (): Promise<void> => {
-      for (let next = untold.pop(); next !== undefined; next = untold.pop())
-        if (!(await next.tellClosed(CLOSE_TIMEOUT))) untold.length = 0;
+    const pending = [...this.#sessions].filter((session) => session.end());
+    const closePending = async (): Promise<void> => {
+      for (let next = pending.pop(); next !== undefined; next = pending.pop())
+        if (!(await next.notifyClosed(CLOSE_TIMEOUT))) pending.length = 0;
     };
-    await Promise.all(Array.from({ length: Math.min(CLOSED_AT_ONCE, untold.length) }, tell));
+    await Promise.all(Array.from({ length: Math.min(CLOSE_CONCURRENCY, pending.length) }, closePending));
   }
 }

@@ -5,7 +5,7 @@ import type { LockCalls, LockEvent } from './lock-calls.js';
 import { SessionExpiredError } from './lock-error.js';
 import { pause } from './pause.js';
 
-interface Watched {
+interface WatchedSession {
   readonly idBytes: Uint8Array;
   readonly namespace: string;
   readonly ended: EndSignal;
@@ -13,7 +13,7 @@ interface Watched {
   isInDoubt(): void;
 }
 
-interface WatchParts {
+interface WatchDeps {
   readonly clock: Clock;
   readonly calls: LockCalls;
   readonly background: (task: Promise<void>) => void;
@@ -31,15 +31,15 @@ interface Observer {
  * that.
  */
 export class SessionWatch {
-  readonly #session: Watched;
-  readonly #parts: WatchParts;
+  readonly #session: WatchedSession;
+  readonly #deps: WatchDeps;
   readonly #observer: Observer;
   #hasBegun = false;
   #beganAt = 0;
 
-  constructor(session: Watched, parts: WatchParts, observer: Observer) {
+  constructor(session: WatchedSession, deps: WatchDeps, observer: Observer) {
     this.#session = session;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#observer = observer;
   }
 
@@ -52,11 +52,11 @@ export class SessionWatch {
   begin(): void {
     if (this.#hasBegun) return;
     this.#hasBegun = true;
-    this.#parts.background(this.#follow());
+    this.#deps.background(this.#follow());
   }
 
   async #follow(): Promise<void> {
-    const { calls, clock } = this.#parts;
+    const { calls, clock } = this.#deps;
     const { ended, idBytes: session, namespace } = this.#session;
     for (let failures = 0; !ended.isOver; ) {
       try {

@@ -18,7 +18,7 @@ import { LOCK_SERVICE, type LockMethod, proto, sessionHex } from '../../src/inde
 type AnyMessage = MessageType<any, any>;
 const messages = proto as unknown as Record<string, AnyMessage>;
 
-export interface Asked {
+export interface ReceivedCall {
   readonly at: string;
   readonly method: LockMethod;
   readonly request: any;
@@ -38,7 +38,7 @@ interface Waiting {
 }
 
 /** Overrides a call: respond, fail, or stay silent with a pending promise. Undefined selects the default behaviour. */
-export type Script = (asked: Asked, signal: AbortSignal | undefined) => object | Promise<object> | undefined;
+export type Script = (asked: ReceivedCall, signal: AbortSignal | undefined) => object | Promise<object> | undefined;
 
 const ENDED = new AppError('ENDED', 'it is over', { details: encodeMessage(proto.ErrorDetails, { ending: 'broken' }) });
 
@@ -46,10 +46,10 @@ export const SILENCE = new Promise<never>(() => {});
 
 /** Three fake nodes that implement exclusive locks. Tests script all other behaviour. */
 export class ScriptedService implements ClientTransport {
-  readonly asked: Asked[] = [];
+  readonly asked: ReceivedCall[] = [];
   script: Script = () => undefined;
   /** Whether the response to this call is lost. */
-  loses: (asked: Asked) => boolean = () => false;
+  loses: (asked: ReceivedCall) => boolean = () => false;
   leader = 'a';
   /** Nodes that never respond, and nodes that are unreachable. */
   readonly silent = new Set<string>();
@@ -57,7 +57,7 @@ export class ScriptedService implements ClientTransport {
   readonly holds = new Map<string, Granted[]>();
   readonly waiting = new Map<string, Waiting[]>();
   /** When each session was last renewed. */
-  readonly heard = new Map<string, number>();
+  readonly renewedAt = new Map<string, number>();
   /** Ended requests, which a retry does not restart. */
   readonly #over = new Set<string>();
   readonly connections = new Set<{ end(): void }>();
@@ -94,7 +94,7 @@ export class ScriptedService implements ClientTransport {
   }
 
   /** Sends an event to the watchers of this session or name. */
-  tell(of: string, event: object): void {
+  notify(of: string, event: object): void {
     for (const watcher of this.#watchers) if (watcher.of === of) watcher.push({ index: ++this.#index, ...event });
   }
 
@@ -107,7 +107,7 @@ export class ScriptedService implements ClientTransport {
     if (hold === undefined) throw new Error(`${name} is not held`);
     this.#free(name, hold.session, hold.request);
     const { BROKEN } = proto.Released.Cause;
-    this.tell(hold.session, { released: { name, requests: [hold.request], token: hold.token, cause: BROKEN } });
+    this.notify(hold.session, { released: { name, requests: [hold.request], token: hold.token, cause: BROKEN } });
   }
 
   async connect(address: string): Promise<ClientConnection> {
@@ -147,21 +147,21 @@ export class ScriptedService implements ClientTransport {
     return { id: address, role, term: 1, leader, clusterId: '', membership, peers: [] } as unknown as NodeStatus;
   }
 
-  #note(at: string, method: LockMethod, payload: Uint8Array): Asked {
+  #note(at: string, method: LockMethod, payload: Uint8Array): ReceivedCall {
     const request = decodeMessage('a request', messages[`${method}Request`] as AnyMessage, payload);
     const asked = { at, method, request, time: this.#now() };
     this.asked.push(asked);
     return asked;
   }
 
-  #play({ method, request }: Asked, signal: AbortSignal | undefined): object | Promise<object> {
+  #play({ method, request }: ReceivedCall, signal: AbortSignal | undefined): object | Promise<object> {
     switch (method) {
       case 'OpenSession':
-        this.heard.set(sessionHex(request.session), this.#now());
+        this.renewedAt.set(sessionHex(request.session), this.#now());
         this.sessions.set(sessionHex(request.session), request.ttl);
         return { ttl: request.ttl };
       case 'KeepAlive':
-        for (const id of request.sessions) this.heard.set(sessionHex(id), this.#now());
+        for (const id of request.sessions) this.renewedAt.set(sessionHex(id), this.#now());
         return {
           sessions: request.sessions.map((id: Uint8Array) => ({ ttl: this.sessions.get(sessionHex(id)) ?? 0 })),
         };
@@ -182,7 +182,7 @@ export class ScriptedService implements ClientTransport {
   /** Expires the sessions that were not renewed within their TTL. */
   expireSilent(): void {
     for (const [session, ttl] of this.sessions)
-      if (this.#now() - (this.heard.get(session) ?? 0) >= ttl) this.expire(session);
+      if (this.#now() - (this.renewedAt.get(session) ?? 0) >= ttl) this.expire(session);
   }
 
   /** Ends a session and its holds, without notifying watchers. */

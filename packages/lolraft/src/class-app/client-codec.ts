@@ -41,6 +41,6 @@ export function decodeResponse(bytes: Uint8Array): unknown {
   }
 }
 
-export function decodeReading(bytes: Uint8Array): unknown {
+export function decodeQueryResult(bytes: Uint8Array): unknown {
   return json.answer.decode(bytes);
 }

@@ -1,6 +1,6 @@
 import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
 import { openClient, type ConnectOptions } from '../open-client.js';
-import { decodeReading, decodeResponse, encodeRequest } from './client-codec.js';
+import { decodeQueryResult, decodeResponse, encodeRequest } from './client-codec.js';
 import type { AnswerOf, App, CommandOf, QueryOf, ReadingOf } from './types.js';
 import { rateLimited, type Warn } from './warnings.js';
 
@@ -37,7 +37,7 @@ export class AppClient<A extends App> implements AsyncDisposable {
    */
   async read(...[query, options]: ReadArguments<QueryOf<A>>): Promise<ReadingOf<A>> {
     const { value } = await this.client.read(encodeRequest('query', query, this.#warn), options);
-    return decodeReading(value) as ReadingOf<A>;
+    return decodeQueryResult(value) as ReadingOf<A>;
   }
 
   /** Ends all calls and connections. */

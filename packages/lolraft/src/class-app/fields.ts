@@ -24,8 +24,12 @@ function dataFields(app: object): [string, unknown][] {
 /** The private fields that the classes of an app declare. Their values cannot be read. */
 export function privateFields(app: object): string[] {
   const names: string[] = [];
-  for (let at: unknown = Object.getPrototypeOf(app); at !== null; at = Object.getPrototypeOf(at)) {
-    const source = String(Object.getOwnPropertyDescriptor(at, 'constructor')?.value);
+  for (
+    let prototype: unknown = Object.getPrototypeOf(app);
+    prototype !== null;
+    prototype = Object.getPrototypeOf(prototype)
+  ) {
+    const source = String(Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value);
     names.push(...(source.match(PRIVATE_FIELD) ?? []));
   }
   return [...new Set(names)];

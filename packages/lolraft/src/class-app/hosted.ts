@@ -7,7 +7,7 @@ import {
   type AppCodec,
   type CodedApp,
   type CommandContext,
-  type CommandTerms,
+  type ValidationInfo,
   type TypedApp,
 } from '@lolraft/raft-core';
 import { errorMessage } from '../error-message.js';
@@ -30,7 +30,7 @@ const OUT_OF_MEMORY = /call stack|allocation/i;
 interface Untyped {
   apply(command: unknown, context: CommandContext): unknown;
   query?(query: unknown): unknown;
-  validate?(command: unknown, terms: CommandTerms): void;
+  validate?(command: unknown, info: ValidationInfo): void;
 }
 
 /**
@@ -65,9 +65,9 @@ export function hosted(app: App, log: (line: string) => void): HostedApp {
       state?.guard.changed();
       return responses;
     },
-    validate: (payload, terms) => {
+    validate: (payload, info) => {
       refuseDeclared(payload);
-      typed.validate?.(payload, terms);
+      typed.validate?.(payload, info);
     },
     query: (request) => {
       refuseDeclared(request);

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { scanState } from './scan.js';
-import { cannotBeKept, keysOf, type DecodedState, type Keys } from './state.js';
+import { unsupportedStateError, keysOf, type DecodedState, type Keys } from './state.js';
 import type { StateApp } from './types.js';
 import { isPlainObject, pathText, type Path } from './values.js';
 
@@ -15,7 +15,7 @@ export class InitialState {
     const { state } = app;
     const { nonJson, unsupported } = scanState(state);
     const finding = unsupported ?? nonJson;
-    if (finding !== undefined) throw cannotBeKept(finding);
+    if (finding !== undefined) throw unsupportedStateError(finding);
     this.#original = state;
     this.#json = JSON.stringify({ state });
     this.keys = keysOf(state);

@@ -15,7 +15,7 @@ export const LARGE_BYTES = 8_000_000;
 /** Milliseconds of a scan in one turn of the event loop. */
 const SLICE_MS = 2;
 
-export const WRITTEN_PAST_STATE =
+export const STALE_REFERENCE_WARNING =
   'the app writes through a reference that it took from state before start(), so that data is not in state. ' +
   'No snapshot is taken, and the log keeps the data. Always go through this.state';
 
@@ -171,7 +171,7 @@ export class StateGuard {
   }
 
   #reportFields(): void {
-    if (this.#initial.wasWrittenTo()) this.#warn('original', () => WRITTEN_PAST_STATE);
+    if (this.#initial.wasWrittenTo()) this.#warn('original', () => STALE_REFERENCE_WARNING);
     const changed = this.#fields.changed();
     if (changed.length > 0)
       this.#warn(

@@ -1,8 +1,8 @@
 import { InvalidArgumentError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { canonicalState } from './canonical.js';
 import { InitialState } from './initial-state.js';
-import { LARGE_BYTES, StateGuard, WRITTEN_PAST_STATE } from './state-guard.js';
-import { decodeState, encodeState, inSlices } from './state.js';
+import { LARGE_BYTES, StateGuard, STALE_REFERENCE_WARNING } from './state-guard.js';
+import { decodeState, encodeState, inChunks } from './state.js';
 import type { StateApp } from './types.js';
 import type { Warn } from './warnings.js';
 
@@ -27,17 +27,17 @@ export class StateSnapshots {
   }
 
   snapshot(): SnapshotSource {
-    if (this.#initial.wasWrittenTo()) throw new InvalidArgumentError(WRITTEN_PAST_STATE);
+    if (this.#initial.wasWrittenTo()) throw new InvalidArgumentError(STALE_REFERENCE_WARNING);
     // Encode now, because the state may change before the snapshot is read.
     const bytes = encodeState(this.#app.state, this.#initial.keys);
     if (bytes.length > LARGE_BYTES) this.guard.warnOfSize(bytes.length);
-    return { read: () => inSlices(bytes) };
+    return { read: () => inChunks(bytes) };
   }
 
   /** The state for the comparison of replicas. */
   canonical(): SnapshotSource {
     const bytes = canonicalState(this.#app.state);
-    return { read: () => inSlices(bytes) };
+    return { read: () => inChunks(bytes) };
   }
 
   /** @throws {InvalidArgumentError} if the backup is of another app. */

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { scanState, type Finding, type UnsetFields } from './scan.js';
 import { isPlainObject, pathText, replaceAt, valueAt, type Path } from './values.js';
 
-const SLICE = 256 * 1024;
+const CHUNK_BYTES = 256 * 1024;
 
 /**
  * Format 1 is JSON: `{ state, initialKeys?, shared?, unset? }`, of which older builds read `state`. Format 2 is this
@@ -35,7 +35,7 @@ export function keysOf(value: unknown): Keys {
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, keysOf(part)]));
 }
 
-export function cannotBeKept({ path, kind }: Finding): InvalidArgumentError {
+export function unsupportedStateError({ path, kind }: Finding): InvalidArgumentError {
   return new InvalidArgumentError(
     `the state cannot be kept: ${pathText('state', path)} is ${kind}, which JSON does not bring back; ` +
       'use plain objects, arrays, strings and numbers',
@@ -48,7 +48,7 @@ export function cannotBeKept({ path, kind }: Finding): InvalidArgumentError {
  */
 export function encodeState(state: unknown, initialKeys?: Keys): Uint8Array {
   const { shared, unset, nonJson, unsupported } = scanState(state);
-  if (unsupported !== undefined) throw cannotBeKept(unsupported);
+  if (unsupported !== undefined) throw unsupportedStateError(unsupported);
   if (nonJson !== undefined) return Buffer.concat([FORMAT_2, serialize({ state, initialKeys } satisfies Stored)]);
   const stored: Stored = {
     state,
@@ -114,6 +114,6 @@ function parse(bytes: Buffer): Stored {
   throw new InvalidArgumentError('the snapshot is not that of a class with a state: another app has written it');
 }
 
-export function* inSlices(bytes: Uint8Array): Generator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += SLICE) yield bytes.subarray(at, at + SLICE);
+export function* inChunks(bytes: Uint8Array): Generator<Uint8Array> {
+  for (let offset = 0; offset < bytes.length; offset += CHUNK_BYTES) yield bytes.subarray(offset, offset + CHUNK_BYTES);
 }

@@ -1,6 +1,6 @@
 import type {
   CommandContext,
-  CommandTerms,
+  ValidationInfo,
   MaybePromise,
   SnapshotSource,
   StoredSnapshot,
@@ -18,7 +18,7 @@ interface Behaviour {
   /** Reads the state without changing it. */
   query?(query: never): unknown;
   /** Throw here to refuse a command before it is written to the log. */
-  validate?(command: never, terms: CommandTerms): void;
+  validate?(command: never, info: ValidationInfo): void;
 }
 
 /** An app whose whole state is one value, from which snapshots are made. For states of a few megabytes. */

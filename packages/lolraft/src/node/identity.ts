@@ -9,12 +9,12 @@ import {
   type StoredState,
 } from '@lolraft/raft-core';
 import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
-import { askClusterName, askStatus, type PeerCluster } from '../cluster-check.js';
+import { fetchClusterName, fetchStatus, type PeerCluster } from '../cluster-check.js';
 import type { Network } from './network.js';
 import { logOf, type NodeOptions } from './options.js';
 
 /** How long a peer has to report its cluster. */
-const ASK_TIMEOUT = 1_000;
+const PROBE_TIMEOUT_MS = 1_000;
 
 /** The cluster that a node starts in. */
 export interface Membership {
@@ -92,7 +92,7 @@ export class ClusterIdentity {
 
   /** Whether the cluster `id` began with some but not all of `members`. */
   beganWithFewer(id: string): boolean {
-    return this.#firstMembersOf(id) !== undefined;
+    return this.#initialMembersOf(id) !== undefined;
   }
 
   #checkRestoredBefore(file: string, stored: StoredState): void {
@@ -108,12 +108,12 @@ export class ClusterIdentity {
 
   async #forNewStorage(): Promise<Membership> {
     const { cluster, join = false } = this.#options;
-    const peers = await this.#askPeers();
+    const peers = await this.#probePeers();
     if (!peers.some((peer) => peer.clusterId === this.#ownId)) {
-      const smaller = peers.find((peer) => this.#firstMembersOf(peer.clusterId) !== undefined);
+      const smaller = peers.find((peer) => this.#initialMembersOf(peer.clusterId) !== undefined);
       if (smaller !== undefined) return this.#inSmallerCluster(smaller.clusterId);
-      const namesake = peers.find((peer) => peer.clusterName === cluster);
-      if (join && namesake !== undefined) return this.#existing(namesake.clusterId);
+      const sameName = peers.find((peer) => peer.clusterName === cluster);
+      if (join && sameName !== undefined) return this.#existing(sameName.clusterId);
     }
     if (!join) this.#refuseConflict(peers);
     return this.#asConfigured();
@@ -122,12 +122,12 @@ export class ClusterIdentity {
   async #forUsedStorage(id: string, stored: StoredState): Promise<Membership> {
     const { cluster, join = false } = this.#options;
     if (id === this.#ownId) {
-      if (!join && isEmpty(stored)) this.#refuseConflict(await this.#askPeers());
+      if (!join && isEmpty(stored)) this.#refuseConflict(await this.#probePeers());
       return this.#asConfigured();
     }
     if (wasRestored(stored)) return this.#existing(id);
-    if (this.#firstMembersOf(id) !== undefined) return this.#inSmallerCluster(id);
-    if (join && (await this.#askPeers()).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
+    if (this.#initialMembersOf(id) !== undefined) return this.#inSmallerCluster(id);
+    if (join && (await this.#probePeers()).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
       return this.#existing(id);
     throw new IdentityMismatchError(
       `${this.#storageName} was made with another cluster name or other members. Use the cluster and members with ` +
@@ -141,7 +141,7 @@ export class ClusterIdentity {
    * @returns Undefined if that cluster exists by now, so that the node only joins it.
    */
   async explainBlock(id: string, peer: string): Promise<{ advice: string; mustStop: boolean } | undefined> {
-    const peers = await this.#askPeers();
+    const peers = await this.#probePeers();
     if (hasBootstrapped(peers, id)) return undefined;
     const conflict = this.#conflictWith(peers, id);
     // A restored node stays up: otherwise the members without the backup would miss it, and bootstrap an empty cluster.
@@ -170,7 +170,7 @@ export class ClusterIdentity {
         'bootstrap without that member. Stop it, and start it with a new folder, and with the same cluster, members ' +
         'and restore as this node'
       );
-    const older = others.find((peer) => this.#firstMembersOf(peer.clusterId) !== undefined);
+    const older = others.find((peer) => this.#initialMembersOf(peer.clusterId) !== undefined);
     if (older !== undefined)
       return (
         `${older.address} runs this cluster with fewer members, so this node stops and starts no second one. ` +
@@ -199,7 +199,7 @@ export class ClusterIdentity {
   }
 
   #inSmallerCluster(id: string): Membership {
-    const first = this.#firstMembersOf(id) ?? [];
+    const first = this.#initialMembersOf(id) ?? [];
     const added = this.#network.members.filter((member) => !first.includes(member));
     logOf(this.#options)(
       `this cluster began with ${first.map((member) => member.id).join(', ')}, and the option members adds no node to it. ` +
@@ -209,7 +209,7 @@ export class ClusterIdentity {
   }
 
   /** The members with which the cluster `id` began, if they are some but not all of `members`. */
-  #firstMembersOf(id: string): readonly MemberOption[] | undefined {
+  #initialMembersOf(id: string): readonly MemberOption[] | undefined {
     return initialMembersOf(id, this.#network.members, (subset) => this.#idOf(subset));
   }
 
@@ -223,22 +223,22 @@ export class ClusterIdentity {
   }
 
   /** Leaves out peers that do not respond: at a first start, that is normal. */
-  async #askPeers(): Promise<Peer[]> {
+  async #probePeers(): Promise<Peer[]> {
     const { credential } = this.#options;
     const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), ASK_TIMEOUT);
+    const timer = setTimeout(() => timeout.abort(), PROBE_TIMEOUT_MS);
     const options = { signal: timeout.signal, ...(credential !== undefined && { credential }) };
-    const peers = await Promise.all(this.#network.peers.map((address) => this.#ask(address, options)));
+    const peers = await Promise.all(this.#network.peers.map((address) => this.#probe(address, options)));
     clearTimeout(timer);
     return peers.filter((peer) => peer !== undefined);
   }
 
-  async #ask(address: string, options: CallOptions): Promise<Peer | undefined> {
+  async #probe(address: string, options: CallOptions): Promise<Peer | undefined> {
     try {
       const connection = await this.#network.clientTransport.connect(address, options);
       try {
-        const { clusterId, leader, lastIndex, snapshotIndex } = await askStatus(connection, options);
-        const clusterName = await askClusterName(connection, options);
+        const { clusterId, leader, lastIndex, snapshotIndex } = await fetchStatus(connection, options);
+        const clusterName = await fetchClusterName(connection, options);
         return { address, clusterId, clusterName, hasBootstrapped: leader !== undefined || lastIndex > snapshotIndex };
       } finally {
         await connection.close();

@@ -60,7 +60,7 @@ export function hasPortZero(address: string): boolean {
 
 function listenOf(address: string): string {
   const { hostname, port, protocol } = new URL(address);
-  const at = port === '' ? (protocol === 'wss:' ? '443' : '80') : port;
-  const isHere = hostname === 'localhost' || isIP(hostname.replace(/^\[|\]$/g, '')) !== 0;
-  return `${isHere ? hostname : '0.0.0.0'}:${at}`;
+  const listenPort = port === '' ? (protocol === 'wss:' ? '443' : '80') : port;
+  const isBindable = hostname === 'localhost' || isIP(hostname.replace(/^\[|\]$/g, '')) !== 0;
+  return `${isBindable ? hostname : '0.0.0.0'}:${listenPort}`;
 }

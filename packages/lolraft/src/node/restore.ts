@@ -38,8 +38,8 @@ export async function openBackup(
   await step(`${file} is no backup of this app`, () => checkState({ index, term, time, read }));
   return () =>
     changeSnapshot(createReadStream(file), {
-      index: (taken) => taken + RESTORE_GAP,
-      term: (taken) => taken + TERM_GAP,
+      index: (original) => original + RESTORE_GAP,
+      term: (original) => original + TERM_GAP,
     });
 }
 

@@ -20,7 +20,7 @@ import { logOf, type NodeOptions } from './options.js';
 import { openBackup } from './restore.js';
 import { Shutdown } from './shutdown.js';
 import { openStores, type Stores } from './stores.js';
-import { logTroubles } from './troubles.js';
+import { logWarnings } from './troubles.js';
 
 /** A running node, and a client of its cluster. Nodes of every kind of app offer `health`, `metrics` and `httpUrl`. */
 export interface RunningNode<C, R, Q = C, A = R> {
@@ -88,7 +88,7 @@ export async function startNode<C, R, Q, A>(
   const wantsSnapshot = (): boolean =>
     options.storage !== 'memory' && !hasDiverged && lifecycle.wantsSnapshotOnClose?.() === true;
   const shutdown = new Shutdown({ raft, client, monitoring, stores, wantsSnapshot, log });
-  shutdown.after(logTroubles(raft, Object.fromEntries(network.members.map(({ id, address }) => [id, address])), log));
+  shutdown.after(logWarnings(raft, Object.fromEntries(network.members.map(({ id, address }) => [id, address])), log));
   if (options.endOnSignals ?? true) shutdown.onSignals();
 
   const onState = ({ leader }: { readonly leader: string | undefined }): void => {
@@ -129,7 +129,7 @@ export async function startNode<C, R, Q, A>(
   };
 }
 
-interface Parts {
+interface StartDeps {
   readonly network: Network;
   readonly stores: Stores;
   readonly monitoring: Monitoring;
@@ -142,9 +142,9 @@ interface Parts {
 async function startRaft<C, R, Q, A>(
   app: CodedApp<C, R, Q, A>,
   options: NodeOptions,
-  parts: Parts,
+  deps: StartDeps,
 ): Promise<RaftNode<C, R, Q, A>> {
-  const { network, stores, monitoring, identity, lifecycle } = parts;
+  const { network, stores, monitoring, identity, lifecycle } = deps;
   const { id, transport, clientTransport } = network;
   const { storage, snapshots } = stores;
   const { restore: file, join = false, consensus, compaction, limits, settings, services = [] } = options;
@@ -154,7 +154,7 @@ async function startRaft<C, R, Q, A>(
   const known = await identity.resolve(stored);
   const checkBackup = lifecycle.checkBackup?.bind(lifecycle) ?? app.install.bind(app);
   const restore = file !== undefined && isNew && !join ? await openBackup(file, checkBackup) : undefined;
-  const { cluster, initial, members } = known ?? (await waitUntilSignal(options, parts, restore));
+  const { cluster, initial, members } = known ?? (await waitUntilSignal(options, deps, restore));
   if (isNew) await recordFolderName(stores, options.cluster);
   return await RaftNode.start({
     id,
@@ -182,7 +182,7 @@ async function startRaft<C, R, Q, A>(
 /** The wait of the manual bootstrap. The option `signal` ends it, and so do SIGINT and SIGTERM. */
 function waitUntilSignal(
   options: NodeOptions,
-  { network, identity, stores: { storage }, release }: Parts,
+  { network, identity, stores: { storage }, release }: StartDeps,
   restore: RestoreSource | undefined,
 ): Promise<Membership> {
   const own = options.signal === undefined ? [] : [options.signal];

@@ -22,11 +22,11 @@ export interface Stores {
 
 /** @throws {RaftError} */
 export async function openStores(options: NodeOptions, id: string): Promise<Stores> {
-  const { storage: given, cluster, folder = path.join('data', cluster, id) } = options;
-  const storage = await storageOf(given, folder);
-  const isTemporary = given === 'memory' && options.snapshots === undefined;
+  const { storage: choice, cluster, folder = path.join('data', cluster, id) } = options;
+  const storage = await storageOf(choice, folder);
+  const isTemporary = choice === 'memory' && options.snapshots === undefined;
   const snapshotFolder = isTemporary ? await mkdtemp(path.join(tmpdir(), 'lolraft-')) : path.join(folder, 'snapshots');
-  const hasFolder = given !== 'memory' && typeof given !== 'object';
+  const hasFolder = choice !== 'memory' && typeof choice !== 'object';
   return {
     storage,
     snapshots: options.snapshots ?? new FsSnapshots(snapshotFolder),
@@ -38,10 +38,10 @@ export async function openStores(options: NodeOptions, id: string): Promise<Stor
   };
 }
 
-async function storageOf(given: NodeOptions['storage'], folder: string): Promise<RaftStorage> {
-  if (given === 'memory') return new MemoryStorage();
-  if (isStorage(given)) return given;
-  if (given === undefined || STORAGE_NAMES.includes(given)) return await openStorage(folder, { storage: given });
+async function storageOf(choice: NodeOptions['storage'], folder: string): Promise<RaftStorage> {
+  if (choice === 'memory') return new MemoryStorage();
+  if (isStorage(choice)) return choice;
+  if (choice === undefined || STORAGE_NAMES.includes(choice)) return await openStorage(folder, { storage: choice });
   throw new InvalidArgumentError(`storage must be ${STORAGE_NAMES.join(', ')}, memory, or a storage that is open`);
 }
 

@@ -1,23 +1,23 @@
 import type { RaftNode } from '@lolraft/raft-core';
 
 /** How long a node has no leader before it logs a warning. */
-const PATIENCE = 5_000;
+const NO_LEADER_WARNING_MS = 5_000;
 
 /** Logs the conditions that keep a node from working. Returns a function that stops the logging. */
-export function logTroubles(
+export function logWarnings(
   { id, events }: Pick<RaftNode<unknown, unknown>, 'id' | 'events'>,
   members: Readonly<Record<string, string>>,
   log: (line: string) => void,
 ): () => void {
   const connected = new Set<string>();
-  const waits = (): void => {
+  const warnOfNoLeader = (): void => {
     const missing = Object.entries(members).filter(([each]) => each !== id && !connected.has(each));
-    const whom = missing.map(([each, address]) => `${each} (${address})`).join(', ');
-    log(`there is no leader yet, and writes wait${whom === '' ? '' : `: not connected with ${whom}`}`);
+    const peers = missing.map(([each, address]) => `${each} (${address})`).join(', ');
+    log(`there is no leader yet, and writes wait${peers === '' ? '' : `: not connected with ${peers}`}`);
   };
-  const arm = (): NodeJS.Timeout => setTimeout(waits, PATIENCE).unref();
+  const arm = (): NodeJS.Timeout => setTimeout(warnOfNoLeader, NO_LEADER_WARNING_MS).unref();
   let timer: NodeJS.Timeout | undefined = arm();
-  const ends = [
+  const unsubscribes = [
     events.on('peerUp', ({ peer }) => void connected.add(peer)),
     events.on('peerDown', ({ peer }) => void connected.delete(peer)),
     events.on('state', ({ leader }) => {
@@ -43,6 +43,6 @@ export function logTroubles(
   ];
   return () => {
     clearTimeout(timer);
-    for (const end of ends) end();
+    for (const unsubscribe of unsubscribes) unsubscribe();
   };
 }

@@ -7,7 +7,7 @@ import {
   type ReadOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
-import { AppError, readAnswer } from '@lolraft/raft-core';
+import { AppError, unwrapResponse } from '@lolraft/raft-core';
 import type { Cluster } from './cluster.js';
 
 /** A real client whose calls also drive the test cluster. */
@@ -24,16 +24,16 @@ export class ClusterClient extends RaftClient {
   override write(payload: Uint8Array, options: CommitOptions): Promise<Committed>;
   override write(payload: Uint8Array, options?: WriteOptions | NumberedOptions): Promise<Answer>;
   override async write(payload: Uint8Array, options?: object): Promise<Answer | Committed> {
-    const answer = await this.#cluster.write<Answer | Committed>(() => super.write(payload, options));
+    const response = await this.#cluster.write<Answer | Committed>(() => super.write(payload, options));
     try {
-      if (answer.value !== undefined) readAnswer(answer.value);
+      if (response.value !== undefined) unwrapResponse(response.value);
     } catch (error) {
       const thrown = this.#cluster.nodes.leader?.thrown;
       if (error instanceof AppError && thrown instanceof Error && thrown.message === error.message)
         error.cause = thrown;
       throw error;
     }
-    return answer;
+    return response;
   }
 
   override read(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {

@@ -43,7 +43,7 @@ export class Cluster {
   #queue: Promise<unknown> = Promise.resolve();
   #hasUncheckedCall = false;
   #closing: Promise<void> | undefined;
-  #reasonOfEnd: unknown;
+  #closeReason: unknown;
 
   constructor(code: Code, settings: ClusterSettings) {
     this.#settings = settings;
@@ -150,7 +150,7 @@ export class Cluster {
 
   #end(reason: unknown): Promise<void> {
     if (this.#closing !== undefined) return this.#closing;
-    this.#reasonOfEnd = reason;
+    this.#closeReason = reason;
     // A client may call `close` again.
     this.#closing = Promise.resolve().then(async () => {
       const closed = Promise.all([...this.clients].map((client) => client.close()));
@@ -163,7 +163,7 @@ export class Cluster {
   }
 
   #checkOpen(): void {
-    if (this.isClosed) throw (this.#reasonOfEnd as Error | undefined) ?? new ClosedError('the test cluster');
+    if (this.isClosed) throw (this.#closeReason as Error | undefined) ?? new ClosedError('the test cluster');
   }
 
   #notify(): void {

@@ -10,7 +10,7 @@ import {
   isMessage,
   readSnapshot,
 } from '@lolraft/app/internal';
-import { AppError, InvalidArgumentError, readAnswer, type SnapshotSource } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, unwrapResponse, type SnapshotSource } from '@lolraft/raft-core';
 import { decodeState } from '../class-app/state.js';
 
 /** A part of the state, and its two values as text. */
@@ -31,7 +31,7 @@ export function show(value: unknown): string {
 /** The value of a response of a declared app or a class app, or its `AppError`. */
 export function resultOf(response: Uint8Array): unknown {
   try {
-    return decodeResult(readAnswer(response));
+    return decodeResult(unwrapResponse(response));
   } catch (error) {
     if (error instanceof AppError) return error;
     throw error;

@@ -148,14 +148,14 @@ function refuse(call: string, advice: string, trap: (...parameters: never) => un
 
 /** The file, line and column of the app's code. If a library made the call: where the app called that library. */
 function callerIn(frames: readonly string[]): string {
-  const places = frames
+  const locations = frames
     .flatMap((frame) => /^\s*at (?:.*? \()?(.+:\d+:\d+)\)?$/.exec(frame)?.[1] ?? [])
-    .filter((place) => !place.startsWith('node:'))
-    .map((place) => (place.startsWith('file:') ? fileURLToPath(place) : place));
+    .filter((location) => !location.startsWith('node:'))
+    .map((location) => (location.startsWith('file:') ? fileURLToPath(location) : location));
   // The first lol frame and all frames after it are callers of the app's code.
-  const end = places.findIndex((place) => LOL_FRAME.test(place));
-  const own = end < 0 ? places : places.slice(0, end);
-  return own.find((place) => !/[\\/]node_modules[\\/]/.test(place)) ?? places[0] ?? 'an unknown line';
+  const end = locations.findIndex((location) => LOL_FRAME.test(location));
+  const own = end < 0 ? locations : locations.slice(0, end);
+  return own.find((location) => !/[\\/]node_modules[\\/]/.test(location)) ?? locations[0] ?? 'an unknown line';
 }
 
 const LOL_FRAME = /(@lolraft|packages)[\\/](app|lolraft)[\\/](dist[\\/])?src[\\/]|node_modules[\\/]lolraft[\\/]/;

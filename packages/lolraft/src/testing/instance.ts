@@ -56,7 +56,7 @@ export class Instance {
   readonly #report: InstanceOptions['report'];
   #step: Step | undefined;
   /** The last entry that reports a failed migration. Such a failure need not come from `migrate`. */
-  #refusal: { readonly index: number; readonly error: string } | undefined;
+  #loggedFailure: { readonly index: number; readonly error: string } | undefined;
   /** The error that `migrate` threw in the leader's trial. */
   #trialError: { readonly error: unknown } | undefined;
 
@@ -78,7 +78,10 @@ export class Instance {
 
   /** Why this copy, as the leader, has not put its code in force. `since` is the index of the log before the deploy. */
   migrationFailure(since: number): { readonly error: unknown } | undefined {
-    return this.#trialError ?? (this.#refusal !== undefined && this.#refusal.index > since ? this.#refusal : undefined);
+    return (
+      this.#trialError ??
+      (this.#loggedFailure !== undefined && this.#loggedFailure.index > since ? this.#loggedFailure : undefined)
+    );
   }
 
   /** @throws {AppFailedError} if this code cannot apply the entry. */
@@ -113,7 +116,8 @@ export class Instance {
   #stepOf({ index, payload }: AppliedCommand): Step {
     if (!isMessage(payload)) return { index, kind: 'command', name: 'apply', input: textOf(payload) };
     const { header: entry, input } = decodeMessage<Entry>(payload);
-    if (entry.type === 'resume' && entry.failure !== undefined) this.#refusal = { index, error: entry.failure.error };
+    if (entry.type === 'resume' && entry.failure !== undefined)
+      this.#loggedFailure = { index, error: entry.failure.error };
     if (entry.type === 'command') return { index, kind: 'command', name: entry.name, input };
     if (entry.type === 'upgrade') return { index, kind: 'migration', name: `version ${entry.target.version}`, input };
     const timer = entry.type === 'fire' ? this.replica?.machine.tasks.get(entry.key ?? '', entry.id) : undefined;

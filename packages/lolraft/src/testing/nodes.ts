@@ -1,5 +1,5 @@
 import { errorMessage } from '@lolraft/app/internal';
-import { MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } from '@lolraft/memory-kit';
+import { MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/memory-kit';
 import { type CodedApp, DEFAULT_GROUP, type RaftGroup, RaftNode } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { type EventLoop, ManualClock } from './clocks.js';
@@ -14,15 +14,15 @@ const MAX_REPLAY = 4;
 const MAX_WAIT = 60_000;
 
 /** Keeps its data when its node stops, as a disk does. */
-class LastingStorage extends MemoryStorage {
+class RestartableStorage extends MemoryStorage {
   override async close(): Promise<void> {}
 }
 
 interface Member {
   readonly id: string;
   readonly address: string;
-  readonly storage: LastingStorage;
-  readonly place: MemorySnapshotPlace;
+  readonly storage: RestartableStorage;
+  readonly place: MemorySnapshotBucket;
 }
 
 interface Node {
@@ -64,8 +64,8 @@ export class Nodes {
     this.network = new MemoryNetwork({ clock: this.clock });
     this.#members = MEMBERS.map((member) => ({
       ...member,
-      storage: new LastingStorage({ random: () => this.clock.random() }),
-      place: new MemorySnapshotPlace(),
+      storage: new RestartableStorage({ random: () => this.clock.random() }),
+      place: new MemorySnapshotBucket(),
     }));
   }
 
@@ -123,11 +123,11 @@ export class Nodes {
   }
 
   /** Lets the Raft clock run until the condition holds. @throws {AppTestError} `NODE_FAILED` */
-  async until(holds: () => boolean): Promise<void> {
+  async until(condition: () => boolean): Promise<void> {
     const limit = this.clock.now() + MAX_WAIT;
     for (;;) {
       await this.#loop.idle();
-      if (holds()) return;
+      if (condition()) return;
       for (const { member, group } of this.#nodes.values())
         if (group.failure !== undefined) throw nodeFailed(member, group.failure);
       if (!this.clock.step(limit)) throw new AppTestError('TIMEOUT', 'the nodes of the test cluster make no progress');

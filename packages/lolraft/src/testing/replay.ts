@@ -10,7 +10,7 @@ import {
   SessionTable,
   settingsOf,
 } from '@lolraft/raft-core';
-import { judgeBatch } from '@lolraft/raft-core/internal';
+import { classifyBatch } from '@lolraft/raft-core/internal';
 import type { App } from '../class-app/types.js';
 import { bytesOf, type Difference, isSameResult, stateDifference } from './difference.js';
 import { AppTestError, migrationFailed } from './errors.js';
@@ -152,7 +152,7 @@ class Run {
     const cache = this.#sessionsOf(snapshot);
     for await (const batch of this.#data.entries(this.index, lastIndex)) {
       // Sessions decide which entries reach the app: a repeated command does not.
-      const commands = new Map(judgeBatch(sessions, batch).commands.map((command) => [command.index, command]));
+      const commands = new Map(classifyBatch(sessions, batch).commands.map((command) => [command.index, command]));
       sessions.forgo(batch.lastIndex);
       for (let index = batch.firstIndex; index <= batch.lastIndex; index++) {
         const command = commands.get(index);

@@ -90,17 +90,17 @@ export class MemoryCall implements CallContext {
   }
 
   fail(error: RaftError): void {
-    if (!this.leave()) return;
+    if (!this.cancel()) return;
     this.#onFailure(error);
   }
 
   /** Fails with the error that `errorOf` builds for the current outcome. */
-  breakOff(errorOf: (outcome: Outcome) => RaftError): void {
+  failWith(errorOf: (outcome: Outcome) => RaftError): void {
     this.fail(errorOf(this.#outcome));
   }
 
   /** Ends the call and aborts the node's signal. */
-  leave(): boolean {
+  cancel(): boolean {
     if (!this.finish()) return false;
     this.#controller.abort();
     return true;
@@ -111,7 +111,7 @@ export class MemoryCall implements CallContext {
  * Maps a handler's error to the error for the client. A `RaftError` passes through. Any other error is reported on the
  * node and becomes an `InternalError`.
  */
-export function failureOf(error: unknown, server: Endpoint): RaftError {
+export function toClientError(error: unknown, server: Endpoint): RaftError {
   // Like a real transport, drop the app's subclass and share no bytes.
   if (error instanceof AppError) {
     const { appCode, message, outcome, retryable, details } = error;

@@ -21,11 +21,11 @@ import {
 } from '@lolraft/raft-core';
 import { copyResponse } from './copy.js';
 import type { Endpoint, Exchange } from './exchange.js';
-import { failureOf, MemoryCall } from './memory-call.js';
+import { toClientError, MemoryCall } from './memory-call.js';
 import { MemoryStream } from './memory-stream.js';
 
 /** Messages that a duplex call buffers in each direction. */
-const AHEAD = 16;
+const DUPLEX_BUFFER_SIZE = 16;
 
 /** The client side of a `MemoryNetwork`. */
 export class MemoryClientTransport implements ClientTransport {
@@ -48,7 +48,7 @@ class MemoryClientConnection implements ClientConnection {
   readonly #network: Exchange;
   readonly #server: Endpoint;
   readonly #calls = new Set<MemoryCall>();
-  readonly #forgetServer: () => void;
+  readonly #unsubscribe: () => void;
   #markClosed: () => void = () => undefined;
   /** Set when the connection ends. Builds the error for pending and later calls. */
   #ended: ((outcome: Outcome) => RaftError) | undefined;
@@ -59,7 +59,7 @@ class MemoryClientConnection implements ClientConnection {
     this.closed = new Promise((resolve) => {
       this.#markClosed = resolve;
     });
-    this.#forgetServer = server.onClose(() => {
+    this.#unsubscribe = server.onClose(() => {
       this.#end((outcome) => new UnavailableError(`the connection to ${server.address} has closed`, outcome));
     });
   }
@@ -70,13 +70,13 @@ class MemoryClientConnection implements ClientConnection {
       const copy = copyRequest(request);
       this.#send(call, options, () => {
         const { handlers } = this.#server;
-        const answer = async (): Promise<ServiceResponse> => handlers.onCall(copy, call);
-        answer().then(
+        const handle = async (): Promise<ServiceResponse> => handlers.onCall(copy, call);
+        handle().then(
           (response) => {
             if (this.#finish(call)) resolve(copyResponse(response));
           },
           (error: unknown) => {
-            const failure = failureOf(error, this.#server);
+            const failure = toClientError(error, this.#server);
             if (this.#finish(call)) reject(failure);
           },
         );
@@ -91,12 +91,12 @@ class MemoryClientConnection implements ClientConnection {
         const copy = copyRequest(request);
         const onOver = (isEarly: boolean): void => {
           this.#calls.delete(call);
-          if (isEarly) call.leave();
+          if (isEarly) call.cancel();
           else call.finish();
         };
         const stream: MemoryStream<StreamItem> = new MemoryStream({
           onOver,
-          onFault: (error) => failureOf(error, this.#server),
+          onFault: (error) => toClientError(error, this.#server),
           copy: structuredClone,
         });
         this.#send(call, options, () => stream.open(() => this.#server.handlers.onStream(copy, call)));
@@ -114,7 +114,7 @@ class MemoryClientConnection implements ClientConnection {
       [Symbol.asyncIterator]: () => {
         const call = this.#open(request, options, (error) => stream.fail(error));
         const copy = copyRequest(request);
-        const given = new MemoryStream<Uint8Array>({
+        const input = new MemoryStream<Uint8Array>({
           onOver: () => undefined,
           onFault: (error) => {
             // The caller's own iterable threw, so the caller gets that error unchanged.
@@ -122,26 +122,26 @@ class MemoryClientConnection implements ClientConnection {
             return new AbortedError('unknown', error);
           },
           copy: copyBytes,
-          ahead: AHEAD,
+          ahead: DUPLEX_BUFFER_SIZE,
         });
         const stream = new MemoryStream<InvokeItem>({
           onOver: (isEarly) => {
             this.#calls.delete(call);
-            if (isEarly) call.leave();
+            if (isEarly) call.cancel();
             else call.finish();
-            if (isEarly) given.fail(new AbortedError('unknown'));
-            else void given.return();
+            if (isEarly) input.fail(new AbortedError('unknown'));
+            else void input.return();
           },
-          onFault: (error) => failureOf(error, this.#server),
+          onFault: (error) => toClientError(error, this.#server),
           copy: structuredClone,
-          ahead: AHEAD,
+          ahead: DUPLEX_BUFFER_SIZE,
         });
         this.#send(call, options, () => {
-          given.open(() => messages);
+          input.open(() => messages);
           stream.open(() => {
-            const answers = this.#server.handlers.onDuplex?.(copy, given, call);
-            if (answers === undefined) throw new MethodNotFoundError(request.service, request.method);
-            return answers;
+            const responses = this.#server.handlers.onDuplex?.(copy, input, call);
+            if (responses === undefined) throw new MethodNotFoundError(request.service, request.method);
+            return responses;
           });
         });
         return stream;
@@ -160,9 +160,9 @@ class MemoryClientConnection implements ClientConnection {
 
   /** Sends the call, or fails it if the connection is closed, the signal aborted or the timeout expired. */
   #send(call: MemoryCall, { signal, timeout }: CallOptions, arrive: () => void): void {
-    if (this.#ended !== undefined) call.breakOff(this.#ended);
-    else if (signal?.aborted === true) call.breakOff((outcome) => new AbortedError(outcome, signal.reason));
-    else if (timeout !== undefined && timeout <= 0) call.breakOff((outcome) => new DeadlineExceededError(outcome));
+    if (this.#ended !== undefined) call.failWith(this.#ended);
+    else if (signal?.aborted === true) call.failWith((outcome) => new AbortedError(outcome, signal.reason));
+    else if (timeout !== undefined && timeout <= 0) call.failWith((outcome) => new DeadlineExceededError(outcome));
     else call.send(arrive);
   }
 
@@ -174,8 +174,8 @@ class MemoryClientConnection implements ClientConnection {
   #end(errorOf: (outcome: Outcome) => RaftError): void {
     if (this.#ended !== undefined) return;
     this.#ended = errorOf;
-    this.#forgetServer();
-    for (const call of [...this.#calls]) call.breakOff(errorOf);
+    this.#unsubscribe();
+    for (const call of [...this.#calls]) call.failWith(errorOf);
     this.#markClosed();
   }
 

@@ -3,7 +3,7 @@ import type { Connection, Endpoint } from './exchange.js';
 import { MemoryLink } from './memory-link.js';
 
 /** The identity that a handshake would send. The cluster is omitted, because connected nodes share it. */
-function shown({ cluster: _, ...identity }: LocalIdentity): PeerIdentity {
+function toPeerIdentity({ cluster: _, ...identity }: LocalIdentity): PeerIdentity {
   return identity.history === undefined ? identity : { ...identity, history: [...identity.history] };
 }
 
@@ -16,15 +16,15 @@ export class MemoryConnection implements Connection {
   constructor(clock: Clock, a: Endpoint, b: Endpoint) {
     this.#sides = [a, b];
     const link = (from: Endpoint, to: Endpoint): MemoryLink => {
-      const identity = shown(from.identity);
+      const identity = toPeerIdentity(from.identity);
       return new MemoryLink(clock, from.limits, (envelopes) => to.handlers.onMessages(identity, envelopes));
     };
     this.#links = new Map([
       [a, link(a, b)],
       [b, link(b, a)],
     ]);
-    a.joined(shown(b.identity), this);
-    b.joined(shown(a.identity), this);
+    a.joined(toPeerIdentity(b.identity), this);
+    b.joined(toPeerIdentity(a.identity), this);
   }
 
   get dialler(): Endpoint {
@@ -47,7 +47,7 @@ export class MemoryConnection implements Connection {
   close(reason: string): void {
     for (const link of this.#links.values()) link.close();
     const [a, b] = this.#sides;
-    a.parted(shown(b.identity), reason);
-    b.parted(shown(a.identity), reason);
+    a.parted(toPeerIdentity(b.identity), reason);
+    b.parted(toPeerIdentity(a.identity), reason);
   }
 }

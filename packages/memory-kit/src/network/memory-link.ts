@@ -33,7 +33,7 @@ export class MemoryLink {
     bulk: { envelopes: [], bytes: 0 },
     background: { envelopes: [], bytes: 0 },
   };
-  #due = false;
+  #scheduled = false;
   #open = true;
 
   constructor(clock: Clock, limits: LinkLimits, deliver: (envelopes: readonly ReceivedEnvelope[]) => void) {
@@ -70,10 +70,10 @@ export class MemoryLink {
   }
 
   #schedule(): void {
-    if (this.#due || !this.#open || this.isIdle) return;
-    this.#due = true;
+    if (this.#scheduled || !this.#open || this.isIdle) return;
+    this.#scheduled = true;
     this.#clock.defer(() => {
-      this.#due = false;
+      this.#scheduled = false;
       if (!this.#open) return;
       const batch = this.#take();
       this.#schedule();
@@ -86,17 +86,17 @@ export class MemoryLink {
     const batch = control.envelopes;
     control.envelopes = [];
     control.bytes = 0;
-    let room = BULK_PER_TURN;
+    let budget = BULK_PER_TURN;
     for (const queue of [bulk, background]) {
       let bytes = 0;
       let count = 0;
       // Take at least one of each class, so that bulk traffic cannot starve background traffic.
-      while (count < queue.envelopes.length && (count === 0 || bytes < room)) {
+      while (count < queue.envelopes.length && (count === 0 || bytes < budget)) {
         bytes += sizeOf(queue.envelopes[count] as ReceivedEnvelope);
         count++;
       }
       queue.bytes -= bytes;
-      room -= bytes;
+      budget -= bytes;
       batch.push(...queue.envelopes.splice(0, count));
     }
     return batch;

@@ -22,7 +22,7 @@ export class MemoryNetwork implements Exchange {
   readonly #limits: LinkLimits;
   readonly #nodes = new Map<string, Endpoint>();
   readonly #cuts = new Set<string>();
-  #redialDue = false;
+  #redialScheduled = false;
   #next = 1;
   #started = 0;
 
@@ -75,13 +75,13 @@ export class MemoryNetwork implements Exchange {
   }
 
   redial(): void {
-    if (this.#redialDue) return;
-    this.#redialDue = true;
+    if (this.#redialScheduled) return;
+    this.#redialScheduled = true;
     this.clock.defer(() => {
-      this.#redialDue = false;
+      this.#redialScheduled = false;
       for (const node of [...this.#nodes.values()])
         for (const [peer, connection] of [...node.connections])
-          if (connection.dialler === node) this.#leaveUnlessWanted(node, peer, connection);
+          if (connection.dialler === node) this.#closeIfUnneeded(node, peer, connection);
       for (const node of [...this.#nodes.values()])
         for (const [peer, address] of node.peers)
           if (peer !== node.identity.node && node.connections.get(peer)?.other(node).address !== address)
@@ -90,7 +90,7 @@ export class MemoryNetwork implements Exchange {
   }
 
   /** Closes a connection that `node` dialled and no longer needs. Only the dialler decides this. */
-  #leaveUnlessWanted(node: Endpoint, peer: NodeId, connection: Connection): void {
+  #closeIfUnneeded(node: Endpoint, peer: NodeId, connection: Connection): void {
     const address = node.peers.get(peer);
     if (address === undefined) {
       if (connection.isIdle) connection.close('no longer needed');
@@ -106,12 +106,12 @@ export class MemoryNetwork implements Exchange {
   #refusesCopy(node: Endpoint, dialler: Endpoint, mayDial: boolean): boolean {
     const { node: id, store, incarnation } = dialler.identity;
     const address = node.peers.get(id);
-    const isRival = (other: Endpoint | undefined): other is Endpoint =>
+    const isDuplicate = (other: Endpoint | undefined): other is Endpoint =>
       other !== dialler && other?.identity.node === id && other.identity.store === store;
-    if (mayDial && address !== undefined && !node.connections.has(id) && isRival(this.#nodes.get(address)))
+    if (mayDial && address !== undefined && !node.connections.has(id) && isDuplicate(this.#nodes.get(address)))
       this.#dial(node, id, address, true);
     const original = node.connections.get(id)?.other(node);
-    if (!isRival(original)) return false;
+    if (!isDuplicate(original)) return false;
     const reason = `another process runs as ${id} with the same data directory, or with a copy of it`;
     dialler.refused(node.identity.node, reason);
     node.refused(id, reason);

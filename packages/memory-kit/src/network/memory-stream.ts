@@ -22,7 +22,7 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
   readonly #waiters: Waiter<T>[] = [];
   #ready: T[] = [];
   #source: AsyncIterator<T> | undefined;
-  #isAsking = false;
+  #isPulling = false;
   #isOver = false;
   /** The error that ended the stream, until `next` has reported it. */
   #failure: Error | undefined;
@@ -43,14 +43,14 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
       this.#sourceFailed(error);
       return;
     }
-    this.#ask();
+    this.#pull();
   }
 
   next(): Promise<IteratorResult<T>> {
     const [value] = this.#ready;
     if (value !== undefined) {
       this.#ready.shift();
-      this.#ask();
+      this.#pull();
       return Promise.resolve({ done: false, value });
     }
     const failure = this.#failure;
@@ -61,13 +61,13 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
     if (this.#isOver) return Promise.resolve(DONE);
     return new Promise((resolve, reject) => {
       this.#waiters.push({ resolve, reject });
-      this.#ask();
+      this.#pull();
     });
   }
 
   return(): Promise<IteratorResult<T>> {
     this.#ready = [];
-    this.#leave();
+    this.#cancel();
     this.#failure = undefined;
     return Promise.resolve(DONE);
   }
@@ -76,17 +76,17 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
   fail(error: Error): void {
     if (this.#isOver) return;
     this.#ready = [];
-    this.#leave(error);
+    this.#cancel(error);
   }
 
-  #ask(): void {
+  #pull(): void {
     const source = this.#source;
     const isWanted = this.#waiters.length > 0 || this.#ready.length < (this.#options.ahead ?? 0);
-    if (source === undefined || this.#isAsking || !isWanted) return;
-    this.#isAsking = true;
+    if (source === undefined || this.#isPulling || !isWanted) return;
+    this.#isPulling = true;
     source.next().then(
       (result) => {
-        this.#isAsking = false;
+        this.#isPulling = false;
         if (this.#isOver) return;
         if (result.done === true) {
           this.#end();
@@ -97,7 +97,7 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
         const waiter = this.#waiters.shift();
         if (waiter === undefined) this.#ready.push(value);
         else waiter.resolve({ done: false, value });
-        this.#ask();
+        this.#pull();
       },
       (error: unknown) => this.#sourceFailed(error),
     );
@@ -111,7 +111,7 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
   }
 
   /** Closes the source without awaiting a pending item, which may itself be waiting for the cancellation. */
-  #leave(failure?: Error): void {
+  #cancel(failure?: Error): void {
     if (this.#isOver) return;
     const source = this.#source;
     this.#end(failure);

@@ -1,7 +1,7 @@
 import type { SnapshotTag } from '@lolraft/raft-core';
 
 /** The in-memory equivalent of a folder or bucket. It outlives its stores, and several stores may share it. */
-export class MemorySnapshotPlace {
+export class MemorySnapshotBucket {
   /** The bytes of committed resources, by tag as text. */
   readonly whole = new Map<string, Uint8Array>();
   /** The bytes of uncommitted resources, suspended or still being written. */
@@ -27,14 +27,14 @@ export class MemorySnapshotPlace {
 }
 
 /** A safe number of arguments for one function call. */
-const MAX_AT_ONCE = 4096;
+const MAX_ARGUMENTS = 4096;
 
 /** Converts a tag to text. Valid tags are ASCII, but invalid ones may contain any bytes. */
 export function pathOf(tag: SnapshotTag): string {
   // A spread would allocate an object for each byte.
   const text = (bytes: Uint8Array): string => Reflect.apply(String.fromCharCode, undefined, bytes) as string;
-  if (tag.length <= MAX_AT_ONCE) return text(tag);
-  return text(tag.subarray(0, MAX_AT_ONCE)) + pathOf(tag.subarray(MAX_AT_ONCE));
+  if (tag.length <= MAX_ARGUMENTS) return text(tag);
+  return text(tag.subarray(0, MAX_ARGUMENTS)) + pathOf(tag.subarray(MAX_ARGUMENTS));
 }
 
 /** An operation of a store, as passed to its hooks. */

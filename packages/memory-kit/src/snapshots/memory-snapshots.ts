@@ -18,12 +18,12 @@ import {
   type SnapshotWriter,
 } from '@lolraft/raft-core';
 import { Interruption } from './interruption.js';
-import { MemorySnapshotPlace, pathOf, type SnapshotHook, type SnapshotStep } from './memory-place.js';
+import { MemorySnapshotBucket, pathOf, type SnapshotHook, type SnapshotStep } from './memory-place.js';
 import { MemorySnapshotWriter } from './memory-writer.js';
 
 export interface MemorySnapshotsOptions {
   /** Holds the bytes. Default: a new, unshared bucket. */
-  readonly place?: MemorySnapshotPlace;
+  readonly place?: MemorySnapshotBucket;
   /** Set this if the stores of several nodes share `place`. */
   readonly realm?: string;
   /** Called before each step takes effect. May delay the step, or throw to prevent it. */
@@ -37,15 +37,15 @@ export interface MemorySnapshotsOptions {
 /** An in-memory `SnapshotStore` for tests, examples and the simulator. It uses no timers or randomness. */
 export class MemorySnapshots implements SnapshotStore {
   readonly realm: string | undefined;
-  readonly place: MemorySnapshotPlace;
+  readonly place: MemorySnapshotBucket;
   readonly #options: MemorySnapshotsOptions;
-  readonly #making = new Map<string, MemorySnapshotWriter>();
+  readonly #writers = new Map<string, MemorySnapshotWriter>();
   readonly #waiting = new Set<() => void>();
   #closed = false;
 
   constructor(options: MemorySnapshotsOptions = {}) {
     this.#options = options;
-    this.place = options.place ?? new MemorySnapshotPlace();
+    this.place = options.place ?? new MemorySnapshotBucket();
     this.realm = options.realm;
   }
 
@@ -53,14 +53,14 @@ export class MemorySnapshots implements SnapshotStore {
     const tag = snapshotTag(owner, name);
     const path = pathOf(tag);
     return this.#step({ what: 'create', path, bytes: 0 }, signal, () => {
-      this.#refuseTaken(path);
+      this.#checkUnused(path);
       const writer = new MemorySnapshotWriter(this.place, tag, {
         check: () => this.#check(signal),
         step: (what, bytes, effect) => this.#step({ what, path, bytes }, signal, effect),
         end: (what, effect) => this.#finish({ what, path, bytes: 0 }, effect),
-        ended: () => this.#making.delete(path),
+        ended: () => this.#writers.delete(path),
       });
-      this.#making.set(path, writer);
+      this.#writers.set(path, writer);
       return writer;
     });
   }
@@ -68,7 +68,7 @@ export class MemorySnapshots implements SnapshotStore {
   async *open(tag: SnapshotTag, { from = 0, length, signal }: OpenOptions = {}): AsyncGenerator<Uint8Array> {
     const path = pathOf(tag);
     const bytes = await this.#step({ what: 'open', path, bytes: 0 }, signal, () => {
-      const found = this.#whole(path);
+      const found = this.#getCommitted(path);
       if (!isRange(from, length) || from > found.length) {
         throw new InvalidArgumentError(`no range from ${from} of ${path}, which has ${found.length} bytes`);
       }
@@ -92,8 +92,8 @@ export class MemorySnapshots implements SnapshotStore {
     const tag = snapshotTag(owner, name);
     const path = pathOf(tag);
     return this.#step({ what: 'adopt', path, bytes: 0 }, signal, () => {
-      this.#refuseTaken(path);
-      this.place.whole.set(path, copyBytes(this.#whole(pathOf(source))));
+      this.#checkUnused(path);
+      this.place.whole.set(path, copyBytes(this.#getCommitted(pathOf(source))));
       return tag;
     });
   }
@@ -106,7 +106,7 @@ export class MemorySnapshots implements SnapshotStore {
       throw new InvalidArgumentError(`${path} is not of ${snapshotOwnerPath(owner)}`);
     }
     await this.#step({ what: 'delete', path, bytes: 0 }, undefined, () => {
-      if (this.#making.has(path)) throw new InvalidArgumentError(`${path} is being written`);
+      if (this.#writers.has(path)) throw new InvalidArgumentError(`${path} is being written`);
       this.place.whole.delete(path);
       this.place.partial.delete(path);
     });
@@ -127,7 +127,7 @@ export class MemorySnapshots implements SnapshotStore {
   async close(): Promise<void> {
     if (this.#closed) return;
     this.#end();
-    for (const writer of [...this.#making.values()]) writer.leave(undefined);
+    for (const writer of [...this.#writers.values()]) writer.leave(undefined);
   }
 
   /**
@@ -137,7 +137,7 @@ export class MemorySnapshots implements SnapshotStore {
   crash(keep: (path: string, written: number) => number = () => 0): void {
     if (this.#closed) return;
     this.#end();
-    for (const [path, writer] of [...this.#making]) writer.leave(keep(path, writer.written));
+    for (const [path, writer] of [...this.#writers]) writer.leave(keep(path, writer.written));
   }
 
   #end(): void {
@@ -145,15 +145,15 @@ export class MemorySnapshots implements SnapshotStore {
     for (const interrupt of this.#waiting) interrupt();
   }
 
-  #whole(path: string): Uint8Array {
+  #getCommitted(path: string): Uint8Array {
     const found = this.place.whole.get(path);
     if (found === undefined) throw new SnapshotNotFoundError(`there is no snapshot ${JSON.stringify(path)}`);
     return found;
   }
 
-  #refuseTaken(path: string): void {
+  #checkUnused(path: string): void {
     if (this.place.whole.has(path)) throw new SnapshotExistsError(`snapshot ${path} has been written already`);
-    if (this.#making.has(path)) throw new SnapshotExistsError(`snapshot ${path} is being written`);
+    if (this.#writers.has(path)) throw new SnapshotExistsError(`snapshot ${path} is being written`);
   }
 
   #check(signal?: AbortSignal): void {

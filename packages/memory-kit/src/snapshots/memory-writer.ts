@@ -6,7 +6,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
-import { pathOf, type MemorySnapshotPlace } from './memory-place.js';
+import { pathOf, type MemorySnapshotBucket } from './memory-place.js';
 
 /** The store operations that a writer needs. */
 export interface WriterStore {
@@ -17,11 +17,11 @@ export interface WriterStore {
   ended(): void;
 }
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
 export class MemorySnapshotWriter implements SnapshotWriter {
   readonly offset: number;
-  readonly #place: MemorySnapshotPlace;
+  readonly #bucket: MemorySnapshotBucket;
   readonly #tag: SnapshotTag;
   readonly #path: string;
   readonly #store: WriterStore;
@@ -30,16 +30,16 @@ export class MemorySnapshotWriter implements SnapshotWriter {
   #written: number;
   #state: 'open' | 'busy' | 'failed' | 'ended' = 'open';
 
-  constructor(place: MemorySnapshotPlace, tag: SnapshotTag, store: WriterStore) {
-    this.#place = place;
+  constructor(bucket: MemorySnapshotBucket, tag: SnapshotTag, store: WriterStore) {
+    this.#bucket = bucket;
     this.#tag = tag;
     this.#path = pathOf(tag);
     this.#store = store;
-    const found = place.partial.get(this.#path) ?? NOTHING;
+    const found = bucket.partial.get(this.#path) ?? EMPTY;
     this.#chunks = [found];
     this.#written = found.length;
     this.offset = found.length;
-    place.partial.set(this.#path, found);
+    bucket.partial.set(this.#path, found);
   }
 
   get written(): number {
@@ -58,9 +58,9 @@ export class MemorySnapshotWriter implements SnapshotWriter {
   commit(): Promise<SavedSnapshot> {
     return this.#exclusively(() =>
       this.#store.step('commit', this.#written, () => {
-        const bytes = this.#gather();
-        this.#place.whole.set(this.#path, bytes);
-        this.#place.partial.delete(this.#path);
+        const bytes = this.#concat();
+        this.#bucket.whole.set(this.#path, bytes);
+        this.#bucket.partial.delete(this.#path);
         this.#end();
         return { tag: copyBytes(this.#tag), size: bytes.length, checksum: crc32c(bytes) };
       }),
@@ -76,7 +76,7 @@ export class MemorySnapshotWriter implements SnapshotWriter {
     if (this.#state === 'ended') return;
     await this.#store.end('abort', () => {
       if (this.#state === 'ended') return;
-      this.#place.partial.delete(this.#path);
+      this.#bucket.partial.delete(this.#path);
       this.#end();
     });
   }
@@ -84,11 +84,11 @@ export class MemorySnapshotWriter implements SnapshotWriter {
   /** Ends the writer and keeps the first `keep` bytes for a later one. Default: all bytes. */
   leave(keep = this.#written): void {
     if (this.#state === 'ended') return;
-    this.#place.partial.set(this.#path, this.#gather().subarray(0, keep));
+    this.#bucket.partial.set(this.#path, this.#concat().subarray(0, keep));
     this.#end();
   }
 
-  #gather(): Uint8Array {
+  #concat(): Uint8Array {
     const bytes = new Uint8Array(this.#written);
     let at = 0;
     for (const chunk of this.#chunks) {

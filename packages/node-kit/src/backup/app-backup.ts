@@ -31,7 +31,7 @@ export interface AppBackup {
    * if the main group has all data.
    * @throws {RaftError}
    */
-  readonly gathering?: (connection: Connection) => Promise<Gathering | undefined>;
+  readonly gathering?: (connection: Connection) => Promise<SnapshotCollector | undefined>;
 }
 
 /** A backup of another product, as a state of the app. */
@@ -46,9 +46,9 @@ export interface ImportedBackup {
 }
 
 /** Streams the parts of a snapshot. @throws {RaftError} from the iteration. */
-export type Gathering = (options: GatheringOptions) => AsyncIterable<SnapshotPart>;
+export type SnapshotCollector = (options: SnapshotCollectorOptions) => AsyncIterable<SnapshotPart>;
 
-export interface GatheringOptions {
+export interface SnapshotCollectorOptions {
   /** Milliseconds for each group. */
   readonly timeout: number;
   readonly signal: AbortSignal;

@@ -10,7 +10,7 @@ import {
   type ResourceHeader,
 } from '@lolraft/raft-core';
 import type { AppBackup, ImportedBackup } from './app-backup.js';
-import { onFile, readFile } from './read-file.js';
+import { withFileError, readFile } from './read-file.js';
 
 /** A placeholder, since an imported state has no Raft log. A restore replaces the cluster and the members. */
 const HEADER: ResourceHeader = {
@@ -30,7 +30,7 @@ const HEADER: ResourceHeader = {
  */
 export async function importFile(file: string, backup: AppBackup | undefined): Promise<ImportedBackup | undefined> {
   // A pipe can be read only once.
-  if (!(await onFile(`${file} cannot be read`, stat(file))).isFile()) return undefined;
+  if (!(await withFileError(`${file} cannot be read`, stat(file))).isFile()) return undefined;
   // Our own format comes first, because a value in a snapshot may look like the other one.
   const problem = await problemAsSnapshot(file);
   if (problem === undefined) return undefined;

@@ -6,7 +6,7 @@ export async function* readFile(file: string): AsyncGenerator<Uint8Array, void, 
   const chunks: AsyncIterator<Buffer> = createReadStream(file, { highWaterMark: 256 * 1024 })[Symbol.asyncIterator]();
   try {
     for (;;) {
-      const next = await onFile(`${file} cannot be read`, chunks.next());
+      const next = await withFileError(`${file} cannot be read`, chunks.next());
       if (next.done === true) return;
       yield new Uint8Array(next.value);
     }
@@ -16,10 +16,10 @@ export async function* readFile(file: string): AsyncGenerator<Uint8Array, void, 
 }
 
 /** Wraps a failure in `LocalFileError`, to distinguish it from errors of the cluster. */
-export async function onFile<T>(what: string, done: Promise<T>): Promise<T> {
+export async function withFileError<T>(context: string, operation: Promise<T>): Promise<T> {
   try {
-    return await done;
+    return await operation;
   } catch (error) {
-    throw new LocalFileError(what, error);
+    throw new LocalFileError(context, error);
   }
 }

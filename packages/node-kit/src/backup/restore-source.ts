@@ -28,7 +28,7 @@ export function restoreSource(
     yield* asSnapshot(imported);
   }
   const change = {
-    index: (taken: number) => restoreIndex ?? taken + RESTORE_GAP,
+    index: (snapshotIndex: number) => restoreIndex ?? snapshotIndex + RESTORE_GAP,
     ...(backup?.restored === undefined ? undefined : { state: backup.restored }),
   };
   return () => changeSnapshot(snapshotIn(file), change);

@@ -46,8 +46,8 @@ export async function preparePlacedRestore(
   if (!restoresAutomatically(settings) || groups.length + removed.length > 0) return false;
   if (settings.members.length > 1) return true;
   // A sole member creates its groups later, so that it can first listen for a service that exists.
-  const pieces = restore()[Symbol.asyncIterator]();
-  while ((await pieces.next()).done !== true);
+  const chunks = restore()[Symbol.asyncIterator]();
+  while ((await chunks.next()).done !== true);
   return false;
 }
 

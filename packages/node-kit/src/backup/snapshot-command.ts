@@ -14,9 +14,9 @@ import { RaftClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { NodeApp } from '../node-app.js';
-import type { AppBackup, Gathering, ImportedBackup } from './app-backup.js';
+import type { AppBackup, SnapshotCollector, ImportedBackup } from './app-backup.js';
 import { importFile } from './import-file.js';
-import { fresh, Interruption, nodeOf, progress, WAIT_MS } from './saving.js';
+import { freshSnapshot, Interruption, nodeOf, progress, WAIT_MS } from './saving.js';
 import { inspectFile, saveFile } from './snapshot-file.js';
 import { folderOf, STANDARD_OUTPUT } from './stream-target.js';
 
@@ -47,29 +47,29 @@ async function withNode(
 
 const POLL_MS = 20;
 
-function waitOf(command: Command, options: NodeOptions): { readonly timeout: number } {
-  const isGiven = command.getOptionValueSource('timeout') !== 'default';
-  return { timeout: isGiven ? milliseconds(options.timeout, 'timeout') : WAIT_MS };
+function timeoutOf(command: Command, options: NodeOptions): { readonly timeout: number } {
+  const isExplicit = command.getOptionValueSource('timeout') !== 'default';
+  return { timeout: isExplicit ? milliseconds(options.timeout, 'timeout') : WAIT_MS };
 }
 
 /**
  * Resolves once the node has started the snapshot, which it finishes on its own.
  * @throws {RaftError} if it refuses.
  */
-async function request(client: RaftClient, node: string): Promise<void> {
-  const leaving = new AbortController();
+async function requestSnapshot(client: RaftClient, node: string): Promise<void> {
+  const controller = new AbortController();
   let settled = false;
-  const taken = client.takeSnapshot(node, { signal: leaving.signal }).finally(() => {
+  const taken = client.takeSnapshot(node, { signal: controller.signal }).finally(() => {
     settled = true;
   });
   // The status request follows on the same connection, so it sees the effect of the snapshot request.
-  const begun = async (): Promise<void> => {
+  const untilStarted = async (): Promise<void> => {
     while (!settled && (await client.status(node)).snapshot.activity === 'idle') await sleep(POLL_MS);
   };
   try {
-    await Promise.race([taken, begun()]);
+    await Promise.race([taken, untilStarted()]);
   } finally {
-    leaving.abort();
+    controller.abort();
     await taken.catch(() => undefined);
   }
 }
@@ -80,12 +80,12 @@ function now(program: Program): Command {
     .action(async (options: NodeOptions & { readonly wait?: true }, command: Command) => {
       await withNode(program, options, async (client, node) => {
         if (options.wait === true) {
-          const { index, size } = await client.takeSnapshot(node, waitOf(command, options));
+          const { index, size } = await client.takeSnapshot(node, timeoutOf(command, options));
           print(
             options.json === true ? JSON.stringify({ node, index, size }) : `${node}: index ${index}, ${size} bytes`,
           );
         } else {
-          await request(client, node);
+          await requestSnapshot(client, node);
           print(options.json === true ? JSON.stringify({ node, requested: true }) : `${node} was asked for a snapshot`);
         }
         return EXIT.ok;
@@ -106,25 +106,25 @@ function save(program: Program, backup: AppBackup): Command {
     .argument('<file>', 'a file, pipe or device, or - for standard output')
     .option('--force', 'replace the file if it exists')
     .action(async (file: string, options: SaveOptions, command: Command) => {
-      const write = async (partsOf: Gathering, node?: string, folder?: string): Promise<number> => {
+      const write = async (partsOf: SnapshotCollector, node?: string, folder?: string): Promise<number> => {
         using interruption = new Interruption();
-        const parts = partsOf({ ...waitOf(command, options), signal: interruption.signal, folder });
+        const parts = partsOf({ ...timeoutOf(command, options), signal: interruption.signal, folder });
         const saved = await saveFile(file, parts, backup.read, options.force === true, progress);
         const { index, size } = saved;
         // Keep the summary out of standard output if the snapshot goes there.
-        const tell = (line: string): void => (file === STANDARD_OUTPUT ? processTerminal.note(line) : print(line));
-        tell(options.json === true ? JSON.stringify({ node, ...saved }) : `${file}: index ${index}, ${size} bytes`);
+        const report = (line: string): void => (file === STANDARD_OUTPUT ? processTerminal.note(line) : print(line));
+        report(options.json === true ? JSON.stringify({ node, ...saved }) : `${file}: index ${index}, ${size} bytes`);
         return EXIT.ok;
       };
       await runCommand(program.name, options.json === true, async () => {
         const connection = connectionOf(options);
         // With `--node`, use only that node: the others may be down.
-        const isWhole = options.node === undefined && connection.group === DEFAULT_GROUP;
-        const gathering = isWhole ? await backup.gathering?.(connection) : undefined;
-        if (gathering !== undefined) return write(gathering, undefined, await folderOf(file));
+        const isEntireStore = options.node === undefined && connection.group === DEFAULT_GROUP;
+        const collector = isEntireStore ? await backup.gathering?.(connection) : undefined;
+        if (collector !== undefined) return write(collector, undefined, await folderOf(file));
         await using client = new RaftClient({ ...connection, session: false });
         const node = await nodeOf(client, options);
-        return await write(({ timeout, signal }) => fresh(client, node, { timeout, signal }), node);
+        return await write(({ timeout, signal }) => freshSnapshot(client, node, { timeout, signal }), node);
       });
     });
 }

@@ -10,8 +10,8 @@ import {
 } from '@lolraft/raft-core';
 import { LocalFileError } from '@lolraft/cli-kit';
 import type { StateCounts, StateReader } from './app-backup.js';
-import { onFile, readFile } from './read-file.js';
-import { lookAt, streamTarget, type StreamTarget, throughLinks } from './stream-target.js';
+import { withFileError, readFile } from './read-file.js';
+import { statIfExists, streamTarget, type StreamTarget, resolveLinks } from './stream-target.js';
 
 export interface SavedFile {
   readonly file: string;
@@ -38,17 +38,17 @@ export async function saveFile(
 ): Promise<SavedFile> {
   const stream = await streamTarget(file, replace);
   if (stream !== undefined) return { file, ...(await sendParts(stream, parts, readState, onProgress)) };
-  if (!replace && (await lookAt(file)) !== undefined) throw fileIsThere(file);
-  const target = await throughLinks(file);
+  if (!replace && (await statIfExists(file)) !== undefined) throw fileExistsError(file);
+  const target = await resolveLinks(file);
   const name = `.${path.basename(target)}.${randomBytes(6).toString('hex')}.partial`;
   const temporary = path.join(path.dirname(target), name);
-  const what = `${file} cannot be written`;
+  const context = `${file} cannot be written`;
   // Owner-only, because the file contains all data of the store.
-  const handle = await onFile(what, open(temporary, 'wx', 0o600));
+  const handle = await withFileError(context, open(temporary, 'wx', 0o600));
   try {
-    const last = await writeParts(handle, parts, what, onProgress);
+    const last = await writeParts(handle, parts, context, onProgress);
     await verifyFile(temporary, readState, last);
-    await putInPlace(temporary, target, replace);
+    await commitFile(temporary, target, replace);
     return { file, index: last.index, size: last.size };
   } finally {
     await rm(temporary, { force: true });
@@ -77,7 +77,7 @@ async function sendParts(
     const { header, state } = await openResource(sent());
     await readState(state);
     // Assigned by the generator, which the compiler cannot see.
-    const { index, size } = wholeOf(last, received);
+    const { index, size } = checkComplete(last, received);
     if (header.index !== index)
       throw new CorruptionError(`the received snapshot has index ${header.index}, not the announced ${index}`);
     return { index, size };
@@ -86,7 +86,7 @@ async function sendParts(
   }
 }
 
-function wholeOf(last: SnapshotPart | undefined, received: number): SnapshotPart {
+function checkComplete(last: SnapshotPart | undefined, received: number): SnapshotPart {
   if (last === undefined || received !== last.size)
     throw new CorruptionError(`only ${received} of ${last?.size ?? 0} bytes of the snapshot came`);
   return last;
@@ -96,23 +96,23 @@ function wholeOf(last: SnapshotPart | undefined, received: number): SnapshotPart
 async function writeParts(
   handle: FileHandle,
   parts: AsyncIterable<SnapshotPart>,
-  what: string,
+  context: string,
   onProgress: (received: number, size: number) => void,
 ): Promise<SnapshotPart> {
   let last: SnapshotPart | undefined;
   let received = 0;
   try {
     for await (const part of parts) {
-      await onFile(what, handle.writeFile(part.bytes));
+      await withFileError(context, handle.writeFile(part.bytes));
       received += part.bytes.length;
       last = part;
       onProgress(received, part.size);
     }
-    await onFile(what, handle.sync());
+    await withFileError(context, handle.sync());
   } finally {
     await handle.close();
   }
-  return wholeOf(last, received);
+  return checkComplete(last, received);
 }
 
 /** Reads the written file back, as a new cluster would. */
@@ -122,32 +122,32 @@ async function verifyFile(file: string, readState: StateReader, { index }: Snaps
     throw new CorruptionError(`the received snapshot has index ${found.index}, not the announced ${index}`);
 }
 
-function fileIsThere(file: string): InvalidArgumentError {
+function fileExistsError(file: string): InvalidArgumentError {
   return new InvalidArgumentError(`${file} is there already: name another file, or say --force`);
 }
 
 /** The error codes of file systems without hard links. */
 const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']);
 
-async function putInPlace(temporary: string, file: string, replace: boolean): Promise<void> {
-  const what = `${file} cannot be written`;
-  if (replace || !(await linked(temporary, file))) await onFile(what, rename(temporary, file));
-  const folder = await onFile(what, open(path.dirname(file), 'r'));
+async function commitFile(temporary: string, file: string, replace: boolean): Promise<void> {
+  const context = `${file} cannot be written`;
+  if (replace || !(await tryLink(temporary, file))) await withFileError(context, rename(temporary, file));
+  const folder = await withFileError(context, open(path.dirname(file), 'r'));
   try {
-    await onFile(what, folder.sync());
+    await withFileError(context, folder.sync());
   } finally {
     await folder.close();
   }
 }
 
 /** Unlike a rename, a link never replaces a file created meanwhile. Returns false if hard links are unsupported. */
-async function linked(temporary: string, file: string): Promise<boolean> {
+async function tryLink(temporary: string, file: string): Promise<boolean> {
   try {
     await link(temporary, file);
     return true;
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
-    if (code === 'EEXIST') throw fileIsThere(file);
+    if (code === 'EEXIST') throw fileExistsError(file);
     if (NO_LINK.has(code)) return false;
     throw new LocalFileError(`${file} cannot be written`, error);
   }

@@ -4,12 +4,12 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commandProcess, LocalFileError } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { onFile } from './read-file.js';
+import { withFileError } from './read-file.js';
 
 /** Stands for standard output. */
 export const STANDARD_OUTPUT = '-';
 
-const READER_MS = 10_000;
+const READER_TIMEOUT_MS = 10_000;
 const POLL_MS = 50;
 
 /** A sequential output whose writes cannot be undone: a pipe, a device or standard output. */
@@ -19,7 +19,7 @@ export interface StreamTarget {
 }
 
 /** Follows links. Undefined if the file does not exist. @throws {LocalFileError} */
-export async function lookAt(file: string): Promise<Stats | undefined> {
+export async function statIfExists(file: string): Promise<Stats | undefined> {
   try {
     return await stat(file);
   } catch (error) {
@@ -29,20 +29,20 @@ export async function lookAt(file: string): Promise<Stats | undefined> {
 }
 
 /** Resolves symbolic links to their target, which need not exist, so that writing it keeps the link. */
-export async function throughLinks(file: string): Promise<string> {
-  let at = file;
+export async function resolveLinks(file: string): Promise<string> {
+  let current = file;
   for (let links = 0; links < 40; links++) {
-    const next = await readlink(at).catch(() => undefined);
-    if (next === undefined) return at;
-    at = path.resolve(path.dirname(at), next);
+    const next = await readlink(current).catch(() => undefined);
+    if (next === undefined) return current;
+    current = path.resolve(path.dirname(current), next);
   }
   throw new InvalidArgumentError(`${file} is a link that leads to itself`);
 }
 
 /** The folder in which `file` is written. Undefined for standard output, a pipe or a device. */
 export async function folderOf(file: string): Promise<string | undefined> {
-  if (file === STANDARD_OUTPUT || (await lookAt(file))?.isFile() === false) return undefined;
-  return path.dirname(await throughLinks(file));
+  if (file === STANDARD_OUTPUT || (await statIfExists(file))?.isFile() === false) return undefined;
+  return path.dirname(await resolveLinks(file));
 }
 
 /**
@@ -52,17 +52,17 @@ export async function folderOf(file: string): Promise<string | undefined> {
  */
 export async function streamTarget(file: string, force: boolean): Promise<StreamTarget | undefined> {
   if (file === STANDARD_OUTPUT) return standardOutput();
-  const found = await lookAt(file);
+  const found = await statIfExists(file);
   if (found === undefined || found.isFile()) return undefined;
   if (found.isDirectory()) throw new LocalFileError(`${file} cannot be written`, 'it is a folder');
   if (found.isBlockDevice() && !force)
     throw new InvalidArgumentError(`${file} is a disk, and what is on it would be lost: say --force if that is meant`);
-  const what = `${file} cannot be written`;
-  const first = found.isFIFO() ? await untilRead(file) : undefined;
-  const handle = await onFile(what, open(file, constants.O_WRONLY));
-  await first?.close();
+  const context = `${file} cannot be written`;
+  const probe = found.isFIFO() ? await waitForReader(file) : undefined;
+  const handle = await withFileError(context, open(file, constants.O_WRONLY));
+  await probe?.close();
   return {
-    write: (bytes) => onFile(what, handle.writeFile(bytes)),
+    write: (bytes) => withFileError(context, handle.writeFile(bytes)),
     close: () => handle.close(),
   };
 }
@@ -71,15 +71,15 @@ export async function streamTarget(file: string, force: boolean): Promise<Stream
  * Polls until a FIFO has a reader, since a blocking open could hang forever. The returned handle keeps the reader from
  * seeing EOF until the caller has opened another. It is non-blocking, so it cannot write to a slow reader.
  */
-async function untilRead(file: string): Promise<FileHandle> {
-  const end = performance.now() + READER_MS;
+async function waitForReader(file: string): Promise<FileHandle> {
+  const end = performance.now() + READER_TIMEOUT_MS;
   for (;;) {
     try {
       return await open(file, constants.O_WRONLY | constants.O_NONBLOCK);
     } catch (error) {
-      const what = `${file} cannot be written`;
-      if ((error as NodeJS.ErrnoException).code !== 'ENXIO') throw new LocalFileError(what, error);
-      if (performance.now() >= end) throw new LocalFileError(what, 'nobody reads the pipe');
+      const context = `${file} cannot be written`;
+      if ((error as NodeJS.ErrnoException).code !== 'ENXIO') throw new LocalFileError(context, error);
+      if (performance.now() >= end) throw new LocalFileError(context, 'nobody reads the pipe');
     }
     await sleep(POLL_MS);
   }

@@ -4,17 +4,17 @@ import { LocalCluster } from './local-cluster.js';
 import type { LocalApp } from './local-app.js';
 import type { LocalOptions } from './options.js';
 import { onEndingSignal } from './signals.js';
-import { Story } from './story.js';
+import { EventReporter } from './story.js';
 import { clock, instructions, nodeCount, nodeTable, seconds } from './text.js';
 
 /** Starts the cluster, and prints its events until the user stops it. Resolves with the exit code. */
 export async function runInteractive(app: LocalApp, options: LocalOptions): Promise<number> {
   const folder = path.resolve(options.data ?? app.folder);
-  const story = new Story((text) => {
+  const reporter = new EventReporter((text) => {
     console.log(`${clock()}  ${text}`);
   });
   // Default ports only on a terminal: clusters that scripts start concurrently would race for them.
-  const cluster = await LocalCluster.open(app, folder, { ...options, usualPorts: process.stdin.isTTY }, story);
+  const cluster = await LocalCluster.open(app, folder, { ...options, usualPorts: process.stdin.isTTY }, reporter);
   const ended = new Promise<void>((resolve) => {
     onEndingSignal(
       () => {
@@ -27,14 +27,14 @@ export async function runInteractive(app: LocalApp, options: LocalOptions): Prom
   });
   try {
     console.log(`starting ${nodeCount(cluster.nodes.length)}; data and logs are in ${folder}`);
-    const begun = performance.now();
+    const startedAt = performance.now();
     const outcome = await Promise.race([cluster.start().then(() => 'started'), ended.then(() => 'ended')]);
     if (outcome === 'started') {
-      story.begin(cluster);
-      console.log(`\nready after ${seconds(performance.now() - begun)}\n`);
+      reporter.begin(cluster);
+      console.log(`\nready after ${seconds(performance.now() - startedAt)}\n`);
       console.log(nodeTable(cluster.nodes));
       console.log(`\n${instructions(cluster)}\n`);
-      const restart = (): void => void story.restart();
+      const restart = (): void => void reporter.restart();
       process.on('SIGUSR2', restart);
       const endKeys = onKey({ r: restart, q: () => process.kill(process.pid, 'SIGTERM') });
       await ended;

@@ -13,9 +13,9 @@ import type { LocalOptions } from './options.js';
 import { isFree } from './ports.js';
 
 const STOP_GRACE = 5_000;
-const START_BOUND = 30_000;
-const PORT_BOUND = 5_000;
-const POLL = 10;
+const START_TIMEOUT_MS = 30_000;
+const PORT_TIMEOUT_MS = 5_000;
+const POLL_MS = 10;
 
 /** One node of the cluster, whether it runs or not. */
 export interface LocalNode {
@@ -128,14 +128,14 @@ export class LocalCluster {
 
   async #checkPort(id: string, port: number): Promise<void> {
     // If the previous parent process was killed, its nodes take a moment to exit.
-    const end = performance.now() + (this.#lock.tookOver ? PORT_BOUND : 0);
+    const end = performance.now() + (this.#lock.tookOver ? PORT_TIMEOUT_MS : 0);
     while (!(await isFree(port))) {
       if (performance.now() >= end) {
         throw new LocalFailure(
           `port ${port} of node ${id} is taken by another program: end that one, or make another cluster with --data and --base-port`,
         );
       }
-      await sleep(POLL);
+      await sleep(POLL_MS);
     }
   }
 
@@ -170,7 +170,7 @@ export class LocalCluster {
     node.process = process;
     // One watch per process, so that a late status of the previous process is not attributed to this one.
     const watch = new NodeWatch(this.transport, node.address, (status) => {
-      this.#heard(node, status);
+      this.#onStatus(node, status);
     });
     node.watch = watch;
     void process.exited.then((exit) => {
@@ -181,7 +181,7 @@ export class LocalCluster {
     });
   }
 
-  #heard(node: Node, status: NodeStatus | undefined): void {
+  #onStatus(node: Node, status: NodeStatus | undefined): void {
     const before = node.status;
     node.status = status;
     if (status === undefined) return;
@@ -197,7 +197,7 @@ export class LocalCluster {
   async whenLed(): Promise<void> {
     const running = this.#nodes.filter(({ process }) => process !== undefined);
     const started = running.map((node) => ({ node, process: node.process }));
-    const end = performance.now() + START_BOUND;
+    const end = performance.now() + START_TIMEOUT_MS;
     for (;;) {
       const leader = this.leader;
       const agree = running.every(
@@ -209,9 +209,9 @@ export class LocalCluster {
         if (process?.exit !== undefined) throw nodeFailure(node, process, `has ended (${describeExit(process.exit)})`);
       }
       if (performance.now() >= end) {
-        throw new LocalFailure(`after ${START_BOUND / 1000} s still no leader; the logs are in ${this.folder}`);
+        throw new LocalFailure(`after ${START_TIMEOUT_MS / 1000} s still no leader; the logs are in ${this.folder}`);
       }
-      await sleep(POLL);
+      await sleep(POLL_MS);
     }
   }
 

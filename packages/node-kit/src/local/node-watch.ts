@@ -2,9 +2,9 @@ import type { NodeStatus } from '@lolraft/raft-core';
 import { type ClientConnection, DEFAULT_GROUP, RaftError } from '@lolraft/raft-core';
 import type { WsClientTransport } from '@lolraft/transport-ws';
 
-const INTERVAL = 500;
-const RETRY = 50;
-const SILENCE = 2000;
+const INTERVAL_MS = 500;
+const RETRY_MS = 50;
+const IDLE_TIMEOUT_MS = 2000;
 
 /**
  * Watches the status of one node, and reconnects if the connection is lost or idle for too long. The callback receives
@@ -37,22 +37,22 @@ export class NodeWatch {
       }
       if (this.#isClosed()) return;
       this.#onStatus(undefined);
-      await new Promise((resolve) => setTimeout(resolve, RETRY));
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
     const connection = await this.#transport.connect(this.#address, { signal });
     let timer: NodeJS.Timeout | undefined;
-    const heard = (): void => {
+    const resetIdleTimer = (): void => {
       clearTimeout(timer);
-      timer = setTimeout(() => void connection.close(), SILENCE);
+      timer = setTimeout(() => void connection.close(), IDLE_TIMEOUT_MS);
     };
     try {
-      heard();
+      resetIdleTimer();
       for await (const status of statuses(connection, signal)) {
         if (this.#isClosed()) return;
-        heard();
+        resetIdleTimer();
         this.#onStatus(status);
       }
     } finally {
@@ -69,6 +69,6 @@ export class NodeWatch {
 }
 
 async function* statuses(connection: ClientConnection, signal: AbortSignal): AsyncGenerator<NodeStatus> {
-  const request = { type: 'watchStatus', group: DEFAULT_GROUP, interval: INTERVAL } as const;
+  const request = { type: 'watchStatus', group: DEFAULT_GROUP, interval: INTERVAL_MS } as const;
   for await (const item of connection.stream(request, { signal })) if (item.type === 'status') yield item.status;
 }

@@ -20,7 +20,7 @@ export const STORAGE_KINDS = [...STORAGE_NAMES, 'memory'] as const;
 export type StorageKind = StorageName | 'memory';
 
 /** Creates an option parser for an integer within a range. */
-export function whole(name: string, min: number, max: number): (text: string) => number {
+export function integerParser(name: string, min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (/^\d+$/.test(text) && value >= min && value <= max) return value;
@@ -35,11 +35,11 @@ export function localCommand({ what, folder }: Pick<LocalApp, 'what' | 'folder'>
       `Runs ${what} on this machine: one process for each node, on loopback. Ctrl-C ends them. The data stays for the next start.`,
     )
     .option('--data <folder>', `data, logs and settings of the cluster (default: ${folder})`)
-    .option('--nodes <count>', 'how many nodes (default: 3)', whole('the number of nodes', 1, 9))
+    .option('--nodes <count>', 'how many nodes (default: 3)', integerParser('the number of nodes', 1, 9))
     .option(
       '--base-port <port>',
       'port of the first node (default: on a terminal 7001 if it is free, else any free ports)',
-      whole('a port', 1, 65_527),
+      integerParser('a port', 1, 65_527),
     )
     .addOption(
       new Option('--storage <kind>', `with memory, all data is lost at the end (default: ${DEFAULT_STORAGE})`).choices(

@@ -4,11 +4,11 @@ import { LocalFailure } from './local-failure.js';
 /** Sets the exit code to the result of `run`. Prints a `LocalFailure` without a stack trace. */
 export async function runLocal(run: () => Promise<number>): Promise<void> {
   // Stop the cluster if its output loses its reader, as when a terminal is closed.
-  let heard = true;
+  let hasReader = true;
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', () => {
-      if (heard) process.kill(process.pid, 'SIGHUP');
-      heard = false;
+      if (hasReader) process.kill(process.pid, 'SIGHUP');
+      hasReader = false;
     });
   }
   try {

@@ -1,4 +1,4 @@
-const ENDING = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const TERMINATION_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
  * Calls `first` on the first termination signal, and `again` on later ones. Returns a function that stops listening.
@@ -13,8 +13,8 @@ export function onEndingSignal(first: (signal: NodeJS.Signals) => void, again: (
     seen = true;
     first(signal);
   };
-  for (const signal of ENDING) process.on(signal, listener);
+  for (const signal of TERMINATION_SIGNALS) process.on(signal, listener);
   return () => {
-    for (const signal of ENDING) process.off(signal, listener);
+    for (const signal of TERMINATION_SIGNALS) process.off(signal, listener);
   };
 }

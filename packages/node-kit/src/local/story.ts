@@ -4,16 +4,16 @@ import { describeExit, type Exit } from './node-process.js';
 import { killLine, seconds } from './text.js';
 
 /** Prints the events of a local cluster as they happen. */
-export class Story implements LocalEvents {
-  readonly #say: (text: string) => void;
+export class EventReporter implements LocalEvents {
+  readonly #print: (text: string) => void;
   #cluster: LocalCluster | undefined;
   #leader: string | undefined;
   /** When the last known leader exited. */
-  #leaderLost: number | undefined;
+  #leaderLostAt: number | undefined;
 
-  /** @param say Receives one line for each notable event after `begin`. */
-  constructor(say: (text: string) => void) {
-    this.#say = say;
+  /** @param print Receives one line for each notable event after `begin`. */
+  constructor(print: (text: string) => void) {
+    this.#print = print;
   }
 
   /** Starts reporting the events of this cluster. */
@@ -27,24 +27,24 @@ export class Story implements LocalEvents {
     if (this.#cluster === undefined || status === undefined) return;
     if (status.role === 'leader' && (before?.role !== 'leader' || before.term !== status.term)) {
       const took =
-        this.#leaderLost === undefined
+        this.#leaderLostAt === undefined
           ? ''
-          : `, ${seconds(performance.now() - this.#leaderLost)} after ${this.#leader ?? 'the last leader'} was gone`;
-      this.#say(`${node.id} leads, in term ${status.term}${took}`);
-      if (this.#leader !== node.id) this.#say(`to kill this leader too: ${killLine(node)}`);
+          : `, ${seconds(performance.now() - this.#leaderLostAt)} after ${this.#leader ?? 'the last leader'} was gone`;
+      this.#print(`${node.id} leads, in term ${status.term}${took}`);
+      if (this.#leader !== node.id) this.#print(`to kill this leader too: ${killLine(node)}`);
       this.#leader = node.id;
-      this.#leaderLost = undefined;
-    } else if (isNews(status, before)) {
-      const whom = status.leader === undefined || status.leader === status.id ? '' : ` of ${status.leader}`;
-      this.#say(`${node.id} is ${roleName(status)}${whom}, in term ${status.term}`);
+      this.#leaderLostAt = undefined;
+    } else if (hasChanged(status, before)) {
+      const ofLeader = status.leader === undefined || status.leader === status.id ? '' : ` of ${status.leader}`;
+      this.#print(`${node.id} is ${roleName(status)}${ofLeader}, in term ${status.term}`);
     }
-    if (status.failure !== undefined) this.#say(`${node.id} has stopped: ${status.failure}`);
+    if (status.failure !== undefined) this.#print(`${node.id} has stopped: ${status.failure}`);
   }
 
   onExit(node: LocalNode, pid: number, exit: Exit): void {
     if (this.#cluster === undefined) return;
-    if (node.id === this.#leader) this.#leaderLost = performance.now();
-    this.#say(`${node.id} (process ${pid}) is gone: ${describeExit(exit)}. ${this.#howToRestart(node)}`);
+    if (node.id === this.#leader) this.#leaderLostAt = performance.now();
+    this.#print(`${node.id} (process ${pid}) is gone: ${describeExit(exit)}. ${this.#howToRestart(node)}`);
   }
 
   #howToRestart({ logFile }: LocalNode): string {
@@ -57,20 +57,20 @@ export class Story implements LocalEvents {
     const cluster = this.#cluster;
     if (cluster === undefined) return;
     const { dead } = cluster;
-    if (dead.length === 0) this.#say('no node is gone');
+    if (dead.length === 0) this.#print('no node is gone');
     else if (cluster.plan.storage === 'memory')
-      this.#say('nodes in memory cannot come back: end the cluster and start it again');
+      this.#print('nodes in memory cannot come back: end the cluster and start it again');
     else {
       for (const { id } of dead) {
         await cluster.startNode(id);
-        this.#say(`${id} starts again, as process ${String(cluster.node(id).process?.pid)}`);
+        this.#print(`${id} starts again, as process ${String(cluster.node(id).process?.pid)}`);
       }
     }
   }
 }
 
 /** Whether the role or the leader has changed. After a start or a vote, a follower does not yet know its leader. */
-function isNews(status: NodeStatus, before: NodeStatus | undefined): boolean {
+function hasChanged(status: NodeStatus, before: NodeStatus | undefined): boolean {
   if (before === undefined || before.role !== status.role) return true;
   return status.leader !== undefined && status.leader !== before.leader;
 }

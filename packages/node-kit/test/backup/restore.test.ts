@@ -32,7 +32,7 @@ describe('a cluster that is restored from a file', function () {
 
   const start = async (
     name: string,
-    given: Readonly<Record<string, unknown>> = {},
+    overrides: Readonly<Record<string, unknown>> = {},
     app: typeof POT = POT,
   ): Promise<Server> => {
     const settings = checkSettings(app, {
@@ -41,7 +41,7 @@ describe('a cluster that is restored from a file', function () {
       listen: '127.0.0.1:0',
       dataDir: path.join(folder, name),
       clusterToken: name,
-      ...given,
+      ...overrides,
     });
     const server = await serve(
       app,
@@ -79,7 +79,11 @@ describe('a cluster that is restored from a file', function () {
   };
 
   /** Starts n1 without waiting for a leader, and stops it. @returns its cluster, or why it was refused. */
-  async function clusterOf(app: typeof POT, name: string, given: Readonly<Record<string, unknown>>): Promise<string> {
+  async function clusterOf(
+    app: typeof POT,
+    name: string,
+    overrides: Readonly<Record<string, unknown>>,
+  ): Promise<string> {
     const first = await findFreePorts(3);
     const members = [1, 2, 3].map((n) => `n${n}=ws://127.0.0.1:${first + n - 1}`).join();
     const settings = checkSettings(app, {
@@ -87,7 +91,7 @@ describe('a cluster that is restored from a file', function () {
       members,
       dataDir: path.join(folder, name),
       drainDelay: '0',
-      ...given,
+      ...overrides,
     });
     try {
       const server = await serve(app, settings, pino({ level: 'silent' }), new AbortController().signal);
@@ -114,9 +118,9 @@ describe('a cluster that is restored from a file', function () {
     const wrong = path.join(folder, 'empty');
     writeFileSync(wrong, '');
     const alone = { members: 'n1=ws://127.0.0.1:7001', listen: '127.0.0.1:0' };
-    for (const [name, given] of Object.entries({ alone, three: {} })) {
-      expect(await clusterOf(PLACING, name, { ...given, restore: wrong })).to.include(`${wrong} is no backup`);
-      expect(await clusterOf(PLACING, name, { ...given, clusterToken: 'other' })).to.match(/^[0-9a-f]{32}$/);
+    for (const [name, overrides] of Object.entries({ alone, three: {} })) {
+      expect(await clusterOf(PLACING, name, { ...overrides, restore: wrong })).to.include(`${wrong} is no backup`);
+      expect(await clusterOf(PLACING, name, { ...overrides, clusterToken: 'other' })).to.match(/^[0-9a-f]{32}$/);
     }
   });
 
@@ -153,9 +157,13 @@ describe('a cluster that is restored from a file', function () {
     const own = `127.0.0.1:${await findFreePorts(1)}`;
     const { host } = await start('new', { restore: file, members: `n1=ws://${own}`, listen: own });
     const members = 'n1=ws://127.0.0.1:7001,n2=ws://127.0.0.1:7002';
-    const given = { id: 'n2', members, join: host.address, restore: `${file}.missing`, bootstrap: 'manual' };
-    expect(checkSettings(POT, given)).to.deep.include({ listen: '127.0.0.1:7002', members: [], initial: 'existing' });
-    const settings = checkSettings(POT, { ...given, listen: '127.0.0.1:0', dataDir: path.join(folder, 'n2') });
+    const overrides = { id: 'n2', members, join: host.address, restore: `${file}.missing`, bootstrap: 'manual' };
+    expect(checkSettings(POT, overrides)).to.deep.include({
+      listen: '127.0.0.1:7002',
+      members: [],
+      initial: 'existing',
+    });
+    const settings = checkSettings(POT, { ...overrides, listen: '127.0.0.1:0', dataDir: path.join(folder, 'n2') });
     const log = pino({ level: 'warn' }, { write: (line) => void warnings.push(line) });
     const joined = await serve(POT, settings, log, new AbortController().signal);
     servers.push(joined);

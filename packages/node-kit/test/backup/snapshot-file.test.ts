@@ -72,16 +72,16 @@ describe('a snapshot file', () => {
   });
 
   /** How many times the parts were requested. */
-  let asked = 0;
+  let requests = 0;
   async function* sent(parts: readonly SnapshotPart[]): AsyncGenerator<SnapshotPart, void, undefined> {
-    asked++;
+    requests++;
     for (const part of parts) {
       await Promise.resolve();
       yield part;
     }
   }
   const save = (parts: readonly SnapshotPart[], replace = false): Promise<SavedFile> => {
-    asked = 0;
+    requests = 0;
     return saveFile(file, sent(parts), readPot, replace, () => undefined);
   };
   /** The parts, with one byte changed. */
@@ -165,7 +165,7 @@ describe('a snapshot file', () => {
   it('is replaced only on request, which is checked before the download', async () => {
     writeFileSync(file, 'precious');
     expect(await failure(save(good))).to.include({ code: 'INVALID_ARGUMENT' });
-    expect(asked).to.equal(0);
+    expect(requests).to.equal(0);
     expect(readFileSync(file, 'utf8')).to.equal('precious');
     expect(await failure(save(damagedAt(20), true))).to.include({ code: 'CORRUPTION' });
     expect(readFileSync(file, 'utf8'), 'kept until the new one is good').to.equal('precious');
@@ -215,7 +215,7 @@ describe('a snapshot file', () => {
     const error = await failure(save(good));
     expect(error).to.be.instanceOf(LocalFileError).and.include({ code: 'LOCAL_FILE', outcome: 'not_applied' });
     expect(error).to.have.property('message').that.includes(file);
-    expect(asked).to.equal(0);
+    expect(requests).to.equal(0);
     const read = await failure(inspectFile(file, readPot));
     expect(read).to.be.instanceOf(LocalFileError).and.have.property('message').that.includes('cannot be read');
     mkdirSync(path.join(folder, 'backup.pot'));

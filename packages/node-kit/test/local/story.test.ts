@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { LocalCluster } from '../../src/local/local-cluster.js';
 import type { LocalApp } from '../../src/local/local-app.js';
-import { Story } from '../../src/local/story.js';
+import { EventReporter } from '../../src/local/story.js';
 
 const APP: LocalApp = { program: '', what: 'nothing', folder: '.nothing', lines: () => [] };
 const NOTHING = { data: undefined, nodes: undefined, basePort: undefined, storage: undefined };
@@ -46,14 +46,14 @@ describe('the event reporter of a local cluster', () => {
   let folder = '';
   let cluster: LocalCluster;
   let lines: string[] = [];
-  let story: Story;
+  let reporter: EventReporter;
   const last = new Map<string, NodeStatus | undefined>();
 
   /** Simulates a node's status report. Undefined makes the node unreachable. */
-  const hear = (id: string, status: NodeStatus | undefined): void => {
+  const setStatus = (id: string, status: NodeStatus | undefined): void => {
     const before = last.get(id);
     last.set(id, status);
-    if (status !== undefined) story.onStatus({ ...cluster.node(id), process: undefined, status }, before);
+    if (status !== undefined) reporter.onStatus({ ...cluster.node(id), process: undefined, status }, before);
   };
   const said = (): string[] => lines.splice(0).map((line) => line.replace(/[\d.]+ m?s after/, '# ms after'));
 
@@ -61,9 +61,9 @@ describe('the event reporter of a local cluster', () => {
     folder = mkdtempSync(path.join(tmpdir(), 'lol-story-'));
     lines = [];
     last.clear();
-    story = new Story((line) => lines.push(line));
-    cluster = await LocalCluster.open(APP, folder, { ...NOTHING, nodes: 3 }, story);
-    story.begin(cluster);
+    reporter = new EventReporter((line) => lines.push(line));
+    cluster = await LocalCluster.open(APP, folder, { ...NOTHING, nodes: 3 }, reporter);
+    reporter.begin(cluster);
   });
 
   afterEach(async () => {
@@ -72,30 +72,30 @@ describe('the event reporter of a local cluster', () => {
   });
 
   it('reports the leader of a follower once the follower knows it', () => {
-    hear('n2', statusOf('n2', 'follower', 1));
+    setStatus('n2', statusOf('n2', 'follower', 1));
     expect(said()).to.deep.equal(['n2 is a follower, in term 1']);
-    hear('n2', statusOf('n2', 'follower', 2));
+    setStatus('n2', statusOf('n2', 'follower', 2));
     expect(said()).to.deep.equal([]);
-    hear('n2', statusOf('n2', 'follower', 2, 'n1'));
+    setStatus('n2', statusOf('n2', 'follower', 2, 'n1'));
     expect(said()).to.deep.equal(['n2 is a follower of n1, in term 2']);
   });
 
   it('reports that a follower has a new leader, but not that it has none', () => {
-    hear('n2', statusOf('n2', 'follower', 1, 'n1'));
-    hear('n2', statusOf('n2', 'follower', 1));
-    hear('n2', statusOf('n2', 'follower', 2, 'n3'));
-    hear('n2', statusOf('n2', 'follower', 2, 'n3'));
+    setStatus('n2', statusOf('n2', 'follower', 1, 'n1'));
+    setStatus('n2', statusOf('n2', 'follower', 1));
+    setStatus('n2', statusOf('n2', 'follower', 2, 'n3'));
+    setStatus('n2', statusOf('n2', 'follower', 2, 'n3'));
     expect(said()).to.deep.equal(['n2 is a follower of n1, in term 1', 'n2 is a follower of n3, in term 2']);
   });
 
   it('reports the time without a leader if the exit was seen before the election', () => {
-    hear('n1', statusOf('n1', 'leader', 1, 'n1'));
+    setStatus('n1', statusOf('n1', 'leader', 1, 'n1'));
     expect(said()[0]).to.equal('n1 leads, in term 1');
-    story.onExit(cluster.node('n1'), 17, { code: null, signal: 'SIGKILL' });
+    reporter.onExit(cluster.node('n1'), 17, { code: null, signal: 'SIGKILL' });
     expect(said()[0]).to.include('n1 (process 17) is gone: SIGKILL');
-    hear('n2', statusOf('n2', 'preCandidate', 1));
-    hear('n2', statusOf('n2', 'candidate', 2));
-    hear('n2', statusOf('n2', 'leader', 2, 'n2'));
+    setStatus('n2', statusOf('n2', 'preCandidate', 1));
+    setStatus('n2', statusOf('n2', 'candidate', 2));
+    setStatus('n2', statusOf('n2', 'leader', 2, 'n2'));
     expect(said()).to.deep.equal([
       'n2 is a candidate, in term 1',
       'n2 is a candidate, in term 2',
@@ -105,11 +105,11 @@ describe('the event reporter of a local cluster', () => {
   });
 
   it('reports no gap if the exit is seen after the election', () => {
-    hear('n1', statusOf('n1', 'leader', 1, 'n1'));
-    hear('n2', statusOf('n2', 'leader', 2, 'n2'));
+    setStatus('n1', statusOf('n1', 'leader', 1, 'n1'));
+    setStatus('n2', statusOf('n2', 'leader', 2, 'n2'));
     said();
-    story.onExit(cluster.node('n1'), 17, { code: null, signal: 'SIGKILL' });
-    hear('n2', statusOf('n2', 'leader', 3, 'n2'));
+    reporter.onExit(cluster.node('n1'), 17, { code: null, signal: 'SIGKILL' });
+    setStatus('n2', statusOf('n2', 'leader', 3, 'n2'));
     expect(said().at(-1)).to.equal('n2 leads, in term 3');
   });
 });

@@ -15,21 +15,21 @@ export interface KeptLease {
 }
 
 /** Sends keep-alives to the cluster. */
-export interface SignsOfLife<L> {
+export interface KeepAliveSender<L> {
   /** Resolves with the TTL of each lease in milliseconds, or 0 if the lease no longer exists. */
   send(leases: readonly L[], timeout: number): Promise<readonly number[]>;
   /** The maximum number of leases in one call. */
   readonly most: number;
 }
 
-interface Place<L> {
+interface Renewal<L> {
   readonly lease: L;
   /** A third of the lease's TTL. */
   readonly interval: number;
   due: number;
 }
 
-const MAX_RETRY_PAUSE = 1_000;
+const MAX_RETRY_DELAY_MS = 1_000;
 
 /**
  * Renews each lease of a client after a third of its TTL, batched with the leases that are due soon. A failed
@@ -37,36 +37,36 @@ const MAX_RETRY_PAUSE = 1_000;
  */
 export class KeepAlive<L extends KeptLease> {
   readonly #clock: Clock;
-  readonly #signs: SignsOfLife<L>;
-  readonly #places = new Map<L, Place<L>>();
+  readonly #sender: KeepAliveSender<L>;
+  readonly #renewals = new Map<L, Renewal<L>>();
   #timer: { readonly at: number; readonly timer: Timer } | undefined;
 
-  constructor(clock: Clock, signs: SignsOfLife<L>) {
+  constructor(clock: Clock, sender: KeepAliveSender<L>) {
     this.#clock = clock;
-    this.#signs = signs;
+    this.#sender = sender;
   }
 
   get size(): number {
-    return this.#places.size;
+    return this.#renewals.size;
   }
 
   /** @param sentAt when the lease's first keep-alive was sent. */
   add(lease: L, sentAt: number): void {
     const interval = lease.ttl / 3;
-    this.#places.set(lease, { lease, interval, due: sentAt + interval });
+    this.#renewals.set(lease, { lease, interval, due: sentAt + interval });
     this.#schedule();
   }
 
   remove(lease: L): void {
-    this.#places.delete(lease);
-    if (this.#places.size === 0) this.#stop();
+    this.#renewals.delete(lease);
+    if (this.#renewals.size === 0) this.#stop();
   }
 
   /** Sends the lease's next keep-alive immediately. */
   hurry(lease: L): void {
-    const place = this.#places.get(lease);
-    if (place === undefined) return;
-    place.due = this.#clock.now();
+    const renewal = this.#renewals.get(lease);
+    if (renewal === undefined) return;
+    renewal.due = this.#clock.now();
     this.#schedule();
   }
 
@@ -77,7 +77,7 @@ export class KeepAlive<L extends KeptLease> {
 
   #schedule(): void {
     let next = Infinity;
-    for (const { due } of this.#places.values()) next = Math.min(next, due);
+    for (const { due } of this.#renewals.values()) next = Math.min(next, due);
     if (this.#timer !== undefined && this.#timer.at <= next) return;
     this.#stop();
     if (next === Infinity) return;
@@ -90,45 +90,45 @@ export class KeepAlive<L extends KeptLease> {
 
   #fire(): void {
     // After a process pause this timer may fire before the leases' own timers. Report expired leases first.
-    for (const { lease } of [...this.#places.values()]) lease.check();
+    for (const { lease } of [...this.#renewals.values()]) lease.check();
     const now = this.#clock.now();
-    const due = [...this.#places.values()].filter((place) => place.due <= now);
+    const due = [...this.#renewals.values()].filter((renewal) => renewal.due <= now);
     if (due.length > 0) {
-      const soon = [...this.#places.values()].filter((place) => place.due - place.interval / 2 <= now);
-      for (let i = 0; i < soon.length; i += this.#signs.most) void this.#round(soon.slice(i, i + this.#signs.most));
+      const soon = [...this.#renewals.values()].filter((renewal) => renewal.due - renewal.interval / 2 <= now);
+      for (let i = 0; i < soon.length; i += this.#sender.most) void this.#renew(soon.slice(i, i + this.#sender.most));
     }
     this.#schedule();
   }
 
-  async #round(places: readonly Place<L>[]): Promise<void> {
+  async #renew(renewals: readonly Renewal<L>[]): Promise<void> {
     const sentAt = this.#clock.now();
     let timeout = Infinity;
-    for (const place of places) {
-      place.due = sentAt + place.interval;
-      timeout = Math.min(timeout, place.interval);
+    for (const renewal of renewals) {
+      renewal.due = sentAt + renewal.interval;
+      timeout = Math.min(timeout, renewal.interval);
     }
     try {
-      const ttls = await this.#signs.send(
-        places.map(({ lease }) => lease),
+      const ttls = await this.#sender.send(
+        renewals.map(({ lease }) => lease),
         timeout,
       );
-      if (ttls.length !== places.length)
-        throw new ProtocolError(`a keep-alive for ${places.length} leases returned ${ttls.length} results`);
-      for (const [i, { lease }] of places.entries()) {
+      if (ttls.length !== renewals.length)
+        throw new ProtocolError(`a keep-alive for ${renewals.length} leases returned ${ttls.length} results`);
+      for (const [i, { lease }] of renewals.entries()) {
         const ttl = ttls[i] ?? 0;
         if (ttl === 0) lease.gone();
         else lease.prolong(sentAt, ttl);
       }
     } catch (error) {
-      this.#failed(places, error);
+      this.#failed(renewals, error);
     }
   }
 
-  #failed(places: readonly Place<L>[], error: unknown): void {
+  #failed(renewals: readonly Renewal<L>[], error: unknown): void {
     const now = this.#clock.now();
-    for (const place of places) {
-      place.lease.failed(error);
-      place.due = Math.min(place.due, now + Math.min(MAX_RETRY_PAUSE, place.interval / 4));
+    for (const renewal of renewals) {
+      renewal.lease.failed(error);
+      renewal.due = Math.min(renewal.due, now + Math.min(MAX_RETRY_DELAY_MS, renewal.interval / 4));
     }
     this.#schedule();
   }

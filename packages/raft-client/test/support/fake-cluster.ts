@@ -72,7 +72,7 @@ export class FakeNode {
   /** Whether it forwards leader-only requests. */
   forwards = false;
   /** Whether it refuses status watches. */
-  keepsToItself = false;
+  refusesWatch = false;
   readonly streams: { readonly request: StreamRequest; readonly options: CallOptions }[] = [];
   dials = 0;
 
@@ -242,7 +242,7 @@ export class FakeConnection implements ClientConnection {
       if (!this.#node.stalls) return;
       while (this.isOpen) await this.#node.cluster.changed();
     }
-    if (this.#node.keepsToItself) throw new OverloadedError('too many watch');
+    if (this.#node.refusesWatch) throw new OverloadedError('too many watch');
     while (this.isOpen) {
       yield { type: 'status', status: this.#node.status() };
       await this.#node.cluster.changed();

@@ -10,7 +10,7 @@ import type { ConsensusState, Leadership } from './state.js';
  * Appends the first `count` entries of a draft as leader. Log time advances from `timeBase` by the local clock (rule
  * 15).
  */
-export function appendOwn(s: ConsensusState, l: Leadership, draft: EntryDraft, count = draft.count): EntryBatch {
+export function appendAsLeader(s: ConsensusState, l: Leadership, draft: EntryDraft, count = draft.count): EntryBatch {
   const { clusterVersion } = s.configuration;
   for (let at = 0; at < count; at++) {
     const kind = draft.kind(at);

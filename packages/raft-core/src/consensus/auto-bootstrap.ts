@@ -9,7 +9,7 @@ import {
 } from '../model/configuration.js';
 import { IdentityMismatchError } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
-import type { Acquaintance, ConsensusMessage } from '../model/messages.js';
+import type { SeatInfo, ConsensusMessage } from '../model/messages.js';
 import { hasEntries, hasRecord } from './bootstrap.js';
 import { tally } from './quorum.js';
 import type { ConsensusState } from './state.js';
@@ -41,14 +41,14 @@ export function isListening(s: ConsensusState): boolean {
 }
 
 /** After the event loop was blocked, connections may be unread. Extends the wait once, to allow a handshake. */
-export function prolongListening(s: ConsensusState): void {
+export function extendListening(s: ConsensusState): void {
   if (!isPending(s) || s.listenUntil === 0 || s.now < s.listenUntil || s.excused) return;
   s.excused = true;
   s.listenUntil = s.now + s.options.electionTimeoutMin / 2;
 }
 
 /** Two nodes that may both bootstrap vote for each other. */
-export function areBothEmpty(s: ConsensusState, { standing = 'none' }: Acquaintance): boolean {
+export function areBothEmpty(s: ConsensusState, { standing = 'none' }: SeatInfo): boolean {
   return isPending(s) && standing === 'none';
 }
 

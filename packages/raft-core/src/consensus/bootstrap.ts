@@ -1,5 +1,5 @@
 import type { Configuration } from '../model/configuration.js';
-import type { Acquaintance } from '../model/messages.js';
+import type { SeatInfo } from '../model/messages.js';
 import type { ConsensusState } from './state.js';
 
 /**
@@ -18,7 +18,7 @@ export function hasEntries(s: Readonly<ConsensusState>): boolean {
   return s.log.lastIndex > s.snapshot.index;
 }
 
-export function mayVoteFor(s: ConsensusState, { seat }: Acquaintance): boolean {
+export function mayVoteFor(s: ConsensusState, { seat }: SeatInfo): boolean {
   return hasRecord(s) || hasEntries(s) || seat === 'offered' || seat === 'taken';
 }
 

@@ -10,7 +10,7 @@ import type { ConsensusState } from './state.js';
  * member that does not would stop at the entry that raises it (rule 20).
  * @throws {ClusterVersionError}
  */
-export function checkRaise(
+export function checkVersionRaise(
   s: ConsensusState,
   configuration: Configuration,
   outcome: Outcome,
@@ -18,13 +18,13 @@ export function checkRaise(
 ): void {
   const { clusterVersion } = configuration;
   if (clusterVersion === s.configuration.clusterVersion) return;
-  const obstacles = supports(s.build, clusterVersion) ? [] : [knows(s.identity.node, s)];
+  const obstacles = supports(s.build, clusterVersion) ? [] : [describeBuild(s.identity.node, s)];
   for (const { id, store } of s.others()) {
     const build = s.peerBuilds.get(id);
-    const met = s.peerStores.get(id);
-    if (build === undefined || met === undefined || (store !== undefined && met !== store)) {
+    const connectedStore = s.peerStores.get(id);
+    if (build === undefined || connectedStore === undefined || (store !== undefined && connectedStore !== store)) {
       if (!ignoresAbsent) obstacles.push(`${id} is not connected`);
-    } else if (!supports(build, clusterVersion)) obstacles.push(knows(id, s));
+    } else if (!supports(build, clusterVersion)) obstacles.push(describeBuild(id, s));
   }
   if (obstacles.length > 0)
     throw new ClusterVersionError(
@@ -33,7 +33,7 @@ export function checkRaise(
     );
 }
 
-function knows(id: NodeId, s: ConsensusState): string {
+function describeBuild(id: NodeId, s: ConsensusState): string {
   const build = id === s.identity.node ? s.build : s.peerBuilds.get(id);
   return build === undefined ? id : `the build of ${id} knows ${rangeText(build)}`;
 }
@@ -45,9 +45,9 @@ export function isOutdated(s: ConsensusState, id: NodeId): boolean {
 }
 
 /** The error for a node whose build prevents it from becoming a voter. */
-export function outdated(s: ConsensusState, id: NodeId, outcome: Outcome): ClusterVersionError {
+export function outdatedBuildError(s: ConsensusState, id: NodeId, outcome: Outcome): ClusterVersionError {
   return new ClusterVersionError(
-    `the cluster has version ${s.configuration.clusterVersion}, and ${knows(id, s)}: run another build there, then ask again`,
+    `the cluster has version ${s.configuration.clusterVersion}, and ${describeBuild(id, s)}: run another build there, then ask again`,
     outcome,
   );
 }
@@ -55,6 +55,6 @@ export function outdated(s: ConsensusState, id: NodeId, outcome: Outcome): Clust
 /** Rejects new voters whose build could not read the log. @throws {ClusterVersionError} */
 export function checkNewVoters(s: ConsensusState, goal: Configuration): void {
   for (const { id } of goal.voters) {
-    if (!isVoter(s.configuration, id) && isOutdated(s, id)) throw outdated(s, id, 'not_applied');
+    if (!isVoter(s.configuration, id) && isOutdated(s, id)) throw outdatedBuildError(s, id, 'not_applied');
   }
 }

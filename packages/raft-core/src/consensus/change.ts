@@ -1,7 +1,7 @@
 import { findMember } from '../model/configuration.js';
 import { LeadershipLostError, LearnerBehindError, type RaftError } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
-import { isOutdated, outdated } from './builds.js';
+import { isOutdated, outdatedBuildError } from './builds.js';
 import type { Change, ConsensusState, Leadership } from './state.js';
 
 /** Maximum number of catch-up rounds for a learner (thesis §4.2.1). */
@@ -44,7 +44,7 @@ export function isReady(s: ConsensusState, l: Leadership, change: Change, id: No
 }
 
 /** The reason to stop waiting for these learners, or `undefined` while they make progress. */
-export function gaveUp(
+export function catchUpFailure(
   s: ConsensusState,
   l: Leadership,
   change: Change,
@@ -52,7 +52,7 @@ export function gaveUp(
 ): RaftError | undefined {
   const { snapshotPatience } = s.options;
   for (const id of waiting) {
-    if (isOutdated(s, id)) return outdated(s, id, 'unknown');
+    if (isOutdated(s, id)) return outdatedBuildError(s, id, 'unknown');
     const c = change.catchUps.get(id);
     if (s.now - (c?.progressAt ?? change.since) >= snapshotPatience)
       return new LearnerBehindError(
@@ -69,7 +69,7 @@ export function gaveUp(
 }
 
 /** Fails the current change. Entries that it has appended stay in the log. */
-export function endChange(s: ConsensusState, l: Leadership, error: RaftError): void {
+export function failChange(s: ConsensusState, l: Leadership, error: RaftError): void {
   const { change } = l;
   if (change === undefined) return;
   l.change = undefined;
@@ -78,5 +78,5 @@ export function endChange(s: ConsensusState, l: Leadership, error: RaftError): v
 
 /** Fails the current change on step-down. A later leader may still complete it. */
 export function abandonChange(s: ConsensusState, l: Leadership): void {
-  endChange(s, l, new LeadershipLostError('leadership was lost during the change: check the current configuration'));
+  failChange(s, l, new LeadershipLostError('leadership was lost during the change: check the current configuration'));
 }

@@ -2,7 +2,7 @@ import { invariant } from '../model/errors.js';
 import { quorumValue } from './quorum.js';
 import { releaseReads } from './reads.js';
 import { type ConsensusState, type Leadership } from './state.js';
-import { noteCommit } from './thrift.js';
+import { updateSpareFollowers } from './thrift.js';
 
 /**
  * The leader's commit rule (Raft §5.3, §5.4.2; rules 2, 4): commit the highest index of the current term that is
@@ -15,7 +15,7 @@ export function advanceCommit(s: ConsensusState, l: Leadership): void {
   if (candidate <= s.commitIndex || candidate < l.termStart) return;
   invariant(s.log.termAt(candidate) === s.term, () => `commit of entry ${candidate} of another term`);
   setCommit(s, candidate);
-  noteCommit(s, l);
+  updateSpareFollowers(s, l);
   l.commitNoticeAt ??= s.now + s.options.commitNoticeDelay;
   releaseReads(s, l);
 }

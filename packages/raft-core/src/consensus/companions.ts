@@ -12,7 +12,7 @@ import type { ConsensusState, Leadership } from './state.js';
  * Call before sending a heartbeat that lets the follower rest. Its host becomes a companion first, so that it is
  * always notified when the rest ends.
  */
-export function letRest(s: ConsensusState, l: Leadership, p: Progress): void {
+export function allowRest(s: ConsensusState, l: Leadership, p: Progress): void {
   p.restRound ??= l.round;
   if (p.isCompanion) return;
   p.isCompanion = true;
@@ -26,13 +26,13 @@ export function restWith(s: ConsensusState, leader: NodeId): void {
 }
 
 /** Drops a follower's companion if that node is no longer its leader. */
-export function leaveCompanion(s: ConsensusState): void {
+export function dropStaleCompanion(s: ConsensusState): void {
   if (s.companion === undefined || s.companion === s.leader) return;
   s.companion = undefined;
   s.emit({ type: 'companions', peers: [] });
 }
 
 /** Drops a leader's companions on step-down. */
-export function leaveCompanions(s: ConsensusState, l: Leadership): void {
+export function dropCompanions(s: ConsensusState, l: Leadership): void {
   if ([...l.peers.values()].some((p) => p.isCompanion)) s.emit({ type: 'companions', peers: [] });
 }

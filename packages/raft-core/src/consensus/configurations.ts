@@ -33,9 +33,9 @@ export interface IndexedConfiguration extends KnownConfiguration {
 let latest: { readonly text: string; readonly known: KnownConfiguration } | undefined;
 
 /** Reuses the previous result for an equal configuration: thousands of groups on a host have the same members. */
-function knownOf(given: Configuration): KnownConfiguration {
-  if (given === latest?.known.configuration) return latest.known;
-  const text = JSON.stringify(plainConfiguration(given));
+function intern(input: Configuration): KnownConfiguration {
+  if (input === latest?.known.configuration) return latest.known;
+  const text = JSON.stringify(plainConfiguration(input));
   if (text !== latest?.text) {
     // Copy, because the caller may mutate the input later.
     const configuration = parseConfiguration(JSON.parse(text), 'allowed');
@@ -62,14 +62,14 @@ export function readConfiguration(payload: Uint8Array): KnownConfiguration {
   const former = latestEntry;
   if (former?.payload.length === payload.length && payload.every((byte, at) => byte === former.payload[at]))
     return former.known;
-  const known = knownOf(decodeConfiguration(payload));
+  const known = intern(decodeConfiguration(payload));
   latestEntry = { payload: copyBytes(payload), known };
   return known;
 }
 
 /** Returns an equal configuration that groups share. It must not be mutated or leave the core. */
 export function shareConfiguration(configuration: Configuration): Configuration {
-  return knownOf(configuration).configuration;
+  return intern(configuration).configuration;
 }
 
 /**
@@ -89,7 +89,7 @@ export class Configurations {
 
   #known(index: number, configuration: Configuration): IndexedConfiguration {
     if (!isBlank(configuration)) checkVersion(configuration.clusterVersion, this.#build);
-    const { configuration: shared, bound, agreed, settings, removed } = knownOf(configuration);
+    const { configuration: shared, bound, agreed, settings, removed } = intern(configuration);
     return { index, configuration: shared, bound, agreed, settings, removed };
   }
 

@@ -14,7 +14,7 @@ import {
   watchForCluster,
 } from './auto-bootstrap.js';
 import { advanceCommit } from './commit.js';
-import { leaveCompanion } from './companions.js';
+import { dropStaleCompanion } from './companions.js';
 import { onCopyConfirmed, onDiverged, onRepair } from './divergence.js';
 import type { Effect, Input } from './effects.js';
 import {
@@ -34,30 +34,37 @@ import {
 } from './election.js';
 import { onAppend, onHeartbeat, onLogWritten } from './follower.js';
 import {
-  followStore,
+  trackPeerStore,
   isForeignStore,
   onStoreRefused,
   refusalOf,
   refuseOutdated,
   refuseStore,
   reportMutualRefusal,
-  stopForGood,
+  stopPermanently,
 } from './identity.js';
 import { leaderDeadline, leaderTick, propose, scheduleHeartbeats } from './leadership.js';
-import { dismissLeaving, followConfiguration } from './leaving.js';
-import { contradict, onContradiction } from './losses.js';
+import { dropLeavingPeers, updatePeerProgress } from './leaving.js';
+import { reportCommitConflict, onCommitConflict } from './losses.js';
 import { advanceMembership, onChangeMembership } from './membership.js';
 import type { ConsensusOptions } from './options.js';
-import { armElection, electionDeadline, noteVoteTime } from './patience.js';
+import { armElection, electionDeadline, recordVoteTime } from './patience.js';
 import { isVoter } from './quorum.js';
-import { askAgain, failAskedReads, onRead, onReadIndexReply, onReadIndexRequest, releaseReads } from './reads.js';
-import { considerRemoval, dismissLost, dismissRemoved, onMemberRemoved } from './removal.js';
+import {
+  retryReadIndexRequests,
+  failReadIndexRequests,
+  onRead,
+  onReadIndexReply,
+  onReadIndexRequest,
+  releaseReads,
+} from './reads.js';
+import { stopIfRemoved, rejectIfRemovedByRecovery, rejectIfRemoved, onMemberRemoved } from './removal.js';
 import { onAppendReply, onHeartbeatReply, onLogRead, onPeerDown, onPeerUp, sentToAll } from './replication.js';
 import { isImpostor, seatOf, takeSeat } from './seats.js';
-import { lookForLeader } from './restart.js';
+import { scheduleStartupElection } from './restart.js';
 import { onSnapshotReply } from './snapshot-offers.js';
 import {
-  askForSnapshot,
+  requestSnapshotIfNeeded,
   onSnapshotFailed,
   onSnapshotFetched,
   onSnapshotInstalled,
@@ -144,7 +151,7 @@ export class Consensus {
     if (s.isOldCopy) s.stop(refusalOf(s), s.appliedIndex);
     else if (s.isAlone) s.electionAt = s.now;
     else armElection(s);
-    return this.#take();
+    return this.#takeEffects();
   }
 
   /** The metadata for a snapshot at the applied `index`. */
@@ -170,22 +177,22 @@ export class Consensus {
     const before = s.configurations.current;
     const { term, leader } = s;
     this.#dispatch(input);
-    if (s.askedReads.size > 0 && (s.term !== term || s.leader !== leader)) failAskedReads(s);
-    if (s.leadership !== undefined) this.#lead(s.leadership, before.configuration);
-    else if (s.configurations.current !== before) this.#followMembership();
+    if (s.askedReads.size > 0 && (s.term !== term || s.leader !== leader)) failReadIndexRequests(s);
+    if (s.leadership !== undefined) this.#afterLeaderStep(s.leadership, before.configuration);
+    else if (s.configurations.current !== before) this.#onConfigurationChanged();
     takeSeat(s);
-    considerRemoval(s);
-    leaveCompanion(s);
-    return this.#take();
+    stopIfRemoved(s);
+    dropStaleCompanion(s);
+    return this.#takeEffects();
   }
 
   /** Runs on the leader after every input. */
-  #lead(l: Leadership, before: Configuration): void {
+  #afterLeaderStep(l: Leadership, before: Configuration): void {
     const s = this.#s;
     for (let known = before; ; ) {
       advanceMembership(s, l);
       if (s.configuration === known) break;
-      followConfiguration(s, l, known);
+      updatePeerProgress(s, l, known);
       known = s.configuration;
       // With fewer voters, the existing acknowledgements may form a majority.
       advanceCommit(s, l);
@@ -195,12 +202,12 @@ export class Consensus {
   }
 
   /** Starts the election timer of a node that has become a voter. */
-  #followMembership(): void {
+  #onConfigurationChanged(): void {
     const s = this.#s;
     if (s.electionAt === Infinity && s.isElectable()) armElection(s);
   }
 
-  #take(): Effect[] {
+  #takeEffects(): Effect[] {
     const { effects } = this.#s;
     this.#s.effects = [];
     return effects;
@@ -314,10 +321,10 @@ export class Consensus {
         onOlderCluster(s, input.peer);
         return;
       case 'secondCluster':
-        stopForGood(s, 'secondCluster');
+        stopPermanently(s, 'secondCluster');
         return;
       case 'originalRunning':
-        stopForGood(s, 'copy');
+        stopPermanently(s, 'copy');
         return;
       case 'notVouched': {
         const p = s.leadership?.peers.get(input.peer);
@@ -345,7 +352,7 @@ export class Consensus {
   /** The newest hard state may be durable now. */
   #hardStateWritten(): void {
     const s = this.#s;
-    noteVoteTime(s);
+    recordVoteTime(s);
     s.releaseHeld();
     ownVoteWritten(s);
   }
@@ -388,17 +395,17 @@ export class Consensus {
     s.noteOutdated(store, false);
     if (s.leadership === undefined) {
       if (this.#mayDifferInCluster(peer, store)) requestPreVote(s, peer);
-      lookForLeader(s);
+      scheduleStartupElection(s);
       return;
     }
-    if (dismissRemoved(s, s.leadership, peer)) return;
+    if (rejectIfRemoved(s, s.leadership, peer)) return;
     if (isForeignStore(s, peer, store)) {
       // This request stops a second cluster, also before a commit in this term lets the leader refuse the store.
       if (isImpostor(s, peer, store)) requestPreVote(s, peer);
       refuseStore(s, s.leadership, peer);
       return;
     }
-    followStore(s, s.leadership, peer, store);
+    trackPeerStore(s, s.leadership, peer, store);
     onPeerUp(s, s.leadership, peer);
   }
 
@@ -424,7 +431,7 @@ export class Consensus {
    * legitimate leader or electable node has that binding. The sender is from another cluster, or from stores that have
    * lost data, so even its term is ignored.
    */
-  #answerStranger(from: NodeId, m: Extract<ConsensusMessage, { seat?: unknown }>): void {
+  #rejectUnknownSender(from: NodeId, m: Extract<ConsensusMessage, { seat?: unknown }>): void {
     const s = this.#s;
     switch (m.type) {
       case 'preVoteRequest':
@@ -434,11 +441,11 @@ export class Consensus {
         return;
       }
       case 'append':
-        contradict(s, from, m.prevIndex);
+        reportCommitConflict(s, from, m.prevIndex);
         return;
       case 'heartbeat':
       case 'snapshotOffer':
-        contradict(s, from, 0);
+        reportCommitConflict(s, from, 0);
     }
   }
 
@@ -454,20 +461,20 @@ export class Consensus {
       else if (m.outdated === true) reportMutualRefusal(s, from);
       return;
     }
-    if (s.leadership !== undefined && dismissRemoved(s, s.leadership, from)) return;
-    if (s.leadership === undefined && dismissLost(s, from, m)) return;
+    if (s.leadership !== undefined && rejectIfRemoved(s, s.leadership, from)) return;
+    if (s.leadership === undefined && rejectIfRemovedByRecovery(s, from, m)) return;
     if (m.type === 'appendReply' && !m.accepted && m.committed === true) {
       // A deposed leader may lack entries that its successors have committed.
       if (m.term > s.term && this.#isMember(from, store)) catchUpTerm(s, m.term);
-      else if (s.leadership !== undefined) onContradiction(s, s.leadership, from, store, m);
+      else if (s.leadership !== undefined) onCommitConflict(s, s.leadership, from, store, m);
       return;
     }
     if (!s.seated) watchForCluster(s, from, m);
     else if (isSecondCluster(s, from, m)) {
-      stopForGood(s, 'secondCluster');
+      stopPermanently(s, 'secondCluster');
       return;
     } else if ('seat' in m && m.seat === 'none') {
-      this.#answerStranger(from, m);
+      this.#rejectUnknownSender(from, m);
       return;
     } else if ((m.type === 'voteReply' || m.type === 'preVoteReply') && seatOf(s, from, store) === 'none') {
       // The sender may be a voter that has lost its log and does not know that it must not vote (rule 19).
@@ -483,7 +490,7 @@ export class Consensus {
       if (m.type === 'voteReply' || m.type === 'preVoteReply') return;
     }
     if (newer) catchUpTerm(s, m.term);
-    if (s.leadership !== undefined) followStore(s, s.leadership, from, store);
+    if (s.leadership !== undefined) trackPeerStore(s, s.leadership, from, store);
     switch (m.type) {
       case 'preVoteRequest':
         onPreVoteRequest(s, from, m);
@@ -509,8 +516,8 @@ export class Consensus {
           onAppend(s, from, m);
         } else if (m.type === 'heartbeat') {
           onHeartbeat(s, from, m);
-          askAgain(s, from);
-          askForSnapshot(s, from);
+          retryReadIndexRequests(s, from);
+          requestSnapshotIfNeeded(s, from);
         } else {
           onSnapshotOffer(s, from, m);
         }
@@ -522,7 +529,7 @@ export class Consensus {
       case 'heartbeatReply':
         if (m.term === s.term && s.leadership !== undefined && onHeartbeatReply(s, s.leadership, from, m)) {
           releaseReads(s, s.leadership);
-          dismissLeaving(s, s.leadership);
+          dropLeavingPeers(s, s.leadership);
         }
         return;
       case 'readIndexRequest':

@@ -1,5 +1,5 @@
 import { armElection } from './patience.js';
-import { askForSnapshot } from './snapshots.js';
+import { requestSnapshotIfNeeded } from './snapshots.js';
 import type { ConsensusState } from './state.js';
 
 /**
@@ -21,7 +21,7 @@ export function onRepair(s: ConsensusState): void {
   divergence.needed = Math.max(divergence.needed, s.commitIndex);
   // The request is repeated at each heartbeat, and a quiescent follower gets none.
   if (s.atRest) armElection(s);
-  if (s.leader !== undefined && s.leadership === undefined) askForSnapshot(s, s.leader);
+  if (s.leader !== undefined && s.leadership === undefined) requestSnapshotIfNeeded(s, s.leader);
 }
 
 /** From now on the digests of this replica count towards a majority again. */

@@ -1,18 +1,11 @@
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { Seat } from '../model/seat.js';
-import type {
-  Acquaintance,
-  PreVoteReply,
-  PreVoteRequest,
-  TimeoutNow,
-  VoteReply,
-  VoteRequest,
-} from '../model/messages.js';
+import type { SeatInfo, PreVoteReply, PreVoteRequest, TimeoutNow, VoteReply, VoteRequest } from '../model/messages.js';
 import {
   areBothEmpty,
   isListening,
-  prolongListening,
+  extendListening,
   type Proposed,
   proposeWithAll,
   proposeWithMajority,
@@ -23,19 +16,19 @@ import { countLeaderContact, countLeadership, countRest } from './log-time.js';
 import { armElection, armRetry, electionDeadline, shortenElectionTimer, wake } from './patience.js';
 import { isImpostor, ownSeat, peerSeat } from './seats.js';
 import { isVoter, tally } from './quorum.js';
-import { comesFirst, isLeaderless, lookForLeader, noteSeeker } from './restart.js';
+import { comesFirst, isLeaderless, scheduleStartupElection, recordLeaderlessPeer } from './restart.js';
 import { VOTES, type ConsensusState } from './state.js';
 
 /** Handles contact from the leader of this term. A quiescent follower of that leader stays quiescent. */
-export function heardLeader(s: ConsensusState, leader: NodeId): void {
-  const news = s.leader !== leader || s.role !== 'follower';
+export function onLeaderContact(s: ConsensusState, leader: NodeId): void {
+  const isNewLeader = s.leader !== leader || s.role !== 'follower';
   if (s.leader !== leader) s.phi.reset();
   countLeaderContact(s);
   s.leaderContact = s.now;
   s.contactLeader = leader;
   s.leaderLost = false;
   s.excused = false;
-  if (news) {
+  if (isNewLeader) {
     s.role = 'follower';
     s.leader = leader;
     s.silentCandidacies = 0;
@@ -43,7 +36,7 @@ export function heardLeader(s: ConsensusState, leader: NodeId): void {
     s.ownVoteAfter = undefined;
     s.emitState();
   }
-  if (news || !s.atRest) armElection(s);
+  if (isNewLeader || !s.atRest) armElection(s);
 }
 
 /** Steps down with no known leader. The caller may have raised the term. */
@@ -105,15 +98,15 @@ export function onElectionTimeout(s: ConsensusState): void {
   }
   if (!s.isElectable()) {
     s.electionAt = Infinity;
-    loseSightOfLeader(s);
+    forgetLeader(s);
     return;
   }
   if (s.diskFull || s.now >= s.diskStallsAt(s.options.electionTimeoutMin)) {
     armRetry(s);
-    loseSightOfLeader(s);
+    forgetLeader(s);
     return;
   }
-  if (late) prolongListening(s);
+  if (late) extendListening(s);
   if (isListening(s)) {
     waitForOlderCluster(s);
     return;
@@ -128,7 +121,7 @@ export function onElectionTimeout(s: ConsensusState): void {
 function waitForOlderCluster(s: ConsensusState): void {
   const { listenUntil } = s;
   s.electionAt = listenUntil + (s.isAlone ? 0 : s.random.between(0.5, 1) * s.options.electionTimeoutMin);
-  lookForLeader(s, listenUntil - s.now);
+  scheduleStartupElection(s, listenUntil - s.now);
 }
 
 /**
@@ -141,7 +134,7 @@ export function isCampaigning(s: ConsensusState): boolean {
 }
 
 /** A node that cannot campaign still forgets a silent leader, so that callers do not wait for a dead node. */
-function loseSightOfLeader(s: ConsensusState): void {
+function forgetLeader(s: ConsensusState): void {
   if (s.leader === undefined) return;
   s.leader = undefined;
   s.emitState();
@@ -165,7 +158,7 @@ export function requestPreVote(s: ConsensusState, to: NodeId): void {
   const { lastIndex, lastTerm } = s.log;
   const store = s.peerStores.get(to);
   const binding = store !== undefined && isImpostor(s, to, store) ? { bindsOtherStore: true } : undefined;
-  s.send(to, { type: 'preVoteRequest', term: s.term + 1, lastIndex, lastTerm, ...acquaintance(s, to), ...binding });
+  s.send(to, { type: 'preVoteRequest', term: s.term + 1, lastIndex, lastTerm, ...seatInfoFor(s, to), ...binding });
 }
 
 /** The pre-vote is won. A candidate needs a bootstrap record (rule 21). */
@@ -191,7 +184,7 @@ function campaign(s: ConsensusState, transfer: boolean, proposed?: Proposed): vo
       lastIndex: s.log.lastIndex,
       lastTerm: s.log.lastTerm,
       transfer,
-      ...acquaintance(s, id),
+      ...seatInfoFor(s, id),
     });
   }
 }
@@ -218,11 +211,11 @@ function countVote(s: ConsensusState, from: NodeId, granted: boolean): void {
 }
 
 /** The seat fields of a vote or pre-vote request. */
-function acquaintance(s: ConsensusState, to: NodeId): Acquaintance {
+function seatInfoFor(s: ConsensusState, to: NodeId): SeatInfo {
   return { seat: peerSeat(s, to), standing: standingOf(s) };
 }
 
-function isEligible(s: ConsensusState, candidate: Acquaintance): boolean {
+function isEligible(s: ConsensusState, candidate: SeatInfo): boolean {
   return mayVoteFor(s, candidate) || areBothEmpty(s, candidate);
 }
 
@@ -233,7 +226,7 @@ function standingOf(s: ConsensusState): Seat {
 }
 
 /** Lets a requester without a seat learn whether the cluster is bootstrapped. */
-function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?: Seat } {
+function standingFor(s: ConsensusState, { standing }: SeatInfo): { standing?: Seat } {
   return standing === 'none' ? { standing: standingOf(s) } : {};
 }
 
@@ -242,14 +235,14 @@ function standingFor(s: ConsensusState, { standing }: Acquaintance): { standing?
  * the local configuration.
  */
 export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
-  noteSeeker(s, from);
-  rouse(s, from);
+  recordLeaderlessPeer(s, from);
+  wakePeer(s, from);
   const granted = m.term > s.term && isEligible(s, m) && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);
   // Older builds close the connection at a refusal in term 0.
   if (!granted && s.term === 0) return;
   s.send(from, { type: 'preVoteReply', term: granted ? m.term : s.term, granted, ...standingFor(s, m) });
-  if (granted) giveWay(s, from, m);
-  else standInstead(s, from, m);
+  if (granted) yieldToRival(s, from, m);
+  else campaignInstead(s, from, m);
 }
 
 /**
@@ -257,7 +250,7 @@ export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequ
  * log, or else the later one in voter order, ends its pre-vote. The other's request arrives before its grant, so this
  * happens in time. Rejecting instead would let a node that cannot win block one that can.
  */
-function giveWay(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
+function yieldToRival(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   if (s.role !== 'preCandidate') return;
   const isTie = m.lastTerm === s.log.lastTerm && m.lastIndex === s.log.lastIndex;
   if (isTie && !comesFirst(s, from)) return;
@@ -270,10 +263,10 @@ function giveWay(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
  * waiting for its timeout. A pre-candidate retries only if that voter had rejected it while still following the
  * leader.
  */
-function standInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
+function campaignInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): void {
   if (m.term <= s.term || isSticky(s, from) || isUpToDate(s, m.lastTerm, m.lastIndex)) return;
   if (!s.isElectable() || !isVoter(s.configuration, from)) return;
-  if (s.role === 'follower' || (s.role === 'preCandidate' && s.votes.get(from) === false)) lookSoon(s, 0);
+  if (s.role === 'follower' || (s.role === 'preCandidate' && s.votes.get(from) === false)) schedulePreVote(s, 0);
 }
 
 export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply): void {
@@ -288,7 +281,7 @@ export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply)
  * local configuration (rule 8).
  */
 export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): void {
-  rouse(s, from);
+  wakePeer(s, from);
   const sticky = !m.transfer && isSticky(s, from);
   if (m.term > s.term) {
     if (sticky) return;
@@ -317,7 +310,7 @@ export function onVoteReply(s: ConsensusState, from: NodeId, m: VoteReply): void
   if (m.term < s.term || s.role !== 'candidate') return;
   countVote(s, from, m.granted);
   // Another candidate may have won. Give it time to announce that.
-  if (isSplit(s)) lookSoon(s, s.options.heartbeatInterval / 2 + s.voteTime);
+  if (isSplit(s)) schedulePreVote(s, s.options.heartbeatInterval / 2 + s.voteTime);
 }
 
 /**
@@ -334,7 +327,7 @@ function isSplit(s: ConsensusState): boolean {
 }
 
 /** A peer that requests a vote is awake. If this node leads, the peer gets heartbeats again. */
-function rouse(s: ConsensusState, from: NodeId): void {
+function wakePeer(s: ConsensusState, from: NodeId): void {
   s.leadership?.peers.get(from)?.rouse(s.now);
 }
 
@@ -348,11 +341,11 @@ export function onLeaderConnectionClosed(s: ConsensusState): void {
   wake(s);
   // A learner cannot campaign, so it gains nothing from a shorter timer.
   if (s.role !== 'follower' || !s.isElectable()) return;
-  lookSoon(s, 0);
+  schedulePreVote(s, 0);
 }
 
 /** Begins a pre-vote after `delay` and a random time, so that two nodes seldom begin together. */
-function lookSoon(s: ConsensusState, delay: number): void {
+function schedulePreVote(s: ConsensusState, delay: number): void {
   shortenElectionTimer(s, delay + s.random.between(0, s.options.closedConnectionSpread));
 }
 
@@ -362,7 +355,7 @@ function lookSoon(s: ConsensusState, delay: number): void {
  */
 export function onLeaderNotVouched(s: ConsensusState): void {
   countRest(s);
-  if (s.atRest) lookSoon(s, s.options.heartbeatInterval);
+  if (s.atRest) schedulePreVote(s, s.options.heartbeatInterval);
 }
 
 /** The leader is transferring leadership to this node. Ignored if the node needs a snapshot or its disk is full. */

@@ -2,15 +2,15 @@ import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { AppendRequest, Heartbeat } from '../model/messages.js';
 import { followCommit } from './commit.js';
-import { heardLeader } from './election.js';
-import { contradict } from './losses.js';
+import { onLeaderContact } from './election.js';
+import { reportCommitConflict } from './losses.js';
 import { armElection } from './patience.js';
-import { considerRest } from './rest.js';
+import { tryRest } from './rest.js';
 import type { ConsensusState } from './state.js';
 
 /** AppendEntries at the receiver (Raft §5.3). The message is of the current term. */
 export function onAppend(s: ConsensusState, from: NodeId, m: AppendRequest): void {
-  heardLeader(s, from);
+  onLeaderContact(s, from);
   const { log } = s;
   if (m.prevIndex < s.commitIndex) {
     appendFromCommit(s, from, m);
@@ -31,10 +31,10 @@ function appendFromCommit(s: ConsensusState, from: NodeId, m: AppendRequest): vo
   const last = m.entries?.lastIndex ?? m.prevIndex;
   const { commitIndex } = s;
   const compared = Math.min(last, commitIndex);
-  const own = s.log.termAt(compared);
+  const localTerm = s.log.termAt(compared);
   // Compacted entries can no longer be compared.
-  if (own !== undefined && own !== (compared === m.prevIndex ? m.prevTerm : m.entries?.term(compared))) {
-    contradict(s, from, m.prevIndex);
+  if (localTerm !== undefined && localTerm !== (compared === m.prevIndex ? m.prevTerm : m.entries?.term(compared))) {
+    reportCommitConflict(s, from, m.prevIndex);
     return;
   }
   if (m.entries === undefined || last <= commitIndex) {
@@ -88,12 +88,12 @@ export function onLogWritten(s: ConsensusState): void {
 }
 
 export function onHeartbeat(s: ConsensusState, from: NodeId, m: Heartbeat): void {
-  heardLeader(s, from);
+  onLeaderContact(s, from);
   s.phi.heard(s.now);
   followCommit(s, m.commit);
   const { electionTimeoutMin } = s.options;
-  const rests = considerRest(s, from, m) ? { rests: 0 } : undefined;
+  const rests = tryRest(s, from, m) ? { rests: 0 } : undefined;
   if (rests === undefined && s.atRest) armElection(s);
-  const answer = { type: 'heartbeatReply', term: s.term, round: m.round, electionTimeoutMin, ...rests } as const;
-  s.send(from, s.lacksState ? { ...answer, lacksState: true } : answer);
+  const response = { type: 'heartbeatReply', term: s.term, round: m.round, electionTimeoutMin, ...rests } as const;
+  s.send(from, s.lacksState ? { ...response, lacksState: true } : response);
 }

@@ -53,7 +53,7 @@ export function refuseStore(s: ConsensusState, l: Leadership, peer: NodeId): boo
 }
 
 /** Progress describes one store. Resets it if the peer now has a different store, as after a renewal. */
-export function followStore(s: ConsensusState, l: Leadership, peer: NodeId, store: StoreId): void {
+export function trackPeerStore(s: ConsensusState, l: Leadership, peer: NodeId, store: StoreId): void {
   const p = l.peers.get(peer);
   if (p === undefined || p.store === store) return;
   if (p.store !== undefined) l.peers.set(peer, p.forStore(store, s.log.lastIndex + 1, s.now));
@@ -94,18 +94,18 @@ export function onStoreRefused(
     return;
   }
   if (outdated === true) {
-    stopForGood(s, undefined);
+    stopPermanently(s, undefined);
     return;
   }
   const { node, store: own } = s.identity;
   const why = `the cluster knows another data directory under the id ${node} (this one is ${own}): a lost or wiped directory comes back only by a membership change that replaces it`;
   // An empty node first persists that it must not bootstrap.
-  if (hasRecord(s)) s.stop(refused(s, why), s.appliedIndex);
-  else s.stopWhenDurable(refused(s, why));
+  if (hasRecord(s)) s.stop(storeRefusedError(s, why), s.appliedIndex);
+  else s.stopWhenDurable(storeRefusedError(s, why));
 }
 
 /** Stops the group, also at every later start, until an administrator trusts the store again. */
-export function stopForGood(s: ConsensusState, refusal: Notes['refusal']): void {
+export function stopPermanently(s: ConsensusState, refusal: Notes['refusal']): void {
   if (s.isOldCopy) return;
   s.isOldCopy = true;
   s.refusal = refusal;
@@ -129,7 +129,7 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
         `a copy, make a cluster of its own with "raftctl recover". Only if the original has not run since this copy was made: ${trust}`,
       true,
     );
-  return refused(
+  return storeRefusedError(
     s,
     `this data directory (${store}) is an old copy, or was run twice: other nodes have met a later start of it, and ` +
       `what it acknowledged since is missing. If this is the original, and the copy has acknowledged nothing: ${trust}`,
@@ -137,7 +137,7 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
   );
 }
 
-function refused({ identity: { node } }: ConsensusState, why: string, isOldCopy = false): StoreRefusedError {
+function storeRefusedError({ identity: { node } }: ConsensusState, why: string, isOldCopy = false): StoreRefusedError {
   return new StoreRefusedError(
     `${why}. If other nodes have lost their directories too, remove nothing, and read docs/runbooks/damaged-directory.md. ` +
       `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, start ${node} with an empty directory ` +

@@ -1,21 +1,21 @@
 import { EntryDraft } from '../model/entry-draft.js';
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
-import { appendOwn } from './append.js';
+import { appendAsLeader } from './append.js';
 import { abandonChange } from './change.js';
 import { firstEntries } from './first-entries.js';
 import { Progress } from './progress.js';
 import { quorumValue } from './quorum.js';
-import { adoptWaiting, failReads, hurryReads, readsDeadline } from './reads.js';
-import { leaveCompanions } from './companions.js';
-import { dismissLeaving } from './leaving.js';
+import { assignWaitingReads, failReads, confirmWithAllIfDue, readsDeadline } from './reads.js';
+import { dropCompanions } from './companions.js';
+import { dropLeavingPeers } from './leaving.js';
 import { countLeadership, nextTimeBase } from './log-time.js';
 import { RoundTimes } from './round-times.js';
-import { tellRemoved } from './removal.js';
+import { notifyRemovedPeers } from './removal.js';
 import { replicateAll, sendCommitNotices, sendHeartbeats } from './replication.js';
-import { isQuiet, mayRest, roundsApart } from './rest.js';
+import { isQuiet, mayRest, heartbeatStride } from './rest.js';
 import { VOTES, type ConsensusState, type Leadership } from './state.js';
-import { considerFullDisk, considerPriority, isHandingOver, transferDeadline } from './transfer.js';
+import { transferIfDiskFull, transferByPriority, isTransferring, transferDeadline } from './transfer.js';
 
 /** Announces the new leader and appends the no-op that commits the entries of earlier terms (Raft §8). */
 export function becomeLeader(s: ConsensusState): void {
@@ -60,8 +60,8 @@ export function becomeLeader(s: ConsensusState): void {
   s.emitState();
   const entries = firstEntries(s);
   s.proposedRecord = undefined;
-  appendOwn(s, l, EntryDraft.of(entries));
-  beat(s, l);
+  appendAsLeader(s, l, EntryDraft.of(entries));
+  heartbeatRound(s, l);
   replicateAll(s, l);
 }
 
@@ -72,7 +72,7 @@ export function propose(s: ConsensusState, draft: EntryDraft): void {
     s.emit({ type: 'proposalRefused', refusal: { reason: 'notLeader', leader: s.leaderElsewhere } });
     return;
   }
-  if (isHandingOver(l)) {
+  if (isTransferring(l)) {
     s.emit({ type: 'proposalRefused', refusal: { reason: 'transferring' } });
     return;
   }
@@ -82,7 +82,7 @@ export function propose(s: ConsensusState, draft: EntryDraft): void {
     s.emit({ type: 'proposalRefused', refusal: { reason: 'overloaded' } });
     return;
   }
-  const batch = appendOwn(s, l, draft, count);
+  const batch = appendAsLeader(s, l, draft, count);
   s.emit({ type: 'proposed', term: s.term, firstIndex: batch.firstIndex, count });
   replicateAll(s, l);
 }
@@ -91,33 +91,33 @@ export function propose(s: ConsensusState, draft: EntryDraft): void {
  * Sends a periodic heartbeat round. Deadlines are aligned, so that all groups of a host send in the same turn, in one
  * message per peer.
  */
-function beat(s: ConsensusState, l: Leadership): void {
-  dismissLeaving(s, l);
-  tellRemoved(s, l);
-  considerFullDisk(s, l);
-  considerPriority(s, l);
+function heartbeatRound(s: ConsensusState, l: Leadership): void {
+  dropLeavingPeers(s, l);
+  notifyRemovedPeers(s, l);
+  transferIfDiskFull(s, l);
+  transferByPriority(s, l);
   sendHeartbeats(s, l, { mayRest: mayRest(s, l), isQuiet: isQuiet(s, l) });
-  adoptWaiting(l);
-  l.heartbeatAt = nextRoundAt(s, s.now, roundsApart(s, l));
+  assignWaitingReads(l);
+  l.heartbeatAt = nextRoundAt(s, s.now, heartbeatStride(s, l));
 }
 
 /** The time of the first round after `time`. Groups that skip intervals are staggered across them. */
 function nextRoundAt(
   { options: { heartbeatInterval }, identity }: ConsensusState,
   time: number,
-  apart: number,
+  stride: number,
 ): number {
-  if (apart === Infinity) return Infinity;
+  if (stride === Infinity) return Infinity;
   const next = Math.floor(time / heartbeatInterval) + 1;
-  const turn = (identity.precedence ?? 0) % apart;
-  return (next + ((turn + apart - (next % apart)) % apart)) * heartbeatInterval;
+  const phase = (identity.precedence ?? 0) % stride;
+  return (next + ((phase + stride - (next % stride)) % stride)) * heartbeatInterval;
 }
 
 /** Stops, resumes or advances the heartbeat timer. Runs after every input. */
 export function scheduleHeartbeats(s: ConsensusState, l: Leadership): void {
-  const apart = roundsApart(s, l);
-  const putOff = apart === 1 ? -Infinity : nextRoundAt(s, l.roundBeganAt, apart);
-  l.heartbeatAt = putOff > s.now ? putOff : Math.min(l.heartbeatAt, nextRoundAt(s, s.now, apart));
+  const stride = heartbeatStride(s, l);
+  const postponedTo = stride === 1 ? -Infinity : nextRoundAt(s, l.roundBeganAt, stride);
+  l.heartbeatAt = postponedTo > s.now ? postponedTo : Math.min(l.heartbeatAt, nextRoundAt(s, s.now, stride));
 }
 
 /** The local time of the last contact with a quorum. `Infinity` while a quorum rests and its hosts vouch for it. */
@@ -131,11 +131,11 @@ function quorumContact(s: ConsensusState, l: Leadership): number {
  * When the leader must step down for lack of quorum contact or disk progress (rule 10). The disk gets the longer
  * timeout: if it pauses for a second, the other disks often do too, and a new leader would not help.
  */
-export function resignAt(s: ConsensusState, l: Leadership): number {
+export function stepDownDeadline(s: ConsensusState, l: Leadership): number {
   const { electionTimeoutMin, electionTimeoutMax } = s.options;
-  const alone = Math.max(quorumContact(s, l), l.since) + electionTimeoutMin;
-  const stalled = s.diskStallsAt(electionTimeoutMax);
-  return Math.max(Math.min(alone, stalled), l.excusedAt + electionTimeoutMin / 2);
+  const quorumDeadline = Math.max(quorumContact(s, l), l.since) + electionTimeoutMin;
+  const diskDeadline = s.diskStallsAt(electionTimeoutMax);
+  return Math.max(Math.min(quorumDeadline, diskDeadline), l.excusedAt + electionTimeoutMin / 2);
 }
 
 /**
@@ -143,7 +143,7 @@ export function resignAt(s: ConsensusState, l: Leadership): number {
  * process paused. Allowed once until the next quorum contact. Safety does not depend on this: a quorum confirms reads,
  * and a deposed leader learns of the next term.
  */
-function wasAway(s: ConsensusState, l: Leadership): boolean {
+function wasStalled(s: ConsensusState, l: Leadership): boolean {
   return s.now - l.heartbeatAt >= s.options.heartbeatInterval / 2 && quorumContact(s, l) > l.excusedAt;
 }
 
@@ -154,23 +154,23 @@ export function leaderDeadline(s: ConsensusState, l: Leadership): number {
     l.commitNoticeAt ?? Infinity,
     l.appendAt,
     readsDeadline(l),
-    resignAt(s, l),
+    stepDownDeadline(s, l),
     transferDeadline(s, l),
   );
 }
 
 /** Returns false if the leader must step down. */
 export function leaderTick(s: ConsensusState, l: Leadership): boolean {
-  if (s.now >= resignAt(s, l)) {
-    if (!wasAway(s, l)) return false;
+  if (s.now >= stepDownDeadline(s, l)) {
+    if (!wasStalled(s, l)) return false;
     l.excusedAt = s.now;
   }
   if (s.now >= l.appendAt) replicateAll(s, l);
-  if (s.now >= l.heartbeatAt) beat(s, l);
-  hurryReads(s, l);
+  if (s.now >= l.heartbeatAt) heartbeatRound(s, l);
+  confirmWithAllIfDue(s, l);
   if (l.commitNoticeAt !== undefined && s.now >= l.commitNoticeAt) {
     // If nothing else is pending, this is the last round before the group becomes quiescent.
-    if (isQuiet(s, l)) beat(s, l);
+    if (isQuiet(s, l)) heartbeatRound(s, l);
     else sendCommitNotices(s, l, mayRest(s, l));
   }
   return true;
@@ -187,7 +187,7 @@ export function leaveLeadership(s: ConsensusState): void {
   countOwnLeadership(s, l);
   s.leadership = undefined;
   if (s.leader === s.identity.node) s.leader = undefined;
-  leaveCompanions(s, l);
+  dropCompanions(s, l);
   failReads(s, l);
   abandonChange(s, l);
   s.emitContacts();

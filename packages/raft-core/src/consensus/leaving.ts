@@ -7,7 +7,7 @@ import type { ConsensusState, Leadership } from './state.js';
 const LEAVING_TIMEOUTS = 10;
 
 /** Updates the leader's peers after a configuration change: adds new members, and marks removed ones as leaving. */
-export function followConfiguration(s: ConsensusState, l: Leadership, before: Configuration): void {
+export function updatePeerProgress(s: ConsensusState, l: Leadership, before: Configuration): void {
   const { index, configuration } = s.configurations.current;
   for (const { id } of s.others()) {
     const existing = l.peers.get(id);
@@ -30,15 +30,15 @@ export function followConfiguration(s: ConsensusState, l: Leadership, before: Co
 }
 
 /** Stops replicating to removed members that have acknowledged their removal or timed out. */
-export function dismissLeaving(s: ConsensusState, l: Leadership): void {
-  let gone = false;
+export function dropLeavingPeers(s: ConsensusState, l: Leadership): void {
+  let changed = false;
   for (const [id, { leaving, ackedRound }] of l.peers) {
     if (leaving === undefined) continue;
-    const knows = leaving.toldRound !== undefined && ackedRound >= leaving.toldRound;
-    if (!knows && s.now < leaving.until) continue;
-    if (knows) l.told.add(id);
+    const isNotified = leaving.toldRound !== undefined && ackedRound >= leaving.toldRound;
+    if (!isNotified && s.now < leaving.until) continue;
+    if (isNotified) l.told.add(id);
     l.peers.delete(id);
-    gone = true;
+    changed = true;
   }
-  if (gone) s.emitContacts();
+  if (changed) s.emitContacts();
 }

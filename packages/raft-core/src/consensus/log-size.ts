@@ -1,16 +1,16 @@
 import type { EntryBatch } from '../model/entry-batch.js';
 
 /** Bytes between two marks. */
-const GRAIN = 64 * 1024;
+const MARK_INTERVAL_BYTES = 64 * 1024;
 
-/** Splits a batch into views of at most `GRAIN` bytes, with at least one entry each. */
-export function* pieces(batch: EntryBatch): Iterable<EntryBatch> {
-  if (batch.byteLength <= GRAIN) {
+/** Splits a batch into views of at most `MARK_INTERVAL_BYTES` bytes, with at least one entry each. */
+export function* splitBatch(batch: EntryBatch): Iterable<EntryBatch> {
+  if (batch.byteLength <= MARK_INTERVAL_BYTES) {
     if (batch.count > 0) yield batch;
     return;
   }
   for (let from = batch.firstIndex; from <= batch.lastIndex; ) {
-    const piece = batch.take(from, batch.lastIndex, GRAIN);
+    const piece = batch.take(from, batch.lastIndex, MARK_INTERVAL_BYTES);
     yield piece;
     from = piece.lastIndex + 1;
   }
@@ -32,7 +32,7 @@ export class LogSize {
   appended(lastIndex: number, bytes: number): void {
     this.#total += bytes;
     const last = this.#marks[this.#marks.length - 1];
-    if (last === undefined || this.#total - last.total >= GRAIN)
+    if (last === undefined || this.#total - last.total >= MARK_INTERVAL_BYTES)
       this.#marks.push({ index: lastIndex, total: this.#total });
   }
 

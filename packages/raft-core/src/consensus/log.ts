@@ -1,8 +1,8 @@
 import type { EntryBatch as Batch } from '../model/entry-batch.js';
 import { EntryBatch } from '../model/entry-batch.js';
 import { invariant } from '../model/errors.js';
-import { joined } from './joined.js';
-import { LogSize, pieces } from './log-size.js';
+import { pushCompact } from './joined.js';
+import { LogSize, splitBatch } from './log-size.js';
 
 /** Consecutive entries of one term, from `index` on. */
 export interface TermRun {
@@ -126,7 +126,7 @@ export class RaftLog {
   /** Appends entries that write number `write` will make durable. */
   append(batch: Batch, write: number): void {
     this.#push(batch);
-    this.#pending = joined(this.#pending, { write, lastIndex: this.#lastIndex });
+    this.#pending = pushCompact(this.#pending, { write, lastIndex: this.#lastIndex });
   }
 
   #push(batch: Batch): void {
@@ -141,13 +141,13 @@ export class RaftLog {
         const t = batch.term(index);
         if (t === term) continue;
         invariant(t > term, () => `term ${t} at index ${index} after term ${term}`);
-        this.#runs = joined(this.#runs, { index, term: t });
+        this.#runs = pushCompact(this.#runs, { index, term: t });
         term = t;
       }
     }
-    this.#cache = joined(this.#cache, batch);
+    this.#cache = pushCompact(this.#cache, batch);
     this.#cacheBytes += batch.byteLength;
-    for (const { lastIndex, byteLength } of pieces(batch)) this.#size.appended(lastIndex, byteLength);
+    for (const { lastIndex, byteLength } of splitBatch(batch)) this.#size.appended(lastIndex, byteLength);
     this.#lastIndex = batch.lastIndex;
     this.#lastTime = batch.time(batch.lastIndex);
   }
@@ -165,9 +165,9 @@ export class RaftLog {
       this.#cache.pop();
       this.#cacheBytes -= last.byteLength;
       if (last.firstIndex < index) {
-        const rest = last.slice(last.firstIndex, index - 1);
-        this.#cache.push(rest);
-        this.#cacheBytes += rest.byteLength;
+        const kept = last.slice(last.firstIndex, index - 1);
+        this.#cache.push(kept);
+        this.#cacheBytes += kept.byteLength;
       }
     }
     this.#size.truncatedFrom(index);
@@ -210,7 +210,7 @@ export class RaftLog {
       this.#durableIndex = Math.min(this.#durableIndex, committed);
       for (const pending of this.#pending) pending.lastIndex = Math.min(pending.lastIndex, committed);
     }
-    this.#pending = joined(this.#pending, { write, lastIndex: base.index });
+    this.#pending = pushCompact(this.#pending, { write, lastIndex: base.index });
   }
 
   /** Marks all writes up to `write` as durable. Returns whether the durable index advanced. */
@@ -289,9 +289,9 @@ export class RaftLog {
     const parts = [first];
     for (at++; at < this.#cache.length && end < to; at++) {
       const batch = this.#cache[at] as Batch;
-      const room = maxBytes - size;
-      if (batch.sizeOf(batch.firstIndex) > room) break;
-      const part = batch.take(batch.firstIndex, to, room);
+      const remainingBytes = maxBytes - size;
+      if (batch.sizeOf(batch.firstIndex) > remainingBytes) break;
+      const part = batch.take(batch.firstIndex, to, remainingBytes);
       parts.push(part);
       size += part.byteLength;
       end = part.lastIndex;

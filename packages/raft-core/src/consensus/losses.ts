@@ -10,7 +10,7 @@ import type { ConsensusState, Leadership } from './state.js';
  * Rejects a leader that lacks or contradicts this node's committed entries, which are never discarded (rule 6). The
  * response reports the local commit index.
  */
-export function contradict(s: ConsensusState, leader: NodeId, prevIndex: number): void {
+export function reportCommitConflict(s: ConsensusState, leader: NodeId, prevIndex: number): void {
   const hintTerm = s.log.termAt(s.commitIndex) ?? 0;
   s.send(leader, {
     type: 'appendReply',
@@ -27,7 +27,7 @@ export function contradict(s: ConsensusState, leader: NodeId, prevIndex: number)
  * Handles a member's report of a committed entry. Every legitimate leader has that entry (Raft §5.4.3). A leader
  * without it was elected by stores that lost acknowledged data, and stops to prevent further damage (rule 22).
  */
-export function onContradiction(
+export function onCommitConflict(
   s: ConsensusState,
   l: Leadership,
   from: NodeId,
@@ -50,8 +50,8 @@ export function onContradiction(
     refuseStore(s, l, from);
     return;
   }
-  const held = hintIndex < s.log.baseIndex || s.log.termAt(hintIndex) === hintTerm;
-  if (!known || !held) stopForLoss(s, from, hintIndex);
+  const hasEntry = hintIndex < s.log.baseIndex || s.log.termAt(hintIndex) === hintTerm;
+  if (!known || !hasEntry) stopForLoss(s, from, hintIndex);
 }
 
 export function stopForLoss(s: ConsensusState, holder: NodeId, index: number): void {

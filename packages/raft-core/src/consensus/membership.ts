@@ -11,9 +11,9 @@ import {
 import { EntryDraft } from '../model/entry-draft.js';
 import type { NodeId } from '../model/ids.js';
 import { goalOf, leave, nextStep, type MembershipGoal } from '../model/membership.js';
-import { appendOwn, configurationEntry } from './append.js';
-import { checkNewVoters, checkRaise } from './builds.js';
-import { endChange, gaveUp, isReady } from './change.js';
+import { appendAsLeader, configurationEntry } from './append.js';
+import { checkNewVoters, checkVersionRaise } from './builds.js';
+import { failChange, catchUpFailure, isReady } from './change.js';
 import type { Input } from './effects.js';
 import { withKnownStores } from './identity.js';
 import { isVoter, majority } from './quorum.js';
@@ -43,11 +43,11 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
       if (s.peerStores.get(id) === store || id === s.identity.node)
         throw new InvalidArgumentError(`${id} runs with the data directory that it is bound to: it is not lost`);
     }
-    checkRaise(s, goal.configuration, 'not_applied', goal.ignoresAbsent);
+    checkVersionRaise(s, goal.configuration, 'not_applied', goal.ignoresAbsent);
     checkNewVoters(s, goal.configuration);
-    if (!input.force) checkHopeless(s, l, goal);
+    if (!input.force) checkQuorumPossible(s, l, goal);
     // The configuration is committed and not joint, so the old change ends as it would at a change of leader.
-    endChange(s, l, new AbortedError('unknown', 'another change has taken its place'));
+    failChange(s, l, new AbortedError('unknown', 'another change has taken its place'));
     l.change = {
       id: input.id,
       goal,
@@ -65,23 +65,23 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
 
 /**
  * Fails fast if too many of the resulting voters have been silent to form a majority. New and renewed voters may still
- * connect, so they count here; `answersRollCall` makes the final check.
+ * connect, so they count here; `confirmNewQuorum` makes the final check.
  * @throws {QuorumAtRiskError}
  */
-function checkHopeless(s: ConsensusState, l: Leadership, { configuration, renewed }: MembershipGoal): void {
-  const mayAnswer = (id: NodeId): boolean => {
+function checkQuorumPossible(s: ConsensusState, l: Leadership, { configuration, renewed }: MembershipGoal): void {
+  const mayRespond = (id: NodeId): boolean => {
     if (!isVoter(s.configuration, id) || renewed.has(id)) return true;
     const p = l.peers.get(id);
     return p !== undefined && s.now - p.heardAt(s.now) < s.options.electionTimeoutMin;
   };
   const { voters } = configuration;
-  const count = countVoters(s, configuration, mayAnswer);
+  const count = countVoters(s, configuration, mayRespond);
   if (count < majority(voters.length)) throw new QuorumAtRiskError(count, voters.length, 'not_applied');
 }
 
 /** Counts the voters that match. This node always matches. */
-function countVoters(s: ConsensusState, { voters }: Configuration, isSuch: (id: NodeId) => boolean): number {
-  return voters.filter(({ id }) => id === s.identity.node || isSuch(id)).length;
+function countVoters(s: ConsensusState, { voters }: Configuration, matches: (id: NodeId) => boolean): number {
+  return voters.filter(({ id }) => id === s.identity.node || matches(id)).length;
 }
 
 /**
@@ -90,13 +90,13 @@ function countVoters(s: ConsensusState, { voters }: Configuration, isSuch: (id: 
  * at this step. The change waits until they do.
  * @throws {QuorumAtRiskError} if they have not responded within an election timeout.
  */
-function answersRollCall(s: ConsensusState, l: Leadership, change: Change, configuration: Configuration): boolean {
+function confirmNewQuorum(s: ConsensusState, l: Leadership, change: Change, configuration: Configuration): boolean {
   change.rollCall ??= { round: sendHeartbeats(s, l), since: s.now };
   const { round, since } = change.rollCall;
   const { voters } = configuration;
   // A voter may have responded and died, while the change waited for another one.
-  const isThere = (id: NodeId): boolean => s.peerStores.has(id) && (l.peers.get(id)?.ackedRound ?? 0) >= round;
-  const count = countVoters(s, configuration, isThere);
+  const hasResponded = (id: NodeId): boolean => s.peerStores.has(id) && (l.peers.get(id)?.ackedRound ?? 0) >= round;
+  const count = countVoters(s, configuration, hasResponded);
   if (count >= majority(voters.length)) {
     change.rollCall = undefined;
     return true;
@@ -114,15 +114,15 @@ function answersRollCall(s: ConsensusState, l: Leadership, change: Change, confi
 export function advanceMembership(s: ConsensusState, l: Leadership): void {
   const { index, configuration, bound } = s.configurations.current;
   if (s.commitIndex < l.termStart || index > s.commitIndex) return;
-  const self = isVoter(configuration, s.identity.node);
-  if (bound && l.change === undefined && self && !isJoint(configuration)) return;
+  const isSelfVoter = isVoter(configuration, s.identity.node);
+  if (bound && l.change === undefined && isSelfVoter && !isJoint(configuration)) return;
   const known = withKnownStores(s, l, configuration, l.change?.goal.renewed);
   if (isJoint(configuration)) {
     append(s, l, leave(known));
     return;
   }
   const next = l.change === undefined ? known : stepTowards(s, l, known);
-  if (!self) l.retiredAt = Math.min(l.retiredAt, s.now);
+  if (!isSelfVoter) l.retiredAt = Math.min(l.retiredAt, s.now);
   else if (next !== configuration) append(s, l, next);
 }
 
@@ -142,17 +142,17 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
     case 'append':
       if (l.transfer !== undefined) return from;
       try {
-        checkRaise(s, step.configuration, 'not_applied', change.goal.ignoresAbsent);
+        checkVersionRaise(s, step.configuration, 'not_applied', change.goal.ignoresAbsent);
         const isRisky = isJoint(step.configuration) && !change.force;
-        return isRisky && !answersRollCall(s, l, change, step.configuration) ? from : step.configuration;
+        return isRisky && !confirmNewQuorum(s, l, change, step.configuration) ? from : step.configuration;
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
-        endChange(s, l, error);
+        failChange(s, l, error);
         return from;
       }
     case 'wait': {
-      const error = gaveUp(s, l, change, step.for);
-      if (error !== undefined) endChange(s, l, error);
+      const error = catchUpFailure(s, l, change, step.for);
+      if (error !== undefined) failChange(s, l, error);
       return from;
     }
   }
@@ -161,6 +161,6 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
 /** Appends nothing during a leadership transfer (rule 12). This leader or the next one re-evaluates the step later. */
 function append(s: ConsensusState, l: Leadership, configuration: Configuration): void {
   if (l.transfer !== undefined) return;
-  appendOwn(s, l, EntryDraft.of([configurationEntry(configuration)]));
+  appendAsLeader(s, l, EntryDraft.of([configurationEntry(configuration)]));
   replicateAll(s, l);
 }

@@ -93,11 +93,11 @@ export const CONSENSUS: SettingDefinitions<ConsensusOptions> = {
 
 /** Fills in missing options from `base` and validates the result. @throws {InvalidArgumentError} */
 export function consensusOptions(
-  given: Partial<ConsensusOptions> = {},
+  overrides: Partial<ConsensusOptions> = {},
   base: ConsensusOptions = DEFAULT_CONSENSUS_OPTIONS,
 ): ConsensusOptions {
-  checkOptionNames('consensus', given, CONSENSUS);
-  const options = { ...base, ...given };
+  checkOptionNames('consensus', overrides, CONSENSUS);
+  const options = { ...base, ...overrides };
   checkSettings(CONSENSUS, options);
   if (options.electionTimeoutMin < 2 * options.heartbeatInterval) {
     throw new InvalidArgumentError('electionTimeoutMin must be at least twice the heartbeatInterval');

@@ -6,7 +6,7 @@ import type { ConsensusState } from './state.js';
  */
 
 /** The time allowed for votes doubles at most this many times. */
-const MAX_GROWTH = 4;
+const MAX_DOUBLINGS = 4;
 
 /**
  * The time allowed for other nodes to persist their votes. It is the duration of the last local hard-state write, and
@@ -15,7 +15,7 @@ const MAX_GROWTH = 4;
 function votingTime(s: ConsensusState): number {
   if (s.silentCandidacies === 0) return s.voteTime;
   const base = Math.max(s.voteTime, s.options.electionTimeoutMin / 2);
-  return base * (1 << Math.min(s.silentCandidacies, MAX_GROWTH));
+  return base * (1 << Math.min(s.silentCandidacies, MAX_DOUBLINGS));
 }
 
 /**
@@ -79,7 +79,7 @@ export function electionDeadline(s: ConsensusState): number {
  * Records the duration of a completed hard-state write and extends the timer. Messages were held during the write, so
  * that time is not peer silence, and the peers' disks will probably take as long.
  */
-export function noteVoteTime(s: ConsensusState): void {
+export function recordVoteTime(s: ConsensusState): void {
   if (s.hardStateSince === undefined || s.hardStateWrite > s.durableHardState) return;
   const took = s.now - s.hardStateSince;
   const before = votingTime(s);

@@ -1,5 +1,5 @@
 import type { StoreId } from '../model/ids.js';
-import { hasGoneBack, isOrdered, lacksStart } from '../model/incarnation.js';
+import { isRolledBack, isOrdered, lacksStart } from '../model/incarnation.js';
 import type { Notes } from '../model/notes.js';
 import { SharedMaps } from '../model/shared-maps.js';
 
@@ -21,7 +21,7 @@ export class PeerStarts implements Pick<Notes, 'starts' | 'withHistory'> {
     const seen = this.starts.get(store);
     if (seen === undefined) return false;
     // A start under an older build is in no history.
-    return hasGoneBack(seen, incarnation) || (this.withHistory.has(store) && lacksStart(history ?? [], seen));
+    return isRolledBack(seen, incarnation) || (this.withHistory.has(store) && lacksStart(history ?? [], seen));
   }
 
   /** Returns whether the start is new. */

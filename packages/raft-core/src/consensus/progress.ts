@@ -1,7 +1,7 @@
 import type { Member } from '../model/configuration.js';
 import type { StoreId } from '../model/ids.js';
 import type { TaggedRecord } from '../model/state.js';
-import { joined } from './joined.js';
+import { pushCompact } from './joined.js';
 import type { ConsensusOptions } from './options.js';
 import { PhiDetector } from './phi.js';
 
@@ -168,7 +168,7 @@ export class Progress {
   }
 
   sent(last: number, bytes: number, now: number): void {
-    this.#inflight = joined(this.#inflight, { last, bytes, sent: now });
+    this.#inflight = pushCompact(this.#inflight, { last, bytes, sent: now });
     this.#inflightBytes += bytes;
     this.nextIndex = last + 1;
     this.sentAt = now;

@@ -11,10 +11,10 @@ export function majority(size: number): number {
   return Math.floor(size / 2) + 1;
 }
 
-/** Scratch array for `half`. A leader calls it several times per turn, so it must not allocate. */
+/** Scratch array for `majorityValue`. A leader calls it several times per turn, so it must not allocate. */
 const values: number[] = [];
 
-function half(members: readonly { readonly id: NodeId }[], value: (id: NodeId) => number): number {
+function majorityValue(members: readonly { readonly id: NodeId }[], value: (id: NodeId) => number): number {
   if (members.length === 0) return Infinity;
   let count = 0;
   for (const { id } of members) {
@@ -32,7 +32,7 @@ function half(members: readonly { readonly id: NodeId }[], value: (id: NodeId) =
  * commit candidate, for contact times the last quorum contact, and for rounds the last confirmed one.
  */
 export function quorumValue(configuration: Configuration, value: (id: NodeId) => number): number {
-  return Math.min(half(configuration.voters, value), half(configuration.outgoing, value));
+  return Math.min(majorityValue(configuration.voters, value), majorityValue(configuration.outgoing, value));
 }
 
 export type Tally = 'won' | 'lost' | 'open';

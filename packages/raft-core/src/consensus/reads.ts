@@ -3,11 +3,11 @@ import type { ReadIndexReply, ReadIndexRequest } from '../model/messages.js';
 import { holdsLease } from './lease.js';
 import { armElection } from './patience.js';
 import { quorumValue } from './quorum.js';
-import { askQuorum, hurryEntries, sendHeartbeats } from './replication.js';
+import { heartbeatFastestQuorum, flushDelayedEntries, sendHeartbeats } from './replication.js';
 import { NO_READS, type ConsensusState, type Leadership, type WaitingRead } from './state.js';
 
 /** With this many reads awaiting confirmation, the leader drops ReadIndex requests. The followers retry. */
-const MAX_ASKED = 16_384;
+const MAX_PENDING_READS = 16_384;
 
 /**
  * Linearizable reads by ReadIndex (thesis §6.4, rule 13). A read's index is the commit index at its arrival, but at
@@ -21,13 +21,13 @@ export function onRead(s: ConsensusState, id: number, lease: boolean): void {
   const l = s.leadership;
   if (l !== undefined) {
     if (lease && usesLease(s, l)) s.emit({ type: 'readReady', id, index: s.commitIndex });
-    else wait(s, l, { id, index: indexNow(s, l), from: undefined });
+    else enqueueRead(s, l, { id, index: currentReadIndex(s, l), from: undefined });
   } else if (s.leader === undefined) {
     s.emit({ type: 'readFailed', id, leader: s.leaderElsewhere });
   } else {
     if (s.askedReads === NO_READS) s.askedReads = new Map();
     s.askedReads.set(id, { at: s.now, lease });
-    ask(s, s.leader, id, lease);
+    requestReadIndex(s, s.leader, id, lease);
     // Wake up, as the request may be lost. A heartbeat then triggers a retry, or the timer detects a dead leader.
     if (s.atRest) armElection(s);
   }
@@ -38,11 +38,11 @@ function usesLease(s: ConsensusState, l: Leadership): boolean {
   return holdsLease(s, l, s.now);
 }
 
-function indexNow(s: ConsensusState, l: Leadership): number {
+function currentReadIndex(s: ConsensusState, l: Leadership): number {
   return Math.max(s.commitIndex, l.termStart);
 }
 
-function wait(s: ConsensusState, l: Leadership, read: WaitingRead): void {
+function enqueueRead(s: ConsensusState, l: Leadership, read: WaitingRead): void {
   l.waitingReads.push(read);
   if (l.reads.length === 0) {
     startConfirmation(s, l);
@@ -51,8 +51,8 @@ function wait(s: ConsensusState, l: Leadership, read: WaitingRead): void {
 }
 
 function startConfirmation(s: ConsensusState, l: Leadership): void {
-  askQuorum(s, l);
-  adoptWaiting(l);
+  heartbeatFastestQuorum(s, l);
+  assignWaitingReads(l);
 }
 
 /** When a pending confirmation falls back to all voters. */
@@ -61,14 +61,14 @@ export function readsDeadline(l: Leadership): number {
 }
 
 /** Falls back to all voters, because a member of the fastest quorum may have stopped. */
-export function hurryReads(s: ConsensusState, l: Leadership): void {
+export function confirmWithAllIfDue(s: ConsensusState, l: Leadership): void {
   if (s.now < readsDeadline(l)) return;
   sendHeartbeats(s, l);
-  adoptWaiting(l);
+  assignWaitingReads(l);
 }
 
 /** Assigns the waiting reads to the round that has just begun. */
-export function adoptWaiting(l: Leadership): void {
+export function assignWaitingReads(l: Leadership): void {
   for (const { id, index, from } of l.waitingReads) l.reads.push({ id, index, from, round: l.round });
   l.waitingReads = [];
 }
@@ -107,18 +107,18 @@ export function failReads(s: ConsensusState, l: Leadership): void {
 
 // ---- follower reads ----
 
-function ask(s: ConsensusState, leader: NodeId, id: number, lease: boolean): void {
+function requestReadIndex(s: ConsensusState, leader: NodeId, id: number, lease: boolean): void {
   s.send(leader, { type: 'readIndexRequest', term: s.term, asker: s.asker, id, lease });
 }
 
 /** On contact with the leader, resends requests that have had no response for two heartbeat intervals. */
-export function askAgain(s: ConsensusState, leader: NodeId): void {
+export function retryReadIndexRequests(s: ConsensusState, leader: NodeId): void {
   if (s.askedReads.size === 0) return;
   const before = s.now - 2 * s.options.heartbeatInterval;
   for (const [id, { at, lease }] of s.askedReads) {
     if (at > before) continue;
     s.askedReads.set(id, { at: s.now, lease });
-    ask(s, leader, id, lease);
+    requestReadIndex(s, leader, id, lease);
   }
 }
 
@@ -128,14 +128,14 @@ export function onReadIndexRequest(s: ConsensusState, l: Leadership, from: NodeI
   if (p === undefined) return;
   p.rouse(s.now);
   // The follower's read waits for any delayed entries.
-  hurryEntries(s, l, from);
+  flushDelayedEntries(s, l, from);
   const { id, asker } = m;
   if (m.lease && usesLease(s, l)) {
     s.send(from, { type: 'readIndexReply', term: s.term, asker, id, index: s.commitIndex });
     return;
   }
-  if (l.reads.length + l.waitingReads.length >= MAX_ASKED) return;
-  wait(s, l, { id, index: indexNow(s, l), from: { node: from, asker } });
+  if (l.reads.length + l.waitingReads.length >= MAX_PENDING_READS) return;
+  enqueueRead(s, l, { id, index: currentReadIndex(s, l), from: { node: from, asker } });
 }
 
 export function onReadIndexReply(s: ConsensusState, m: ReadIndexReply): void {
@@ -144,7 +144,7 @@ export function onReadIndexReply(s: ConsensusState, m: ReadIndexReply): void {
 }
 
 /** Fails pending ReadIndex requests after a change of term or leader. The callers may retry. */
-export function failAskedReads(s: ConsensusState): void {
+export function failReadIndexRequests(s: ConsensusState): void {
   for (const id of s.askedReads.keys()) s.emit({ type: 'readFailed', id, leader: s.leaderElsewhere });
   s.askedReads = NO_READS;
 }

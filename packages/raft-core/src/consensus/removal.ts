@@ -14,7 +14,7 @@ function isRemoved(s: ConsensusState, id: NodeId): boolean {
  * Notifies a returning member that missed its removal. Returns true if the sender is such a member. Its message must
  * then be ignored, so that its term cannot disrupt the cluster.
  */
-export function dismissRemoved(s: ConsensusState, l: Leadership, from: NodeId): boolean {
+export function rejectIfRemoved(s: ConsensusState, l: Leadership, from: NodeId): boolean {
   // A member that is still replicated to learns of its removal from the log.
   if (l.peers.has(from) || !isRemoved(s, from)) return false;
   l.told.add(from);
@@ -26,7 +26,7 @@ export function dismissRemoved(s: ConsensusState, l: Leadership, from: NodeId): 
  * The members that a recovery has removed may be a majority of their old configuration, and may not know the leader.
  * So every member notifies them and ignores their messages. Returns whether the sender is one of them.
  */
-export function dismissLost(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
+export function rejectIfRemovedByRecovery(s: ConsensusState, from: NodeId, m: ConsensusMessage): boolean {
   // A candidate may have learnt the new term, but its log ends before the gap. Lost members may have had later terms.
   const term = m.type === 'preVoteRequest' || m.type === 'voteRequest' ? m.lastTerm : m.term;
   if (s.term - term < RESTORE_TERM_GAP / 2 || !isRemoved(s, from)) return false;
@@ -38,12 +38,12 @@ export function dismissLost(s: ConsensusState, from: NodeId, m: ConsensusMessage
  * Notifies removed members that connected before this node became leader. A learner, for one, sends nothing
  * unprompted.
  */
-export function tellRemoved(s: ConsensusState, l: Leadership): void {
-  for (const peer of s.peerStores.keys()) if (!l.told.has(peer)) dismissRemoved(s, l, peer);
+export function notifyRemovedPeers(s: ConsensusState, l: Leadership): void {
+  for (const peer of s.peerStores.keys()) if (!l.told.has(peer)) rejectIfRemoved(s, l, peer);
 }
 
 /** Stops this node once its removal is committed. A leader transfers leadership first. */
-export function considerRemoval(s: ConsensusState): void {
+export function stopIfRemoved(s: ConsensusState): void {
   if (s.stopped || s.leadership !== undefined || !isRemoved(s, s.identity.node)) return;
   onMemberRemoved(s);
 }

@@ -2,17 +2,17 @@ import type { EntryBatch } from '../model/entry-batch.js';
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { AppendReply, HeartbeatReply } from '../model/messages.js';
-import { letRest } from './companions.js';
+import { allowRest } from './companions.js';
 import type { Progress } from './progress.js';
 import { isVoter, quorumValue } from './quorum.js';
 import { stopForLoss } from './losses.js';
 import { seatFor } from './seats.js';
 import { offerSnapshot } from './snapshot-offers.js';
 import type { ConsensusState, Leadership } from './state.js';
-import { holdBack } from './thrift.js';
+import { delayAppend } from './thrift.js';
 
 /** A read contacts the fastest quorum first, and all voters after the heartbeat interval divided by this. */
-const PATIENCE = 16;
+const READ_FALLBACK_DIVISOR = 16;
 
 /** Sends a follower its missing entries, up to the in-flight limits. */
 export function replicate(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
@@ -21,9 +21,9 @@ export function replicate(s: ConsensusState, l: Leadership, to: NodeId, p: Progr
     probe(s, l, to, p);
     return;
   }
-  if (holdBack(s, l, p)) return;
+  if (delayAppend(s, l, p)) return;
   while (p.nextIndex <= s.log.lastIndex && !p.reading && p.hasRoom(s.options)) {
-    const batch = fetch(s, l, to, p);
+    const batch = nextBatch(s, l, to, p);
     if (batch === undefined) return;
     sendAppend(s, to, p, batch);
     p.sent(batch.lastIndex, batch.byteLength, s.now);
@@ -31,7 +31,7 @@ export function replicate(s: ConsensusState, l: Leadership, to: NodeId, p: Progr
 }
 
 /** Immediately sends the entries that were delayed for a follower. */
-export function hurryEntries(s: ConsensusState, l: Leadership, to: NodeId): void {
+export function flushDelayedEntries(s: ConsensusState, l: Leadership, to: NodeId): void {
   const p = l.peers.get(to);
   if (p?.state !== 'replicate' || !p.isSpare) return;
   p.isSpare = false;
@@ -43,23 +43,23 @@ function probe(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void 
   if (p.probeOut || p.reading) return;
   if (p.nextIndex <= s.log.baseIndex) {
     offerSnapshot(s, l, to, p);
-    noteAsked(s, l, p);
+    markProbeSent(s, l, p);
     return;
   }
   let batch: EntryBatch | undefined;
   if (p.nextIndex <= s.log.lastIndex) {
-    batch = fetch(s, l, to, p);
+    batch = nextBatch(s, l, to, p);
     if (batch === undefined) return;
   }
   sendAppend(s, to, p, batch);
-  noteAsked(s, l, p);
+  markProbeSent(s, l, p);
 }
 
 /**
  * Returns whether the batch fits in a message. An entry written under higher limits may not. The follower is then
  * offered a snapshot that covers the entry, and one is requested if none exists.
  */
-function isCarried(s: ConsensusState, l: Leadership, to: NodeId, p: Progress, batch: EntryBatch): boolean {
+function checkFitsMessage(s: ConsensusState, l: Leadership, to: NodeId, p: Progress, batch: EntryBatch): boolean {
   const { firstIndex, byteLength } = batch;
   if (byteLength <= s.maxMessageBytes) return true;
   p.toProbe(firstIndex);
@@ -71,11 +71,11 @@ function isCarried(s: ConsensusState, l: Leadership, to: NodeId, p: Progress, ba
     const why = `entry ${firstIndex} has ${byteLength} bytes, and messages may have ${s.maxMessageBytes}: raise maxMessageBytes`;
     s.emit({ type: 'peerFault', peer: to, why });
   }
-  noteAsked(s, l, p);
+  markProbeSent(s, l, p);
   return false;
 }
 
-function noteAsked(s: ConsensusState, l: Leadership, p: Progress): void {
+function markProbeSent(s: ConsensusState, l: Leadership, p: Progress): void {
   p.probeOut = p.state === 'probe';
   p.askedRound = l.round;
   p.askedAt = s.now;
@@ -85,17 +85,17 @@ function noteAsked(s: ConsensusState, l: Leadership, p: Progress): void {
  * Sends an empty append after a missing response. The entries are not resent, because a slow link or disk may only
  * have delayed them. The connection is ordered, so the follower rejects this append if they were lost.
  */
-function askWhere(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
+function sendEmptyProbe(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
   if (p.nextIndex <= s.log.baseIndex) offerSnapshot(s, l, to, p);
   else sendAppend(s, to, p, undefined);
-  noteAsked(s, l, p);
+  markProbeSent(s, l, p);
 }
 
 /** Returns the next entries if they are cached and fit in a message. Emits `readLog` if they are not cached. */
-function fetch(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): EntryBatch | undefined {
+function nextBatch(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): EntryBatch | undefined {
   const { maxAppendBytes } = s.options;
   const batch = s.log.cached(p.nextIndex, s.log.lastIndex, maxAppendBytes);
-  if (batch !== undefined) return isCarried(s, l, to, p, batch) ? batch : undefined;
+  if (batch !== undefined) return checkFitsMessage(s, l, to, p, batch) ? batch : undefined;
   // Uncached entries are durable, so storage has them.
   p.reading = true;
   s.emit({ type: 'readLog', peer: to, from: p.nextIndex, to: s.log.durableIndex, maxBytes: maxAppendBytes });
@@ -137,23 +137,23 @@ export function onLogRead(s: ConsensusState, l: Leadership, peer: NodeId, batch:
     batch.lastIndex <= s.log.lastIndex &&
     s.log.termAt(batch.lastIndex) === batch.term(batch.lastIndex);
   if (isNext && !p.probeOut) {
-    if (!isCarried(s, l, peer, p, batch)) return;
+    if (!checkFitsMessage(s, l, peer, p, batch)) return;
     sendAppend(s, peer, p, batch);
-    if (p.state === 'probe') noteAsked(s, l, p);
+    if (p.state === 'probe') markProbeSent(s, l, p);
     else p.sent(batch.lastIndex, batch.byteLength, s.now);
   }
   replicate(s, l, peer, p);
 }
 
 /** The quiescence flags of a heartbeat round. See `rest.ts`. */
-export interface RestNotice {
+export interface RestFlags {
   /** Whether the receivers may rest. */
   readonly mayRest: boolean;
   /** Whether all followers are up to date. Settled followers then get no heartbeat. */
   readonly isQuiet: boolean;
 }
 
-const NO_REST: RestNotice = { mayRest: false, isQuiet: false };
+const NO_REST: RestFlags = { mayRest: false, isQuiet: false };
 
 function beginRound(s: ConsensusState, l: Leadership): void {
   l.round++;
@@ -178,14 +178,14 @@ export function sendHeartbeats(s: ConsensusState, l: Leadership, { mayRest, isQu
  * Begins a round with only the fastest voters that form a quorum. If they have not responded by `askAllAt`, a round
  * goes to all peers.
  */
-export function askQuorum(s: ConsensusState, l: Leadership): void {
+export function heartbeatFastestQuorum(s: ConsensusState, l: Leadership): void {
   beginRound(s, l);
   const { node } = s.identity;
-  const nearness = (id: NodeId): number => (id === node ? Infinity : -(l.peers.get(id)?.delay(s.now) ?? Infinity));
-  const enough = quorumValue(s.configuration, nearness);
+  const speed = (id: NodeId): number => (id === node ? Infinity : -(l.peers.get(id)?.delay(s.now) ?? Infinity));
+  const threshold = quorumValue(s.configuration, speed);
   for (const [id, p] of l.peers)
-    if (nearness(id) >= enough && isVoter(s.configuration, id)) sendHeartbeat(s, l, id, p, false);
-  l.askAllAt = s.now + s.options.heartbeatInterval / PATIENCE;
+    if (speed(id) >= threshold && isVoter(s.configuration, id)) sendHeartbeat(s, l, id, p, false);
+  l.askAllAt = s.now + s.options.heartbeatInterval / READ_FALLBACK_DIVISOR;
 }
 
 /** The commit index is capped at the receiver's match index (rule 5). */
@@ -196,7 +196,7 @@ function sendHeartbeat(s: ConsensusState, l: Leadership, to: NodeId, p: Progress
   if (p.leaving !== undefined && commit >= p.leaving.index) p.leaving.toldRound ??= l.round;
   const isKnown = p.isNear(s.log.baseIndex) && s.peerStores.has(to) && s.peerBuilds.get(to)?.rests === true;
   const isAllowed = mayRest && isKnown;
-  if (isAllowed) letRest(s, l, p);
+  if (isAllowed) allowRest(s, l, p);
   else p.rouse(s.now);
   const rest = isAllowed ? { rest: 0 } : undefined;
   const message = { type: 'heartbeat', term: s.term, commit, round: l.round, ...rest } as const;
@@ -209,7 +209,7 @@ export function sendCommitNotices(s: ConsensusState, l: Leadership, mayRest: boo
   l.commitNoticeAt = undefined;
   for (const [id, p] of l.peers) {
     // The delayed append will carry the commit index.
-    if (holdBack(s, l, p)) continue;
+    if (delayAppend(s, l, p)) continue;
     if (p.commitSent < Math.min(s.commitIndex, p.matchIndex)) sendHeartbeat(s, l, id, p, mayRest);
   }
 }
@@ -234,11 +234,11 @@ export function onAppendReply(s: ConsensusState, l: Leadership, from: NodeId, m:
     stopForLoss(s, from, m.matchIndex);
     return false;
   }
-  const news = p.matched(m.matchIndex);
+  const advanced = p.matched(m.matchIndex);
   // A response to an older message does not prove a match at the current probe position.
   if (p.state === 'probe' && m.matchIndex >= p.nextIndex - 1) p.toReplicate();
   replicate(s, l, from, p);
-  return news;
+  return advanced;
 }
 
 /**
@@ -286,8 +286,8 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
   if (p === undefined || m.round > l.round) return false;
   p.lastContact = s.now;
   p.answered = true;
-  const news = m.round > p.ackedRound;
-  if (news) {
+  const advanced = m.round > p.ackedRound;
+  if (advanced) {
     p.ackedRound = m.round;
     p.ackedRoundBegan = l.roundTimes.of(m.round);
     p.hasState = m.lacksState !== true;
@@ -304,11 +304,11 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
   }
   if (p.state === 'probe') {
     if (!p.probeOut) replicate(s, l, from, p);
-    else if (m.round > p.askedRound) askWhere(s, l, from, p);
+    else if (m.round > p.askedRound) sendEmptyProbe(s, l, from, p);
   } else if (p.oldestSent !== undefined && s.now - Math.max(p.oldestSent, p.askedAt) >= s.options.electionTimeoutMax) {
-    askWhere(s, l, from, p);
+    sendEmptyProbe(s, l, from, p);
   }
-  return news;
+  return advanced;
 }
 
 /**
@@ -331,5 +331,5 @@ export function onPeerDown(s: ConsensusState, l: Leadership, peer: NodeId): void
   p.rouse(s.now);
   p.isCompanion = false;
   p.toProbe(s.log.lastIndex + 1);
-  noteAsked(s, l, p);
+  markProbeSent(s, l, p);
 }

@@ -36,7 +36,7 @@ import { prefersAnother } from './transfer.js';
  */
 
 /** Whether the follower is connected and its host responds. The leader contacts the others when they return. */
-function isThere(s: ConsensusState, id: NodeId, p: Progress): boolean {
+function isReachable(s: ConsensusState, id: NodeId, p: Progress): boolean {
   return s.peerStores.has(id) && !p.isSilent;
 }
 
@@ -58,7 +58,7 @@ export function isQuiet(s: ConsensusState, l: Leadership): boolean {
   if (!isDone) return false;
   for (const [id, p] of l.peers) {
     const isBehind = p.state === 'probe' || p.matchIndex < lastIndex;
-    if (p.leaving !== undefined || (isBehind && isThere(s, id, p))) return false;
+    if (p.leaving !== undefined || (isBehind && isReachable(s, id, p))) return false;
   }
   return mayRest(s, l);
 }
@@ -67,27 +67,27 @@ export function isQuiet(s: ConsensusState, l: Leadership): boolean {
  * Whether host keep-alives can replace the followers' responses: all reachable followers rest, and form a majority
  * with the leader. Without a majority, check-quorum must keep running (rule 10).
  */
-function countsOnHosts(s: ConsensusState, l: Leadership): boolean {
-  for (const [id, p] of l.peers) if (!p.resting && isThere(s, id, p)) return false;
+function reliesOnHosts(s: ConsensusState, l: Leadership): boolean {
+  for (const [id, p] of l.peers) if (!p.resting && isReachable(s, id, p)) return false;
   const { node } = s.identity;
   const resting = (id: NodeId): number => (id === node || l.peers.get(id)?.resting === true ? 1 : 0);
   return isVoter(s.configuration, node) && quorumValue(s.configuration, resting) > 0;
 }
 
 /** Whether all reachable followers have been allowed to rest, and nothing else needs heartbeats. */
-function isRestful(s: ConsensusState, l: Leadership): boolean {
+function isRestOffered(s: ConsensusState, l: Leadership): boolean {
   if (!s.options.rest || l.reads.length + l.waitingReads.length > 0) return false;
   for (const [id, p] of l.peers) {
     if (p.leaving !== undefined) return false;
-    if (isThere(s, id, p) && (p.restRound === undefined || !p.isNear(s.log.baseIndex))) return false;
+    if (isReachable(s, id, p) && (p.restRound === undefined || !p.isNear(s.log.baseIndex))) return false;
   }
   return mayRest(s, l);
 }
 
-/** Whether all reachable followers have acknowledged the final commit index. With `orTold`, sending it is enough. */
-function isKnownToAll(s: ConsensusState, l: Leadership, orTold = false): boolean {
+/** Whether all reachable followers have acknowledged the final commit index. With `orNotified`, sending it is enough. */
+function areAllSettled(s: ConsensusState, l: Leadership, orNotified = false): boolean {
   for (const [id, p] of l.peers)
-    if (!p.isSettled && !(orTold && p.settledRound !== undefined) && isThere(s, id, p)) return false;
+    if (!p.isSettled && !(orNotified && p.settledRound !== undefined) && isReachable(s, id, p)) return false;
   return true;
 }
 
@@ -96,15 +96,15 @@ function isKnownToAll(s: ConsensusState, l: Leadership, orTold = false): boolean
  * detect lost messages, which is not urgent. Neither is a missing response: if thousands of groups start at once,
  * retries only delay the responses.
  */
-export function roundsApart(s: ConsensusState, l: Leadership): number {
-  if (!isRestful(s, l)) return 1;
+export function heartbeatStride(s: ConsensusState, l: Leadership): number {
+  if (!isRestOffered(s, l)) return 1;
   const { electionTimeoutMin, electionTimeoutMax, heartbeatInterval } = s.options;
   // Often enough that a lost message causes no timeout.
-  if (!countsOnHosts(s, l)) return Math.max(1, Math.floor(electionTimeoutMin / 2 / heartbeatInterval));
+  if (!reliesOnHosts(s, l)) return Math.max(1, Math.floor(electionTimeoutMin / 2 / heartbeatInterval));
   // One more round, and the group is at rest.
   if (isQuiet(s, l)) {
-    if (isKnownToAll(s, l)) return Infinity;
-    if (!isKnownToAll(s, l, true)) return 1;
+    if (areAllSettled(s, l)) return Infinity;
+    if (!areAllSettled(s, l, true)) return 1;
   }
   return Math.floor(electionTimeoutMax / heartbeatInterval);
 }
@@ -113,7 +113,7 @@ export function roundsApart(s: ConsensusState, l: Leadership): number {
  * Lets the follower rest if the heartbeat allows it, and returns whether it does. A follower with pending requests
  * stays awake, because heartbeats trigger its retries.
  */
-export function considerRest(s: ConsensusState, leader: NodeId, m: Heartbeat): boolean {
+export function tryRest(s: ConsensusState, leader: NodeId, m: Heartbeat): boolean {
   const mayRest = m.rest !== undefined && s.options.rest && s.commitIndex >= m.commit;
   if (!mayRest || s.lacksState || s.askedReads.size > 0) return false;
   s.atRest = true;

@@ -11,7 +11,7 @@ import { VOTES, type ConsensusState } from './state.js';
  */
 
 /** Records that `from` knows no leader. */
-export function noteSeeker(s: ConsensusState, from: NodeId): void {
+export function recordLeaderlessPeer(s: ConsensusState, from: NodeId): void {
   const store = s.peerStores.get(from);
   // A foreign store is no evidence about the member with this id.
   if (s.leaderContact === undefined && store !== undefined && !isForeignStore(s, from, store))
@@ -27,7 +27,7 @@ export function isLeaderless(s: ConsensusState): boolean {
  * Schedules the first election once a majority is connected. An existing leader gets half a heartbeat interval to
  * announce itself. Then the voters start in configuration order, to avoid a split vote.
  */
-export function lookForLeader(s: ConsensusState, delay = 0): void {
+export function scheduleStartupElection(s: ConsensusState, delay = 0): void {
   const isNew = s.leaderContact === undefined && (s.role === 'follower' || s.role === 'preCandidate');
   if (!isNew || !s.isElectable() || !hasMajority(s, s.peerStores.keys())) return;
   const { heartbeatInterval, closedConnectionSpread } = s.options;

@@ -1,7 +1,7 @@
 import type { ConsensusOptions } from './options.js';
 
 /** Rounds can be far more frequent than the resolution that leases need. */
-const PARTS = 16;
+const SAMPLES_PER_INTERVAL = 16;
 
 /**
  * The start times of a leader's heartbeat rounds, kept as long as a lease can depend on them. Only a few are recorded
@@ -13,7 +13,7 @@ export class RoundTimes {
   began(round: number, now: number, options: Pick<ConsensusOptions, 'heartbeatInterval' | 'electionTimeoutMin'>): void {
     const times = this.#times;
     const last = times.at(-1);
-    if (last !== undefined && now - last.at < options.heartbeatInterval / PARTS) return;
+    if (last !== undefined && now - last.at < options.heartbeatInterval / SAMPLES_PER_INTERVAL) return;
     times.push({ round, at: now });
     const old = times.findIndex(({ at }) => now - at <= options.electionTimeoutMin);
     if (old > 0) times.splice(0, old);

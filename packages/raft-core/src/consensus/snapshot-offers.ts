@@ -8,7 +8,7 @@ import { seatFor } from './seats.js';
 import type { ConsensusState, Leadership } from './state.js';
 
 /** Offers to a follower that keeps failing are at most 2 to this power heartbeat rounds apart. */
-const MAX_BACKOFF = 6;
+const MAX_BACKOFF_EXPONENT = 6;
 
 /** Repeats the current offer while the follower makes progress. Otherwise offers the newest snapshot. */
 export function offerSnapshot(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
@@ -44,7 +44,7 @@ export function onSnapshotReply(s: ConsensusState, l: Leadership, from: NodeId, 
     case 'failed':
       if (offer?.record.index !== m.index) return;
       p.offer = undefined;
-      p.offerRound = l.round + (1 << Math.min(p.failedOffers++, MAX_BACKOFF));
+      p.offerRound = l.round + (1 << Math.min(p.failedOffers++, MAX_BACKOFF_EXPONENT));
       return;
     case 'needed': {
       p.rouse(s.now);

@@ -5,14 +5,14 @@ import { sameResource } from '../model/snapshot-record.js';
 import type { SnapshotRecord, TaggedRecord } from '../model/state.js';
 import { setCommit } from './commit.js';
 import type { Trailing } from './effects.js';
-import { heardLeader } from './election.js';
+import { onLeaderContact } from './election.js';
 import { acknowledge } from './follower.js';
 import { checkVersion } from '../model/versions.js';
-import { hurryEntries } from './replication.js';
+import { flushDelayedEntries } from './replication.js';
 import type { ConsensusState, Fetching, Leadership } from './state.js';
 
 /** After repeated failures, snapshot requests are at most 2 to this power heartbeat intervals apart. */
-const MAX_BACKOFF = 6;
+const MAX_BACKOFF_EXPONENT = 6;
 
 /** Compacts the log after a snapshot, but retains entries that followers may still need. */
 export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trailing: Trailing): void {
@@ -44,7 +44,7 @@ function sendHeldEntries(s: ConsensusState, l: Leadership): number {
   let limit = Infinity;
   for (const [id, p] of l.peers) {
     if (p.state !== 'replicate' || !p.isSpare) continue;
-    hurryEntries(s, l, id);
+    flushDelayedEntries(s, l, id);
     const sent = p.nextIndex - 1;
     const isUnsent = sent >= s.log.baseIndex && sent < s.log.lastIndex;
     if (isUnsent && s.log.bytesAfter(sent) < s.options.maxAppendBytes) limit = Math.min(limit, sent);
@@ -60,7 +60,7 @@ function isSuccessor(former: SnapshotRecord, record: TaggedRecord): boolean {
 
 /** InstallSnapshot at the receiver (Raft §7). The message is of the current term. */
 export function onSnapshotOffer(s: ConsensusState, from: NodeId, m: SnapshotOffer): void {
-  heardLeader(s, from);
+  onLeaderContact(s, from);
   const { record } = m;
   const { installing } = s;
   if (installing !== undefined) {
@@ -76,7 +76,7 @@ export function onSnapshotOffer(s: ConsensusState, from: NodeId, m: SnapshotOffe
   }
   checkVersion(record.configuration.clusterVersion, s.build);
   const { fetching } = s;
-  if (fetching === undefined || !goesOn(s, fetching, from, record)) {
+  if (fetching === undefined || !shouldContinueFetch(s, fetching, from, record)) {
     s.fetching = { from, record, received: 0 };
     s.emit({ type: 'fetchSnapshot', from, record, realm: m.realm });
   }
@@ -87,7 +87,7 @@ export function onSnapshotOffer(s: ConsensusState, from: NodeId, m: SnapshotOffe
  * Whether the current fetch continues. A new leader's offer does not restart it, because both snapshots are committed
  * and any node may serve its own. It restarts if the source has disconnected.
  */
-function goesOn(s: ConsensusState, fetching: Fetching, from: NodeId, offered: TaggedRecord): boolean {
+function shouldContinueFetch(s: ConsensusState, fetching: Fetching, from: NodeId, offered: TaggedRecord): boolean {
   if (fetching.from === from) return sameResource(fetching.record, offered);
   return s.peerStores.has(fetching.from) && isWanted(s, fetching.record);
 }
@@ -110,7 +110,7 @@ function reply(s: ConsensusState, to: NodeId, { index }: SnapshotRecord, receive
 export function onSnapshotFailed(s: ConsensusState): void {
   const { fetching } = s;
   s.fetching = undefined;
-  s.askAt = s.now + s.options.heartbeatInterval * (1 << Math.min(s.failedFetches++, MAX_BACKOFF));
+  s.askAt = s.now + s.options.heartbeatInterval * (1 << Math.min(s.failedFetches++, MAX_BACKOFF_EXPONENT));
   if (fetching === undefined || s.leader === undefined) return;
   const { index } = fetching.record;
   if (s.leader === fetching.from)
@@ -124,8 +124,8 @@ export function onSnapshotFailed(s: ConsensusState): void {
 export function onSnapshotFetched(s: ConsensusState, record: TaggedRecord): void {
   s.fetching = undefined;
   invariant(s.installing === undefined, 'a snapshot was fetched while another one is installed');
-  const welcome = isWanted(s, record) && (s.leadership === undefined || record.index <= s.commitIndex);
-  if (!welcome) {
+  const shouldInstall = isWanted(s, record) && (s.leadership === undefined || record.index <= s.commitIndex);
+  if (!shouldInstall) {
     s.emit({ type: 'dropSnapshot', tag: record.tag });
     return;
   }
@@ -164,7 +164,7 @@ export function onSnapshotInstalled(s: ConsensusState): void {
  * Requests a snapshot to replace an unreadable or diverged state. Repeated at each heartbeat, with exponential backoff
  * after failed fetches.
  */
-export function askForSnapshot(s: ConsensusState, leader: NodeId): void {
+export function requestSnapshotIfNeeded(s: ConsensusState, leader: NodeId): void {
   const isNeeded = s.unreadable || s.divergence?.isAsking === true;
   if (!isNeeded || s.installing !== undefined || s.fetching !== undefined || s.now < s.askAt) return;
   s.send(leader, { type: 'snapshotReply', term: s.term, index: neededIndex(s), status: 'needed', received: 0 });

@@ -16,7 +16,7 @@ import type { HardState, SnapshotRecord, TaggedRecord } from '../model/state.js'
 import { BUILD_VERSIONS, type PeerBuild, type VersionRange } from '../model/versions.js';
 import { Configurations, shareConfiguration } from './configurations.js';
 import type { Effect } from './effects.js';
-import { joined } from './joined.js';
+import { pushCompact } from './joined.js';
 import { RaftLog, type LogBase } from './log.js';
 import type { RoundTimes } from './round-times.js';
 import type { ConsensusOptions } from './options.js';
@@ -30,7 +30,7 @@ import { UncommittedTail } from './uncommitted-tail.js';
 /** Maximum number of messages waiting for a write. */
 const MAX_HELD = 1024;
 /** The lowest throughput expected of a working disk. */
-const SLOWEST_DISK = 16 * 1024 * 1024;
+const MIN_DISK_BYTES_PER_SECOND = 16 * 1024 * 1024;
 
 /** Shared, because the groups of a host usually have the same peers. */
 export const VOTES = new SharedMaps<NodeId, boolean>();
@@ -124,11 +124,11 @@ export interface Change {
   readonly from: number;
   readonly catchUps: Map<NodeId, CatchUp>;
   /** The pending reachability check before the voters change. */
-  rollCall: RollCall | undefined;
+  rollCall: ReachabilityCheck | undefined;
 }
 
 /** A dedicated heartbeat round that checks whether the resulting voters are reachable. */
-export interface RollCall {
+export interface ReachabilityCheck {
   readonly round: number;
   readonly since: number;
 }
@@ -267,7 +267,7 @@ export class ConsensusState {
   late: boolean;
   readonly #starts: PeerStarts;
   /** Whether the notes have changes that no write includes yet. See `noteStart`. */
-  #owesNotes = false;
+  #hasDirtyNotes = false;
   /** See `Notes.outdated`. */
   isOldCopy: boolean;
   /** @internal */
@@ -466,7 +466,7 @@ export class ConsensusState {
 
   #open(bytes: number): number {
     const write = ++this.lastWrite;
-    this.openWrites = joined(this.openWrites, { write, since: this.now, bytes });
+    this.openWrites = pushCompact(this.openWrites, { write, since: this.now, bytes });
     this.#openBytes += bytes;
     return write;
   }
@@ -502,14 +502,14 @@ export class ConsensusState {
   }
 
   /**
-   * When the disk counts as stalled unless it completes a write (rule 10): after `patience` milliseconds, plus an
+   * When the disk counts as stalled unless it completes a write (rule 10): after `timeout` milliseconds, plus an
    * allowance for the pending bytes. `Infinity` if no write is pending.
    */
-  diskStallsAt(patience: number): number {
+  diskStallsAt(timeout: number): number {
     const [oldest] = this.openWrites;
     if (oldest === undefined) return Infinity;
-    const writing = (this.#openBytes / SLOWEST_DISK) * 1000;
-    return Math.max(oldest.since, this.#diskAliveAt) + patience + writing;
+    const writing = (this.#openBytes / MIN_DISK_BYTES_PER_SECOND) * 1000;
+    return Math.max(oldest.since, this.#diskAliveAt) + timeout + writing;
   }
 
   /** Emits the atomic write of (term, votedFor). No message is sent before it is durable (rules 1, 3). */
@@ -524,13 +524,13 @@ export class ConsensusState {
       truncateFrom: undefined,
       entries: undefined,
       snapshot: undefined,
-      ...(this.#owesNotes && { notes: this.#takeNotes() }),
+      ...(this.#hasDirtyNotes && { notes: this.#takeNotes() }),
     });
     return write;
   }
 
   #takeNotes(): Uint8Array {
-    this.#owesNotes = false;
+    this.#hasDirtyNotes = false;
     const { seated, late, refusal, copiedAt, divergence: diverged } = this;
     const { starts, withHistory } = this.#starts;
     return encodeNotes({
@@ -547,7 +547,7 @@ export class ConsensusState {
 
   /** Writes notes that were deferred to the first hard state. Called if an election round passes without one. */
   writeOwedNotes(): void {
-    if (this.#owesNotes) this.writeNotes();
+    if (this.#hasDirtyNotes) this.writeNotes();
   }
 
   /** Persists the notes. No message waits for this write. */
@@ -573,7 +573,7 @@ export class ConsensusState {
   noteStart(store: StoreId, incarnation: number, history?: readonly number[]): boolean {
     if (this.#starts.isOldCopy(store, incarnation, history)) return true;
     if (!this.#starts.note(store, incarnation, history)) return false;
-    if (this.term === 0 && !this.late) this.#owesNotes = true;
+    if (this.term === 0 && !this.late) this.#hasDirtyNotes = true;
     else this.writeNotes();
     return false;
   }
@@ -695,7 +695,7 @@ export class ConsensusState {
     }
     // A stalled disk must not exhaust memory. Like a transport, this queue may drop its oldest message.
     if (this.held.length >= MAX_HELD) this.held.shift();
-    this.held = joined(this.held, { after, term: this.term, to, message });
+    this.held = pushCompact(this.held, { after, term: this.term, to, message });
   }
 
   /** Releases the held messages whose write is durable; those of a former term are dropped. */

@@ -11,7 +11,7 @@ import type { ConsensusState, Leadership } from './state.js';
 const BUSY_COMMITS = 8;
 
 /** Updates which followers are delayed, after the commit index has advanced. */
-export function noteCommit(s: ConsensusState, l: Leadership): void {
+export function updateSpareFollowers(s: ConsensusState, l: Leadership): void {
   const { appendDelay = 0 } = s.options;
   // Commits at the same instant count as one. Otherwise, with a frozen test clock, delayed entries would never be
   // sent.
@@ -22,7 +22,7 @@ export function noteCommit(s: ConsensusState, l: Leadership): void {
 }
 
 /** Whether to delay a follower's missing entries. If so, ensures that `appendAt` is no later than their due time. */
-export function holdBack(s: ConsensusState, l: Leadership, p: Progress): boolean {
+export function delayAppend(s: ConsensusState, l: Leadership, p: Progress): boolean {
   if (!p.isSpare || p.nextIndex > s.log.lastIndex) return false;
   const { appendDelay = 0, maxAppendBytes } = s.options;
   const dueAt = p.sentAt + appendDelay;

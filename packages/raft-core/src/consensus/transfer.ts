@@ -8,7 +8,7 @@ import {
 } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { Input } from './effects.js';
-import { hurryEntries, sendHeartbeats } from './replication.js';
+import { flushDelayedEntries, sendHeartbeats } from './replication.js';
 import type { ConsensusState, Leadership, Transfer } from './state.js';
 
 /** The delay before a failed priority transfer is retried, in units of `electionTimeoutMax`. */
@@ -42,11 +42,11 @@ export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'tra
 
 function begin(s: ConsensusState, l: Leadership, target: NodeId, id: number | undefined): void {
   l.transfer = { id, target, since: s.now, sent: false };
-  hurryEntries(s, l, target);
+  flushDelayedEntries(s, l, target);
 }
 
 /** A member's priority as leader, or -1 unless its app is known to have state. */
-function standing(hasState: boolean | undefined, member: Member | undefined): number {
+function effectivePriority(hasState: boolean | undefined, member: Member | undefined): number {
   return hasState === true ? (member?.priority ?? 0) : -1;
 }
 
@@ -58,7 +58,7 @@ function bestVoter(s: ConsensusState, l: Leadership, above = -1): { id: NodeId; 
     const p = l.peers.get(id);
     const heardAt = p?.heardAt(s.now) ?? -Infinity;
     if (p?.state !== 'replicate' || p.matchIndex <= above || s.now - heardAt >= s.options.electionTimeoutMin) continue;
-    const rank: Rank = [standing(p.hasState, member), p.matchIndex, heardAt];
+    const rank: Rank = [effectivePriority(p.hasState, member), p.matchIndex, heardAt];
     if (best === undefined || isAbove(rank, best.rank)) best = { id, rank };
   }
   return best;
@@ -90,14 +90,14 @@ export function advanceTransfer(s: ConsensusState, l: Leadership): boolean {
   const { transfer } = l;
   if (transfer === undefined) return true;
   const p = l.peers.get(transfer.target);
-  if (p === undefined || p.leaving !== undefined || s.now >= takeoverBy(s, transfer)) {
+  if (p === undefined || p.leaving !== undefined || s.now >= takeoverDeadline(s, transfer)) {
     fail(s, l, transfer, `did not take over in ${Math.round(s.now - transfer.since)} ms`);
     return true;
   }
   if (transfer.sent || p.matchIndex !== s.log.lastIndex) return true;
   // Wait briefly for pending proposals to be applied, because their outcome is unknown after the transfer.
-  const answered = s.appliedIndex === s.log.lastIndex;
-  if (!answered && s.now < answerBy(s, transfer)) return true;
+  const isDrained = s.appliedIndex === s.log.lastIndex;
+  if (!isDrained && s.now < drainDeadline(s, transfer)) return true;
   transfer.sent = true;
   l.abdicated = true;
   // Announce the commit of the removal first, because this node sends nothing afterwards.
@@ -117,16 +117,16 @@ function fail(s: ConsensusState, l: Leadership, { id, target }: Transfer, why: s
 }
 
 /** The transfer's timeout. Includes the time that the target needs to persist its self-vote. */
-function takeoverBy(s: ConsensusState, transfer: Transfer): number {
+function takeoverDeadline(s: ConsensusState, transfer: Transfer): number {
   return transfer.since + s.options.electionTimeoutMin + s.voteTime;
 }
 
-function answerBy(s: ConsensusState, transfer: Transfer): number {
+function drainDeadline(s: ConsensusState, transfer: Transfer): number {
   return transfer.since + s.options.electionTimeoutMin / 2;
 }
 
 /** Whether a transfer is in progress or imminent. Nothing is appended meanwhile. */
-export function isHandingOver({ transfer, retiredAt }: Leadership): boolean {
+export function isTransferring({ transfer, retiredAt }: Leadership): boolean {
   return transfer !== undefined || retiredAt !== Infinity;
 }
 
@@ -136,15 +136,15 @@ export function transferDeadline(s: ConsensusState, l: Leadership): number {
   const retire = l.retiredAt + electionTimeoutMin;
   const { transfer } = l;
   if (transfer === undefined) return retire;
-  const answer = answerBy(s, transfer);
-  return Math.min(retire, !transfer.sent && answer > s.now ? answer : takeoverBy(s, transfer));
+  const drainAt = drainDeadline(s, transfer);
+  return Math.min(retire, !transfer.sent && drainAt > s.now ? drainAt : takeoverDeadline(s, transfer));
 }
 
 /**
  * A leader with a full disk rejects writes but keeps serving reads, because the other disks may be full too (rule 17).
  * If entries commit that it could not store, a majority has space, and it transfers leadership to one of them.
  */
-export function considerFullDisk(s: ConsensusState, l: Leadership): void {
+export function transferIfDiskFull(s: ConsensusState, l: Leadership): void {
   const { durableIndex } = s.log;
   if (!s.diskFull || s.commitIndex <= durableIndex || l.transfer !== undefined) return;
   const best = bestVoter(s, l, durableIndex);
@@ -155,7 +155,7 @@ export function considerFullDisk(s: ConsensusState, l: Leadership): void {
  * Priority acts only through transfers, and never decides an election (rule 12). A leader whose app has no state ranks
  * lowest, because it can commit but not serve requests.
  */
-export function considerPriority(s: ConsensusState, l: Leadership): void {
+export function transferByPriority(s: ConsensusState, l: Leadership): void {
   if (s.now < l.priorityAt || l.transfer !== undefined || l.change !== undefined) return;
   const best = preferred(s, l);
   if (best === undefined) return;
@@ -165,7 +165,7 @@ export function considerPriority(s: ConsensusState, l: Leadership): void {
 
 /** The best eligible voter, if its effective priority exceeds this node's. */
 function preferred(s: ConsensusState, l: Leadership): { readonly id: NodeId } | undefined {
-  const own = standing(!s.lacksState, findMember(s.configuration, s.identity.node));
+  const own = effectivePriority(!s.lacksState, findMember(s.configuration, s.identity.node));
   const best = bestVoter(s, l);
   return best === undefined || best.rank[0] <= own ? undefined : best;
 }

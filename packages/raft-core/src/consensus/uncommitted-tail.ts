@@ -1,6 +1,6 @@
 import type { EntryBatch } from '../model/entry-batch.js';
-import { joined } from './joined.js';
-import { pieces } from './log-size.js';
+import { pushCompact } from './joined.js';
+import { splitBatch } from './log-size.js';
 
 /**
  * The size of the uncommitted part of the log, which limits a leader's appends (rule 18). Every node tracks it,
@@ -17,8 +17,8 @@ export class UncommittedTail {
   }
 
   appended(batch: EntryBatch): void {
-    for (const { firstIndex, lastIndex, byteLength } of pieces(batch)) {
-      this.#parts = joined(this.#parts, { first: firstIndex, last: lastIndex, bytes: byteLength });
+    for (const { firstIndex, lastIndex, byteLength } of splitBatch(batch)) {
+      this.#parts = pushCompact(this.#parts, { first: firstIndex, last: lastIndex, bytes: byteLength });
       this.#bytes += byteLength;
     }
   }

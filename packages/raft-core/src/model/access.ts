@@ -58,7 +58,7 @@ function roleIn(
 }
 
 /** The requests that a node forwards to the leader, after checking the caller's role. */
-const PASSED_ON: ReadonlySet<string> = new Set<ServiceRequest['type']>([
+const FORWARDABLE: ReadonlySet<string> = new Set<ServiceRequest['type']>([
   'write',
   'session',
   'changeMembership',
@@ -66,6 +66,6 @@ const PASSED_ON: ReadonlySet<string> = new Set<ServiceRequest['type']>([
 ]);
 
 /** Whether a node may forward this request on behalf of a caller. */
-export function isPassedOn({ type }: AnyRequest): boolean {
-  return PASSED_ON.has(type);
+export function isForwardable({ type }: AnyRequest): boolean {
+  return FORWARDABLE.has(type);
 }

@@ -112,7 +112,7 @@ function makeShifts(): readonly number[] {
  */
 export function combineCrc32c(first: number, second: number, length: number): number {
   let shifted = first;
-  for (let n = 0, rest = length; rest > 0; n++, rest = Math.floor(rest / 2))
-    if (rest % 2 === 1) shifted = multiply(SHIFTS[n] as number, shifted);
+  for (let n = 0, remaining = length; remaining > 0; n++, remaining = Math.floor(remaining / 2))
+    if (remaining % 2 === 1) shifted = multiply(SHIFTS[n] as number, shifted);
   return (shifted ^ second) >>> 0;
 }

@@ -62,12 +62,12 @@ export class EntryDraft {
     return EntryBatch.seal(firstIndex, term, time, copyBytes(this.#bytes.subarray(0, offsets[count])), offsets);
   }
 
-  /** Keeps only the entries whose zero-based position passes `isToStay`. */
-  filter(isToStay: (at: number) => boolean): void {
+  /** Keeps only the entries whose zero-based position passes `keep`. */
+  filter(keep: (at: number) => boolean): void {
     const offsets = [0];
     let end = 0;
     for (let at = 0; at < this.count; at++) {
-      if (!isToStay(at)) continue;
+      if (!keep(at)) continue;
       const [from, to] = [this.#offsets[at] as number, this.#offsets[at + 1] as number];
       this.#bytes.copyWithin(end, from, to);
       end += to - from;

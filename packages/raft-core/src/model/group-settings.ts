@@ -60,30 +60,30 @@ export const DEFAULT_GROUP_SETTINGS: GroupSettings = {
 export const GROUP_SETTING_NAMES: readonly Name[] = Object.keys(DEFAULT_GROUP_SETTINGS) as Name[];
 
 /** @throws {InvalidArgumentError} on an unknown name or an invalid value. */
-export function checkGroupSettings(given: Readonly<Record<string, unknown>>): Partial<GroupSettings> {
-  for (const [name, value] of Object.entries(given)) {
+export function checkGroupSettings(input: Readonly<Record<string, unknown>>): Partial<GroupSettings> {
+  for (const [name, value] of Object.entries(input)) {
     if (!Object.hasOwn(GROUP_SETTINGS, name))
       throw new InvalidArgumentError(`there is no group setting ${JSON.stringify(name)}`);
     checkSettingValue(name, GROUP_SETTINGS[name as Name], value);
   }
-  return given;
+  return input;
 }
 
 /**
  * The settings allowed at bootstrap, none of which affects apply. Initial settings do not come from a log entry, so a
  * member that joins later could replay the start of the log under different limits. Set the others with `tune`.
  */
-export type FoundingSettings = Pick<GroupSettings, 'leases' | 'maxClockDrift'>;
+export type BootstrapSettings = Pick<GroupSettings, 'leases' | 'maxClockDrift'>;
 
-const FOUNDING: Readonly<Record<keyof FoundingSettings, true>> = { leases: true, maxClockDrift: true };
+const BOOTSTRAP_SETTINGS: Readonly<Record<keyof BootstrapSettings, true>> = { leases: true, maxClockDrift: true };
 
 /** @throws {InvalidArgumentError} */
-export function checkFoundingSettings(given: Partial<FoundingSettings>): Partial<FoundingSettings> {
-  for (const name of Object.keys(given))
-    if (Object.hasOwn(GROUP_SETTINGS, name) && !Object.hasOwn(FOUNDING, name))
+export function checkBootstrapSettings(input: Partial<BootstrapSettings>): Partial<BootstrapSettings> {
+  for (const name of Object.keys(input))
+    if (Object.hasOwn(GROUP_SETTINGS, name) && !Object.hasOwn(BOOTSTRAP_SETTINGS, name))
       throw new InvalidArgumentError(`a group cannot be bootstrapped with ${name}: set group.${name} once it runs`);
-  checkGroupSettings(given);
-  return given;
+  checkGroupSettings(input);
+  return input;
 }
 
 /** Applies `changes` to `before`. Returns only the non-default settings, or `undefined` if there are none. */

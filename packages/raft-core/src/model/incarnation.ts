@@ -1,6 +1,6 @@
 /** Incarnations at or above this value encode the store's open count. Lower ones are purely random. */
 const ORDERED = 2 ** 52;
-const DRAWS = 2 ** 20;
+const NONCE_RANGE = 2 ** 20;
 const MAX_OPENED = 2 ** 32 - 1;
 
 /**
@@ -10,21 +10,21 @@ const MAX_OPENED = 2 ** 32 - 1;
  */
 export function drawIncarnation(opened: number | undefined, random: () => number): number {
   if (opened === undefined || opened > MAX_OPENED) return Math.floor(random() * 2 ** 48);
-  return ORDERED + opened * DRAWS + Math.floor(random() * DRAWS);
+  return ORDERED + opened * NONCE_RANGE + Math.floor(random() * NONCE_RANGE);
 }
 
 /**
  * Whether incarnation `now` cannot follow `seen` on the same store. The store is then an old copy, or a duplicate
  * running concurrently.
  */
-export function hasGoneBack(seen: number, now: number): boolean {
+export function isRolledBack(seen: number, now: number): boolean {
   if (seen < ORDERED || now < ORDERED || seen === now) return false;
-  return Math.floor(now / DRAWS) <= Math.floor(seen / DRAWS);
+  return Math.floor(now / NONCE_RANGE) <= Math.floor(seen / NONCE_RANGE);
 }
 
 /** The store's open count at that start, or 0 if it was not counted. */
 export function openedOf(incarnation: number): number {
-  return isOrdered(incarnation) ? Math.floor((incarnation - ORDERED) / DRAWS) : 0;
+  return isOrdered(incarnation) ? Math.floor((incarnation - ORDERED) / NONCE_RANGE) : 0;
 }
 
 /** Whether incarnations of this store can be compared. */
@@ -76,11 +76,11 @@ export function nextStart(opened: number | undefined, former: StartHistory | und
 export function repeatedStart(incarnation: number, history: StartHistory): Start {
   const last = history.starts.at(-1);
   if (last === undefined) return { incarnation, history: undefined };
-  return { incarnation: incarnation - drawOf(incarnation) + drawOf(last), history };
+  return { incarnation: incarnation - nonceOf(incarnation) + nonceOf(last), history };
 }
 
-function drawOf(incarnation: number): number {
-  return incarnation % DRAWS;
+function nonceOf(incarnation: number): number {
+  return incarnation % NONCE_RANGE;
 }
 
 /**
@@ -92,7 +92,7 @@ export function lacksStart(starts: readonly number[], seen: number): boolean {
   if (oldest === undefined) return false;
   const isComplete = starts.length < MAX_HISTORY && starts[0] !== UNKNOWN;
   if (!isComplete && openedOf(seen) < openedOf(oldest)) return false;
-  return !starts.some((start) => drawOf(start) === drawOf(seen));
+  return !starts.some((start) => nonceOf(start) === nonceOf(seen));
 }
 
 /** A history whose next start is later than any that a peer has seen, and is not checked against those. */

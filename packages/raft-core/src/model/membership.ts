@@ -73,7 +73,7 @@ export interface MembershipGoal {
   readonly ignoresAbsent?: true;
 }
 
-function known(members: ReadonlyMap<NodeId, Member>, id: NodeId): Member {
+function requireMember(members: ReadonlyMap<NodeId, Member>, id: NodeId): Member {
   const member = members.get(id);
   if (member === undefined) throw new InvalidArgumentError(`${id} is not a member`);
   return member;
@@ -121,23 +121,23 @@ class Draft {
         return;
       }
       case 'remove':
-        known(this.#listOf(id), id);
+        requireMember(this.#listOf(id), id);
         this.voters.delete(id);
         this.learners.delete(id);
         return;
       case 'promote':
         if (this.voters.has(id)) throw new InvalidArgumentError(`${id} is a voter already`);
-        this.voters.set(id, known(this.learners, id));
+        this.voters.set(id, requireMember(this.learners, id));
         this.learners.delete(id);
         return;
       case 'demote':
         if (this.learners.has(id)) throw new InvalidArgumentError(`${id} is a learner already`);
-        this.learners.set(id, known(this.voters, id));
+        this.learners.set(id, requireMember(this.voters, id));
         this.voters.delete(id);
         return;
       case 'replace': {
         const list = this.#listOf(id);
-        const { priority } = known(list, id);
+        const { priority } = requireMember(list, id);
         list.delete(id);
         // Resume an earlier attempt that left the replacement as a learner.
         const learner = this.learners.get(change.by.id);
@@ -146,7 +146,7 @@ class Draft {
         return;
       }
       case 'renew': {
-        const { store, ...rest } = known(this.#listOf(id), id);
+        const { store, ...rest } = requireMember(this.#listOf(id), id);
         if (store === undefined)
           throw new InvalidArgumentError(
             `${id} is bound to no data directory: start it, and promote it where it is to vote`,
@@ -156,10 +156,10 @@ class Draft {
         return;
       }
       case 'move':
-        this.#set({ ...known(this.#listOf(id), id), address: change.address });
+        this.#set({ ...requireMember(this.#listOf(id), id), address: change.address });
         return;
       case 'prioritize': {
-        const { priority: _, ...rest } = known(this.#listOf(id), id);
+        const { priority: _, ...rest } = requireMember(this.#listOf(id), id);
         const member = change.priority === 0 ? rest : { ...rest, priority: change.priority };
         checkPriority(member);
         this.#set(member);
@@ -181,7 +181,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
     if (changes.length > 1) throw new InvalidArgumentError(`${first.type} cannot be combined with other changes`);
     const ignoresAbsent = first.type === 'clusterVersion' && first.ignoresAbsent;
     return {
-      configuration: agreedOn(configuration, first),
+      configuration: applyAgreementChange(configuration, first),
       renewed: new Map(),
       ...(ignoresAbsent && { ignoresAbsent }),
     };
@@ -252,7 +252,7 @@ function checkAddresses(before: Configuration, goal: Configuration, changes: rea
 }
 
 /** @throws {InvalidArgumentError} if the change is invalid or needs a later cluster version. */
-function agreedOn(configuration: Configuration, change: AgreementChange): Configuration {
+function applyAgreementChange(configuration: Configuration, change: AgreementChange): Configuration {
   const { clusterVersion } = configuration;
   if (change.type === 'clusterVersion') {
     const { version } = change;
@@ -316,49 +316,51 @@ export function nextStep(
   isReady: (id: NodeId) => boolean,
 ): MembershipStep {
   const lost = (member: Member): boolean => member.store !== undefined && goal.renewed.get(member.id) === member.store;
-  const seats = new Map(current.voters.filter((m) => !lost(m)).map((m) => [m.id, m]));
-  const learning = [...current.learners, ...current.voters.filter(lost)].map((m) => (lost(m) ? at(m, undefined) : m));
+  const keptVoters = new Map(current.voters.filter((m) => !lost(m)).map((m) => [m.id, m]));
+  const learning = [...current.learners, ...current.voters.filter(lost)].map((m) =>
+    lost(m) ? withStore(m, undefined) : m,
+  );
   const newcomers = membersOf(goal.configuration).filter(({ id }) => findMember(current, id) === undefined);
   if (newcomers.length > 0 || learning.length > current.learners.length || current.learners.some(lost)) {
-    const next = { ...current, voters: [...seats.values()], learners: [...learning, ...newcomers] };
-    return { type: 'append', configuration: enter(current, next) };
+    const next = { ...current, voters: [...keptVoters.values()], learners: [...learning, ...newcomers] };
+    return { type: 'append', configuration: transitionTo(current, next) };
   }
-  const waiting = goal.configuration.voters.filter(({ id }) => !seats.has(id) && !isReady(id));
+  const waiting = goal.configuration.voters.filter(({ id }) => !keptVoters.has(id) && !isReady(id));
   if (waiting.length > 0) return { type: 'wait', for: waiting.map(({ id }) => id) };
   if (sameMembership(current, goal.configuration) && sameAgreement(current, goal.configuration))
     return { type: 'reached' };
-  const bound = (member: Member): Member => at(member, findMember(current, member.id)?.store);
+  const bound = (member: Member): Member => withStore(member, findMember(current, member.id)?.store);
   const next = {
     ...withSettings(current, goal.configuration.settings),
     clusterVersion: goal.configuration.clusterVersion,
     voters: goal.configuration.voters.map(bound),
     learners: goal.configuration.learners.map(bound),
   };
-  return { type: 'append', configuration: enter(current, next) };
+  return { type: 'append', configuration: transitionTo(current, next) };
 }
 
 /** The member, bound to `store` and no other. */
-function at({ store: _, ...member }: Member, store: StoreId | undefined): Member {
+function withStore({ store: _, ...member }: Member, store: StoreId | undefined): Member {
   return store === undefined ? member : { ...member, store };
 }
 
 /** Uses joint consensus if the voters differ (Raft §6). Other changes affect no quorum and take one step. */
-function enter(current: Configuration, next: Configuration): Configuration {
+function transitionTo(current: Configuration, next: Configuration): Configuration {
   const ids = new Set(next.voters.map((m) => m.id));
   if (current.voters.length === ids.size && current.voters.every((m) => ids.has(m.id)))
-    return remembering(current, next);
+    return recordRemovals(current, next);
   // Each id has one address, so the outgoing half takes the new addresses.
-  const outgoing = current.voters.map((member) => at(findMember(next, member.id) ?? member, member.store));
-  return remembering(current, { ...next, outgoing });
+  const outgoing = current.voters.map((member) => withStore(findMember(next, member.id) ?? member, member.store));
+  return recordRemovals(current, { ...next, outgoing });
 }
 
 /** Leaves joint consensus, keeping only the new half. */
 export function leave(joint: Configuration): Configuration {
-  return remembering(joint, { ...joint, outgoing: [] });
+  return recordRemovals(joint, { ...joint, outgoing: [] });
 }
 
 /** Adds the members that are in `before` but not in `after` to `removed`. */
-function remembering(before: Configuration, after: Configuration): Configuration {
+function recordRemovals(before: Configuration, after: Configuration): Configuration {
   const gone = membersOf(before)
     .map((m) => m.id)
     .filter((id) => findMember(after, id) === undefined);

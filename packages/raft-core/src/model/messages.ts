@@ -25,7 +25,7 @@ export type ConsensusMessage =
   | SnapshotReply;
 
 /** A candidate's view of both nodes' seats. Older builds omit it. */
-export interface Acquaintance {
+export interface SeatInfo {
   /** The seat of the receiver's store, according to the sender's log. */
   readonly seat?: Seat | undefined;
   /** The seat of the sender's own store. */
@@ -33,7 +33,7 @@ export interface Acquaintance {
 }
 
 /** "Would you vote for me in `term`?" Changes nothing at the receiver (thesis §9.6). `term` is the prospective one. */
-export interface PreVoteRequest extends Acquaintance {
+export interface PreVoteRequest extends SeatInfo {
   readonly type: 'preVoteRequest';
   readonly term: number;
   readonly lastIndex: number;
@@ -52,7 +52,7 @@ export interface PreVoteReply {
 }
 
 /** Raft §5.2. `transfer` marks an election requested by the leader, which bypasses stickiness (thesis §3.10). */
-export interface VoteRequest extends Acquaintance {
+export interface VoteRequest extends SeatInfo {
   readonly type: 'voteRequest';
   readonly term: number;
   readonly lastIndex: number;

@@ -18,26 +18,26 @@ export type OptionNames<T> = {
  */
 export function checkOptionNames<T extends object>(
   what: string,
-  given: T | undefined,
+  options: T | undefined,
   known: OptionNames<T>,
   { only = false }: { readonly only?: boolean } = {},
 ): void {
   const names = Object.keys(known);
-  const isGiven = (name: string): boolean =>
-    (given as Readonly<Record<string, unknown>> | undefined)?.[name] !== undefined;
-  for (const name of Object.keys(given ?? {})) {
-    if (Object.hasOwn(known, name) || !isGiven(name)) continue;
-    const meant = closest(
+  const isSet = (name: string): boolean =>
+    (options as Readonly<Record<string, unknown>> | undefined)?.[name] !== undefined;
+  for (const name of Object.keys(options ?? {})) {
+    if (Object.hasOwn(known, name) || !isSet(name)) continue;
+    const suggestion = closest(
       name,
-      names.filter((each) => !isGiven(each)),
+      names.filter((each) => !isSet(each)),
     );
-    if (meant !== undefined)
-      throw new InvalidArgumentError(`${what} has no option ${JSON.stringify(name)}: did you mean ${meant}?`);
+    if (suggestion !== undefined)
+      throw new InvalidArgumentError(`${what} has no option ${JSON.stringify(name)}: did you mean ${suggestion}?`);
     if (only)
       throw new InvalidArgumentError(`${what} has no option ${JSON.stringify(name)}: there are ${names.join(', ')}`);
   }
   const missing = names.filter(
-    (name) => !isGiven(name) && (known as Readonly<Record<string, unknown>>)[name] === REQUIRED,
+    (name) => !isSet(name) && (known as Readonly<Record<string, unknown>>)[name] === REQUIRED,
   );
   if (missing.length > 0) throw new InvalidArgumentError(`${what} needs ${missing.join(', ')}`);
 }
@@ -47,9 +47,9 @@ export function closest(name: string, names: readonly string[]): string | undefi
   let best: string | undefined;
   let least = Infinity;
   for (const each of names) {
-    const slips = distance(name.toLowerCase(), each.toLowerCase());
+    const edits = distance(name.toLowerCase(), each.toLowerCase());
     const allowed = Math.max(1, Math.floor(Math.min(name.length, each.length) / 3));
-    if (slips <= allowed && slips < least) [best, least] = [each, slips];
+    if (edits <= allowed && edits < least) [best, least] = [each, edits];
   }
   return best;
 }

@@ -49,8 +49,8 @@ export function checkServices(services: readonly ServiceDescription[]): void {
     for (const method of [...Object.keys(methods), ...Object.keys(duplex)])
       if (!METHOD.test(method) || method.length > MAX_SERVICE_NAME)
         throw new InvalidArgumentError(`${JSON.stringify(method)} is no name of a method of ${name}`);
-    const twice = Object.keys(duplex).find((method) => Object.hasOwn(methods, method));
-    if (twice !== undefined) throw new InvalidArgumentError(`${name} has two methods ${twice}`);
+    const duplicate = Object.keys(duplex).find((method) => Object.hasOwn(methods, method));
+    if (duplicate !== undefined) throw new InvalidArgumentError(`${name} has two methods ${duplicate}`);
   }
 }
 

@@ -49,9 +49,9 @@ export function checkSettingValue(name: string, definition: SettingDefinition, v
       return;
     case 'number': {
       const { min, max, whole = false } = definition;
-      const isOne = whole ? Number.isSafeInteger(value) : typeof value === 'number' && !Number.isNaN(value);
+      const isNumber = whole ? Number.isSafeInteger(value) : typeof value === 'number' && !Number.isNaN(value);
       const number = whole ? 'a whole number' : 'a number';
-      if (isOne && Number(value) >= min && Number(value) <= max) return;
+      if (isNumber && Number(value) >= min && Number(value) <= max) return;
       must(max >= FINITE ? `${number} of at least ${min}` : `${number} from ${min} to ${max}`);
     }
   }

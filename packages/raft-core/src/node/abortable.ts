@@ -14,10 +14,10 @@ export async function* abortable<T>(
   const iterator = source[Symbol.asyncIterator]();
   let isWaiting = false;
   /** Rejects the wait for the pending `next`. */
-  let leave = (): void => undefined;
+  let cancelWait = (): void => undefined;
   // One listener for all items: adding a listener costs more than most items do.
   const onAbort = (): void => {
-    leave();
+    cancelWait();
   };
   signal?.addEventListener('abort', onAbort, { once: true });
   try {
@@ -28,7 +28,7 @@ export async function* abortable<T>(
       const next = await (signal === undefined
         ? step
         : new Promise<IteratorResult<T>>((resolve, reject) => {
-            leave = () => {
+            cancelWait = () => {
               reject(errorOf(signal.reason));
             };
             step.then(resolve, reject);
@@ -39,8 +39,8 @@ export async function* abortable<T>(
     }
   } finally {
     signal?.removeEventListener('abort', onAbort);
-    const leaving = iterator.return?.();
-    if (!isWaiting) await leaving;
-    else leaving?.catch(() => undefined);
+    const closing = iterator.return?.();
+    if (!isWaiting) await closing;
+    else closing?.catch(() => undefined);
   }
 }

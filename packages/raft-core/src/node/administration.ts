@@ -5,7 +5,7 @@ import { TransferFailedError, type RaftError } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import type { ConfigurationChange } from '../model/membership.js';
 import { resolveMember } from '../model/replica-ids.js';
-import { bounded, endedBefore, type Settle } from './bounded-call.js';
+import { bounded, errorBeforeStart, type Settle } from './bounded-call.js';
 import { notApplied, unknownOutcome } from './call-errors.js';
 import type { CallerOptions } from './call-options.js';
 import type { HostServices } from './host-services.js';
@@ -41,7 +41,7 @@ interface PendingTransfer {
 }
 
 /** The default timeout of a transfer, as a multiple of the maximum election timeout. */
-const TRANSFER_TIMEOUTS = 5;
+const TRANSFER_TIMEOUT_FACTOR = 5;
 
 /** The member addresses that the changes introduce. */
 function addressesOf(changes: readonly ConfigurationChange[]): string[] {
@@ -52,7 +52,7 @@ function addressesOf(changes: readonly ConfigurationChange[]): string[] {
 }
 
 /** What `Administration` needs of its group. */
-export interface AdministrationSite {
+export interface AdministrationDeps {
   readonly host: Pick<HostServices, 'clock' | 'checkAddress'>;
   readonly consensus: Consensus;
   step(input: Input): void;
@@ -60,14 +60,14 @@ export interface AdministrationSite {
 
 /** A group's pending membership changes and leadership transfers. */
 export class Administration {
-  readonly #site: AdministrationSite;
+  readonly #deps: AdministrationDeps;
   /** The changes whose callers still wait. */
   readonly #changes = new Map<number, Settle<ChangedMembership>>();
   readonly #transfers = new Map<number, PendingTransfer>();
-  #calls = 0;
+  #lastCallId = 0;
 
-  constructor(site: AdministrationSite) {
-    this.#site = site;
+  constructor(deps: AdministrationDeps) {
+    this.#deps = deps;
   }
 
   /** Changes the configuration: its members or its replicated settings. */
@@ -75,39 +75,39 @@ export class Administration {
     changes: readonly ConfigurationChange[],
     { expected, force = false, ...caller }: ChangeOptions,
   ): Promise<ChangedMembership> {
-    const ended = endedBefore(caller);
+    const ended = errorBeforeStart(caller);
     if (ended !== undefined) return Promise.reject(ended);
     return new Promise((resolve, reject) => {
       // Check first: a member's id cannot be reused, even if the member was never reachable.
-      for (const address of addressesOf(changes)) this.#site.host.checkAddress(address);
-      const id = ++this.#calls;
-      const { clock } = this.#site.host;
+      for (const address of addressesOf(changes)) this.#deps.host.checkAddress(address);
+      const id = ++this.#lastCallId;
+      const { clock } = this.#deps.host;
       // A change goes on after its caller has gone, but only until another one is requested.
-      const running = this.#site.consensus.state.leadership?.change?.id;
+      const running = this.#deps.consensus.state.leadership?.change?.id;
       const supersedes = running !== undefined && !this.#changes.has(running) ? running : undefined;
       const fail = (error: RaftError): void => {
         this.#changes.delete(id);
         reject(error);
       };
       this.#changes.set(id, bounded(clock, caller, 'unknown', { resolve, reject: fail }));
-      this.#site.step({ type: 'changeMembership', now: clock.now(), id, changes, expected, force, supersedes });
+      this.#deps.step({ type: 'changeMembership', now: clock.now(), id, changes, expected, force, supersedes });
     });
   }
 
   /** Always has a timeout: the result is known only once there is a new leader, and there may never be one. */
   transfer(named: NodeId | undefined, { signal, timeout }: CallerOptions): Promise<TransferredLeadership> {
-    const target = named && resolveMember(membersOf(this.#site.consensus.state.configuration), named);
+    const target = named && resolveMember(membersOf(this.#deps.consensus.state.configuration), named);
     const caller = {
       signal,
-      timeout: timeout ?? TRANSFER_TIMEOUTS * this.#site.consensus.state.options.electionTimeoutMax,
+      timeout: timeout ?? TRANSFER_TIMEOUT_FACTOR * this.#deps.consensus.state.options.electionTimeoutMax,
     };
-    const ended = endedBefore(caller);
+    const ended = errorBeforeStart(caller);
     if (ended !== undefined) return Promise.reject(ended);
     return new Promise((resolve, reject) => {
-      const id = ++this.#calls;
-      const settle = bounded(this.#site.host.clock, caller, 'unknown', { resolve, reject });
+      const id = ++this.#lastCallId;
+      const settle = bounded(this.#deps.host.clock, caller, 'unknown', { resolve, reject });
       this.#transfers.set(id, { settle, target });
-      this.#site.step({ type: 'transfer', now: this.#site.host.clock.now(), id, target });
+      this.#deps.step({ type: 'transfer', now: this.#deps.host.clock.now(), id, target });
     });
   }
 

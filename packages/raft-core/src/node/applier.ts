@@ -4,7 +4,7 @@ import { AppFailedError, RaftError, type RaftError as AnyRaftError } from '../mo
 import type { AppliedCommand, RaftApp, Steps } from '../ports/app.js';
 import type { Clock } from '../ports/clock.js';
 import type { Applied, SessionTable } from '../sessions/session-table.js';
-import { judgeBatch, type JudgedBatch } from './judge-batch.js';
+import { classifyBatch, type ClassifiedBatch } from './judge-batch.js';
 import { SLICE_MS, stepUntil } from './steps.js';
 
 /** The hooks by which replica comparison observes and limits the applier. */
@@ -19,7 +19,7 @@ export interface ApplyObserver {
   applied(batch: EntryBatch, commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void;
 }
 
-export interface ApplierSource {
+export interface ApplierDeps {
   readonly app: RaftApp;
   readonly clock: Clock;
   readonly maxApplyBytes: number;
@@ -27,7 +27,7 @@ export interface ApplierSource {
   /** Committed entries from `from` to at most `to`. Synchronous if they are cached, otherwise read from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
   /** Reports the results of the entries from `firstIndex` on. An entry that cannot have a caller has `undefined`. */
-  onApplied(firstIndex: number, ends: readonly (Applied | undefined)[]): void;
+  onApplied(firstIndex: number, results: readonly (Applied | undefined)[]): void;
   /** Called after each batch, while the app is idle. */
   onBatch(batch: EntryBatch, commands: number, milliseconds: number): void;
   /** Schedules another call of `run`. */
@@ -36,7 +36,7 @@ export interface ApplierSource {
 }
 
 /** A partly applied batch. */
-interface Unfinished {
+interface PartialBatch {
   readonly steps: Steps<readonly Uint8Array[]>;
   readonly firstCommand: number;
   readonly finish: (responses: readonly Uint8Array[]) => void;
@@ -47,7 +47,7 @@ interface Unfinished {
  * entry's index and the app is not called again.
  */
 export class Applier {
-  readonly #source: ApplierSource;
+  readonly #deps: ApplierDeps;
   #applied: number;
   #committed: number;
   /** Log time of the entry at `#applied`. */
@@ -55,14 +55,14 @@ export class Applier {
   /** The sessions as of `#applied`, except while a batch is being applied. */
   #sessions: SessionTable;
   #busy = false;
-  #held = false;
+  #paused = false;
   #replacing = false;
-  #atRest: (() => void)[] = [];
+  #idleWaiters: (() => void)[] = [];
   #stopped = false;
-  #unfinished: Unfinished | undefined;
+  #unfinished: PartialBatch | undefined;
 
-  constructor(source: ApplierSource, applied: number, time: number, sessions: SessionTable) {
-    this.#source = source;
+  constructor(deps: ApplierDeps, applied: number, time: number, sessions: SessionTable) {
+    this.#deps = deps;
     this.#sessions = sessions;
     this.#applied = applied;
     this.#time = time;
@@ -70,7 +70,7 @@ export class Applier {
   }
 
   get app(): RaftApp {
-    return this.#source.app;
+    return this.#deps.app;
   }
 
   get applied(): number {
@@ -91,12 +91,12 @@ export class Applier {
   }
 
   get held(): boolean {
-    return this.#held;
+    return this.#paused;
   }
 
   /** Pauses applying until `release`. Resolves when the app is idle or the group has stopped. */
   hold(): Promise<void> {
-    this.#held = true;
+    this.#paused = true;
     return this.idle();
   }
 
@@ -104,19 +104,19 @@ export class Applier {
   idle(): Promise<void> {
     return this.#busy && !this.#stopped
       ? new Promise((resolve) => {
-          this.#atRest.push(resolve);
+          this.#idleWaiters.push(resolve);
         })
       : Promise.resolve();
   }
 
   /** Whether the applier is paused with no batch in progress. */
   get isAtRest(): boolean {
-    return this.#held && !this.#busy;
+    return this.#paused && !this.#busy;
   }
 
   release(): void {
-    this.#held = false;
-    this.#source.again();
+    this.#paused = false;
+    this.#deps.again();
   }
 
   /** Marks the app's state as invalid until `replaced` is called, if ever. The applier must be paused and idle. */
@@ -134,9 +134,9 @@ export class Applier {
     this.release();
   }
 
-  #tellRest(): void {
+  #notifyIdle(): void {
     if (this.#busy && !this.#stopped) return;
-    for (const resolve of this.#atRest.splice(0)) resolve();
+    for (const resolve of this.#idleWaiters.splice(0)) resolve();
   }
 
   /** The last index passed to `committed`. */
@@ -151,23 +151,23 @@ export class Applier {
   stop(): void {
     this.#stopped = true;
     this.#unfinished = undefined;
-    this.#tellRest();
+    this.#notifyIdle();
   }
 
   /** Applies what is committed, as far as it can without waiting. */
   run(): void {
-    const source = this.#source;
-    const end = source.clock.now() + SLICE_MS;
-    this.#goOn(end);
-    while (!this.#stopped && !this.busy && !this.#held && this.#applied < this.#committed) {
-      if (source.comparison?.blocksApply === true) return;
+    const deps = this.#deps;
+    const deadline = deps.clock.now() + SLICE_MS;
+    this.#continueBatch(deadline);
+    while (!this.#stopped && !this.busy && !this.#paused && this.#applied < this.#committed) {
+      if (deps.comparison?.blocksApply === true) return;
       const from = this.#applied + 1;
-      const batch = source.entries(from, this.#committed, source.maxApplyBytes);
+      const batch = deps.entries(from, this.#committed, deps.maxApplyBytes);
       if (batch instanceof Promise) {
         this.#wait(
           batch,
           (loaded) => {
-            this.#apply(loaded, source.clock.now() + SLICE_MS);
+            this.#apply(loaded, deps.clock.now() + SLICE_MS);
           },
           (error) => {
             this.#fail(error);
@@ -175,41 +175,41 @@ export class Applier {
         );
         return;
       }
-      this.#apply(batch, end);
-      if (this.#applied < this.#committed && source.clock.now() >= end) {
-        source.again();
+      this.#apply(batch, deadline);
+      if (this.#applied < this.#committed && deps.clock.now() >= deadline) {
+        deps.again();
         return;
       }
     }
   }
 
   /** Continues the partly applied batch, if any. */
-  #goOn(end: number): void {
+  #continueBatch(deadline: number): void {
     const unfinished = this.#unfinished;
     if (unfinished === undefined) return;
     try {
-      const responses = this.#step(unfinished, end);
+      const responses = this.#step(unfinished, deadline);
       if (responses === undefined) {
-        this.#source.again();
+        this.#deps.again();
         return;
       }
-      this.#rest();
+      this.#markIdle();
       unfinished.finish(responses);
     } catch (error) {
-      this.#rest();
+      this.#markIdle();
       this.#fail(error);
     }
-    this.#tellRest();
+    this.#notifyIdle();
   }
 
-  #rest(): void {
+  #markIdle(): void {
     this.#unfinished = undefined;
     this.#busy = false;
   }
 
-  #step({ steps, firstCommand }: Unfinished, end: number): readonly Uint8Array[] | undefined {
+  #step({ steps, firstCommand }: PartialBatch, deadline: number): readonly Uint8Array[] | undefined {
     try {
-      return stepUntil(steps, this.#source.clock, end);
+      return stepUntil(steps, this.#deps.clock, deadline);
     } catch (error) {
       throw appFailure(firstCommand, error);
     }
@@ -225,44 +225,44 @@ export class Applier {
         } catch (error) {
           this.#fail(error);
         }
-        this.#tellRest();
-        if (!this.#stopped) this.#source.again();
+        this.#notifyIdle();
+        if (!this.#stopped) this.#deps.again();
       },
       (error: unknown) => {
         this.#busy = false;
-        this.#tellRest();
+        this.#notifyIdle();
         failed(error);
       },
     );
   }
 
-  #apply(entries: EntryBatch, end: number): void {
-    const begun = this.#source.clock.now();
+  #apply(entries: EntryBatch, deadline: number): void {
+    const startedAt = this.#deps.clock.now();
     try {
-      const batch = this.#source.comparison?.limit(entries) ?? entries;
+      const batch = this.#deps.comparison?.limit(entries) ?? entries;
       // With the checks on receive and load, this ensures that the app gets exactly the proposed bytes (rule 16).
       batch.verify();
-      const judged = judgeBatch(this.#sessions, batch);
-      const { commands } = judged;
+      const classified = classifyBatch(this.#sessions, batch);
+      const { commands } = classified;
       const [first] = commands;
-      const responses = first === undefined ? [] : this.#ask(commands, first.index);
+      const responses = first === undefined ? [] : this.#callApp(commands, first.index);
       if ('next' in responses) {
         this.#busy = true;
         this.#unfinished = {
           steps: responses,
           firstCommand: first?.index ?? batch.firstIndex,
           finish: (values) => {
-            this.#finish(batch, judged, values, begun);
+            this.#finish(batch, classified, values, startedAt);
           },
         };
-        this.#goOn(end);
+        this.#continueBatch(deadline);
         return;
       }
       if (responses instanceof Promise) {
         this.#wait(
           responses,
           (values) => {
-            this.#finish(batch, judged, values, begun);
+            this.#finish(batch, classified, values, startedAt);
           },
           (error) => {
             this.#fail(appFailure(first?.index ?? batch.firstIndex, error));
@@ -270,17 +270,17 @@ export class Applier {
         );
         return;
       }
-      this.#finish(batch, judged, responses, begun);
+      this.#finish(batch, classified, responses, startedAt);
     } catch (error) {
       this.#fail(error);
     }
   }
 
-  #ask(
+  #callApp(
     commands: readonly AppliedCommand[],
     first: number,
   ): ReturnType<RaftApp['apply']> | Steps<readonly Uint8Array[]> {
-    const { app } = this.#source;
+    const { app } = this.#deps;
     try {
       return app.applyInSteps === undefined ? app.apply(commands) : this.#withComparison(app.applyInSteps(commands));
     } catch (error) {
@@ -290,17 +290,17 @@ export class Applier {
 
   *#withComparison(steps: Steps<readonly Uint8Array[]>): Steps<readonly Uint8Array[]> {
     const responses = yield* { [Symbol.iterator]: () => steps };
-    yield* this.#source.comparison?.prepare(responses) ?? [];
+    yield* this.#deps.comparison?.prepare(responses) ?? [];
     return responses;
   }
 
   #finish(
     batch: EntryBatch,
-    { commands, verdicts }: JudgedBatch,
+    { commands, decisions }: ClassifiedBatch,
     responses: readonly Uint8Array[],
-    begun: number,
+    startedAt: number,
   ): void {
-    const milliseconds = this.#source.clock.now() - begun;
+    const milliseconds = this.#deps.clock.now() - startedAt;
     if (responses.length !== commands.length) {
       this.#fail(new Error(`apply returned ${responses.length} responses for ${commands.length} commands`));
       return;
@@ -308,23 +308,23 @@ export class Applier {
     this.#applied = batch.lastIndex;
     this.#time = batch.time(batch.lastIndex);
     // Settle the entire batch first, so that callers see a consistent session table when they are notified.
-    const ends: (Applied | undefined)[] = [];
+    const results: (Applied | undefined)[] = [];
     const entry = new EntryCursor(batch);
     let next = 0;
-    for (const verdict of verdicts) {
-      const response = verdict.type === 'apply' ? responses[next++] : undefined;
-      ends.push(this.#sessions.settle(entry, verdict, response));
+    for (const decision of decisions) {
+      const response = decision.type === 'apply' ? responses[next++] : undefined;
+      results.push(this.#sessions.settle(entry, decision, response));
       entry.index++;
     }
-    this.#source.comparison?.applied(batch, commands, responses);
-    this.#source.onApplied(batch.firstIndex, ends);
-    this.#source.onBatch(batch, commands.length, milliseconds);
+    this.#deps.comparison?.applied(batch, commands, responses);
+    this.#deps.onApplied(batch.firstIndex, results);
+    this.#deps.onBatch(batch, commands.length, milliseconds);
   }
 
   #fail(error: unknown): void {
     if (this.#stopped) return;
     this.#stopped = true;
-    this.#source.onFailed(error instanceof RaftError ? error : new AppFailedError(this.#applied + 1, error));
+    this.#deps.onFailed(error instanceof RaftError ? error : new AppFailedError(this.#applied + 1, error));
   }
 }
 

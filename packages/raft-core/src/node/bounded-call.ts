@@ -15,7 +15,7 @@ interface CallBounds {
 }
 
 /** The error for a call that is already aborted or timed out before it starts. */
-export function endedBefore({ signal, timeout }: CallBounds): RaftError | undefined {
+export function errorBeforeStart({ signal, timeout }: CallBounds): RaftError | undefined {
   if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
   if (timeout !== undefined && timeout <= 0) return new DeadlineExceededError('not_applied');
   return undefined;
@@ -32,7 +32,7 @@ export function bounded<T>(
   settle: Settle<T>,
 ): Settle<T> {
   if (signal === undefined && timeout === undefined) return settle;
-  let isOver = false;
+  let isSettled = false;
   const timer =
     timeout === undefined
       ? undefined
@@ -44,12 +44,12 @@ export function bounded<T>(
   };
   signal?.addEventListener('abort', onAbort, { once: true });
   /** Ignores all results but the first, so that a call is not counted twice. */
-  const end = (tell: () => void): void => {
-    if (isOver) return;
-    isOver = true;
+  const end = (notify: () => void): void => {
+    if (isSettled) return;
+    isSettled = true;
     timer?.cancel();
     signal?.removeEventListener('abort', onAbort);
-    tell();
+    notify();
   };
   return {
     resolve: (value) => {

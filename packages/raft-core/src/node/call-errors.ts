@@ -5,9 +5,9 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Wraps an unexpected error as an `InternalError`, with `what` as the prefix of its message. */
-export function asRaftError(error: unknown, what: string): RaftError {
-  return error instanceof RaftError ? error : new InternalError(`${what}: ${messageOf(error)}`, error);
+/** Wraps an unexpected error as an `InternalError`, with `context` as the prefix of its message. */
+export function asRaftError(error: unknown, context: string): RaftError {
+  return error instanceof RaftError ? error : new InternalError(`${context}: ${messageOf(error)}`, error);
 }
 
 /** The error for a call that consensus refused. `overload` is the message to use if a limit was reached. */

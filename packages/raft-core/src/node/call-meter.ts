@@ -19,7 +19,7 @@ export class CallMeter {
   readonly #watcher: CallWatcher;
   /** The start times of successful calls that are not reported yet. */
   #done: number[] = [];
-  #isDue = false;
+  #isFlushScheduled = false;
 
   constructor(now: () => number, watcher: CallWatcher) {
     this.#now = now;
@@ -31,9 +31,9 @@ export class CallMeter {
     return this.#watcher.isWatched() ? new MeteredCall(this, this.#now(), settle) : settle;
   }
 
-  /** Records the success of a call that started at `begun`. */
-  done(begun: number): void {
-    this.#done.push(begun);
+  /** Records the success of a call that started at `startedAt`. */
+  done(startedAt: number): void {
+    this.#done.push(startedAt);
   }
 
   /** Reports a failed call, which may have been refused before it started. */
@@ -46,10 +46,10 @@ export class CallMeter {
    * reported before an awaiting caller resumes.
    */
   flushSoon(): void {
-    if (this.#isDue || !this.#watcher.isWatched()) return;
-    this.#isDue = true;
+    if (this.#isFlushScheduled || !this.#watcher.isWatched()) return;
+    this.#isFlushScheduled = true;
     void Promise.resolve().then(() => {
-      this.#isDue = false;
+      this.#isFlushScheduled = false;
       this.flush();
     });
   }
@@ -58,7 +58,7 @@ export class CallMeter {
   flush(): void {
     if (this.#done.length === 0) return;
     const now = this.#now();
-    const milliseconds = this.#done.map((begun) => now - begun);
+    const milliseconds = this.#done.map((startedAt) => now - startedAt);
     this.#done = [];
     this.#watcher.onDone(milliseconds);
   }
@@ -66,17 +66,17 @@ export class CallMeter {
 
 class MeteredCall<T> implements Settle<T> {
   readonly #meter: CallMeter;
-  readonly #begun: number;
+  readonly #startedAt: number;
   readonly #caller: Settle<T>;
 
-  constructor(meter: CallMeter, begun: number, caller: Settle<T>) {
+  constructor(meter: CallMeter, startedAt: number, caller: Settle<T>) {
     this.#meter = meter;
-    this.#begun = begun;
+    this.#startedAt = startedAt;
     this.#caller = caller;
   }
 
   resolve(value: T): void {
-    this.#meter.done(this.#begun);
+    this.#meter.done(this.#startedAt);
     this.#caller.resolve(value);
   }
 

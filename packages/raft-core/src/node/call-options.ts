@@ -50,7 +50,7 @@ export interface SessionOptions extends CallerOptions {
 }
 
 /** A session and the limits that its client must observe. */
-export interface SessionTerms {
+export interface ClientSessionInfo {
   readonly session: number;
   /** The index of the entry that opened, kept alive or closed the session. */
   readonly index: number;

@@ -15,18 +15,18 @@ export function largestCommand(maxMessageBytes: number): number {
  * Checks that entries and appends fit in a transport message. Absent settings are skipped.
  * @throws {InvalidArgumentError} that states the maximum.
  */
-export function checkCarried(
+export function checkFitsInMessage(
   maxMessageBytes: number,
   { maxEntryBytes = 0 }: Partial<Pick<HostLimits, 'maxEntryBytes'>>,
   { maxAppendBytes = 0 }: Partial<Pick<ConsensusOptions, 'maxAppendBytes'>>,
 ): void {
-  const must = (name: string, value: number, most: number): void => {
-    if (value > most)
+  const checkAtMost = (name: string, value: number, max: number): void => {
+    if (value > max)
       throw new InvalidArgumentError(
-        `${name} must be at most ${most}, not ${value}: ` +
+        `${name} must be at most ${max}, not ${value}: ` +
           `the transport carries messages of up to ${maxMessageBytes} bytes (its maxMessageBytes)`,
       );
   };
-  must('maxEntryBytes', maxEntryBytes, largestCommand(maxMessageBytes));
-  must('maxAppendBytes', maxAppendBytes, maxMessageBytes);
+  checkAtMost('maxEntryBytes', maxEntryBytes, largestCommand(maxMessageBytes));
+  checkAtMost('maxAppendBytes', maxAppendBytes, maxMessageBytes);
 }

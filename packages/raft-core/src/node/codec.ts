@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '../model/errors.js';
-import { readAnswer } from './app-answers.js';
+import { unwrapResponse } from './app-answers.js';
 
 /** Turns values into bytes and back. `decode` throws on bytes that `encode` could not have made. */
 export interface Codec<T> {
@@ -45,7 +45,7 @@ export function jsonCodec<C, R, Q = C, A = R>(): AppCodec<C, R, Q, A> {
   const response = optionalJson<R>();
   return {
     command: json<C>(),
-    response: { encode: (value) => response.encode(value), decode: (bytes) => response.decode(readAnswer(bytes)) },
+    response: { encode: (value) => response.encode(value), decode: (bytes) => response.decode(unwrapResponse(bytes)) },
     query: optionalJson<Q>(),
     answer: optionalJson<A>(),
   };

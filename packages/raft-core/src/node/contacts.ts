@@ -7,13 +7,13 @@ import { hostOfReplica } from '../model/replica-ids.js';
  * number of groups.
  */
 export class Contacts {
-  readonly #own: NodeId;
+  readonly #ownId: NodeId;
   readonly #groups = new Map<GroupId, readonly Member[]>();
   /** For each node, the number of groups that list it at each address. The most recently set address comes last. */
-  readonly #places = new Map<NodeId, Map<string, number>>();
+  readonly #addressCounts = new Map<NodeId, Map<string, number>>();
 
-  constructor(own: NodeId) {
-    this.#own = own;
+  constructor(ownId: NodeId) {
+    this.#ownId = ownId;
   }
 
   /** Replaces the group's contacts. */
@@ -26,19 +26,19 @@ export class Contacts {
   }
 
   #count(id: NodeId, address: string, change: 1 | -1): void {
-    if (id === this.#own) return;
-    const places = this.#places.get(id) ?? new Map<string, number>();
-    this.#places.set(id, places);
-    const groups = (places.get(address) ?? 0) + change;
-    if (change > 0 || groups === 0) places.delete(address);
-    if (groups > 0) places.set(address, groups);
-    if (places.size === 0) this.#places.delete(id);
+    if (id === this.#ownId) return;
+    const counts = this.#addressCounts.get(id) ?? new Map<string, number>();
+    this.#addressCounts.set(id, counts);
+    const groups = (counts.get(address) ?? 0) + change;
+    if (change > 0 || groups === 0) counts.delete(address);
+    if (groups > 0) counts.set(address, groups);
+    if (counts.size === 0) this.#addressCounts.delete(id);
   }
 
   /** If groups disagree on an address, the most recent one wins: the other groups have not seen the move yet. */
   get peers(): Map<NodeId, string> {
     const peers = new Map<NodeId, string>();
-    for (const [id, places] of this.#places) for (const address of places.keys()) peers.set(id, address);
+    for (const [id, counts] of this.#addressCounts) for (const address of counts.keys()) peers.set(id, address);
     return peers;
   }
 }

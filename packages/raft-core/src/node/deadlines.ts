@@ -4,7 +4,7 @@ export interface Timed {
   readonly deadline: number;
 }
 
-interface Place<T> {
+interface HeapEntry<T> {
   readonly member: T;
   readonly order: number;
   /** The heap key, at most the member's deadline. A postponement is noticed when the entry reaches the top. */
@@ -16,38 +16,38 @@ interface Place<T> {
  * A min-heap of deadlines. Postponing a deadline, as every heartbeat does, costs nothing. Only a deadline that moves
  * earlier needs a call of `update`.
  */
-export class Deadlines<T extends Timed> {
-  readonly #places = new Map<T, Place<T>>();
-  readonly #heap: Place<T>[] = [];
+export class DeadlineHeap<T extends Timed> {
+  readonly #entries = new Map<T, HeapEntry<T>>();
+  readonly #heap: HeapEntry<T>[] = [];
   #count = 0;
 
   add(member: T): void {
-    const place = { member, order: this.#count++, at: member.deadline, position: this.#heap.length };
-    this.#places.set(member, place);
-    this.#heap.push(place);
-    this.#rise(place);
+    const entry = { member, order: this.#count++, at: member.deadline, position: this.#heap.length };
+    this.#entries.set(member, entry);
+    this.#heap.push(entry);
+    this.#siftUp(entry);
   }
 
   delete(member: T): void {
-    const place = this.#places.get(member);
-    if (place === undefined) return;
-    this.#places.delete(member);
+    const entry = this.#entries.get(member);
+    if (entry === undefined) return;
+    this.#entries.delete(member);
     const last = this.#heap.pop();
-    if (last === undefined || last === place) return;
-    this.#put(last, place.position);
-    this.#sink(last);
-    this.#rise(last);
+    if (last === undefined || last === entry) return;
+    this.#put(last, entry.position);
+    this.#siftDown(last);
+    this.#siftUp(last);
   }
 
   /** Call this if the member's deadline may have moved earlier. */
   update(member: T): void {
-    const place = this.#places.get(member);
-    if (place === undefined) return;
+    const entry = this.#entries.get(member);
+    if (entry === undefined) return;
     // Read it once: it may be a costly getter.
     const { deadline } = member;
-    if (deadline >= place.at) return;
-    place.at = deadline;
-    this.#rise(place);
+    if (deadline >= entry.at) return;
+    entry.at = deadline;
+    this.#siftUp(entry);
   }
 
   /** The member with the earliest deadline. */
@@ -63,50 +63,50 @@ export class Deadlines<T extends Timed> {
       const { deadline } = first.member;
       if (deadline === first.at) return deadline;
       first.at = deadline;
-      this.#sink(first);
+      this.#siftDown(first);
     }
   }
 
   /** The members that are due, in the order in which they were added. */
   due(now: number): T[] {
-    const due: Place<T>[] = [];
-    const look = (position: number): void => {
-      const place = this.#heap[position];
-      if (place === undefined || place.at > now) return;
-      if (place.member.deadline <= now) due.push(place);
-      look(2 * position + 1);
-      look(2 * position + 2);
+    const due: HeapEntry<T>[] = [];
+    const visit = (position: number): void => {
+      const entry = this.#heap[position];
+      if (entry === undefined || entry.at > now) return;
+      if (entry.member.deadline <= now) due.push(entry);
+      visit(2 * position + 1);
+      visit(2 * position + 2);
     };
-    look(0);
+    visit(0);
     return due.sort((a, b) => a.order - b.order).map(({ member }) => member);
   }
 
-  #put(place: Place<T>, position: number): void {
-    this.#heap[position] = place;
-    place.position = position;
+  #put(entry: HeapEntry<T>, position: number): void {
+    this.#heap[position] = entry;
+    entry.position = position;
   }
 
-  #swap(a: Place<T>, b: Place<T>): void {
+  #swap(a: HeapEntry<T>, b: HeapEntry<T>): void {
     const { position } = a;
     this.#put(a, b.position);
     this.#put(b, position);
   }
 
-  #rise(place: Place<T>): void {
-    while (place.position > 0) {
-      const parent = this.#heap[(place.position - 1) >> 1];
-      if (parent === undefined || parent.at <= place.at) return;
-      this.#swap(place, parent);
+  #siftUp(entry: HeapEntry<T>): void {
+    while (entry.position > 0) {
+      const parent = this.#heap[(entry.position - 1) >> 1];
+      if (parent === undefined || parent.at <= entry.at) return;
+      this.#swap(entry, parent);
     }
   }
 
-  #sink(place: Place<T>): void {
+  #siftDown(entry: HeapEntry<T>): void {
     for (;;) {
-      const left = this.#heap[2 * place.position + 1];
-      const right = this.#heap[2 * place.position + 2];
+      const left = this.#heap[2 * entry.position + 1];
+      const right = this.#heap[2 * entry.position + 2];
       const child = right !== undefined && left !== undefined && right.at < left.at ? right : left;
-      if (child === undefined || child.at >= place.at) return;
-      this.#swap(place, child);
+      if (child === undefined || child.at >= entry.at) return;
+      this.#swap(entry, child);
     }
   }
 }

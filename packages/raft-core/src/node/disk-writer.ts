@@ -18,7 +18,7 @@ export interface DiskWriterHandlers {
   onFailed(error: StorageFailedError): void;
   onFull(full: boolean): void;
   /** Entries were refused for lack of disk space. Called again after each failed retry. */
-  onNoRoom(): void;
+  onNoSpace(): void;
   onSlow(milliseconds: number): void;
   /** A write has succeeded. Called before `onWritten`. */
   onDone(batch: readonly PendingWrite[], milliseconds: number): void;
@@ -54,7 +54,7 @@ export class DiskWriter {
   #waiting: readonly PendingWrite[] | undefined;
   #retry: Timer | undefined;
   /** Whether even writes that need no space were refused. They then wait for the retry too. */
-  #wholeRefused = false;
+  #smallWritesRefused = false;
   #full = false;
   #stopped = false;
   #failure: StorageFailedError | undefined;
@@ -81,8 +81,8 @@ export class DiskWriter {
   }
 
   /** Queues housekeeping that frees space. It is written even while the disk is too full for entries. */
-  tidy(group: GroupId, housekeeping: Housekeeping): void {
-    this.#open(group).tidy(housekeeping);
+  addHousekeeping(group: GroupId, housekeeping: Housekeeping): void {
+    this.#open(group).addHousekeeping(housekeeping);
   }
 
   #open(group: GroupId): PendingWrite {
@@ -154,7 +154,7 @@ export class DiskWriter {
 
   #beginWrite(): void {
     if (this.#waiting !== undefined) {
-      this.#goOnWithoutRoom(this.#waiting);
+      this.#continueWhileFull(this.#waiting);
       return;
     }
     const batch: PendingWrite[] = [];
@@ -169,26 +169,26 @@ export class DiskWriter {
 
   async #run(batch: readonly PendingWrite[]): Promise<void> {
     this.#batch = batch;
-    const begun = this.#clock.now();
+    const startedAt = this.#clock.now();
     try {
       await this.#write(batch);
     } catch (error) {
       this.#inFlight = undefined;
-      if (error instanceof StorageFullError) this.#wait(batch);
+      if (error instanceof StorageFullError) this.#waitForSpace(batch);
       else this.#fail(error);
       return;
     }
     this.#inFlight = undefined;
     if (this.#stopped) return;
-    this.#roomAgain();
+    this.#clearFull();
     this.#batch = [];
-    const took = this.#clock.now() - begun;
+    const took = this.#clock.now() - startedAt;
     this.#handlers.onDone(batch, took);
     if (took >= this.#slowAfter) this.#handlers.onSlow(took);
     this.#written(batch);
   }
 
-  #roomAgain(): void {
+  #clearFull(): void {
     if (!this.#full) return;
     this.#full = false;
     this.#handlers.onFull(false);
@@ -196,7 +196,7 @@ export class DiskWriter {
 
   /** Async, so that a synchronous throw of the storage is handled only after `#inFlight` is set. */
   async #write(batch: readonly PendingWrite[]): Promise<void> {
-    const writes = batch.filter((pending) => !pending.isBare).map((pending) => pending.toGroupWrite());
+    const writes = batch.filter((pending) => !pending.hasNoData).map((pending) => pending.toGroupWrite());
     if (writes.length > 0) await this.#storage.write(writes);
   }
 
@@ -212,7 +212,7 @@ export class DiskWriter {
    * Retries a refused batch until there is space. Only writes that need no space may overtake it: housekeeping, and
    * hard states, so that this node can still vote and respond in every term.
    */
-  #wait(batch: readonly PendingWrite[]): void {
+  #waitForSpace(batch: readonly PendingWrite[]): void {
     if (this.#stopped) return;
     this.#waiting = batch.filter((pending) => !pending.isEmpty);
     if (!this.#full) {
@@ -223,34 +223,34 @@ export class DiskWriter {
       this.#retry = undefined;
       this.kick();
     });
-    this.#handlers.onNoRoom();
+    this.#handlers.onNoSpace();
     this.kick();
   }
 
-  #goOnWithoutRoom(batch: readonly PendingWrite[]): void {
+  #continueWhileFull(batch: readonly PendingWrite[]): void {
     if (this.#retry === undefined) {
       this.#waiting = undefined;
-      this.#wholeRefused = false;
+      this.#smallWritesRefused = false;
       const wanted = batch.filter((pending) => !pending.isEmpty);
       // All groups that waited may have stopped meanwhile.
       if (wanted.length === 0) this.#beginWrite();
-      else this.#inFlight = this.#makeRoom(wanted);
+      else this.#inFlight = this.#freeSpaceAndRetry(wanted);
       return;
     }
-    if (this.#wholeRefused) return;
-    const whole = batch.filter((pending) => !pending.needsRoom);
-    const hardStates = this.#newestHardStates(batch, whole);
-    if (whole.length + hardStates.size > 0) this.#inFlight = this.#writeSmall(whole, hardStates);
+    if (this.#smallWritesRefused) return;
+    const small = batch.filter((pending) => !pending.needsSpace);
+    const hardStates = this.#newestHardStates(batch, small);
+    if (small.length + hardStates.size > 0) this.#inFlight = this.#writeSmall(small, hardStates);
   }
 
   /**
-   * The newest hard state of each group outside `but`. Includes queued writes, whose hard states replace older ones.
+   * The newest hard state of each group outside `except`. Includes queued writes, whose hard states replace older ones.
    */
   #newestHardStates(
     batch: readonly PendingWrite[],
-    but: readonly PendingWrite[],
+    except: readonly PendingWrite[],
   ): ReadonlyMap<GroupId, { readonly write: number; readonly state: HardState }> {
-    const others = new Set(but.map(({ group }) => group));
+    const others = new Set(except.map(({ group }) => group));
     const newest = new Map<GroupId, { readonly write: number; readonly state: HardState }>();
     for (const { group, hardState } of [...batch, ...[...this.#forming.values()].flat()])
       if (hardState !== undefined && !others.has(group)) newest.set(group, hardState);
@@ -258,38 +258,38 @@ export class DiskWriter {
   }
 
   async #writeSmall(
-    whole: readonly PendingWrite[],
+    small: readonly PendingWrite[],
     hardStates: ReadonlyMap<GroupId, { readonly write: number; readonly state: HardState }>,
   ): Promise<void> {
     try {
       await this.#storage.write([
-        ...whole.filter((pending) => !pending.isBare).map((pending) => pending.toGroupWrite()),
+        ...small.filter((pending) => !pending.hasNoData).map((pending) => pending.toGroupWrite()),
         ...[...hardStates].map(([group, { state }]) => ({ group, hardState: state })),
       ]);
     } catch (error) {
       this.#inFlight = undefined;
       // No bundled storage refuses such writes, but one without a space reserve may.
-      if (error instanceof StorageFullError) this.#wholeRefused = true;
+      if (error instanceof StorageFullError) this.#smallWritesRefused = true;
       else this.#fail(error);
       return;
     }
     this.#inFlight = undefined;
     if (this.#stopped) return;
-    this.#waiting = this.#waiting?.filter((pending) => !whole.includes(pending));
+    this.#waiting = this.#waiting?.filter((pending) => !small.includes(pending));
     for (const pending of [...(this.#waiting ?? []), ...[...this.#forming.values()].flat()])
       pending.hardStateWritten(hardStates.get(pending.group)?.write ?? 0);
     if (this.#waiting?.length === 0) {
       this.#waiting = undefined;
       this.#retry?.cancel();
       this.#retry = undefined;
-      this.#roomAgain();
+      this.#clearFull();
     }
     for (const [group, { write }] of hardStates) this.#handlers.onHardState(group, write);
-    this.#written(whole);
+    this.#written(small);
   }
 
   /** Merges a queued snapshot install into the refused write that it replaces, so that it does not wait behind it. */
-  #joinReplacement(pending: PendingWrite): void {
+  #mergeReplacement(pending: PendingWrite): void {
     const waiting = this.#forming.get(pending.group);
     if (waiting === undefined || waiting.every(({ open }) => open)) return;
     while (pending.open) {
@@ -300,9 +300,9 @@ export class DiskWriter {
     if (waiting.length === 0) this.#forming.delete(pending.group);
   }
 
-  async #makeRoom(batch: readonly PendingWrite[]): Promise<void> {
+  async #freeSpaceAndRetry(batch: readonly PendingWrite[]): Promise<void> {
     this.#batch = batch;
-    for (const pending of batch) this.#joinReplacement(pending);
+    for (const pending of batch) this.#mergeReplacement(pending);
     const waiting = [...batch, ...[...this.#forming.values()].flat()];
     const groups = new Set<GroupId>();
     const housekeeping: PendingWrite[] = [];
@@ -324,8 +324,8 @@ export class DiskWriter {
       if (this.#stopped) return;
       this.#written(housekeeping);
     }
-    const rest = batch.filter((pending) => !pending.isEmpty);
-    if (rest.length > 0) await this.#run(rest);
+    const remaining = batch.filter((pending) => !pending.isEmpty);
+    if (remaining.length > 0) await this.#run(remaining);
     else this.#inFlight = undefined;
   }
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../ports/clock.js';
-import { Deadlines, type Timed } from './deadlines.js';
-import type { Turns, Wakeable } from './turns.js';
+import { DeadlineHeap, type Timed } from './deadlines.js';
+import type { Scheduler, Wakeable } from './turns.js';
 
 /** A group that may need an election. */
 export interface Candidate extends Wakeable {
@@ -12,7 +12,7 @@ export interface Candidate extends Wakeable {
   readonly goesFirst: boolean;
 }
 
-interface Place extends Timed {
+interface QueueEntry extends Timed {
   readonly group: Candidate;
 }
 
@@ -20,11 +20,11 @@ interface Place extends Timed {
  * Bounds on concurrent elections. The minimum keeps the node and its disk busy. The maximum fits in one message
  * between nodes.
  */
-const AT_ONCE = { min: 16, max: 512 };
+const CONCURRENCY = { min: 16, max: 512 };
 /** Jitter on the queue order, so that nodes with the same groups process them in different orders. */
-const DISORDER = 20;
+const JITTER_MS = 20;
 /** In a long queue, a group without `goesFirst` is sorted as if it were due this much later. */
-const NOT_FIRST = 1_000;
+const LOW_PRIORITY_DELAY_MS = 1_000;
 
 /**
  * Limits the concurrent elections of a host. After a start, or when a host with thousands of leaders dies, many groups
@@ -42,21 +42,21 @@ const NOT_FIRST = 1_000;
  */
 export class Elections implements Wakeable {
   readonly deadline = Infinity;
-  readonly #turns: Pick<Turns, 'wake' | 'retime'>;
+  readonly #scheduler: Pick<Scheduler, 'wake' | 'retime'>;
   readonly #clock: Pick<Clock, 'now' | 'random'>;
   /** The running elections, with their sequence numbers in order of start. */
   readonly #running = new Map<Candidate, number>();
-  #begun = 0;
-  #atOnce = AT_ONCE.min;
+  #started = 0;
+  #limit = CONCURRENCY.min;
   /** The sequence number of the last election that started before the limit was halved. */
-  #lastBefore = 0;
-  readonly #places = new Map<Candidate, Place>();
-  readonly #waiting = new Deadlines<Place>();
+  #lastBeforeDecrease = 0;
+  readonly #entries = new Map<Candidate, QueueEntry>();
+  readonly #waiting = new DeadlineHeap<QueueEntry>();
   /** The group that `takeQueued` is ticking right now. */
-  #called: Candidate | undefined;
+  #admitted: Candidate | undefined;
 
-  constructor(turns: Pick<Turns, 'wake' | 'retime'>, clock: Pick<Clock, 'now' | 'random'>) {
-    this.#turns = turns;
+  constructor(scheduler: Pick<Scheduler, 'wake' | 'retime'>, clock: Pick<Clock, 'now' | 'random'>) {
+    this.#scheduler = scheduler;
     this.#clock = clock;
   }
 
@@ -65,75 +65,78 @@ export class Elections implements Wakeable {
    * short queue that happens in the same turn.
    */
   admits(group: Candidate): boolean {
-    if (group === this.#called) return true;
-    if (this.#places.has(group)) return false;
-    this.#triesAgain(group);
+    if (group === this.#admitted) return true;
+    if (this.#entries.has(group)) return false;
+    this.#onTimeout(group);
     const { electionAt } = group;
     if (electionAt === Infinity) return true;
     // A few can begin together, whatever their order.
-    const isBehind = this.#places.size >= AT_ONCE.min && !group.goesFirst;
-    const place = { group, deadline: electionAt + DISORDER * this.#clock.random() + (isBehind ? NOT_FIRST : 0) };
-    this.#places.set(group, place);
-    this.#waiting.add(place);
-    this.#turns.wake(this);
+    const isBehind = this.#entries.size >= CONCURRENCY.min && !group.goesFirst;
+    const entry = {
+      group,
+      deadline: electionAt + JITTER_MS * this.#clock.random() + (isBehind ? LOW_PRIORITY_DELAY_MS : 0),
+    };
+    this.#entries.set(group, entry);
+    this.#waiting.add(entry);
+    this.#scheduler.wake(this);
     return false;
   }
 
   /** Frees the slot of an election that has timed out, and halves the limit. */
-  #triesAgain(group: Candidate): void {
+  #onTimeout(group: Candidate): void {
     const number = this.#running.get(group);
     if (number === undefined) return;
     this.#running.delete(group);
-    if (number <= this.#lastBefore) return;
-    this.#lastBefore = this.#begun;
-    this.#atOnce = Math.max(AT_ONCE.min, this.#atOnce >> 1);
+    if (number <= this.#lastBeforeDecrease) return;
+    this.#lastBeforeDecrease = this.#started;
+    this.#limit = Math.max(CONCURRENCY.min, this.#limit >> 1);
   }
 
   isWaiting(group: Candidate): boolean {
-    return this.#places.has(group);
+    return this.#entries.has(group);
   }
 
   /** Makes the group's slot and its position in the queue match its state. Call it after each change of that state. */
   update(group: Candidate): void {
-    if (this.#places.has(group)) {
+    if (this.#entries.has(group)) {
       if (group.electionAt <= this.#clock.now()) return;
-      this.#leave(group);
+      this.#dequeue(group);
     }
     if (!group.isCampaigning) this.#release(group);
-    else if (!this.#running.has(group)) this.#running.set(group, ++this.#begun);
+    else if (!this.#running.has(group)) this.#running.set(group, ++this.#started);
   }
 
   #release(group: Candidate): void {
     if (!this.#running.delete(group)) return;
-    this.#atOnce = Math.min(this.#atOnce + 1, AT_ONCE.max);
-    if (this.#places.size > 0) this.#turns.wake(this);
+    this.#limit = Math.min(this.#limit + 1, CONCURRENCY.max);
+    if (this.#entries.size > 0) this.#scheduler.wake(this);
   }
 
-  #leave(group: Candidate): void {
-    const place = this.#places.get(group);
-    if (place === undefined) return;
-    this.#places.delete(group);
-    this.#waiting.delete(place);
+  #dequeue(group: Candidate): void {
+    const entry = this.#entries.get(group);
+    if (entry === undefined) return;
+    this.#entries.delete(group);
+    this.#waiting.delete(entry);
     // The scheduler tracks the group's election deadline again.
-    this.#turns.retime(group);
+    this.#scheduler.retime(group);
   }
 
   /** Starts queued elections while slots are free. */
   takeQueued(): void {
-    for (let begun = 0; begun < this.#atOnce && this.#running.size < this.#atOnce; ) {
+    for (let started = 0; started < this.#limit && this.#running.size < this.#limit; ) {
       const group = this.#waiting.first?.group;
       if (group === undefined) return;
-      this.#leave(group);
+      this.#dequeue(group);
       // The leader may have made contact meanwhile.
       if (group.electionAt > this.#clock.now()) continue;
-      begun++;
-      this.#called = group;
+      started++;
+      this.#admitted = group;
       group.tick();
-      this.#called = undefined;
+      this.#admitted = undefined;
     }
     // Groups that took no slot leave slots free. Fill them in the next turn, so that the event loop can read its
     // input.
-    if (this.#running.size < this.#atOnce && this.#places.size > 0) this.#turns.wake(this);
+    if (this.#running.size < this.#limit && this.#entries.size > 0) this.#scheduler.wake(this);
   }
 
   tick(): void {

@@ -21,7 +21,7 @@ import type {
 } from '../model/service.js';
 import type { Clock, Timer } from '../ports/clock.js';
 import type { CallContext, ClientConnection, ClientTransport } from '../ports/transport.js';
-import { endedBefore } from './bounded-call.js';
+import { errorBeforeStart } from './bounded-call.js';
 import { asRaftError, messageOf, notApplied } from './call-errors.js';
 import type { CallerOptions } from './call-options.js';
 import type { HostLimits } from './limits.js';
@@ -40,29 +40,29 @@ export interface ForwardOptions {
   readonly readYourWrites?: boolean;
 }
 
-const CONNECT_TIMEOUT = 2_000;
+const CONNECT_TIMEOUT_MS = 2_000;
 
 /** The requests that can be forwarded to the leader. */
 type Request = WriteRequest | SessionRequest | ChangeMembershipRequest | TransferLeadershipRequest | InvokeRequest;
 type ResponseTo<R extends Request> = Extract<ServiceResponse, { readonly type: R['type'] }>;
-export type PassOn = <R extends Request>(request: R, options: CallerOptions) => Promise<ResponseTo<R>>;
+export type Forward = <R extends Request>(request: R, options: CallerOptions) => Promise<ResponseTo<R>>;
 
-interface PassedCall {
+interface ForwardedCall {
   /** Undefined for a service call, which a leader change does not end. */
   readonly group: GroupId | undefined;
   readonly leader: string;
   readonly fail: (errorOf: (outcome: Outcome) => RaftError) => void;
-  readonly late: (errorOf: (outcome: Outcome) => RaftError) => void;
+  readonly timeOut: (errorOf: (outcome: Outcome) => RaftError) => void;
   /** Set once the call's target no longer seems to be the leader. The call fails when it fires. */
-  patience: Timer | undefined;
+  graceTimer: Timer | undefined;
 }
 
 /** A connection and its number of pending calls. */
-interface Line {
+interface PooledConnection {
   readonly connection: Promise<ClientConnection>;
   calls: number;
   /** When the last response arrived. */
-  heardAt: number;
+  lastResponseAt: number;
   /** A retired connection takes no new calls, and closes after its last one. */
   retired: boolean;
 }
@@ -81,13 +81,13 @@ export class Forwarder {
   readonly #clients: boolean;
   readonly #limits: HostLimits;
   readonly #clock: Clock;
-  readonly #lines = new Map<string, Line>();
-  readonly #calls = new Set<PassedCall>();
+  readonly #pool = new Map<string, PooledConnection>();
+  readonly #calls = new Set<ForwardedCall>();
   readonly #abort = new AbortController();
   #bytes = 0;
 
   constructor(options: ForwardOptions, limits: HostLimits, clock: Clock) {
-    const { transport, connectTimeout = CONNECT_TIMEOUT, clients = true } = options;
+    const { transport, connectTimeout = CONNECT_TIMEOUT_MS, clients = true } = options;
     this.readYourWrites = options.readYourWrites === true;
     this.#transport = transport;
     this.#connectTimeout = connectTimeout;
@@ -101,18 +101,18 @@ export class Forwarder {
   }
 
   /** The function that forwards a call which failed here with `error`. Undefined if the caller must get the error. */
-  target(error: unknown, origin: CallContext | undefined): PassOn | undefined {
+  target(error: unknown, origin: CallContext | undefined): Forward | undefined {
     return error instanceof NotLeaderError ? this.to(error.leader, origin) : undefined;
   }
 
   /** Like `target`, but without an error: constructing one takes longer than forwarding the call. */
-  to(leader: LeaderHint | undefined, origin: CallContext | undefined): PassOn | undefined {
+  to(leader: LeaderHint | undefined, origin: CallContext | undefined): Forward | undefined {
     if (leader === undefined || leader.address === '' || origin?.forwarded === true) return undefined;
     if (!this.#clients && origin !== undefined && origin.isLocal !== true) return undefined;
-    return (request, options) => this.#pass(leader, request, options, origin);
+    return (request, options) => this.#forward(leader, request, options, origin);
   }
 
-  async #pass<R extends Request>(
+  async #forward<R extends Request>(
     leader: LeaderHint,
     request: R,
     options: CallerOptions,
@@ -120,7 +120,7 @@ export class Forwarder {
   ): Promise<ResponseTo<R>> {
     const signal = origin?.signal ?? options.signal;
     const timeout = origin?.remaining ?? options.timeout;
-    const refusal = this.#refusal(request) ?? endedBefore({ signal, timeout });
+    const refusal = this.#refusal(request) ?? errorBeforeStart({ signal, timeout });
     if (refusal !== undefined) throw refusal;
     const bytes = bytesOf(request);
     this.#bytes += bytes;
@@ -153,48 +153,48 @@ export class Forwarder {
     const deadline = timeout === undefined ? undefined : clock.now() + timeout;
     return new Promise((resolve, reject) => {
       const giveUp = new AbortController();
-      const line = this.#line(address);
+      const pooled = this.#connectionTo(address);
       let sentAt: number | undefined;
       const end = (settle: () => void): void => {
         if (!this.#calls.delete(call)) return;
         timer?.cancel();
-        call.patience?.cancel();
+        call.graceTimer?.cancel();
         signal?.removeEventListener('abort', onAbort);
         settle();
-        line.calls--;
-        if (line.retired && line.calls === 0) void line.connection.then(dismiss, () => undefined);
+        pooled.calls--;
+        if (pooled.retired && pooled.calls === 0) void pooled.connection.then(closeQuietly, () => undefined);
       };
-      const fail: PassedCall['fail'] = (errorOf) => {
+      const fail: ForwardedCall['fail'] = (errorOf) => {
         end(() => {
           reject(errorOf(sentAt === undefined ? 'not_applied' : 'unknown'));
           giveUp.abort();
         });
       };
       /** Fails the call. Also retires the connection if no response has arrived since the call was sent. */
-      const late: PassedCall['late'] = (errorOf) => {
-        if (sentAt !== undefined && line.heardAt < sentAt) this.#retire(address, line);
+      const timeOut: ForwardedCall['timeOut'] = (errorOf) => {
+        if (sentAt !== undefined && pooled.lastResponseAt < sentAt) this.#retire(address, pooled);
         fail(errorOf);
       };
       const onAbort = (): void => {
         fail((outcome) => new AbortedError(outcome, signal?.reason));
       };
-      const call: PassedCall = {
+      const call: ForwardedCall = {
         group: request.type === 'invoke' ? undefined : request.group,
         leader,
         fail,
-        late,
-        patience: undefined,
+        timeOut,
+        graceTimer: undefined,
       };
       this.#calls.add(call);
-      line.calls++;
+      pooled.calls++;
       const timer =
         timeout === undefined
           ? undefined
           : clock.setTimer(timeout, () => {
-              late((outcome) => new DeadlineExceededError(outcome));
+              timeOut((outcome) => new DeadlineExceededError(outcome));
             });
       signal?.addEventListener('abort', onAbort, { once: true });
-      line.connection.then(
+      pooled.connection.then(
         (connection) => {
           if (!this.#calls.has(call)) return;
           sentAt = clock.now();
@@ -209,7 +209,7 @@ export class Forwarder {
             })
             .then(
               (response) => {
-                line.heardAt = clock.now();
+                pooled.lastResponseAt = clock.now();
                 end(() => {
                   resolve(response);
                 });
@@ -231,31 +231,36 @@ export class Forwarder {
   }
 
   /** One connection for each address, made when it is needed. */
-  #line(address: string): Line {
-    const known = this.#lines.get(address);
+  #connectionTo(address: string): PooledConnection {
+    const known = this.#pool.get(address);
     if (known !== undefined) return known;
-    const line: Line = { connection: this.#dial(address), calls: 0, heardAt: -Infinity, retired: false };
-    this.#lines.set(address, line);
-    const forget = (): void => {
-      if (this.#lines.get(address) === line) this.#lines.delete(address);
+    const pooled: PooledConnection = {
+      connection: this.#dial(address),
+      calls: 0,
+      lastResponseAt: -Infinity,
+      retired: false,
     };
-    line.connection.then(({ closed }) => closed).then(forget, forget);
-    return line;
+    this.#pool.set(address, pooled);
+    const forget = (): void => {
+      if (this.#pool.get(address) === pooled) this.#pool.delete(address);
+    };
+    pooled.connection.then(({ closed }) => closed).then(forget, forget);
+    return pooled;
   }
 
-  #retire(address: string, line: Line): void {
-    if (this.#lines.get(address) === line) this.#lines.delete(address);
-    line.retired = true;
-    if (line.calls === 0) void line.connection.then(dismiss, () => undefined);
+  #retire(address: string, pooled: PooledConnection): void {
+    if (this.#pool.get(address) === pooled) this.#pool.delete(address);
+    pooled.retired = true;
+    if (pooled.calls === 0) void pooled.connection.then(closeQuietly, () => undefined);
   }
 
   #dial(address: string): Promise<ClientConnection> {
     const controller = new AbortController();
     return new Promise((resolve, reject) => {
-      let over = false;
+      let isSettled = false;
       const end = (settle: () => void): void => {
-        if (over) return;
-        over = true;
+        if (isSettled) return;
+        isSettled = true;
         timer.cancel();
         this.#abort.signal.removeEventListener('abort', onClose);
         settle();
@@ -275,7 +280,7 @@ export class Forwarder {
       this.#abort.signal.addEventListener('abort', onClose);
       this.#transport.connect(address, { signal: controller.signal }).then(
         (connection) => {
-          if (over) void dismiss(connection);
+          if (isSettled) void closeQuietly(connection);
           else
             end(() => {
               resolve(connection);
@@ -295,19 +300,19 @@ export class Forwarder {
   }
 
   /**
-   * Gives calls to any node other than `leader` another `patience` milliseconds, because a former leader can still
+   * Gives calls to any node other than `leader` another `graceTimer` milliseconds, because a former leader can still
    * respond for entries that it committed. If that node turns out to lead after all, the timer is cancelled.
    */
-  leaderChanged(group: GroupId, leader: NodeId | undefined, patience: number): void {
+  leaderChanged(group: GroupId, leader: NodeId | undefined, gracePeriod: number): void {
     for (const call of this.#calls) {
       if (call.group !== group) continue;
       if (call.leader === leader) {
-        call.patience?.cancel();
-        call.patience = undefined;
+        call.graceTimer?.cancel();
+        call.graceTimer = undefined;
         continue;
       }
-      call.patience ??= this.#clock.setTimer(patience, () => {
-        call.late(
+      call.graceTimer ??= this.#clock.setTimer(gracePeriod, () => {
+        call.timeOut(
           (outcome) => new UnavailableError('the call was forwarded to a node that is no longer the leader', outcome),
         );
       });
@@ -316,16 +321,16 @@ export class Forwarder {
 
   /** Retires the connections to all other addresses. */
   keep(addresses: ReadonlySet<string>): void {
-    for (const [address, line] of [...this.#lines]) if (!addresses.has(address)) this.#retire(address, line);
+    for (const [address, pooled] of [...this.#pool]) if (!addresses.has(address)) this.#retire(address, pooled);
   }
 
   /** Settles every call, and ends every connection. */
   async close(): Promise<void> {
     this.#abort.abort();
-    const lines = [...this.#lines.values()];
-    this.#lines.clear();
+    const pool = [...this.#pool.values()];
+    this.#pool.clear();
     for (const call of [...this.#calls]) call.fail((outcome) => new ClosedError('the node', outcome));
-    await Promise.all(lines.map(({ connection }) => connection.then(dismiss, () => undefined)));
+    await Promise.all(pool.map(({ connection }) => connection.then(closeQuietly, () => undefined)));
   }
 }
 
@@ -334,6 +339,6 @@ function bytesOf(request: Request): number {
 }
 
 /** Ignores errors: no call depends on the connection any more. */
-function dismiss(connection: ClientConnection): Promise<void> {
+function closeQuietly(connection: ClientConnection): Promise<void> {
   return connection.close().catch(() => undefined);
 }

@@ -16,7 +16,7 @@ interface Found {
   readonly former: string;
 }
 
-const CHANGE_MS = 10_000;
+const CHANGE_TIMEOUT_MS = 10_000;
 /** The delay before a retry, such as when another change is in progress or the leader is not ready. */
 const RETRY_MS = 1_000;
 
@@ -73,7 +73,7 @@ export class FoundMembers {
     try {
       await this.#forgetReachable(id);
       const moves = this.#moves(id, group);
-      if (moves.length > 0) await group.changeConfiguration(moves, { timeout: CHANGE_MS });
+      if (moves.length > 0) await group.changeConfiguration(moves, { timeout: CHANGE_TIMEOUT_MS });
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
       // A retry cannot fix an invalid change.
@@ -99,13 +99,13 @@ export class FoundMembers {
   async #forgetReachable(id: GroupId): Promise<void> {
     const found = this.#found.get(id) ?? new Map<NodeId, Found>();
     const taken = new Set([...found.values()].map(({ address }) => address));
-    const looked = [...found].map(async ([node, entry]) => {
+    const checks = [...found].map(async ([node, entry]) => {
       const host = hostOfReplica(node);
-      const isThere = !taken.has(entry.former) && (await this.#transport.isOpen?.(entry.former, host)) === true;
+      const isReachable = !taken.has(entry.former) && (await this.#transport.isOpen?.(entry.former, host)) === true;
       // The node may have been found again during the check.
-      if (isThere && found.get(node) === entry) found.delete(node);
+      if (isReachable && found.get(node) === entry) found.delete(node);
     });
-    await Promise.all(looked);
+    await Promise.all(checks);
   }
 
   /** The group does not run here any more. */

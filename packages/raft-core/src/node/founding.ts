@@ -1,6 +1,6 @@
 import { validateConfiguration, type Configuration } from '../model/configuration.js';
 import { IdentityMismatchError, InvalidArgumentError } from '../model/errors.js';
-import type { FoundingSettings } from '../model/group-settings.js';
+import type { BootstrapSettings } from '../model/group-settings.js';
 import { clusterId, nodeId, storeId, type ClusterId, type NodeId } from '../model/ids.js';
 import { sha256Hex } from '../model/sha256.js';
 import type { SnapshotRecord } from '../model/state.js';
@@ -41,7 +41,7 @@ export function clusterIdOf(cluster: ClusterName, members: readonly MemberOption
 }
 
 /** Whether the members are a bootstrap record, and not the list of an automatic bootstrap. */
-export function isRecord(members: readonly MemberOption[]): boolean {
+export function isBootstrapRecord(members: readonly MemberOption[]): boolean {
   return members.some(({ initialStore }) => initialStore !== undefined);
 }
 
@@ -74,11 +74,11 @@ export function beganWithFewer(
 }
 
 /** The configuration of a new group, in which every initial member is a voter. @throws {InvalidArgumentError} */
-export function foundingConfiguration(
+export function bootstrapConfiguration(
   members: readonly MemberOption[],
-  settings: Partial<FoundingSettings> = {},
+  settings: Partial<BootstrapSettings> = {},
 ): Configuration {
-  if (isRecord(members) && members.some(({ initialStore }) => initialStore === undefined))
+  if (isBootstrapRecord(members) && members.some(({ initialStore }) => initialStore === undefined))
     throw new InvalidArgumentError('give initialStore for every initial member, or for none');
   return validateConfiguration({
     voters: members.map(({ id, address, initialStore: store }) => ({
@@ -94,7 +94,7 @@ export function foundingConfiguration(
 }
 
 /** The base of a new group's log: no state, and the initial configuration. */
-export function foundingRecord(configuration: Configuration): SnapshotRecord {
+export function initialSnapshotRecord(configuration: Configuration): SnapshotRecord {
   return {
     tag: undefined,
     index: 0,
@@ -116,7 +116,7 @@ export interface IdentityOptions {
   /** The digest of the snapshots that new groups are restored from (see `restoreDigest`). */
   readonly restored: string | undefined;
   /** Whether all groups are already bootstrapped, possibly from snapshots that no longer exist. */
-  readonly foundedFromSnapshots: boolean;
+  readonly isAlreadyRestored: boolean;
 }
 
 /**
@@ -134,10 +134,10 @@ export async function establishIdentity(
       `the data directory belongs to node ${identity.node}, not to ${options.id}: start it under its own id, or use another directory`,
     );
   }
-  if (identity !== undefined && options.foundedFromSnapshots) return identity.cluster;
+  if (identity !== undefined && options.isAlreadyRestored) return identity.cluster;
   const { cluster: named } = options;
-  if (options.initial === 'existing') return joined(storage, identity?.cluster, options);
-  if ('id' in named && !isRecord(options.members) && identity === undefined)
+  if (options.initial === 'existing') return bindToExisting(storage, identity?.cluster, options);
+  if ('id' in named && !isBootstrapRecord(options.members) && identity === undefined)
     throw new InvalidArgumentError(
       "a cluster is bootstrapped by name and token: its id is for nodes with initial 'existing', or members with initialStore",
     );
@@ -164,22 +164,22 @@ export async function establishIdentity(
 }
 
 /** The cluster that a store belongs to, or that a fresh one is to join. */
-async function joined(
+async function bindToExisting(
   storage: RaftStorage,
   bound: ClusterId | undefined,
   { id, cluster: named, members }: IdentityOptions,
 ): Promise<ClusterId> {
-  const given = 'id' in named ? clusterId(named.id) : members.length > 0 ? clusterIdOf(named, members) : undefined;
+  const configured = 'id' in named ? clusterId(named.id) : members.length > 0 ? clusterIdOf(named, members) : undefined;
   if (bound !== undefined) {
-    if (given === undefined || given === bound) return bound;
+    if (configured === undefined || configured === bound) return bound;
     throw new IdentityMismatchError(
-      `the data directory belongs to cluster ${bound}, not to ${given}: use another directory, or name the cluster by its id`,
+      `the data directory belongs to cluster ${bound}, not to ${configured}: use another directory, or name the cluster by its id`,
     );
   }
-  if (given === undefined)
+  if (configured === undefined)
     throw new InvalidArgumentError(
       `the data directory is new, and initial is 'existing', which never bootstraps: to join, name the cluster by its id, or by name, token and initial members`,
     );
-  await storage.bind({ cluster: given, node: id });
-  return given;
+  await storage.bind({ cluster: configured, node: id });
+  return configured;
 }

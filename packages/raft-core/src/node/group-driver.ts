@@ -4,7 +4,7 @@ import { unstoredTime } from '../consensus/log-time.js';
 import { isVoter, quorumValue } from '../consensus/quorum.js';
 import { goesFirst } from '../consensus/restart.js';
 import { seatOf } from '../consensus/seats.js';
-import { isHandingOver } from '../consensus/transfer.js';
+import { isTransferring } from '../consensus/transfer.js';
 import { membersOf, settingsOf, type Member } from '../model/configuration.js';
 import { EntryKind } from '../model/entry.js';
 import type { EntryBatch } from '../model/entry-batch.js';
@@ -27,13 +27,13 @@ import type { Clock } from '../ports/clock.js';
 import type { PeerIdentity } from '../ports/transport.js';
 import { SessionTable, type Applied } from '../sessions/session-table.js';
 import { Administration } from './administration.js';
-import { Applier, type ApplierSource } from './applier.js';
+import { Applier, type ApplierDeps } from './applier.js';
 import { Attachment, describeApp } from './attachment.js';
 import { asRaftError, noSnapshots, notApplied } from './call-errors.js';
 import type { StoredChecks } from './comparison/check-entry.js';
 import { Comparison } from './comparison/comparison.js';
-import { GroupReads, type ReadSite } from './group-reads.js';
-import { GroupWrites, type WriteSite } from './group-writes.js';
+import { GroupReads, type ReadDeps } from './group-reads.js';
+import { GroupWrites, type WriteDeps } from './group-writes.js';
 import type { Candidate } from './elections.js';
 import type { Vouched } from './host-liveness.js';
 import type { GroupOptions } from './host-options.js';
@@ -58,7 +58,7 @@ export interface PendingCalls {
  * Drives one group's consensus, applies entries to its app, and settles its calls. Inputs are processed immediately.
  * The resulting writes and messages are flushed at the end of the turn.
  */
-export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, ApplierSource, WriteSite, ReadSite {
+export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, ApplierDeps, WriteDeps, ReadDeps {
   readonly id: GroupId;
   /** The number of this replica. */
   readonly replica: number;
@@ -78,11 +78,11 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #failure: RaftError | undefined;
   #hasStarted = false;
   /** The last commit index reported to the storage. */
-  #noted = 0;
+  #reportedCommit = 0;
   /** Since when the disk has been refusing entries for lack of space. */
   #fullSince: number | undefined;
   /** The group stops with `error` once it has applied all entries up to `after`. */
-  #ending: { readonly error: RaftError; readonly after: number } | undefined;
+  #pendingStop: { readonly error: RaftError; readonly after: number } | undefined;
   /** Shutdowns that wait until the log is durable. Each is called after a write, and when the group stops. */
   #durableWaits: Set<() => void> | undefined;
 
@@ -158,8 +158,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     );
   }
 
-  onApplied(firstIndex: number, ends: readonly (Applied | undefined)[]): void {
-    this.#writes?.applied(firstIndex, ends);
+  onApplied(firstIndex: number, results: readonly (Applied | undefined)[]): void {
+    this.#writes?.applied(firstIndex, results);
   }
 
   onBatch({ lastIndex: index, count: entries }: EntryBatch, commands: number, milliseconds: number): void {
@@ -169,7 +169,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.snapshots?.consider();
     this.#reads?.answer();
     this.#attachment?.update();
-    this.#endWhereDone();
+    this.#stopIfApplied();
   }
 
   again(): void {
@@ -254,8 +254,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   get goesFirst(): boolean {
     const { state } = this.consensus;
     // A leader that is connected may only have been late.
-    const isLeaderThere = state.leader !== undefined && this.host.peersUp.has(state.leader);
-    return !isLeaderThere && goesFirst(state);
+    const isLeaderConnected = state.leader !== undefined && this.host.peersUp.has(state.leader);
+    return !isLeaderConnected && goesFirst(state);
   }
 
   /** When the group wants to be woken without any other input. */
@@ -397,7 +397,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   written(write: number): void {
     this.step({ type: 'written', now: this.host.now(), write });
     this.host.logMemory.changed(this);
-    this.#noteCommit();
+    this.#reportCommit();
     this.snapshots?.durable();
     for (const check of this.#durableWaits ?? []) check();
   }
@@ -438,7 +438,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   /** Writes stay queued during a leadership transfer, which usually takes only milliseconds. */
   get #isHandingOver(): boolean {
     const l = this.consensus.state.leadership;
-    return l !== undefined && isHandingOver(l);
+    return l !== undefined && isTransferring(l);
   }
 
   /** Applies newly committed entries, and serves the reads that waited for them. */
@@ -536,19 +536,20 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.events.emit('stopped', { group: this.id, error });
   }
 
-  #endWhereDone(): void {
-    if (this.#ending !== undefined && this.applier.applied >= this.#ending.after) this.stop(this.#ending.error);
+  #stopIfApplied(): void {
+    if (this.#pendingStop !== undefined && this.applier.applied >= this.#pendingStop.after)
+      this.stop(this.#pendingStop.error);
   }
 
   // ---- driving the core ----
 
   step(input: Input): void {
-    const effects = this.#consult(input);
+    const effects = this.#stepConsensus(input);
     if (effects !== undefined) this.#perform(effects);
   }
 
   /** Steps consensus and returns the effects. Undefined if the group has stopped, even if this step caused that. */
-  #consult(input: Input): readonly Effect[] | undefined {
+  #stepConsensus(input: Input): readonly Effect[] | undefined {
     if (this.#failure !== undefined) return undefined;
     this.host.turns.retime(this);
     try {
@@ -566,17 +567,20 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   /**
    * Reports the commit index to the storage, capped at the durable index: committed entries may not be on disk yet.
    */
-  #noteCommit(): void {
+  #reportCommit(): void {
     const { commitIndex, log } = this.consensus.state;
     const index = Math.min(commitIndex, log.durableIndex);
-    if (index <= this.#noted) return;
-    this.#noted = index;
+    if (index <= this.#reportedCommit) return;
+    this.#reportedCommit = index;
     this.host.storage.noteCommit?.(this.id, index);
   }
 
   #propose(writes: GroupWrites): void {
     this.#perform(
-      writes.propose((proposals) => this.#consult({ type: 'propose', now: this.host.now(), proposals }), this.#failure),
+      writes.propose(
+        (proposals) => this.#stepConsensus({ type: 'propose', now: this.host.now(), proposals }),
+        this.#failure,
+      ),
     );
   }
 
@@ -599,7 +603,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         case 'commit':
           this.#writes?.committed(effect.index);
           this.applier.committed(effect.index);
-          this.#noteCommit();
+          this.#reportCommit();
           break;
         case 'readReady':
           this.#reads?.confirmed(effect.id, effect.index);
@@ -643,8 +647,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           host.events.emit('peerFault', { group: this.id, peer: effect.peer, why: effect.why });
           break;
         case 'stop':
-          this.#ending = effect;
-          this.#endWhereDone();
+          this.#pendingStop = effect;
+          this.#stopIfApplied();
           break;
         case 'compact':
         case 'fetchSnapshot':

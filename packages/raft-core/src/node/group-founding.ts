@@ -7,7 +7,7 @@ import type { Clock } from '../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../ports/snapshots.js';
 import type { GroupWrite, RaftStorage, StoredGroup } from '../ports/storage.js';
 import type { DiskWriter } from './disk-writer.js';
-import { foundingConfiguration, foundingRecord, isRecord, type MemberOption } from './founding.js';
+import { bootstrapConfiguration, initialSnapshotRecord, isBootstrapRecord, type MemberOption } from './founding.js';
 import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from './host-options.js';
 import { importSnapshot } from './restore.js';
 
@@ -21,7 +21,7 @@ export interface NewGroup {
 /**
  * Builds the first write of a new group. An initial member starts with the initial members, a joining node with none.
  */
-export async function beginGroup(
+export async function prepareNewGroup(
   owner: SnapshotOwner,
   initial: Configuration,
   { app, restore }: GroupOptions,
@@ -32,7 +32,7 @@ export async function beginGroup(
   const configuration = bindsAnother(initial, node, store) ? BLANK_CONFIGURATION : initial;
   const snapshot =
     restore === undefined || snapshots === undefined || configuration === BLANK_CONFIGURATION
-      ? foundingRecord(configuration)
+      ? initialSnapshotRecord(configuration)
       : await importSnapshot(snapshots, clock, owner, configuration, restore);
   const { index, term } = snapshot;
   // The first leader detects the restore by this gap in the terms.
@@ -44,19 +44,19 @@ export async function beginGroup(
   };
 }
 
-interface FoundingOptions {
+interface BootstrapWriterOptions {
   readonly clock: Clock;
   readonly storage: Pick<RaftStorage, 'write'>;
 }
 
 /** Batches the first writes of groups that are created at the same time. */
-export class Foundings {
-  readonly #options: FoundingOptions;
+export class BootstrapWriter {
+  readonly #options: BootstrapWriterOptions;
   readonly #disk: DiskWriter;
   readonly #waiting: GroupWrite[] = [];
   #writing: Promise<void> | undefined;
 
-  constructor(options: FoundingOptions, disk: DiskWriter) {
+  constructor(options: BootstrapWriterOptions, disk: DiskWriter) {
     this.#options = options;
     this.#disk = disk;
   }
@@ -84,22 +84,22 @@ export class Foundings {
  * The initial configuration of a group that is created on a running host.
  * @throws {InvalidArgumentError}
  */
-export function beginningOf(
+export function initialConfigurationOf(
   name: string,
   { initial, members = [], restore }: NewGroupOptions,
   { id, transport }: CheckedHostOptions,
   settings: GroupOptions['settings'],
 ): Configuration {
   if (initial === 'existing') return BLANK_CONFIGURATION;
-  const given: string = initial;
-  if (given !== 'new') throw new InvalidArgumentError(`initial must be 'new' or 'existing', not ${given}`);
-  const configuration = foundingConfiguration(members, settings);
+  const mode: string = initial;
+  if (mode !== 'new') throw new InvalidArgumentError(`initial must be 'new' or 'existing', not ${mode}`);
+  const configuration = bootstrapConfiguration(members, settings);
   if (!members.some((member) => member.id === id))
     throw new InvalidArgumentError(
       `${id} is not among the initial members of group ${name}: create it on those, or join it with initial 'existing'`,
     );
   // At cluster bootstrap, members with different snapshots get different cluster ids. There is no such check here.
-  if (restore !== undefined && members.length > 1 && !isRecord(members))
+  if (restore !== undefined && members.length > 1 && !isBootstrapRecord(members))
     throw new InvalidArgumentError(`restore group ${name} on one host, and add the others as members`);
   checkAddresses(id, members, transport);
   return configuration;

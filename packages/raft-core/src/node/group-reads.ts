@@ -15,7 +15,7 @@ import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from '.
 import { SLICE_MS, stepUntil } from './steps.js';
 
 /** What `GroupReads` needs of its group. */
-export interface ReadSite {
+export interface ReadDeps {
   readonly group: GroupId;
   readonly host: HostServices;
   readonly app: RaftApp;
@@ -27,7 +27,7 @@ export interface ReadSite {
 }
 
 /** A query that is running in steps. */
-interface Begun {
+interface SteppingRead {
   readonly read: PendingRead;
   readonly steps: Steps<Uint8Array>;
   /** The applied index of the state that the query reads. */
@@ -44,20 +44,20 @@ function levelOf({ level = 'linearizable' }: ReadOptions): ReadLevel {
  * slices, as applying does, so that quick reads do not wait for slow ones.
  */
 export class GroupReads {
-  readonly #site: ReadSite;
+  readonly #deps: ReadDeps;
   readonly #queue = new ReadQueue();
   readonly #meters = new Map<ReadLevel['type'], CallMeter>();
-  /** Reads that may run now. The queue counts these, and those in `#begun`, as running. */
+  /** Reads that may run now. The queue counts these, and those in `#stepping`, as running. */
   #ready: PendingRead[] = [];
-  #begun: Begun[] = [];
+  #stepping: SteppingRead[] = [];
 
-  constructor(site: ReadSite) {
-    this.#site = site;
+  constructor(deps: ReadDeps) {
+    this.#deps = deps;
   }
 
   /** Queries the app at the consistency level `options.level`. `caller` may be notified before this returns. */
   read(payload: Uint8Array, options: ReadOptions, failure: RaftError | undefined, caller: ReadCaller): void {
-    const { host, applier } = this.#site;
+    const { host, applier } = this.#deps;
     const level = levelOf(options);
     const refusal = this.#refuse(level, options, failure);
     const meter = this.#meter(level.type);
@@ -74,24 +74,24 @@ export class GroupReads {
       // No timer here: the queue tracks the deadlines of all reads.
       settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
       deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
-      place: 0,
+      position: 0,
     };
     if (level.type !== 'local') {
       this.#queue.queue(read, level.type);
-      this.#site.wake();
-    } else if (level.minIndex <= applier.applied && this.#mayAsk) {
+      this.#deps.wake();
+    } else if (level.minIndex <= applier.applied && this.#mayQuery) {
       meter.flushSoon();
-      this.#askIfRoom(read);
+      this.#queryOrDefer(read);
     } else {
       this.#queue.wait(read, level.minIndex);
-      this.#site.wake();
+      this.#deps.wake();
     }
   }
 
   #meter(level: ReadLevel['type']): CallMeter {
     let meter = this.#meters.get(level);
     if (meter === undefined) {
-      const { group, host } = this.#site;
+      const { group, host } = this.#deps;
       meter = new CallMeter(() => host.now(), {
         isWatched: () => host.events.isWatched('readsDone') || host.events.isWatched('readFailed'),
         onDone: (milliseconds) => {
@@ -122,9 +122,9 @@ export class GroupReads {
   }
 
   #refuse(level: ReadLevel, options: ReadOptions, failure: RaftError | undefined): RaftError | undefined {
-    const { host, consensus } = this.#site;
+    const { host, consensus } = this.#deps;
     if (failure !== undefined) return notApplied(failure);
-    const refusal = this.#site.comparison.callRefusal;
+    const refusal = this.#deps.comparison.callRefusal;
     if (refusal !== undefined) return refusal;
     if (options.signal?.aborted === true) return new AbortedError('not_applied', options.signal.reason);
     if (this.#queue.count >= host.limits.maxPendingReads) return new OverloadedError('too many reads are waiting');
@@ -160,84 +160,84 @@ export class GroupReads {
 
   failAll(error: () => RaftError): void {
     this.#ready = [];
-    this.#begun = [];
+    this.#stepping = [];
     this.#queue.failAll(error);
   }
 
   /** Serves reads whose index is applied, for one time slice. The others continue in later turns. */
   answer(): void {
-    const { host } = this.#site;
+    const { host } = this.#deps;
     if (this.#queue.count === 0) return;
-    if (this.#mayAsk) this.#askReady(host.now() + SLICE_MS);
-    this.#goOn(host.now() + SLICE_MS);
-    if (this.#begun.length > 0 || (this.#ready.length > 0 && this.#mayAsk)) this.#site.wake();
+    if (this.#mayQuery) this.#queryReady(host.now() + SLICE_MS);
+    this.#continueStepping(host.now() + SLICE_MS);
+    if (this.#stepping.length > 0 || (this.#ready.length > 0 && this.#mayQuery)) this.#deps.wake();
     this.#flush();
   }
 
-  get #mayAsk(): boolean {
-    return !this.#site.applier.busy && !this.#site.comparison.isVerifying;
+  get #mayQuery(): boolean {
+    return !this.#deps.applier.busy && !this.#deps.comparison.isVerifying;
   }
 
-  #askReady(end: number): void {
-    const { host, applier } = this.#site;
+  #queryReady(sliceEnd: number): void {
+    const { host, applier } = this.#deps;
     for (const read of this.#queue.takeReady(applier.applied)) {
-      this.#queue.answering(read);
+      this.#queue.addRunning(read);
       this.#ready.push(read);
     }
-    let asked = 0;
+    let started = 0;
     for (const read of this.#ready) {
-      asked++;
-      if (this.#queue.answered(read)) this.#askIfRoom(read);
-      if (host.now() >= end) break;
+      started++;
+      if (this.#queue.takeRunning(read)) this.#queryOrDefer(read);
+      if (host.now() >= sliceEnd) break;
     }
-    this.#ready = this.#ready.slice(asked);
+    this.#ready = this.#ready.slice(started);
   }
 
   /**
    * Runs the query, unless the app defers it or the caller applies backpressure. It then becomes ready again later.
    */
-  #askIfRoom(read: PendingRead): void {
-    const wait = (read.isLocal ? this.#site.app.beforeLocalRead?.(read.payload) : undefined) ?? read.caller.room?.();
+  #queryOrDefer(read: PendingRead): void {
+    const wait = (read.isLocal ? this.#deps.app.beforeLocalRead?.(read.payload) : undefined) ?? read.caller.room?.();
     if (wait === undefined) {
-      this.#ask(read);
+      this.#query(read);
       return;
     }
-    this.#queue.answering(read);
-    this.#site.wake();
+    this.#queue.addRunning(read);
+    this.#deps.wake();
     wait.then(
       () => {
-        if (!this.#queue.isAnswering(read)) return;
+        if (!this.#queue.isRunning(read)) return;
         this.#ready.push(read);
-        this.#site.wake();
+        this.#deps.wake();
       },
       (error: unknown) => {
-        if (this.#queue.answered(read)) read.settle.reject(queryFailed(error));
+        if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
       },
     );
   }
 
   /** Continues stepwise queries one after the other, so that few partial results exist at a time. */
-  #goOn(end: number): void {
-    const { host } = this.#site;
+  #continueStepping(sliceEnd: number): void {
+    const { host } = this.#deps;
     let done = 0;
-    for (const { read, steps, index } of this.#begun) {
-      if (this.#queue.isAnswering(read)) {
+    for (const { read, steps, index } of this.#stepping) {
+      if (this.#queue.isRunning(read)) {
         try {
-          const value = stepUntil(steps, host.clock, end);
+          const value = stepUntil(steps, host.clock, sliceEnd);
           if (value === undefined) break;
-          if (this.#queue.answered(read)) read.settle.resolve({ index, value });
+          if (this.#queue.takeRunning(read)) read.settle.resolve({ index, value });
         } catch (error) {
-          if (this.#queue.answered(read)) read.settle.reject(queryFailed(error));
+          if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
         }
       }
       done++;
-      if (host.now() >= end) break;
+      if (host.now() >= sliceEnd) break;
     }
-    this.#begun = this.#begun.slice(done);
+    this.#stepping = this.#stepping.slice(done);
   }
 
-  #ask(read: PendingRead): void {
-    const { app, applier } = this.#site;
+  #query(read: PendingRead): void {
+    const { app, applier } = this.#deps;
     const index = applier.applied;
     try {
       if (app.queryInSteps !== undefined) {
@@ -245,25 +245,25 @@ export class GroupReads {
         const first = steps.next();
         if (first.done === true) read.settle.resolve({ index, value: first.value });
         else {
-          this.#queue.answering(read);
-          this.#begun.push({ read, steps, index });
-          this.#site.wake();
+          this.#queue.addRunning(read);
+          this.#stepping.push({ read, steps, index });
+          this.#deps.wake();
         }
         return;
       }
       const value = app.query(read.payload);
       if (value instanceof Promise) {
-        this.#queue.answering(read);
+        this.#queue.addRunning(read);
         // Makes the scheduler track the read's deadline.
-        this.#site.wake();
+        this.#deps.wake();
         value.then(
           (v) => {
-            if (!this.#queue.answered(read)) return;
+            if (!this.#queue.takeRunning(read)) return;
             read.settle.resolve({ index, value: v });
             this.#flush();
           },
           (error: unknown) => {
-            if (this.#queue.answered(read)) read.settle.reject(queryFailed(error));
+            if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
           },
         );
       } else {

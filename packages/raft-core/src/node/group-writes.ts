@@ -28,21 +28,21 @@ import { sessionPayload } from '../sessions/session-payload.js';
 import type { Applied } from '../sessions/session-table.js';
 import type { Applier } from './applier.js';
 import { ApplyWaiters } from './apply-waiters.js';
-import { bounded, endedBefore } from './bounded-call.js';
+import { bounded, errorBeforeStart } from './bounded-call.js';
 import { commandRefused, notApplied, refusalError, unknownOutcome } from './call-errors.js';
 import { CallMeter } from './call-meter.js';
-import type { CallerOptions, SessionOptions, SessionTerms, WriteOptions } from './call-options.js';
+import type { CallerOptions, SessionOptions, ClientSessionInfo, WriteOptions } from './call-options.js';
 import { largestCommand } from './carried.js';
 import type { Comparison } from './comparison/comparison.js';
 import type { HostServices } from './host-services.js';
 import type { HostLimits } from './limits.js';
 import { Proposals, type PendingProposal, type WriteCaller, type WriteResult } from './proposals.js';
-import { SessionRoom } from './session-room.js';
+import { SessionCapacity } from './session-room.js';
 
-const NO_ROOM = 'the disk of the leader is full: make room, or wait for compaction';
+const DISK_FULL_MESSAGE = 'the disk of the leader is full: make room, or wait for compaction';
 
 /** What `GroupWrites` needs of its group. */
-export interface WriteSite {
+export interface WriteDeps {
   readonly group: GroupId;
   readonly host: HostServices;
   readonly app: RaftApp;
@@ -70,15 +70,15 @@ function applyLags(
 
 /** The writes of one group: admits or refuses commands, proposes them once per turn, and settles each call. */
 export class GroupWrites {
-  readonly #site: WriteSite;
+  readonly #deps: WriteDeps;
   readonly #proposals = new Proposals();
   readonly #meter: CallMeter;
   readonly #forwarded: ApplyWaiters;
-  readonly sessionRoom: SessionRoom;
+  readonly sessionRoom: SessionCapacity;
 
-  constructor(site: WriteSite) {
-    const { group, host } = site;
-    this.#site = site;
+  constructor(deps: WriteDeps) {
+    const { group, host } = deps;
+    this.#deps = deps;
     this.#forwarded = new ApplyWaiters(host.clock);
     this.#meter = new CallMeter(() => host.now(), {
       isWatched: () => host.events.isWatched('writesDone') || host.events.isWatched('writeFailed'),
@@ -89,8 +89,8 @@ export class GroupWrites {
         host.events.emit('writeFailed', { group, code, outcome });
       },
     });
-    this.sessionRoom = new SessionRoom(host.clock, () => {
-      const { consensus, applier } = this.#site;
+    this.sessionRoom = new SessionCapacity(host.clock, () => {
+      const { consensus, applier } = this.#deps;
       const { settings, log } = consensus.state;
       const { size: sessions, sequences } = applier.sessions;
       return { settings, sessions, sequences, coming: log.lastIndex - applier.applied + this.#proposals.queued };
@@ -117,14 +117,14 @@ export class GroupWrites {
     const refused =
       refuseSequence(options) ??
       this.#refuseAnywhere(payload, options, failure) ??
-      this.#take(payload, options, origin, caller);
+      this.#submit(payload, options, origin, caller);
     if (refused === undefined) return;
     this.#meter.failed(refused);
     caller.reject(refused);
   }
 
   /** Forwards a command, responds from its session's cache, or appends it. @returns the error if it is refused. */
-  #take(
+  #submit(
     payload: Uint8Array,
     options: WriteOptions,
     origin: CallContext | undefined,
@@ -132,26 +132,26 @@ export class GroupWrites {
   ): RaftError | undefined {
     const { session = 0, sequence = 0, acknowledge = 'apply' } = options;
     const window = options.window ?? (session === 0 ? 0 : 1);
-    const { group, host } = this.#site;
-    const passOn = this.#isLeader ? undefined : host.forwarder?.to(this.#leaderElsewhere, origin);
-    if (passOn !== undefined) {
+    const { group, host } = this.#deps;
+    const forward = this.#isLeader ? undefined : host.forwarder?.to(this.#leaderElsewhere, origin);
+    if (forward !== undefined) {
       // Copy the payload: forwarding may wait for a connection, and the caller may reuse its buffer at once.
       const command = copyForCall(payload);
       const request = { type: 'write', group, session, sequence, window, payload: command, acknowledge } as const;
       const waits = acknowledge === 'apply' && host.forwarder?.readYourWrites === true;
-      tellCaller(passOn(request, options), waits ? this.#afterLocalApply(caller, options, origin) : caller);
+      relayResult(forward(request, options), waits ? this.#afterLocalApply(caller, options, origin) : caller);
       return undefined;
     }
     const refused = this.#refuseHere(payload) ?? this.#refuseCommand(payload);
     if (refused !== undefined) return refused;
-    const former = session === 0 ? undefined : this.#answered(session, sequence);
-    if (former instanceof RaftError) return former;
-    if (former !== undefined) {
-      caller.resolve(former);
+    const cached = session === 0 ? undefined : this.#cachedResult(session, sequence);
+    if (cached instanceof RaftError) return cached;
+    if (cached !== undefined) {
+      caller.resolve(cached);
       return undefined;
     }
-    const crowded = session === 0 ? undefined : this.sessionRoom.refuseCommand(window);
-    if (crowded !== undefined) return crowded;
+    const overCapacity = session === 0 ? undefined : this.sessionRoom.refuseCommand(window);
+    if (overCapacity !== undefined) return overCapacity;
     const prepared = this.#prepare(payload, options);
     if (prepared instanceof RaftError) return prepared;
     const proposal = { kind: EntryKind.Command, session, sequence, window, payload: prepared };
@@ -161,16 +161,16 @@ export class GroupWrites {
 
   /** Wraps the caller of a forwarded write, so that it gets the response only when this node has applied the write. */
   #afterLocalApply(caller: WriteCaller, options: CallerOptions, origin: CallContext | undefined): WriteCaller {
-    const { host } = this.#site;
+    const { host } = this.#deps;
     const deadline = host.now() + (origin?.remaining ?? options.timeout ?? Infinity);
     return {
       reject: (error) => caller.reject(error),
       resolve: (result) => {
-        const { applier, failure } = this.#site;
+        const { applier, failure } = this.#deps;
         const signal = origin?.signal ?? options.signal;
         // A node that is cut off from the leader may never apply it.
         const timeout = Math.min(deadline - host.now(), host.limits.readTimeout);
-        const ended = failure ?? endedBefore({ signal, timeout });
+        const ended = failure ?? errorBeforeStart({ signal, timeout });
         if (result.index <= applier.applied) caller.resolve(result);
         else if (ended !== undefined) caller.reject(unknownOutcome(ended));
         else this.#forwarded.add(result, { signal, timeout }, caller);
@@ -180,7 +180,7 @@ export class GroupWrites {
 
   /** The bytes that enter the log for a command, or why none do. The size limits hold for these bytes too. */
   #prepare(payload: Uint8Array, options: CallerOptions): Uint8Array | RaftError {
-    const { app } = this.#site;
+    const { app } = this.#deps;
     if (app.prepareEntry === undefined) return payload;
     try {
       const prepared = app.prepareEntry(payload);
@@ -198,24 +198,24 @@ export class GroupWrites {
     options: SessionOptions,
     failure: RaftError | undefined,
     origin: CallContext | undefined,
-  ): Promise<SessionTerms> {
+  ): Promise<ClientSessionInfo> {
     const payload = sessionPayload(operation);
     const sequence = options.acknowledged ?? 0;
     const invalid = refuseSession(operation, session, sequence);
     if (invalid !== undefined) throw invalid;
     const impossible = this.#refuseAnywhere(payload, options, failure);
     if (impossible !== undefined) throw impossible;
-    const { group, host } = this.#site;
-    const passOn = this.#isLeader ? undefined : host.forwarder?.to(this.#leaderElsewhere, origin);
-    if (passOn !== undefined) {
+    const { group, host } = this.#deps;
+    const forward = this.#isLeader ? undefined : host.forwarder?.to(this.#leaderElsewhere, origin);
+    if (forward !== undefined) {
       const request = { type: 'session', group, operation, session, acknowledged: sequence } as const;
-      const { type: _, ...terms } = await passOn(request, options);
-      return terms;
+      const { type: _, ...info } = await forward(request, options);
+      return info;
     }
     const refused = this.#refuseHere(payload);
     if (refused !== undefined) throw refused;
-    const crowded = operation === 'open' ? this.sessionRoom.refuseSession() : undefined;
-    if (crowded !== undefined) throw crowded;
+    const overCapacity = operation === 'open' ? this.sessionRoom.refuseSession() : undefined;
+    if (overCapacity !== undefined) throw overCapacity;
     // A client's close is acknowledged on append: if the entry is lost, the session expires anyway. So clients do not
     // wait for the disk, and successive closes share a write. Local and forwarded calls wait for the apply, because
     // their callers may rely on the session being closed.
@@ -223,13 +223,13 @@ export class GroupWrites {
     const { index } = await new Promise<WriteResult<unknown>>((resolve, reject) =>
       this.#append({ kind: EntryKind.Session, session, sequence, payload }, options, acknowledge, { resolve, reject }),
     );
-    const { sessionTtl, sessionWindow } = this.#site.applier.sessions.settings;
-    const id = operation === 'open' ? sessionIdAt(index, this.#site.consensus.state.term) : session;
+    const { sessionTtl, sessionWindow } = this.#deps.applier.sessions.settings;
+    const id = operation === 'open' ? sessionIdAt(index, this.#deps.consensus.state.term) : session;
     return { session: id, index, ttl: sessionTtl, window: sessionWindow };
   }
 
   get #clusterVersion(): number {
-    return this.#site.consensus.state.configuration.clusterVersion;
+    return this.#deps.consensus.state.configuration.clusterVersion;
   }
 
   /** Copies the payload before it returns. */
@@ -239,33 +239,33 @@ export class GroupWrites {
     acknowledge: PendingProposal['acknowledge'],
     caller: WriteCaller,
   ): void {
-    const settle = bounded(this.#site.host.clock, options, 'unknown', this.#meter.begin(caller));
+    const settle = bounded(this.#deps.host.clock, options, 'unknown', this.#meter.begin(caller));
     this.#proposals.queue(proposal, settle, acknowledge, this.#clusterVersion);
-    this.#site.wake();
+    this.#deps.wake();
   }
 
   /** The cached result of an already applied command. Undefined if there is none, or while the applier is busy. */
-  #answered(session: number, sequence: number): WriteResult | RaftError | undefined {
-    const { applier, comparison } = this.#site;
+  #cachedResult(session: number, sequence: number): WriteResult | RaftError | undefined {
+    const { applier, comparison } = this.#deps;
     return applier.busy || comparison.isVerifying
       ? undefined
       : applier.sessions.answered(session, sequence, applier.applied);
   }
 
   get #isLeader(): boolean {
-    return this.#site.consensus.state.role === 'leader';
+    return this.#deps.consensus.state.role === 'leader';
   }
 
   get #leaderElsewhere(): LeaderHint | undefined {
-    return this.#site.consensus.state.leaderElsewhere;
+    return this.#deps.consensus.state.leaderElsewhere;
   }
 
   /** The checks that apply even to a write that will be forwarded. */
   #refuseAnywhere(payload: Uint8Array, options: CallerOptions, failure: RaftError | undefined): RaftError | undefined {
-    const { host } = this.#site;
+    const { host } = this.#deps;
     const { limits } = host;
     if (failure !== undefined) return notApplied(failure);
-    const ended = endedBefore(options);
+    const ended = errorBeforeStart(options);
     if (ended !== undefined) return ended;
     if (payload.length > limits.maxEntryBytes) return new EntryTooLargeError(payload.length, limits.maxEntryBytes);
     const carried = largestCommand(host.maxMessageBytes);
@@ -280,12 +280,12 @@ export class GroupWrites {
 
   /** The checks for appending a write on this node. */
   #refuseHere(payload: Uint8Array): RaftError | undefined {
-    const { host, consensus } = this.#site;
+    const { host, consensus } = this.#deps;
     const { limits } = host;
     if (!this.#isLeader) return new NotLeaderError(this.#leaderElsewhere);
-    const refusal = this.#site.comparison.callRefusal;
+    const refusal = this.#deps.comparison.callRefusal;
     if (refusal !== undefined) return refusal;
-    if (host.diskFull()) return new StorageFullError(NO_ROOM);
+    if (host.diskFull()) return new StorageFullError(DISK_FULL_MESSAGE);
     if (
       this.#proposals.count >= limits.maxPendingWrites ||
       this.#proposals.bytes + payload.length > limits.maxPendingWriteBytes
@@ -299,7 +299,7 @@ export class GroupWrites {
 
   #refuseCommand(payload: Uint8Array): RaftError | undefined {
     try {
-      this.#site.app.validate?.(payload, { clusterVersion: this.#clusterVersion });
+      this.#deps.app.validate?.(payload, { clusterVersion: this.#clusterVersion });
     } catch (error) {
       return commandRefused(error);
     }
@@ -309,7 +309,7 @@ export class GroupWrites {
   /** @throws {RaftError} */
   roleOfCommand(payload: Uint8Array): AccessRole {
     try {
-      return this.#site.app.roleOfCommand?.(payload) ?? 'write';
+      return this.#deps.app.roleOfCommand?.(payload) ?? 'write';
     } catch (error) {
       throw commandRefused(error);
     }
@@ -320,23 +320,23 @@ export class GroupWrites {
   }
 
   /**
-   * Proposes all queued writes through `consult`. Returns the effects, which the caller must perform.
+   * Proposes all queued writes through `stepConsensus`. Returns the effects, which the caller must perform.
    * @param failure why the group had already stopped, if it had.
    */
   propose(
-    consult: (proposals: EntryDraft) => readonly Effect[] | undefined,
+    stepConsensus: (proposals: EntryDraft) => readonly Effect[] | undefined,
     failure: RaftError | undefined,
   ): readonly Effect[] {
-    const queued = this.#stillLetIn(this.#proposals.takeQueued());
+    const queued = this.#recheckClusterVersion(this.#proposals.takeQueued());
     const { draft } = this.#proposals;
-    const effects = consult(draft);
+    const effects = stepConsensus(draft);
     draft.clear();
     if (effects === undefined) {
       const error = failure !== undefined ? notApplied(failure) : unknownOutcome(new InternalError('consensus failed'));
       for (const proposal of queued) this.#proposals.refuse(proposal, error);
       return [];
     }
-    this.#noteTaken(queued, effects);
+    this.#recordProposed(queued, effects);
     return effects;
   }
 
@@ -344,26 +344,26 @@ export class GroupWrites {
    * Refuses commands that were validated under a higher cluster version than the current one. The version drops if the
    * entry that raised it is overwritten.
    */
-  #stillLetIn(queued: PendingProposal[]): PendingProposal[] {
-    const now = this.#clusterVersion;
-    if (!queued.some(({ clusterVersion }) => clusterVersion > now)) return queued;
-    this.#proposals.draft.filter((at) => (queued[at]?.clusterVersion ?? 0) <= now);
+  #recheckClusterVersion(queued: PendingProposal[]): PendingProposal[] {
+    const version = this.#clusterVersion;
+    if (!queued.some(({ clusterVersion }) => clusterVersion > version)) return queued;
+    this.#proposals.draft.filter((at) => (queued[at]?.clusterVersion ?? 0) <= version);
     return queued.filter((proposal) => {
-      if (proposal.clusterVersion <= now) return true;
-      const fallen = `the cluster version is ${now} again, and was ${proposal.clusterVersion} when the command came`;
-      this.#proposals.refuse(proposal, new ClusterVersionError(fallen));
+      if (proposal.clusterVersion <= version) return true;
+      const message = `the cluster version is ${version} again, and was ${proposal.clusterVersion} when the command came`;
+      this.#proposals.refuse(proposal, new ClusterVersionError(message));
       return false;
     });
   }
 
-  #noteTaken(queued: readonly PendingProposal[], effects: readonly Effect[]): void {
+  #recordProposed(queued: readonly PendingProposal[], effects: readonly Effect[]): void {
     let taken = 0;
     let refusal: Refusal = { reason: 'overloaded' };
     for (const effect of effects) {
       if (effect.type === 'proposalRefused') refusal = effect.refusal;
       if (effect.type !== 'proposed') continue;
       const { firstIndex, count: writes } = effect;
-      this.#site.host.events.emit('writesProposed', { group: this.#site.group, firstIndex, writes });
+      this.#deps.host.events.emit('writesProposed', { group: this.#deps.group, firstIndex, writes });
       this.#proposals.appended(firstIndex, queued.slice(0, writes));
       taken = writes;
     }
@@ -379,15 +379,15 @@ export class GroupWrites {
   }
 
   /** Settles the writes from `firstIndex` on with their results. */
-  applied(firstIndex: number, ends: readonly (Applied | undefined)[]): void {
-    this.#proposals.takeUpTo(firstIndex + ends.length - 1, (caller, index) => {
-      const end = ends[index - firstIndex];
-      invariant(end !== undefined, () => `no response at ${index}, where a command was proposed`);
-      if (end instanceof Uint8Array) caller.resolve({ index, value: end });
-      else if (end instanceof RaftError) caller.reject(end);
-      else caller.resolve(end);
+  applied(firstIndex: number, results: readonly (Applied | undefined)[]): void {
+    this.#proposals.takeUpTo(firstIndex + results.length - 1, (caller, index) => {
+      const result = results[index - firstIndex];
+      invariant(result !== undefined, () => `no response at ${index}, where a command was proposed`);
+      if (result instanceof Uint8Array) caller.resolve({ index, value: result });
+      else if (result instanceof RaftError) caller.reject(result);
+      else caller.resolve(result);
     });
-    this.#forwarded.applied(firstIndex + ends.length - 1);
+    this.#forwarded.applied(firstIndex + results.length - 1);
     this.#meter.flush();
     this.sessionRoom.look();
   }
@@ -404,12 +404,12 @@ export class GroupWrites {
   /** Fails the writes above `committed`, which another leader's entries may replace. */
   leadershipLost(committed: number): void {
     this.#proposals.failAppendedAbove(committed, () => new LeadershipLostError());
-    this.sessionRoom.failAll(() => new NotLeaderError(this.#site.consensus.state.leaderElsewhere));
+    this.sessionRoom.failAll(() => new NotLeaderError(this.#deps.consensus.state.leaderElsewhere));
   }
 
   /** Fails the writes above `committed`, because the disk has been full for too long. */
   withoutRoom(committed: number): void {
-    this.#proposals.failAppendedAbove(committed, () => unknownOutcome(new StorageFullError(NO_ROOM)));
+    this.#proposals.failAppendedAbove(committed, () => unknownOutcome(new StorageFullError(DISK_FULL_MESSAGE)));
   }
 
   /** Fails all pending writes when the group stops. */
@@ -427,34 +427,36 @@ export class GroupWrites {
 }
 
 /** Passes the leader's response to the caller. */
-function tellCaller(passedOn: Promise<WriteResult<Uint8Array | undefined>>, caller: WriteCaller): void {
-  passedOn.then(
+function relayResult(forwarded: Promise<WriteResult<Uint8Array | undefined>>, caller: WriteCaller): void {
+  forwarded.then(
     ({ index, value }) => caller.resolve({ index, value }),
     (error: unknown) => caller.reject(error as RaftError),
   );
 }
 
-function isWhole(value: number, min: number): boolean {
+function isIntegerAtLeast(value: number, min: number): boolean {
   return Number.isSafeInteger(value) && value >= min;
 }
 
 function refuseSequence({ session = 0, sequence = 0, window, acknowledge }: WriteOptions): RaftError | undefined {
-  if (!isWhole(session, 0)) return new InvalidArgumentError('session must be the number of a session, or 0 for none');
+  if (!isIntegerAtLeast(session, 0))
+    return new InvalidArgumentError('session must be the number of a session, or 0 for none');
   if (session === 0)
     return sequence === 0 && (window ?? 0) === 0
       ? undefined
       : new InvalidArgumentError('a sequence and a window belong to a session');
   if (acknowledge === 'commit')
     return new InvalidArgumentError('a write of a session is acknowledged when it is applied, not before');
-  if (!isWhole(sequence, 1)) return new InvalidArgumentError('sequence must be a whole number from 1 on');
-  if (window === undefined || (isWhole(window, 1) && window <= MAX_WINDOW && window <= sequence)) return undefined;
+  if (!isIntegerAtLeast(sequence, 1)) return new InvalidArgumentError('sequence must be a whole number from 1 on');
+  if (window === undefined || (isIntegerAtLeast(window, 1) && window <= MAX_WINDOW && window <= sequence))
+    return undefined;
   return new InvalidArgumentError(`window must be a whole number from 1 to ${MAX_WINDOW}, and not above the sequence`);
 }
 
 function refuseSession(operation: SessionOperation, session: number, acknowledged: number): RaftError | undefined {
-  if (operation === 'open' ? session !== 0 : !isWhole(session, 1))
+  if (operation === 'open' ? session !== 0 : !isIntegerAtLeast(session, 1))
     return new InvalidArgumentError('session must be the number of a session, and 0 where one is opened');
-  return isWhole(acknowledged, 0)
+  return isIntegerAtLeast(acknowledged, 0)
     ? undefined
     : new InvalidArgumentError('acknowledged must be a sequence number, or 0');
 }

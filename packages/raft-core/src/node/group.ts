@@ -22,11 +22,11 @@ import type {
   CommitOptions,
   ReadOptions,
   SessionOptions,
-  SessionTerms,
+  ClientSessionInfo,
   ApplyOptions,
   WriteOptions,
 } from './call-options.js';
-import type { PassOn } from './forwarder.js';
+import type { Forward } from './forwarder.js';
 import type { GroupDriver, PendingCalls } from './group-driver.js';
 import type { WriteResult } from './proposals.js';
 import type { ReadResult } from './read-queue.js';
@@ -36,7 +36,7 @@ import { changedSettings, listSettings, settingChanges, type NodeChanges, type S
 import { groupStatus } from './status.js';
 
 /** Whether all changes are moves to addresses that the members already have. */
-function areThere(changes: readonly ConfigurationChange[], configuration: Configuration): boolean {
+function areNoOpMoves(changes: readonly ConfigurationChange[], configuration: Configuration): boolean {
   return (
     changes.length > 0 &&
     !isJoint(configuration) &&
@@ -101,7 +101,7 @@ export class RaftGroup {
     session = 0,
     options: SessionOptions = {},
     origin?: CallContext,
-  ): Promise<SessionTerms> {
+  ): Promise<ClientSessionInfo> {
     return this.#driver.writes.operate(operation, session, options, this.#driver.failure, origin);
   }
 
@@ -141,7 +141,7 @@ export class RaftGroup {
     const { expected, force = false } = options;
     // Copy now: forwarding happens after this method has returned.
     const request = copyRequest({ type: 'changeMembership', group: this.id, changes, expected, force } as const);
-    return this.#orPassOn(this.changeConfiguration(changes, options), origin, (to) =>
+    return this.#orForward(this.changeConfiguration(changes, options), origin, (to) =>
       to(request, options).then(({ index }) => ({ index })),
     );
   }
@@ -159,15 +159,15 @@ export class RaftGroup {
       role === 'leader' &&
       index <= commitIndex &&
       (options.expected ?? index) === index &&
-      areThere(changes, configuration)
+      areNoOpMoves(changes, configuration)
     )
       return Promise.resolve({ index });
     // Copy the changes: lowering `maxSessionSequences` may have to wait.
-    const own = copyChanges(changes);
+    const copied = copyChanges(changes);
     const change = (caller: CallerOptions): Promise<ChangedMembership> =>
-      this.#driver.administration.change(own, { ...options, ...caller });
+      this.#driver.administration.change(copied, { ...options, ...caller });
     const limit = Math.min(
-      ...own.map((each) => (each.type === 'settings' ? (each.settings.maxSessionSequences ?? Infinity) : Infinity)),
+      ...copied.map((each) => (each.type === 'settings' ? (each.settings.maxSessionSequences ?? Infinity) : Infinity)),
     );
     return role === 'leader' && limit < settings.maxSessionSequences
       ? this.#driver.writes.sessionRoom.lower(limit, options, change)
@@ -186,18 +186,18 @@ export class RaftGroup {
       this.#driver.failure === undefined
         ? this.#driver.administration.transfer(target, options)
         : Promise.reject(notApplied(this.#driver.failure));
-    return this.#orPassOn(this.#driver.prepareHandover()?.then(transfer) ?? transfer(), origin, (to) =>
+    return this.#orForward(this.#driver.prepareHandover()?.then(transfer) ?? transfer(), origin, (to) =>
       to(request, options).then(({ leader, term }) => ({ leader, term })),
     );
   }
 
-  #orPassOn<T>(call: Promise<T>, origin: CallContext | undefined, passOn: (to: PassOn) => Promise<T>): Promise<T> {
+  #orForward<T>(call: Promise<T>, origin: CallContext | undefined, forward: (to: Forward) => Promise<T>): Promise<T> {
     const { forwarder } = this.#driver.host;
     if (forwarder === undefined) return call;
     return call.catch((error: unknown) => {
       const to = forwarder.target(error, origin);
       if (to === undefined) throw error;
-      return passOn(to);
+      return forward(to);
     });
   }
 

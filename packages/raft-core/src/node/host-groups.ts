@@ -21,10 +21,16 @@ import type { PeerIdentity } from '../ports/transport.js';
 import { StoredChecks } from './comparison/check-entry.js';
 import type { DiskWriter } from './disk-writer.js';
 import { type ForcedRecovery, recoveryWrite } from './forced-recovery.js';
-import { foundingConfiguration, isRecord } from './founding.js';
+import { bootstrapConfiguration, isBootstrapRecord } from './founding.js';
 import { RaftGroup } from './group.js';
 import { GroupDriver } from './group-driver.js';
-import { beginGroup, beginningOf, Foundings, replicaOf, type NewGroup } from './group-founding.js';
+import {
+  prepareNewGroup,
+  initialConfigurationOf,
+  BootstrapWriter,
+  replicaOf,
+  type NewGroup,
+} from './group-founding.js';
 import type { CheckedHostOptions, GroupOptions, NewGroupOptions } from './host-options.js';
 import type { ConnectedPeer, HostServices } from './host-services.js';
 import { MissingGroups } from './missing-groups.js';
@@ -56,7 +62,7 @@ export interface GroupCallOptions {
 }
 
 /** What the groups need of their host. */
-export interface GroupsSite {
+export interface GroupsDeps {
   readonly options: CheckedHostOptions;
   readonly services: HostServices;
   readonly storage: ReplicaStorage;
@@ -101,7 +107,7 @@ export class HostGroups {
   /** The running and the failed groups. */
   readonly running = new Map<GroupId, RaftGroup>();
   readonly drivers = new Map<GroupId, GroupDriver>();
-  readonly #site: GroupsSite;
+  readonly #deps: GroupsDeps;
   readonly #identity: { readonly node: NodeId; readonly store: StoredState['store'] };
   /** Stored groups that are not running. The value is undefined if the group has run, and must be reloaded. */
   readonly #stopped = new Map<GroupId, StoredGroup | undefined>();
@@ -113,55 +119,56 @@ export class HostGroups {
   readonly #changes = new Map<GroupId, Promise<void>>();
   /** Apps that were still busy when their groups were stopped. */
   readonly #abandoned = new WeakSet<object>();
-  readonly #foundings: Foundings;
+  readonly #bootstrapWriter: BootstrapWriter;
   /** The initial members of the groups in the host's options, if they bootstrap automatically. */
   readonly #initialMembers: readonly NodeId[] | undefined;
   #listenUntil = 0;
   #isClosed = false;
-  #tellClosed: (error: ClosedError) => void = () => undefined;
+  #rejectClosed: (error: ClosedError) => void = () => undefined;
   /** Rejects when the host closes, to end the wait for a slow app. */
   readonly #closed = new Promise<never>((_, reject) => {
-    this.#tellClosed = reject;
+    this.#rejectClosed = reject;
   });
 
-  constructor(site: GroupsSite, { store, removed = [] }: StoredState) {
+  constructor(deps: GroupsDeps, { store, removed = [] }: StoredState) {
     this.#closed.catch(() => undefined);
-    this.#site = site;
-    this.#identity = { node: site.options.id, store };
+    this.#deps = deps;
+    this.#identity = { node: deps.options.id, store };
     this.#removed = new Set(removed);
-    const { initial, members } = site.options;
-    this.#initialMembers = initial === 'new' && !isRecord(members) ? members.map(({ id }) => nodeId(id)) : undefined;
-    this.#foundings = new Foundings({ clock: site.options.clock, storage: site.storage }, site.disk);
-    this.#missing = new MissingGroups(site.services.events, (group) => this.#stateOf(group));
+    const { initial, members } = deps.options;
+    this.#initialMembers =
+      initial === 'new' && !isBootstrapRecord(members) ? members.map(({ id }) => nodeId(id)) : undefined;
+    this.#bootstrapWriter = new BootstrapWriter({ clock: deps.options.clock, storage: deps.storage }, deps.disk);
+    this.#missing = new MissingGroups(deps.services.events, (group) => this.#stateOf(group));
   }
 
   // ---- host life cycle ----
 
   /** Bootstraps and loads the groups that start with the host. @throws {RaftError} */
   async load({ groups: known }: StoredState): Promise<void> {
-    const { options } = this.#site;
+    const { options } = this.#deps;
     const stored = new Map(known.map((group) => [group.group, group]));
     const wanted = new Map(options.groups);
     for (const [id, group] of stored) {
       if (isRemoving(group.notes)) this.#removing.set(id, group);
       else if (!wanted.has(id)) {
-        const given = options.storedGroups(id);
-        if (given === undefined) this.#stopped.set(id, group);
-        else wanted.set(id, options.checkGroup(id, given));
+        const groupOptions = options.storedGroups(id);
+        if (groupOptions === undefined) this.#stopped.set(id, group);
+        else wanted.set(id, options.checkGroup(id, groupOptions));
       }
     }
-    const begun: NewGroup[] = [];
+    const created: NewGroup[] = [];
     for (const [id, group] of wanted) {
       this.#refuseRemoved(id);
       if (stored.has(id)) continue;
       // A store that has other groups but not this one has lost it, including its votes. Only a fresh store may join.
       if (options.initial === 'existing' && known.length > 0) throw new GroupNotFoundError(id);
       const configuration =
-        options.initial === 'existing' ? BLANK_CONFIGURATION : foundingConfiguration(options.members, group.settings);
-      begun.push(await beginGroup(this.#ownerOf(id), configuration, group, options));
+        options.initial === 'existing' ? BLANK_CONFIGURATION : bootstrapConfiguration(options.members, group.settings);
+      created.push(await prepareNewGroup(this.#ownerOf(id), configuration, group, options));
     }
-    if (begun.length > 0) await this.#site.storage.write(begun.map(({ write }) => write));
-    for (const { stored: group } of begun) stored.set(group.group, group);
+    if (created.length > 0) await this.#deps.storage.write(created.map(({ write }) => write));
+    for (const { stored: group } of created) stored.set(group.group, group);
     for (const [id, group] of wanted) {
       const own = stored.get(id);
       if (own === undefined) throw new GroupNotFoundError(id);
@@ -171,12 +178,12 @@ export class HostGroups {
 
   /** Starts all groups and resumes interrupted removals. Called once the host is listening. */
   begin(): void {
-    const { clock, transport } = this.#site.options;
+    const { clock, transport } = this.#deps.options;
     this.#listenUntil = clock.now() + (transport.capabilities.redialTime ?? 0);
     for (const driver of this.drivers.values()) this.#start(driver);
     for (const id of this.#removing.keys())
-      this.#inTurn(id, () => this.#finishRemoval(id, {})).catch((error: unknown) => {
-        if (!this.#isClosed) this.#site.services.events.emit('snapshotFailed', { group: id, what: 'delete', error });
+      this.#serialize(id, () => this.#finishRemoval(id, {})).catch((error: unknown) => {
+        if (!this.#isClosed) this.#deps.services.events.emit('snapshotFailed', { group: id, what: 'delete', error });
       });
   }
 
@@ -198,13 +205,13 @@ export class HostGroups {
   }
 
   otherCluster(peer: NodeId): void {
-    const now = this.#site.services.now();
+    const now = this.#deps.services.now();
     for (const driver of this.drivers.values())
       if (isPending(driver.consensus.state)) driver.step({ type: 'otherCluster', now, peer });
   }
 
   smallerCluster(peer: NodeId): void {
-    const now = this.#site.services.now();
+    const now = this.#deps.services.now();
     for (const driver of this.drivers.values()) driver.step({ type: 'smallerCluster', now, peer });
   }
 
@@ -215,13 +222,13 @@ export class HostGroups {
   }
 
   originalRunning(): void {
-    const now = this.#site.services.now();
+    const now = this.#deps.services.now();
     for (const driver of this.drivers.values()) driver.step({ type: 'originalRunning', now });
   }
 
   /** A message for a group that does not run here. It has no effect. */
   missed(group: GroupId, from: NodeId, message: ReceivedEnvelope['message']): void {
-    this.#missing.asked(group, from, message);
+    this.#missing.onMessage(group, from, message);
   }
 
   list(): HostedGroup[] {
@@ -231,7 +238,7 @@ export class HostGroups {
     const stopped = [...this.#stopped.keys()].map((id) => ({ id, state: 'stopped' }) as const);
     const removing = [...this.#removing.keys()].map((id) => ({ id, state: 'removing' }) as const);
     return [...running, ...stopped, ...removing].map((group) => {
-      const replica = this.#site.storage.numberOf(group.id);
+      const replica = this.#deps.storage.numberOf(group.id);
       return replica === 0 ? group : { ...group, replica };
     });
   }
@@ -239,7 +246,7 @@ export class HostGroups {
   /** Stops all groups and aborts their pending operations. */
   close(): void {
     this.#isClosed = true;
-    this.#tellClosed(new ClosedError('the node'));
+    this.#rejectClosed(new ClosedError('the node'));
     for (const driver of this.drivers.values()) driver.stop(new ClosedError('the node'));
   }
 
@@ -250,25 +257,25 @@ export class HostGroups {
 
   // ---- operations on one group ----
 
-  create(name: string, given: NewGroupOptions, call: GroupCallOptions): Promise<RaftGroup> {
+  create(name: string, groupOptions: NewGroupOptions, call: GroupCallOptions): Promise<RaftGroup> {
     const id = groupId(name);
-    return this.#inTurn(id, async () => {
-      const { options } = this.#site;
-      const group = options.checkGroup(id, given);
-      const configuration = beginningOf(id, given, options, group.settings);
-      const replica = replicaOf(id, given, options.id);
-      const former = this.#site.storage.numberOf(id);
+    return this.#serialize(id, async () => {
+      const { options } = this.#deps;
+      const group = options.checkGroup(id, groupOptions);
+      const configuration = initialConfigurationOf(id, groupOptions, options, group.settings);
+      const replica = replicaOf(id, groupOptions, options.id);
+      const former = this.#deps.storage.numberOf(id);
       if (replica <= former) this.#refuseRemoved(id);
       if (this.running.has(id) || this.#stopped.has(id))
         throw new GroupExistsError(`group ${id} is on this host already: if it does not run, start it`);
       if (this.#removing.has(id)) await this.#finishRemoval(id, call);
-      const { write, stored } = await beginGroup(this.#ownerOf(id, replica), configuration, group, options);
-      this.#checkWanted(call);
-      this.#site.storage.setNumber(id, replica);
+      const { write, stored } = await prepareNewGroup(this.#ownerOf(id, replica), configuration, group, options);
+      this.#throwIfCancelled(call);
+      this.#deps.storage.setNumber(id, replica);
       try {
-        await this.#foundings.write(write);
+        await this.#bootstrapWriter.write(write);
       } catch (error) {
-        this.#site.storage.setNumber(id, former);
+        this.#deps.storage.setNumber(id, former);
         throw error;
       }
       this.#removed.delete(id);
@@ -277,15 +284,15 @@ export class HostGroups {
     });
   }
 
-  start(name: string, given: GroupOptions, call: GroupCallOptions): Promise<RaftGroup> {
+  start(name: string, groupOptions: GroupOptions, call: GroupCallOptions): Promise<RaftGroup> {
     const id = groupId(name);
-    return this.#inTurn(id, async () => {
-      const group = this.#site.options.checkGroup(id, given);
+    return this.#serialize(id, async () => {
+      const group = this.#deps.options.checkGroup(id, groupOptions);
       this.#refuseRemoved(id);
       const driver = this.drivers.get(id);
       if (driver !== undefined) {
         if (driver.failure === undefined) throw new GroupExistsError(`group ${id} runs on this host already`);
-        await this.#retire(driver);
+        await this.#unload(driver);
       }
       return this.#run(id, group, call);
     });
@@ -293,9 +300,9 @@ export class HostGroups {
 
   stop(name: string): Promise<void> {
     const id = groupId(name);
-    return this.#inTurn(id, async () => {
+    return this.#serialize(id, async () => {
       const driver = this.drivers.get(id);
-      if (driver !== undefined) await this.#leave(driver);
+      if (driver !== undefined) await this.#stopGracefully(driver);
       else if (!this.#stopped.has(id)) throw new GroupNotFoundError(id);
     });
   }
@@ -303,12 +310,12 @@ export class HostGroups {
   /** @param newOptions Called once the group has stopped. */
   recover(name: string, address: string, recovery: ForcedRecovery, newOptions: () => GroupOptions): Promise<void> {
     const id = groupId(name);
-    return this.#inTurn(id, async () => {
-      const { options, storage, disk } = this.#site;
+    return this.#serialize(id, async () => {
+      const { options, storage, disk } = this.#deps;
       const driver = this.drivers.get(id);
       if (driver === undefined) throw new GroupNotFoundError(id);
       const write = recoveryWrite(id, address, driver.consensus.state, recovery);
-      await this.#retire(driver);
+      await this.#unload(driver);
       try {
         await disk.exclusively(() => storage.write([write]));
       } finally {
@@ -319,13 +326,13 @@ export class HostGroups {
 
   remove(name: string, call: GroupCallOptions): Promise<void> {
     const id = groupId(name);
-    return this.#inTurn(id, async () => {
+    return this.#serialize(id, async () => {
       if (this.#removed.has(id)) return;
       const driver = this.drivers.get(id);
-      if (driver !== undefined) await this.#leave(driver);
+      if (driver !== undefined) await this.#stopGracefully(driver);
       if (this.#stopped.has(id)) {
-        this.#checkWanted(call);
-        await this.#site.disk.exclusively(() => this.#site.storage.write([{ group: id, notes: REMOVAL_NOTES }]));
+        this.#throwIfCancelled(call);
+        await this.#deps.disk.exclusively(() => this.#deps.storage.write([{ group: id, notes: REMOVAL_NOTES }]));
         this.#removing.set(id, this.#stopped.get(id));
         this.#stopped.delete(id);
       }
@@ -340,24 +347,24 @@ export class HostGroups {
     if (!this.#stopped.has(id)) throw new GroupNotFoundError(id);
     if (this.#abandoned.has(options.app))
       throw new InvalidArgumentError(`the app of group ${id} was still busy when it was stopped: give it a new one`);
-    const stored = this.#stopped.get(id) ?? (await this.#look(id));
+    const stored = this.#stopped.get(id) ?? (await this.#readStored(id));
     const driver = await this.#load(id, options, stored, call);
     this.#stopped.delete(id);
     const group = this.#add(driver);
     this.#start(driver);
     for (const { identity, build } of this.#peers.values()) driver.peerUp(identity, build);
-    const { failure } = this.#site.disk;
+    const { failure } = this.#deps.disk;
     if (failure !== undefined) driver.stop(failure);
     this.#missing.found(id);
-    this.#site.services.events.emit('groupChanged', { group: id, change: 'started' });
+    this.#deps.services.events.emit('groupChanged', { group: id, change: 'started' });
     return group;
   }
 
-  async #look(id: GroupId): Promise<StoredGroup> {
-    const { storage, options } = this.#site;
+  async #readStored(id: GroupId): Promise<StoredGroup> {
+    const { storage, options } = this.#deps;
     if (options.storage.loadGroup === undefined)
       throw new InvalidArgumentError(`this storage has no loadGroup: group ${id} starts again with its host`);
-    const stored = await this.#site.disk.exclusively(() => storage.loadGroup(id));
+    const stored = await this.#deps.disk.exclusively(() => storage.loadGroup(id));
     if (stored === undefined) throw new GroupNotFoundError(id);
     return stored;
   }
@@ -368,7 +375,7 @@ export class HostGroups {
     stored: StoredGroup,
     call: GroupCallOptions = {},
   ): Promise<GroupDriver> {
-    const { clock, snapshots, consensus: settings, limits } = this.#site.options;
+    const { clock, snapshots, consensus: settings, limits } = this.#deps.options;
     if (stored.snapshot.tag === undefined) {
       const installing = options.app.install(undefined);
       if (installing !== undefined) await Promise.race([Promise.resolve(installing), this.#closed]);
@@ -376,10 +383,10 @@ export class HostGroups {
       throw new InvalidArgumentError(`group ${id} has a snapshot, and the host has no snapshot store to read it from`);
     // List the fields instead of spreading, which would give each object its own hidden class.
     const { store } = this.#identity;
-    const { build, storage } = this.#site;
+    const { build, storage } = this.#deps;
     const replica = storage.numberOf(id);
     const node = replicaId(this.#identity.node, replica);
-    const initialMembers = replica === 0 && this.#site.options.groups.has(id) ? this.#initialMembers : undefined;
+    const initialMembers = replica === 0 && this.#deps.options.groups.has(id) ? this.#initialMembers : undefined;
     const commandAfterRestore = options.app.commandAfterRestore?.bind(options.app);
     const checks = new StoredChecks();
     const consensus = await recoverConsensus(
@@ -399,12 +406,12 @@ export class HostGroups {
       Math.floor(clock.random() * 0x1_0000_0000),
       () => clock.now(),
       () => {
-        this.#checkWanted(call);
+        this.#throwIfCancelled(call);
       },
       (batch) => checks.add(batch),
     );
-    this.#checkWanted(call);
-    return new GroupDriver(id, this.#site.services, options, consensus, checks);
+    this.#throwIfCancelled(call);
+    return new GroupDriver(id, this.#deps.services, options, consensus, checks);
   }
 
   #add(driver: GroupDriver): RaftGroup {
@@ -416,69 +423,69 @@ export class HostGroups {
 
   #start(driver: GroupDriver): void {
     driver.start();
-    const now = this.#site.services.now();
+    const now = this.#deps.services.now();
     if (now < this.#listenUntil) driver.step({ type: 'listening', now, until: this.#listenUntil });
-    this.#site.services.turns.add(driver);
+    this.#deps.services.turns.add(driver);
   }
 
   /** Idempotent, and safe to call after the group has failed or the host has closed. */
   readonly #end = async (driver: GroupDriver): Promise<void> => {
     const { id } = driver;
     if (!this.#isClosed)
-      await this.#inTurn(id, async () => {
-        if (this.drivers.get(id) === driver) await this.#leave(driver);
+      await this.#serialize(id, async () => {
+        if (this.drivers.get(id) === driver) await this.#stopGracefully(driver);
       });
   };
 
   /** Transfers leadership first, so that the other members need not wait for an election timeout. */
-  async #leave(driver: GroupDriver): Promise<void> {
+  async #stopGracefully(driver: GroupDriver): Promise<void> {
     if (driver.failure === undefined) {
       await driver.handOver();
       await driver.rest();
     }
-    await this.#retire(driver);
+    await this.#unload(driver);
   }
 
   /** Stops the group, and resolves when all its work, including disk I/O, has ended. */
-  async #retire(driver: GroupDriver): Promise<void> {
+  async #unload(driver: GroupDriver): Promise<void> {
     const { id } = driver;
     driver.stop(new ClosedError(`group ${id}`));
     // Repeated here, because `stop` does nothing for a group that has already failed.
-    this.#site.services.dropWrites(id);
-    this.#site.services.contactsChanged(id, []);
+    this.#deps.services.dropWrites(id);
+    this.#deps.services.contactsChanged(id, []);
     if (driver.applier.busy) this.#abandoned.add(driver.applier.app);
-    this.#site.services.turns.delete(driver);
+    this.#deps.services.turns.delete(driver);
     this.drivers.delete(id);
     this.running.delete(id);
     this.#stopped.set(id, undefined);
-    this.#site.services.events.emit('groupChanged', { group: id, change: 'stopped' });
+    this.#deps.services.events.emit('groupChanged', { group: id, change: 'stopped' });
     await driver.ended();
-    await this.#site.disk.exclusively(async () => undefined);
+    await this.#deps.disk.exclusively(async () => undefined);
   }
 
   async #finishRemoval(id: GroupId, call: GroupCallOptions): Promise<void> {
-    const { storage } = this.#site;
-    const { snapshots } = this.#site.options;
+    const { storage } = this.#deps;
+    const { snapshots } = this.#deps.options;
     if (snapshots !== undefined) {
       for (const owner of [this.#ownerOf(id), divergedOwnerOf(this.#ownerOf(id))])
         for await (const { tag } of snapshots.list(owner)) {
-          this.#checkWanted(call);
+          this.#throwIfCancelled(call);
           await snapshots.delete(owner, tag);
         }
     } else if (this.#removing.get(id)?.snapshot.tag !== undefined)
       throw new InvalidArgumentError(
         `group ${id} has snapshots that go with it: start the host with its snapshot store, and remove the group again`,
       );
-    this.#checkWanted(call);
-    await this.#site.disk.exclusively(() => storage.removeGroup(id));
+    this.#throwIfCancelled(call);
+    await this.#deps.disk.exclusively(() => storage.removeGroup(id));
     this.#removing.delete(id);
     this.#removed.add(id);
-    this.#site.services.events.emit('groupChanged', { group: id, change: 'removed' });
+    this.#deps.services.events.emit('groupChanged', { group: id, change: 'removed' });
   }
 
-  #ownerOf(group: GroupId, replica = this.#site.storage.numberOf(group)): SnapshotOwner {
+  #ownerOf(group: GroupId, replica = this.#deps.storage.numberOf(group)): SnapshotOwner {
     const { node, store } = this.#identity;
-    return { cluster: this.#site.services.clusterId, group, node: storedMemberName(replicaId(node, replica)), store };
+    return { cluster: this.#deps.services.clusterId, group, node: storedMemberName(replicaId(node, replica)), store };
   }
 
   #stateOf(id: GroupId): 'stopped' | 'removed' | undefined {
@@ -490,22 +497,22 @@ export class HostGroups {
     if (this.#stateOf(id) === 'removed') throw new GroupRemovedError(id);
   }
 
-  #checkWanted({ signal }: GroupCallOptions): void {
+  #throwIfCancelled({ signal }: GroupCallOptions): void {
     if (this.#isClosed) throw new ClosedError('the node');
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
   }
 
-  #inTurn<T>(id: GroupId, change: () => Promise<T>): Promise<T> {
+  #serialize<T>(id: GroupId, change: () => Promise<T>): Promise<T> {
     if (this.#isClosed) return Promise.reject(new ClosedError('the node'));
     const done = (this.#changes.get(id) ?? Promise.resolve()).then(() => {
-      this.#checkWanted({});
+      this.#throwIfCancelled({});
       return change();
     });
-    const over = (): void => {
-      if (this.#changes.get(id) === turn) this.#changes.delete(id);
+    const cleanUp = (): void => {
+      if (this.#changes.get(id) === tail) this.#changes.delete(id);
     };
-    const turn: Promise<void> = done.then(over, over);
-    this.#changes.set(id, turn);
+    const tail: Promise<void> = done.then(cleanUp, cleanUp);
+    this.#changes.set(id, tail);
     return done;
   }
 }

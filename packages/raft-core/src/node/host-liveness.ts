@@ -3,7 +3,7 @@ import { PhiDetector } from '../consensus/phi.js';
 import type { GroupId, NodeId } from '../model/ids.js';
 import { MAX_NAMED_GROUPS, type GroupMessage, type HostBeat, type ReceivedGroupMessage } from '../model/messages.js';
 import type { PeerIdentity } from '../ports/transport.js';
-import type { Turns, Wakeable } from './turns.js';
+import type { Scheduler, Wakeable } from './turns.js';
 
 /** A group that may rest (be quiescent) as long as its companion hosts are alive. */
 export interface Vouched {
@@ -20,9 +20,9 @@ export interface Beats {
   readonly phi: number | undefined;
 }
 
-export interface LivenessSite {
+export interface LivenessDeps {
   now(): number;
-  readonly turns: Pick<Turns, 'retime' | 'ask'>;
+  readonly scheduler: Pick<Scheduler, 'retime' | 'ask'>;
   send(to: NodeId, beat: HostBeat): void;
 }
 
@@ -34,16 +34,16 @@ interface Companion {
   /** The groups to announce as awake in the next beat. */
   awake: GroupId[];
   /** Whether any group was announced on this connection. The peer may have missed that. */
-  hasNamed: boolean;
+  hasAnnounced: boolean;
   /** Whether the next beat must be sent to deliver the count, even if `groups` is empty. */
-  isOwed: boolean;
+  isBeatDue: boolean;
   /** The peer's latest count of announced groups. While it is undefined, no group rests because of this peer. */
-  known: number | undefined;
-  heardAt: number;
+  peerCount: number | undefined;
+  lastReceivedAt: number;
   readonly phi: PhiDetector;
   isSilent: boolean;
   /** After a stall of this host, the peer gets one more interval. */
-  excusedUntil: number;
+  graceUntil: number;
 }
 
 /**
@@ -65,15 +65,15 @@ interface Companion {
  *   may be lost. So a host that has announced a group also sends a beat after its other messages.
  */
 export class HostLiveness implements Wakeable {
-  readonly #site: LivenessSite;
+  readonly #deps: LivenessDeps;
   readonly #options: ConsensusOptions;
   readonly #companions = new Map<NodeId, Companion>();
   /** The count of groups announced to each host, kept across connections. */
-  readonly #named = new Map<NodeId, number>();
+  readonly #announced = new Map<NodeId, number>();
   #beatAt = 0;
 
-  constructor(site: LivenessSite, options: ConsensusOptions) {
-    this.#site = site;
+  constructor(deps: LivenessDeps, options: ConsensusOptions) {
+    this.#deps = deps;
     this.#options = options;
   }
 
@@ -83,28 +83,28 @@ export class HostLiveness implements Wakeable {
       identity,
       groups: new Map(),
       awake: [],
-      hasNamed: false,
-      isOwed: false,
-      known: undefined,
-      heardAt: this.#site.now(),
+      hasAnnounced: false,
+      isBeatDue: false,
+      peerCount: undefined,
+      lastReceivedAt: this.#deps.now(),
       phi: new PhiDetector(this.#options.heartbeatInterval / 2),
       isSilent: false,
-      excusedUntil: 0,
+      graceUntil: 0,
     });
   }
 
   /** The groups are notified of the disconnect separately. */
   peerDown(peer: NodeId): void {
     this.#companions.delete(peer);
-    this.#count(peer);
+    this.#incrementCount(peer);
   }
 
-  #count(peer: NodeId): void {
-    this.#named.set(peer, this.#namedTo(peer) + 1);
+  #incrementCount(peer: NodeId): void {
+    this.#announced.set(peer, this.#announcedTo(peer) + 1);
   }
 
-  #namedTo(peer: NodeId): number {
-    return this.#named.get(peer) ?? 0;
+  #announcedTo(peer: NodeId): number {
+    return this.#announced.get(peer) ?? 0;
   }
 
   /** Sets the group's companions. Pass none if the group has stopped. */
@@ -112,40 +112,40 @@ export class HostLiveness implements Wakeable {
     for (const [peer, companion] of this.#companions) {
       const { groups, awake } = companion;
       if (peers.includes(peer)) {
-        if (groups.size === 0) companion.heardAt = this.#site.now();
+        if (groups.size === 0) companion.lastReceivedAt = this.#deps.now();
         groups.set(group.id, group);
       } else if (groups.delete(group.id)) {
-        this.#count(peer);
+        this.#incrementCount(peer);
         awake.push(group.id);
-        companion.hasNamed = true;
-        companion.isOwed = true;
+        companion.hasAnnounced = true;
+        companion.isBeatDue = true;
       }
     }
-    this.#site.turns.retime(this);
-    this.#site.turns.ask();
+    this.#deps.scheduler.retime(this);
+    this.#deps.scheduler.ask();
   }
 
   beatsOf(peer: NodeId): Beats | undefined {
     const companion = this.#companions.get(peer);
-    return companion && { heardAt: companion.heardAt, phi: companion.phi.phi(this.#site.now()) };
+    return companion && { heardAt: companion.lastReceivedAt, phi: companion.phi.phi(this.#deps.now()) };
   }
 
   // ---- messages of groups ----
 
   /** Called for every outgoing message. Adds the count to messages that let a group rest. */
   stamp(to: NodeId, message: GroupMessage): GroupMessage {
-    this.#oweBeat(to);
-    if (message.type === 'heartbeat' && message.rest !== undefined) return { ...message, rest: this.#namedTo(to) };
+    this.#scheduleBeat(to);
+    if (message.type === 'heartbeat' && message.rest !== undefined) return { ...message, rest: this.#announcedTo(to) };
     if (message.type === 'heartbeatReply' && message.rests !== undefined)
-      return { ...message, rests: this.#namedTo(to) };
+      return { ...message, rests: this.#announcedTo(to) };
     return message;
   }
 
-  #oweBeat(to: NodeId): void {
+  #scheduleBeat(to: NodeId): void {
     const companion = this.#companions.get(to);
-    if (companion?.hasNamed !== true || companion.isOwed) return;
-    companion.isOwed = true;
-    this.#site.turns.retime(this);
+    if (companion?.hasAnnounced !== true || companion.isBeatDue) return;
+    companion.isBeatDue = true;
+    this.#deps.scheduler.retime(this);
   }
 
   /** Strips `rest` or `rests` from an incoming message if its count is not current. */
@@ -164,8 +164,8 @@ export class HostLiveness implements Wakeable {
   #isCurrent(from: PeerIdentity, named: number): boolean {
     const companion = this.#companionOf(from);
     if (companion === undefined) return false;
-    companion.known ??= named;
-    return companion.known === named;
+    companion.peerCount ??= named;
+    return companion.peerCount === named;
   }
 
   /** Undefined unless the incarnation is the currently connected one. */
@@ -177,66 +177,67 @@ export class HostLiveness implements Wakeable {
   // ---- beats ----
 
   /** Records that a message of any kind has arrived from the host. */
-  heard(from: PeerIdentity): void {
+  recordActivity(from: PeerIdentity): void {
     const companion = this.#companionOf(from);
     if (companion === undefined) return;
-    companion.heardAt = this.#site.now();
+    companion.lastReceivedAt = this.#deps.now();
     if (!companion.isSilent) return;
     companion.isSilent = false;
-    this.#end(companion, [...companion.groups.values()], undefined);
+    this.#notifyNotVouched(companion, [...companion.groups.values()], undefined);
   }
 
   received(from: PeerIdentity, { named, awake }: HostBeat): void {
     const companion = this.#companionOf(from);
     if (companion === undefined) return;
-    const { known, groups } = companion;
-    companion.phi.heard(this.#site.now());
+    const { peerCount, groups } = companion;
+    companion.phi.heard(this.#deps.now());
     // No change, or a delayed or duplicated beat.
-    if (known !== undefined && named <= known) return;
-    companion.known = named;
-    if (known === undefined) return;
-    const isComplete = named - awake.length === known;
+    if (peerCount !== undefined && named <= peerCount) return;
+    companion.peerCount = named;
+    if (peerCount === undefined) return;
+    const isComplete = named - awake.length === peerCount;
     const ended = isComplete ? awake.flatMap((id) => groups.get(id) ?? []) : [...groups.values()];
-    this.#end(companion, ended, undefined);
+    this.#notifyNotVouched(companion, ended, undefined);
   }
 
-  #end({ identity }: Companion, groups: readonly Vouched[], silentSince: number | undefined): void {
+  #notifyNotVouched({ identity }: Companion, groups: readonly Vouched[], silentSince: number | undefined): void {
     for (const group of groups) group.notVouched(identity.node, silentSince);
   }
 
   get deadline(): number {
-    for (const { groups, isOwed } of this.#companions.values()) if (groups.size > 0 || isOwed) return this.#beatAt;
+    for (const { groups, isBeatDue } of this.#companions.values())
+      if (groups.size > 0 || isBeatDue) return this.#beatAt;
     return Infinity;
   }
 
   /** Beats are aligned with the heartbeats of groups, so that both are sent together. */
   tick(): void {
-    const now = this.#site.now();
+    const now = this.#deps.now();
     const { heartbeatInterval } = this.#options;
-    const wasAway = now - this.#beatAt >= heartbeatInterval / 2;
+    const wasStalled = now - this.#beatAt >= heartbeatInterval / 2;
     this.#beatAt = (Math.floor(now / heartbeatInterval) + 1) * heartbeatInterval;
     for (const [peer, companion] of this.#companions) {
-      const { groups, awake, isOwed } = companion;
-      if (groups.size === 0 && !isOwed) continue;
+      const { groups, awake, isBeatDue } = companion;
+      if (groups.size === 0 && !isBeatDue) continue;
       companion.awake = [];
-      companion.isOwed = false;
+      companion.isBeatDue = false;
       const names = awake.length > MAX_NAMED_GROUPS ? [] : awake;
-      this.#site.send(peer, { type: 'hostBeat', term: 0, named: this.#namedTo(peer), awake: names });
-      if (groups.size > 0) this.#judge(companion, now, wasAway);
+      this.#deps.send(peer, { type: 'hostBeat', term: 0, named: this.#announcedTo(peer), awake: names });
+      if (groups.size > 0) this.#checkTimeout(companion, now, wasStalled);
     }
   }
 
-  #judge(companion: Companion, now: number, wasAway: boolean): void {
-    const { heardAt, groups, phi } = companion;
+  #checkTimeout(companion: Companion, now: number, wasStalled: boolean): void {
+    const { lastReceivedAt, groups, phi } = companion;
     const { electionTimeoutMin, electionTimeoutMax, phiThreshold, heartbeatInterval } = this.#options;
     const suspicion = phi.timeout(phiThreshold) ?? electionTimeoutMin;
-    const patience = Math.min(Math.max(suspicion, electionTimeoutMin), electionTimeoutMax);
-    if (companion.isSilent || now < heardAt + patience) return;
+    const timeout = Math.min(Math.max(suspicion, electionTimeoutMin), electionTimeoutMax);
+    if (companion.isSilent || now < lastReceivedAt + timeout) return;
     // After a local stall, the peer's messages may still be unread. Extend the timeout, once per silent period.
-    if (wasAway && companion.excusedUntil < heardAt) companion.excusedUntil = now + heartbeatInterval;
-    if (now < companion.excusedUntil) return;
+    if (wasStalled && companion.graceUntil < lastReceivedAt) companion.graceUntil = now + heartbeatInterval;
+    if (now < companion.graceUntil) return;
     companion.isSilent = true;
-    this.#end(companion, [...groups.values()], heardAt);
+    this.#notifyNotVouched(companion, [...groups.values()], lastReceivedAt);
   }
 
   takeQueued(): void {

@@ -1,6 +1,6 @@
 import { consensusOptions, DEFAULT_CONSENSUS_OPTIONS, type ConsensusOptions } from '../consensus/options.js';
 import { InvalidArgumentError } from '../model/errors.js';
-import { checkFoundingSettings, type FoundingSettings } from '../model/group-settings.js';
+import { checkBootstrapSettings, type BootstrapSettings } from '../model/group-settings.js';
 import { clusterId, groupId, nodeId, type GroupId, type NodeId } from '../model/ids.js';
 import { checkOptionNames, type OptionNames, REQUIRED } from '../model/option-names.js';
 import { refuseStoredName } from '../model/replica-names.js';
@@ -10,9 +10,9 @@ import type { Clock } from '../ports/clock.js';
 import type { SnapshotStore } from '../ports/snapshots.js';
 import type { RaftStorage } from '../ports/storage.js';
 import type { Transport } from '../ports/transport.js';
-import { checkCarried } from './carried.js';
+import { checkFitsInMessage } from './carried.js';
 import type { ForwardOptions } from './forwarder.js';
-import { foundingConfiguration, type ClusterOption, type MemberOption } from './founding.js';
+import { bootstrapConfiguration, type ClusterOption, type MemberOption } from './founding.js';
 import { hostLimits, type HostLimits } from './limits.js';
 import type { RestoreSource } from './restore.js';
 import { compactionOptions, type CompactionOptions } from './snapshots/compaction-options.js';
@@ -23,7 +23,7 @@ export interface GroupOptions {
   /** Overrides the host's compaction options for this group. */
   readonly compaction?: Partial<CompactionOptions>;
   /** Overrides the host's initial group settings for this group. */
-  readonly settings?: Partial<FoundingSettings>;
+  readonly settings?: Partial<BootstrapSettings>;
   /**
    * Bootstraps the group from a snapshot of another group (see `RaftGroup.readSnapshot`). It must be the same on each
    * initial member, and is ignored after the bootstrap.
@@ -77,7 +77,7 @@ export interface HostOptions {
    * The initial replicated settings of each group, which must be the same on each initial member. Ignored after the
    * bootstrap: change them with `RaftGroup.tune` then.
    */
-  readonly settings?: Partial<FoundingSettings>;
+  readonly settings?: Partial<BootstrapSettings>;
   /**
    * Makes a follower forward writes, membership changes and leadership transfers to the leader. By default they fail
    * with a `NotLeaderError` that names the leader.
@@ -167,7 +167,7 @@ function checkedGroup(
   return {
     app,
     compaction: compactionOptions({ ...host.compaction, ...compaction }),
-    settings: checkFoundingSettings({ ...host.settings, ...settings }),
+    settings: checkBootstrapSettings({ ...host.settings, ...settings }),
     ...(restore === undefined ? undefined : { restore }),
   };
 }
@@ -187,10 +187,10 @@ export function checkedOptions(options: HostOptions): CheckedHostOptions {
     throw new InvalidArgumentError(`the realm of the snapshot store must have 1 to ${MAX_REALM} characters`);
   // Copy the members: they are read after the storage has loaded, when the caller may have changed them.
   const members = (options.members ?? []).map((member) => ({ ...member }));
-  const carried = options.transport.capabilities.maxMessageBytes;
-  checkCarried(carried, options.limits ?? {}, options.consensus ?? {});
+  const maxMessageBytes = options.transport.capabilities.maxMessageBytes;
+  checkFitsInMessage(maxMessageBytes, options.limits ?? {}, options.consensus ?? {});
   const initial: string = options.initial;
-  if (initial === 'new') foundingConfiguration(members);
+  if (initial === 'new') bootstrapConfiguration(members);
   else if (initial !== 'existing')
     throw new InvalidArgumentError(`initial must be 'new' or 'existing', not ${initial}`);
   return {
@@ -208,7 +208,8 @@ export function checkedOptions(options: HostOptions): CheckedHostOptions {
     clock: options.clock ?? systemClock(),
     consensus: consensusOptions({
       ...options.consensus,
-      maxAppendBytes: options.consensus?.maxAppendBytes ?? Math.min(DEFAULT_CONSENSUS_OPTIONS.maxAppendBytes, carried),
+      maxAppendBytes:
+        options.consensus?.maxAppendBytes ?? Math.min(DEFAULT_CONSENSUS_OPTIONS.maxAppendBytes, maxMessageBytes),
     }),
     limits: hostLimits(options.limits),
   };

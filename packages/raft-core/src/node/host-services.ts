@@ -15,8 +15,8 @@ import type { LogMemory } from './log-memory.js';
 import type { Housekeeping } from './pending-write.js';
 import type { PeerRequests } from './peer-requests.js';
 import type { GroupStorage } from './replica-storage.js';
-import type { Slots } from './snapshots/slots.js';
-import type { Turns, Wakeable } from './turns.js';
+import type { Semaphore } from './snapshots/slots.js';
+import type { Scheduler, Wakeable } from './turns.js';
 
 export interface ConnectedPeer {
   readonly identity: PeerIdentity;
@@ -35,7 +35,7 @@ export interface HostServices {
   /** Undefined: no group takes snapshots. */
   readonly snapshots: SnapshotStore | undefined;
   /** Limits concurrent snapshot fetches over all groups. */
-  readonly fetches: Slots;
+  readonly fetches: Semaphore;
   /** The current limits. */
   readonly limits: HostLimits;
   /** Undefined if followers redirect calls instead of forwarding them. */
@@ -54,7 +54,7 @@ export interface HostServices {
   /** The monotonic time. Read it once per input, so that all decisions on that input use the same value. */
   now(): number;
   wake(group: Wakeable): void;
-  readonly turns: Turns;
+  readonly turns: Scheduler;
   readonly logMemory: LogMemory;
   readonly elections: Elections;
   write(group: GroupId, effect: Extract<Effect, { type: 'write' }>): void;

@@ -43,9 +43,9 @@ import type { PendingWrite } from './pending-write.js';
 import { ReplicaStorage } from './replica-storage.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 import { Service } from './service.js';
-import { Slots } from './snapshots/slots.js';
+import { Semaphore } from './snapshots/slots.js';
 import { RecordedStart } from './start-history.js';
-import { Turns } from './turns.js';
+import { Scheduler } from './turns.js';
 import { waitFor } from './wait-for.js';
 
 /** The restore sources of the groups that are not in the storage yet. */
@@ -83,12 +83,12 @@ export class RaftHost {
   readonly #requests: PeerRequests;
   readonly #forwarder: Forwarder | undefined;
   readonly #disk: DiskWriter;
-  readonly #turns: Turns;
+  readonly #scheduler: Scheduler;
   readonly #groups: HostGroups;
   readonly #liveness: HostLiveness;
   readonly #contacts: Contacts;
   /** Fallback addresses of members, from the options and from `lookFor`. */
-  readonly #otherPlaces: Map<NodeId, string>;
+  readonly #fallbackAddresses: Map<NodeId, string>;
   readonly #found: FoundMembers;
   readonly #service: Service;
   #mounts = new Mounts([]);
@@ -97,7 +97,7 @@ export class RaftHost {
   #peers: ReadonlyMap<NodeId, string> = new Map();
   readonly #peersUp = new Set<NodeId>();
   /** The message size limit that each peer announced when it connected, if any. */
-  readonly #receives = new Map<NodeId, number>();
+  readonly #peerMessageLimits = new Map<NodeId, number>();
   #maxMessageBytes: number;
   #peersChanged = false;
   #hasSystemClock = false;
@@ -126,27 +126,27 @@ export class RaftHost {
     this.#replicas = replicas;
     this.#snapshots = options.snapshots;
     this.#outbox = new Outbox(options.transport);
-    this.#turns = new Turns(options.clock, () => {
+    this.#scheduler = new Scheduler(options.clock, () => {
       if (this.#peersChanged) this.#updatePeers();
       this.#outbox.flush();
       this.#disk.kick();
     });
     this.#requests = new PeerRequests(options.clock, (to, group, message) => {
       this.#outbox.add(to, group, message);
-      this.#turns.ask();
+      this.#scheduler.ask();
     });
     this.#liveness = new HostLiveness(
       {
         now: () => options.clock.now(),
-        turns: this.#turns,
+        scheduler: this.#scheduler,
         send: (to, beat) => {
           this.#outbox.add(to, NO_GROUP, beat);
         },
       },
       options.consensus,
     );
-    this.#turns.add(this.#liveness);
-    this.#otherPlaces = new Map(options.members.map(({ id, address }) => [nodeId(id), address]));
+    this.#scheduler.add(this.#liveness);
+    this.#fallbackAddresses = new Map(options.members.map(({ id, address }) => [nodeId(id), address]));
     this.#contacts = new Contacts(options.id);
     this.events.on('state', ({ group, role }) => {
       if (role === 'leader') this.#found.consider(group);
@@ -177,7 +177,7 @@ export class RaftHost {
         this.events.emit('diskFull', { full });
         if (!full) for (const group of this.#groups.drivers.values()) group.diskFull(false);
       },
-      onNoRoom: () => {
+      onNoSpace: () => {
         for (const group of this.#groups.drivers.values()) group.diskFull(true);
       },
       onSlow: (milliseconds) => {
@@ -187,7 +187,7 @@ export class RaftHost {
         this.#diskWritten(batch, milliseconds);
       },
       onFree: () => {
-        this.#turns.ask();
+        this.#scheduler.ask();
       },
     });
     const services = this.#services(options);
@@ -204,10 +204,10 @@ export class RaftHost {
    * @param build the cluster versions that this node supports, for tests of mixed-version clusters.
    * @throws {RaftError} that says what to do. The transport and the stores are closed then.
    */
-  static async start(given: MountingHostOptions, build: VersionRange = BUILD_VERSIONS): Promise<RaftHost> {
+  static async start(input: MountingHostOptions, build: VersionRange = BUILD_VERSIONS): Promise<RaftHost> {
     let host: RaftHost | undefined;
     try {
-      const options = checkedOptions(given);
+      const options = checkedOptions(input);
       const replicas = new ReplicaStorage(options.storage);
       const stored = replicas.adopt(await options.storage.load());
       if (stored.identity === undefined) checkAddresses(options.id, options.members, options.transport);
@@ -215,19 +215,19 @@ export class RaftHost {
       const cluster = await establishIdentity(options.storage, stored, {
         ...options,
         restored: restores.size === 0 ? undefined : await restoreDigest(options.clock, restores),
-        foundedFromSnapshots: restores.size === 0 && [...options.groups.values()].some((g) => g.restore !== undefined),
+        isAlreadyRestored: restores.size === 0 && [...options.groups.values()].some((g) => g.restore !== undefined),
       });
       const start = await RecordedStart.record(options.storage, stored, () => options.clock.random());
       host = new RaftHost(options, stored, replicas, cluster, build, start);
-      await host.#begin(stored, given.services);
-      host.#hasSystemClock = given.clock === undefined;
+      await host.#begin(stored, input.services);
+      host.#hasSystemClock = input.clock === undefined;
       await host.#awaitListening();
       return host;
     } catch (error) {
       if (host !== undefined) await host.close();
       else {
         // From plain JavaScript, any of them may be missing.
-        const { transport, storage, snapshots } = (given as Partial<MountingHostOptions> | undefined) ?? {};
+        const { transport, storage, snapshots } = (input as Partial<MountingHostOptions> | undefined) ?? {};
         await Promise.all([transport?.close(), storage?.close(), snapshots?.close()]);
       }
       throw error;
@@ -259,7 +259,7 @@ export class RaftHost {
       throw error;
     }
     this.#groups.begin();
-    this.#turns.ask();
+    this.#scheduler.ask();
   }
 
   /**
@@ -271,7 +271,7 @@ export class RaftHost {
   }
 
   #services(options: CheckedHostOptions): HostServices {
-    const fetches = new Slots(options.limits.maxFetches);
+    const fetches = new Semaphore(options.limits.maxFetches);
     const limits = (): HostLimits => this.#limits;
     const maxMessageBytes = (): number => this.#maxMessageBytes;
     return {
@@ -304,18 +304,18 @@ export class RaftHost {
       peersUp: { has: (member) => this.#peersUp.has(hostOfReplica(member)) },
       peerOf: (member) => this.#groups.peerOf(member),
       now: () => this.#clock.now(),
-      turns: this.#turns,
+      turns: this.#scheduler,
       logMemory: new LogMemory(() => this.#limits.maxCachedLogBytes),
-      elections: new Elections(this.#turns, this.#clock),
+      elections: new Elections(this.#scheduler, this.#clock),
       wake: (group) => {
-        this.#turns.wake(group);
+        this.#scheduler.wake(group);
       },
       write: (group, effect) => {
         this.#disk.add(group, effect);
       },
       tidy: (group, housekeeping) => {
-        this.#disk.tidy(group, housekeeping);
-        this.#turns.ask();
+        this.#disk.addHousekeeping(group, housekeeping);
+        this.#scheduler.ask();
       },
       dropWrites: (group) => {
         this.#disk.drop(group);
@@ -333,7 +333,7 @@ export class RaftHost {
       contactsChanged: (group, members) => {
         this.#contacts.set(group, members);
         this.#peersChanged = true;
-        this.#turns.ask();
+        this.#scheduler.ask();
       },
     };
   }
@@ -349,13 +349,13 @@ export class RaftHost {
       services: this.#mounts.services,
       roleOf: (request) => neededRole(request, this.#mounts.services, this.#groups.running),
       onMessages: (from, envelopes) => {
-        this.#liveness.heard(from);
+        this.#liveness.recordActivity(from);
         for (const envelope of envelopes) this.#received(from, envelope);
       },
       knows: (peer) => [...this.#groups.drivers.values()].some((driver) => driver.knows(peer)),
       onPeerUp: (peer) => {
-        if (peer.maxMessageBytes === undefined) this.#receives.delete(peer.node);
-        else this.#receives.set(peer.node, peer.maxMessageBytes);
+        if (peer.maxMessageBytes === undefined) this.#peerMessageLimits.delete(peer.node);
+        else this.#peerMessageLimits.set(peer.node, peer.maxMessageBytes);
         this.#fitMessages();
         // A message from before the handshake does not say whether the group knows this peer's store (rule 22).
         this.#outbox.drop(peer.node);
@@ -370,7 +370,7 @@ export class RaftHost {
         this.events.emit('peerUp', { peer: peer.node });
       },
       onPeerDown: (peer, reason) => {
-        if (!this.#peers.has(peer.node)) this.#receives.delete(peer.node);
+        if (!this.#peers.has(peer.node)) this.#peerMessageLimits.delete(peer.node);
         this.#peersUp.delete(peer.node);
         this.#outbox.drop(peer.node);
         this.#liveness.peerDown(peer.node);
@@ -393,7 +393,7 @@ export class RaftHost {
       onRefused: (reason, remote) => {
         this.events.emit('connectionRefused', { reason, remote });
       },
-      onCall: callHandler((request, context, end) => this.#service.answer(request, context, end)),
+      onCall: callHandler((request, context, end) => this.#service.handle(request, context, end)),
       onStream: (request, context) => this.#service.stream(request, context),
       onDuplex: (request, messages, context) => this.#service.duplex(request, messages, context),
     };
@@ -573,15 +573,15 @@ export class RaftHost {
    * configuration.
    */
   lookFor(members: ReadonlyMap<NodeId, string>): void {
-    for (const [id, address] of members) this.#otherPlaces.set(hostOfReplica(id), address);
+    for (const [id, address] of members) this.#fallbackAddresses.set(hostOfReplica(id), address);
     this.#peersChanged = true;
-    this.#turns.ask();
+    this.#scheduler.ask();
   }
 
   #updatePeers(): void {
     this.#peersChanged = false;
     const { peers } = this.#contacts;
-    this.#transport.setPeers(peers, this.#otherPlaces);
+    this.#transport.setPeers(peers, this.#fallbackAddresses);
     this.#peers = peers;
     this.#fitMessages();
     this.#forwarder?.keep(new Set(peers.values()));
@@ -591,10 +591,10 @@ export class RaftHost {
    * Adopts the smallest message size limit of all peers. A message that a peer cannot receive would be resent forever.
    */
   #fitMessages(): void {
-    let most = this.#transport.capabilities.maxMessageBytes;
-    for (const [peer, bytes] of this.#receives) if (this.#peers.has(peer)) most = Math.min(most, bytes);
-    if (most === this.#maxMessageBytes) return;
-    this.#maxMessageBytes = most;
+    let limit = this.#transport.capabilities.maxMessageBytes;
+    for (const [peer, bytes] of this.#peerMessageLimits) if (this.#peers.has(peer)) limit = Math.min(limit, bytes);
+    if (limit === this.#maxMessageBytes) return;
+    this.#maxMessageBytes = limit;
     for (const group of this.#groups.drivers.values()) group.fitMessages();
   }
 
@@ -611,7 +611,7 @@ export class RaftHost {
 
   #storageFailed(error: StorageFailedError): void {
     for (const group of this.#groups.drivers.values()) group.stop(error);
-    this.#turns.ask();
+    this.#scheduler.ask();
   }
 
   /**
@@ -650,7 +650,7 @@ export class RaftHost {
     this.#closed = true;
     this.#found.close();
     this.#requests.close();
-    this.#turns.close();
+    this.#scheduler.close();
     // A group that stopped in this turn may have a final message, such as a removed leader's to its successor.
     this.#outbox.flush();
     // Give aborted service methods one turn to send their final responses.

@@ -16,7 +16,7 @@ import type { Clock } from '../ports/clock.js';
 import type { MountedService } from '../ports/mounted-service.js';
 import type { RaftStorage, StoredGroup } from '../ports/storage.js';
 import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../ports/transport.js';
-import { foundingConfiguration, type MemberOption } from './founding.js';
+import { bootstrapConfiguration, type MemberOption } from './founding.js';
 import { checkAddresses } from './group-founding.js';
 import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, NO_CLUSTER, type WaitingNode } from './init-service.js';
 import { Mounts } from './mounts.js';
@@ -96,7 +96,7 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   checkOptionNames('waitForInit', options, INIT_OPTIONS);
   const { members, restore, name = '', clock = systemClock(), group = DEFAULT_GROUP } = options;
   const id = nodeId(options.id);
-  foundingConfiguration(members);
+  bootstrapConfiguration(members);
   const { store, identity, groups, removed = [] } = await options.storage.load();
   if (groups.length > 0 && groups.every(awaitsAutoBootstrap))
     throw new IdentityMismatchError(
@@ -106,7 +106,7 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
     return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
-  return await new Waiting(options, clock, { ...own, clusterId: options.clusterId }).run(store);
+  return await new InitWaiter(options, clock, { ...own, clusterId: options.clusterId }).run(store);
 }
 
 /** Whether the group has members without stores, and an empty log. It would bootstrap by itself. */
@@ -117,7 +117,7 @@ function awaitsAutoBootstrap({ lastIndex, snapshot: { configuration } }: StoredG
 }
 
 /** A node without a cluster. It ends with the first of: a bootstrap record, a cluster that exists, the signal. */
-class Waiting {
+class InitWaiter {
   readonly #options: InitOptions;
   readonly #clock: Clock;
   readonly #own: WaitingNode;
@@ -182,8 +182,8 @@ class Waiting {
   }
 
   #dialledBy(id: string, address: string | undefined): void {
-    const hasRoom = this.#callers.has(id) || this.#recentCallers().length < MAX_CALLERS;
-    if (hasRoom && !this.#own.members.includes(id)) this.#callers.set(id, { address, at: this.#clock.now() });
+    const hasCapacity = this.#callers.has(id) || this.#recentCallers().length < MAX_CALLERS;
+    if (hasCapacity && !this.#own.members.includes(id)) this.#callers.set(id, { address, at: this.#clock.now() });
   }
 
   #recentCallers(): [string, { readonly address: string | undefined }][] {
@@ -359,10 +359,10 @@ class Waiting {
     const own = members.find((member) => member.id === id);
     if (own !== undefined && nodes.some(({ callerAddress = own.address }) => callerAddress !== own.address))
       await this.#describe(own);
-    const twins = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
-    if (twins.length > 0)
+    const duplicates = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
+    if (duplicates.length > 0)
       throw new InvalidArgumentError(
-        `${twins.map((node) => node.id).join(' and ')} have copies of one data directory: start each with an empty one`,
+        `${duplicates.map((node) => node.id).join(' and ')} have copies of one data directory: start each with an empty one`,
       );
     const stores = nodes.map((node) => [node.id, node.store]).sort();
     const cluster = wanted ?? clusterIdWithBackup(sha256Hex(JSON.stringify(['lol cluster 2', stores])), restored);
@@ -386,12 +386,12 @@ class Waiting {
           `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
             'that have the role read (docs/membership.md)',
         );
-      const why =
+      const reason =
         peer.id === own.id
           ? `${own.id} does not respond at its own address in the members, ${peer.address}`
           : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
       const cause = error instanceof AbortedError ? `no response within ${CALL_TIMEOUT} ms` : error.message;
-      throw new UnavailableError(`${why}: ${cause}`, 'not_applied', error);
+      throw new UnavailableError(`${reason}: ${cause}`, 'not_applied', error);
     });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
     if (node.name !== own.name)
@@ -418,14 +418,14 @@ class Waiting {
     call: (connection: ClientConnection, options: CallOptions) => Promise<T>,
   ): Promise<T> {
     const { clients, credential } = this.#options;
-    const over = new AbortController();
-    const abort = (): void => over.abort();
+    const controller = new AbortController();
+    const abort = (): void => controller.abort();
     const timer = this.#clock.setTimer(CALL_TIMEOUT, abort);
     this.#end.signal.addEventListener('abort', abort);
     let connection: ClientConnection | undefined;
     try {
-      connection = await clients.connect(address, { signal: over.signal });
-      return await call(connection, { signal: over.signal, ...(credential !== undefined && { credential }) });
+      connection = await clients.connect(address, { signal: controller.signal });
+      return await call(connection, { signal: controller.signal, ...(credential !== undefined && { credential }) });
     } finally {
       timer.cancel();
       this.#end.signal.removeEventListener('abort', abort);

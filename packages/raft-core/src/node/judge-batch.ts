@@ -4,11 +4,11 @@ import { EntryCursor } from '../model/entry-cursor.js';
 import { EntryKind } from '../model/entry.js';
 import type { AppliedCommand } from '../ports/app.js';
 import type { SessionTable } from '../sessions/session-table.js';
-import type { Verdict } from '../sessions/session-registry.js';
+import type { EntryDecision } from '../sessions/session-registry.js';
 
 /** The session table's decision for each entry of a batch, and the commands that the app must apply. */
-export interface JudgedBatch {
-  readonly verdicts: readonly Verdict[];
+export interface ClassifiedBatch {
+  readonly decisions: readonly EntryDecision[];
   readonly commands: readonly AppliedCommand[];
 }
 
@@ -17,16 +17,16 @@ export interface JudgedBatch {
  * commands.
  * @throws {UnknownEntryError | CorruptionError} for an entry that this build cannot read.
  */
-export function judgeBatch(table: SessionTable, batch: EntryBatch): JudgedBatch {
-  const verdicts: Verdict[] = [];
+export function classifyBatch(table: SessionTable, batch: EntryBatch): ClassifiedBatch {
+  const decisions: EntryDecision[] = [];
   const commands: AppliedCommand[] = [];
   const entry = new EntryCursor(batch);
   for (; entry.index <= batch.lastIndex; entry.index++) {
-    const verdict = table.judge(entry);
-    verdicts.push(verdict);
+    const decision = table.judge(entry);
+    decisions.push(decision);
     const { index, term, time, payload } = entry;
     if (entry.kind === EntryKind.Configuration) table.configure(index, readConfiguration(payload).settings);
-    if (verdict.type === 'apply') commands.push({ index, term, time, payload });
+    if (decision.type === 'apply') commands.push({ index, term, time, payload });
   }
-  return { verdicts, commands };
+  return { decisions, commands };
 }

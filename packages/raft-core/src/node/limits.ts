@@ -64,9 +64,9 @@ export const LIMITS: SettingDefinitions<HostLimits> = {
 };
 
 /** Validates the limits, with defaults from `base`. @throws {InvalidArgumentError} */
-export function hostLimits(given: Partial<HostLimits> = {}, base: HostLimits = DEFAULT_HOST_LIMITS): HostLimits {
-  checkOptionNames('limits', given, LIMITS);
-  const limits = { ...base, ...given };
+export function hostLimits(overrides: Partial<HostLimits> = {}, base: HostLimits = DEFAULT_HOST_LIMITS): HostLimits {
+  checkOptionNames('limits', overrides, LIMITS);
+  const limits = { ...base, ...overrides };
   checkSettings(LIMITS, limits);
   return limits;
 }

@@ -22,13 +22,13 @@ export class LogMemory {
 
   /** Call this when a group's cache size has changed. */
   changed(owner: LogOwner): void {
-    this.#look(owner);
+    this.#recount(owner);
     // Evict at most two groups per call: the total still falls, and no write pays for all groups.
     for (let n = 0; n < 2 && this.#bytes > this.#limit(); n++) {
       const [oldest] = this.#owners.keys();
       if (oldest === undefined || oldest === owner) return;
       oldest.uncacheLog();
-      this.#look(oldest);
+      this.#recount(oldest);
     }
   }
 
@@ -36,7 +36,7 @@ export class LogMemory {
   rests(owner: LogOwner): void {
     if (owner.cachedLogBytes === 0) return;
     owner.uncacheLog();
-    this.#look(owner);
+    this.#recount(owner);
   }
 
   /** The group has ended. */
@@ -45,7 +45,7 @@ export class LogMemory {
     this.#owners.delete(owner);
   }
 
-  #look(owner: LogOwner): void {
+  #recount(owner: LogOwner): void {
     this.delete(owner);
     const bytes = owner.cachedLogBytes;
     if (bytes === 0) return;

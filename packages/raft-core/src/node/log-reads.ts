@@ -10,7 +10,7 @@ export class LogReads {
   readonly #storage: Pick<RaftStorage, 'read'>;
   readonly #group: GroupId;
   /** The first index of each read in flight. */
-  readonly #under: number[] = [];
+  readonly #inFlight: number[] = [];
   #waiting: { to: number; resolve: () => void }[] = [];
 
   constructor(storage: Pick<RaftStorage, 'read'>, group: GroupId) {
@@ -20,18 +20,18 @@ export class LogReads {
 
   /** As `RaftStorage.read`. */
   async read(from: number, to: number, maxBytes: number): Promise<EntryBatch> {
-    this.#under.push(from);
+    this.#inFlight.push(from);
     try {
       return await this.#storage.read(this.#group, from, to, maxBytes);
     } finally {
-      this.#under.splice(this.#under.indexOf(from), 1);
+      this.#inFlight.splice(this.#inFlight.indexOf(from), 1);
       this.#release();
     }
   }
 
   /** Whether no read is under way. */
   get isIdle(): boolean {
-    return this.#under.length === 0;
+    return this.#inFlight.length === 0;
   }
 
   /** Resolves when no read that began at or below `to` is under way. */
@@ -44,7 +44,7 @@ export class LogReads {
   }
 
   #busy(to: number): boolean {
-    return this.#under.some((from) => from <= to);
+    return this.#inFlight.some((from) => from <= to);
   }
 
   #release(): void {

@@ -3,38 +3,38 @@ import type { ReceivedEnvelope } from '../model/messages.js';
 import type { Events, HostEvents } from './events.js';
 
 /** The maximum number of groups reported per peer. Further ones are ignored. */
-const MAX_TOLD = 1024;
+const MAX_REPORTED = 1024;
 
 /** Emits `groupMissing` for messages to groups that do not run here, once per group and connection. */
 export class MissingGroups {
   readonly #events: Events<HostEvents>;
   readonly #stateOf: (group: GroupId) => HostEvents['groupMissing']['state'];
-  readonly #told = new Map<NodeId, Map<GroupId, { readonly isBootstrapping: boolean }>>();
+  readonly #reported = new Map<NodeId, Map<GroupId, { readonly isBootstrapping: boolean }>>();
 
   constructor(events: Events<HostEvents>, stateOf: (group: GroupId) => HostEvents['groupMissing']['state']) {
     this.#events = events;
     this.#stateOf = stateOf;
   }
 
-  asked(group: GroupId, peer: NodeId, message: ReceivedEnvelope['message']): void {
+  onMessage(group: GroupId, peer: NodeId, message: ReceivedEnvelope['message']): void {
     const isBootstrapping = 'standing' in message && message.standing === 'none';
-    const told = this.#told.get(peer) ?? new Map<GroupId, { readonly isBootstrapping: boolean }>();
-    const former = told.get(group);
-    const isNew = former === undefined && told.size < MAX_TOLD;
+    const reported = this.#reported.get(peer) ?? new Map<GroupId, { readonly isBootstrapping: boolean }>();
+    const former = reported.get(group);
+    const isNew = former === undefined && reported.size < MAX_REPORTED;
     const hasBootstrapped = former?.isBootstrapping === true && !isBootstrapping;
     if (!isNew && !hasBootstrapped) return;
-    this.#told.set(peer, told.set(group, { isBootstrapping }));
+    this.#reported.set(peer, reported.set(group, { isBootstrapping }));
     const state = this.#stateOf(group);
     this.#events.emit('groupMissing', { group, peer, state, ...(isBootstrapping && { isBootstrapping }) });
   }
 
   /** Forgets a group that now runs here. */
   found(group: GroupId): void {
-    for (const told of this.#told.values()) told.delete(group);
+    for (const reported of this.#reported.values()) reported.delete(group);
   }
 
   /** The connection with the peer has closed. */
   forget(peer: NodeId): void {
-    this.#told.delete(peer);
+    this.#reported.delete(peer);
   }
 }

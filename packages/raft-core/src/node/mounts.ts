@@ -47,12 +47,12 @@ export class Mounts {
     try {
       return { type: 'invoke', value: await method.handle(request.payload, call) };
     } catch (error) {
-      const passOn = method.passedOn === true ? this.#forwarder?.target(error, call) : undefined;
+      const forward = method.passedOn === true ? this.#forwarder?.target(error, call) : undefined;
       const count = this.#forwarded.get(method) ?? 0;
-      if (passOn === undefined || count >= MAX_FORWARDED) throw error;
+      if (forward === undefined || count >= MAX_FORWARDED) throw error;
       this.#forwarded.set(method, count + 1);
       try {
-        return await passOn(request, {});
+        return await forward(request, {});
       } finally {
         this.#forwarded.set(method, (this.#forwarded.get(method) ?? 1) - 1);
       }
@@ -64,7 +64,7 @@ export class Mounts {
   stream(request: InvokeStreamRequest, context: CallContext): AsyncIterable<InvokeItem> {
     const method = findMethod(this.services, request, 'stream');
     if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
-    return this.#answers(request.service, context, (call) => method.handle(request.payload, call));
+    return this.#responses(request.service, context, (call) => method.handle(request.payload, call));
   }
 
   duplex(
@@ -76,12 +76,12 @@ export class Mounts {
     if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
     // A method that waits for the caller's next message must end when the node closes, which the transport cannot
     // know.
-    return this.#answers(request.service, context, (call) =>
+    return this.#responses(request.service, context, (call) =>
       method.handle(abortable(messages, call.signal, asError), call),
     );
   }
 
-  #answers(
+  #responses(
     service: string,
     context: CallContext,
     handle: (call: MethodCall) => AsyncIterable<Uint8Array>,
@@ -160,7 +160,7 @@ class MethodCall implements MethodContext {
   readonly #context: CallContext;
   #controller: AbortController | undefined;
   #closed: ClosedError | undefined;
-  #forget: (() => void) | undefined;
+  #removeListener: (() => void) | undefined;
 
   constructor(context: CallContext) {
     this.#context = context;
@@ -176,7 +176,7 @@ class MethodCall implements MethodContext {
       else if (signal.aborted) onAbort();
       else {
         signal.addEventListener('abort', onAbort, { once: true });
-        this.#forget = () => signal.removeEventListener('abort', onAbort);
+        this.#removeListener = () => signal.removeEventListener('abort', onAbort);
       }
     }
     return this.#controller.signal;
@@ -220,6 +220,6 @@ class MethodCall implements MethodContext {
   }
 
   end(): void {
-    this.#forget?.();
+    this.#removeListener?.();
   }
 }

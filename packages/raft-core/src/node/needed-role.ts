@@ -21,6 +21,6 @@ export function neededRole(
   }
   if (request.type !== 'write') return needed;
   // If the group is missing, the call itself reports that.
-  const ofCommand = groups.get(request.group)?.roleOfCommand(request.payload) ?? needed;
-  return grants(ofCommand, needed) ? ofCommand : needed;
+  const commandRole = groups.get(request.group)?.roleOfCommand(request.payload) ?? needed;
+  return grants(commandRole, needed) ? commandRole : needed;
 }

@@ -33,7 +33,7 @@ export class PendingWrite {
   #notes: Uint8Array | undefined;
   #last = 0;
   /** The size of all entries added, including any that were truncated since. */
-  #taken = 0;
+  #addedBytes = 0;
 
   constructor(group: GroupId) {
     this.group = group;
@@ -62,7 +62,7 @@ export class PendingWrite {
 
   /** Whether the group's share of one disk write is used up. */
   get isFull(): boolean {
-    return this.#taken >= SHARE_BYTES;
+    return this.#addedBytes >= SHARE_BYTES;
   }
 
   add(effect: WriteEffect): void {
@@ -72,7 +72,7 @@ export class PendingWrite {
     if (effect.truncateFrom !== undefined) this.#truncate(effect.truncateFrom);
     if (effect.entries !== undefined) {
       this.#entries.push(effect.entries);
-      this.#taken += effect.entries.byteLength;
+      this.#addedBytes += effect.entries.byteLength;
     }
     if (effect.snapshot !== undefined) this.#replace(effect.snapshot);
     this.#notes = effect.notes ?? this.#notes;
@@ -91,7 +91,7 @@ export class PendingWrite {
     if (next.#truncateFrom !== undefined) this.#truncate(next.#truncateFrom);
     this.#entries.push(...next.#entries);
     if (next.#replacement !== undefined) this.#replace(next.#replacement);
-    this.tidy(next.#housekeeping);
+    this.addHousekeeping(next.#housekeeping);
   }
 
   /** Drops the pending entries if the snapshot covers them all: it frees space, and they may not fit on the disk. */
@@ -101,7 +101,7 @@ export class PendingWrite {
     if (last !== undefined && last.lastIndex <= snapshot.index) this.#entries = [];
   }
 
-  tidy(housekeeping: Housekeeping): void {
+  addHousekeeping(housekeeping: Housekeeping): void {
     this.#housekeeping = { ...this.#housekeeping, ...housekeeping };
   }
 
@@ -123,7 +123,7 @@ export class PendingWrite {
     const { record, compactTo } = this.#housekeeping;
     if (record === undefined && compactTo === undefined) return undefined;
     const split = new PendingWrite(this.group);
-    split.tidy(this.#housekeeping);
+    split.addHousekeeping(this.#housekeeping);
     this.#housekeeping = {};
     return split;
   }
@@ -139,12 +139,12 @@ export class PendingWrite {
   }
 
   /** Only entries can be refused for lack of space. */
-  get needsRoom(): boolean {
+  get needsSpace(): boolean {
     return this.#entries.length > 0;
   }
 
   /** Whether there is nothing to store. The write number may still have to be confirmed, after earlier ones. */
-  get isBare(): boolean {
+  get hasNoData(): boolean {
     return (
       this.#hardState === undefined &&
       this.#notes === undefined &&

@@ -105,13 +105,13 @@ export class Proposals {
   }
 
   /** Removes the writes up to `index` in log order. The callback must settle each. */
-  takeUpTo(index: number, answer: (caller: WriteCaller, at: number) => void): void {
+  takeUpTo(index: number, settle: (caller: WriteCaller, at: number) => void): void {
     let done = 0;
     for (const run of this.#appended) {
       const end = run.firstIndex + run.callers.length;
       for (let at = run.firstIndex; at < end && at <= index; at++) {
         const caller = this.#take(run, at);
-        if (caller !== undefined) answer(caller, at);
+        if (caller !== undefined) settle(caller, at);
       }
       if (end > index + 1) break;
       done++;

@@ -10,7 +10,7 @@ import type {
   CommitOptions,
   ReadOptions,
   SessionOptions,
-  SessionTerms,
+  ClientSessionInfo,
   ApplyOptions,
   WriteOptions,
 } from './call-options.js';
@@ -45,13 +45,13 @@ export class RaftNode<C, R, Q = C, A = R> {
 
   /** As `RaftHost.start`. */
   static async start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>> {
-    const { app, restore, services = [], ...rest } = options;
+    const { app, restore, services = [], ...hostOptions } = options;
     const group = { app, ...(restore === undefined ? undefined : { restore }) };
     const mounting = (host: RaftHost): readonly MountedService[] => [
       ...(typeof services === 'function' ? services(new RaftNode(host, app.codec)) : services),
       ...(app.servicesToMount ?? []),
     ];
-    const host = await RaftHost.start({ ...rest, groups: { [DEFAULT_GROUP]: group }, services: mounting });
+    const host = await RaftHost.start({ ...hostOptions, groups: { [DEFAULT_GROUP]: group }, services: mounting });
     return new RaftNode(host, app.codec);
   }
 
@@ -81,17 +81,17 @@ export class RaftNode<C, R, Q = C, A = R> {
   }
 
   /** Opens a session, for writes that are applied once however often they are tried: see `WriteOptions`. */
-  openSession(options?: CallerOptions): Promise<SessionTerms> {
+  openSession(options?: CallerOptions): Promise<ClientSessionInfo> {
     return this.#group.session('open', 0, options);
   }
 
   /** Keeps an idle session from expiring. */
-  keepSession(session: number, options?: SessionOptions): Promise<SessionTerms> {
+  keepSession(session: number, options?: SessionOptions): Promise<ClientSessionInfo> {
     return this.#group.session('keep', session, options);
   }
 
   /** Closes a session. Succeeds even if it no longer exists. */
-  closeSession(session: number, options?: CallerOptions): Promise<SessionTerms> {
+  closeSession(session: number, options?: CallerOptions): Promise<ClientSessionInfo> {
     return this.#group.session('close', session, options);
   }
 

@@ -22,7 +22,7 @@ export interface PendingRead {
   /** When the caller stops waiting, by the clock of the host. */
   readonly deadline: number;
   /** The position in the queue's list of running reads. */
-  place: number;
+  position: number;
 }
 
 /** The levels that need a read index from the leader. */
@@ -43,7 +43,7 @@ export class ReadQueue {
    * Each read stores its position here. Not a `Set`, whose old hash tables retain finished reads until a full garbage
    * collection.
    */
-  #answering: PendingRead[] = [];
+  #running: PendingRead[] = [];
   #nextId = 1;
   #count = 0;
   /** A lower bound on the deadlines of all reads. */
@@ -112,42 +112,42 @@ export class ReadQueue {
   takeReady(applied: number): PendingRead[] {
     if (this.#waiting.length === 0) return [];
     const ready: PendingRead[] = [];
-    const rest = [];
+    const stillWaiting = [];
     for (const item of this.#waiting) {
       if (item.index <= applied) ready.push(item.read);
-      else rest.push(item);
+      else stillWaiting.push(item);
     }
     if (ready.length > 0) {
-      this.#waiting = rest;
+      this.#waiting = stillWaiting;
       this.#count -= ready.length;
     }
     return ready;
   }
 
   /** Tracks a read whose query has started, or is about to, and completes later. */
-  answering(read: PendingRead): void {
+  addRunning(read: PendingRead): void {
     this.#admit(read);
-    read.place = this.#answering.push(read) - 1;
+    read.position = this.#running.push(read) - 1;
   }
 
   /** Whether the read is still tracked as running. */
-  isAnswering(read: PendingRead): boolean {
-    return this.#answering[read.place] === read;
+  isRunning(read: PendingRead): boolean {
+    return this.#running[read.position] === read;
   }
 
   /** Stops tracking a running read. Returns false if the queue has already failed it. */
-  answered(read: PendingRead): boolean {
-    if (!this.isAnswering(read)) return false;
-    this.#leave(read);
+  takeRunning(read: PendingRead): boolean {
+    if (!this.isRunning(read)) return false;
+    this.#removeRunning(read);
     this.#count--;
     return true;
   }
 
-  #leave({ place }: PendingRead): void {
-    const last = this.#answering.pop() as PendingRead;
-    if (last.place === place) return;
-    last.place = place;
-    this.#answering[place] = last;
+  #removeRunning({ position }: PendingRead): void {
+    const last = this.#running.pop() as PendingRead;
+    if (last.position === position) return;
+    last.position = position;
+    this.#running[position] = last;
   }
 
   #settle(read: PendingRead, error: RaftError): void {
@@ -161,7 +161,7 @@ export class ReadQueue {
       ...this.#queued.lease,
       ...[...this.#confirming.values()].flat(),
       ...this.#waiting.map((item) => item.read),
-      ...this.#answering,
+      ...this.#running,
     ];
   }
 
@@ -173,19 +173,19 @@ export class ReadQueue {
   /** Settles the reads whose time is up. */
   expire(now: number): void {
     if (now < this.deadline) return;
-    const late = (read: PendingRead): boolean => read.deadline <= now;
-    for (const read of this.#all().filter(late)) {
+    const isExpired = (read: PendingRead): boolean => read.deadline <= now;
+    for (const read of this.#all().filter(isExpired)) {
       this.#settle(read, new DeadlineExceededError('not_applied', 'the read was not confirmed and applied in time'));
     }
-    for (const level of ROUND_LEVELS) this.#queued[level] = this.#queued[level].filter((read) => !late(read));
+    for (const level of ROUND_LEVELS) this.#queued[level] = this.#queued[level].filter((read) => !isExpired(read));
     for (const [id, reads] of this.#confirming) {
       this.#confirming.set(
         id,
-        reads.filter((read) => !late(read)),
+        reads.filter((read) => !isExpired(read)),
       );
     }
-    this.#waiting = this.#waiting.filter((item) => !late(item.read));
-    for (const read of this.#answering.filter(late)) this.#leave(read);
+    this.#waiting = this.#waiting.filter((item) => !isExpired(item.read));
+    for (const read of this.#running.filter(isExpired)) this.#removeRunning(read);
     this.#earliest = Infinity;
     for (const read of this.#all()) this.#earliest = Math.min(this.#earliest, read.deadline);
   }
@@ -195,7 +195,7 @@ export class ReadQueue {
     for (const level of ROUND_LEVELS) this.#queued[level] = [];
     this.#confirming.clear();
     this.#waiting = [];
-    this.#answering = [];
+    this.#running = [];
     for (const read of all) this.#settle(read, error());
   }
 }

@@ -10,7 +10,7 @@ import type { RaftStorage, StoredGroup } from '../ports/storage.js';
 /**
  * Rebuilds a group's consensus state from the storage: hard state, log base, and all entries, verified in pages of
  * `pageBytes`. Memory use does not grow with the log.
- * @param goOn Called before each read. Throws to cancel the recovery.
+ * @param throwIfCancelled Called before each read. Throws to cancel the recovery.
  * @param onBatch Receives the entries in log order.
  * @throws {CorruptionError} if the log has a gap or is inconsistent.
  */
@@ -22,7 +22,7 @@ export async function recoverConsensus(
   pageBytes: number,
   seed: number,
   now: () => number,
-  goOn: () => void = () => undefined,
+  throwIfCancelled: () => void = () => undefined,
   onBatch: (batch: EntryBatch) => void = () => undefined,
 ): Promise<Consensus> {
   const { group, snapshot, firstIndex, lastIndex } = stored;
@@ -37,7 +37,7 @@ export async function recoverConsensus(
   const consensus = new Consensus(identity, recovered, options, seed, now());
   let next = (base?.index ?? snapshot.index) + 1;
   while (next <= lastIndex) {
-    goOn();
+    throwIfCancelled();
     const batch = await storage.read(group, next, lastIndex, pageBytes);
     if (batch.firstIndex !== next || batch.count === 0)
       throw new CorruptionError(`group ${group}: entry ${next} is missing`);

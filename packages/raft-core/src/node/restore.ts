@@ -7,7 +7,7 @@ import type { SnapshotRecord } from '../model/state.js';
 import type { Clock } from '../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../ports/snapshots.js';
 import type { StoredState } from '../ports/storage.js';
-import { Breath } from './snapshots/breath.js';
+import { TimeSlicer } from './snapshots/breath.js';
 import { encodeResource, encodeSummedResource, openResource } from './snapshots/resource.js';
 import { storePieces } from './snapshots/stored.js';
 
@@ -78,7 +78,7 @@ export async function* changeSnapshot(
 export async function restoreDigest(clock: Clock, sources: ReadonlyMap<GroupId, RestoreSource>): Promise<string> {
   const parts: string[] = [];
   for (const [group, source] of [...sources].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    const breath = new Breath(clock);
+    const slicer = new TimeSlicer(clock);
     const { header, sessions, state } = await openResource(source());
     // An empty session table leaves the checksum at 0, as in builds from before sessions existed.
     let checksum = sessions.reduce((crc, piece) => crc32c(piece, 0, piece.length, crc), 0);
@@ -86,7 +86,7 @@ export async function restoreDigest(clock: Clock, sources: ReadonlyMap<GroupId, 
     for await (const piece of state) {
       checksum = crc32c(piece, 0, piece.length, checksum);
       size += piece.length;
-      await breath.take();
+      await slicer.yieldIfDue();
     }
     parts.push(`${group} ${header.index} ${header.term} ${size} ${checksum}`);
   }
@@ -105,10 +105,10 @@ export async function importSnapshot(
   try {
     const { index, term, time } = header;
     const { cluster, group } = owner;
-    const founded = { cluster, group, index, term, time, configuration, configurationIndex: 0 };
+    const newHeader = { cluster, group, index, term, time, configuration, configurationIndex: 0 };
     const nonce = drawHex128(() => clock.random());
     const writer = await store.create(owner, { index, term, nonce });
-    const saved = await storePieces(writer, clock, encodeSummedResource(founded, sessions, state));
+    const saved = await storePieces(writer, clock, encodeSummedResource(newHeader, sessions, state));
     return { ...saved, index, term, time, configuration, configurationIndex: 0, version: SNAPSHOT_VERSION };
   } finally {
     // The store may fail before the state is iterated, which would leave the source open.

@@ -11,7 +11,7 @@ import type {
   WatchStatusRequest,
   WriteRequest,
 } from '../model/service.js';
-import { tellEnd } from '../ports/call-handler.js';
+import { settleEnd } from '../ports/call-handler.js';
 import type { Clock } from '../ports/clock.js';
 import type { CallContext, ResponseEnd } from '../ports/transport.js';
 import type { Events, HostEvents } from './events.js';
@@ -52,8 +52,8 @@ export class Service {
     this.#isClosed = isClosed;
   }
 
-  /** See `CallAnswerer`. Writes and queries are the hot path, and allocate no promise. */
-  answer(request: ServiceRequest, context: CallContext, end: ResponseEnd): void {
+  /** See `CallResponder`. Writes and queries are the hot path, and allocate no promise. */
+  handle(request: ServiceRequest, context: CallContext, end: ResponseEnd): void {
     try {
       if (request.type === 'write') {
         const { writes, failure } = this.#driver(request.group);
@@ -63,7 +63,7 @@ export class Service {
         const { reads, failure } = this.#driver(request.group);
         const options = { level: request.level, timeout: context.remaining };
         reads.read(request.payload, options, failure, new Reader(context, end));
-      } else tellEnd(this.#call(request, context), end);
+      } else settleEnd(this.#call(request, context), end);
     } catch (error) {
       end.reject(error instanceof Error ? error : new InternalError(String(error)));
     }
@@ -78,7 +78,7 @@ export class Service {
         const { operation, session, acknowledged } = request;
         return group
           .session(operation, session, { acknowledged }, context)
-          .then((terms) => ({ type: 'session', ...terms }));
+          .then((info) => ({ type: 'session', ...info }));
       }
       case 'status':
         return Promise.resolve({ type: 'status', status: group.status() });
@@ -134,7 +134,7 @@ export class Service {
       changed = true;
       wake?.();
     };
-    const ends = [
+    const unsubscribers = [
       this.#events.on('state', (event) => {
         if (event.group === group.id) notify();
       }),
@@ -168,7 +168,7 @@ export class Service {
       }
     } finally {
       signal.removeEventListener('abort', notify);
-      for (const end of ends) end();
+      for (const unsubscribe of unsubscribers) unsubscribe();
     }
   }
 }

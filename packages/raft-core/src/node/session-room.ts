@@ -1,11 +1,11 @@
 import { InvalidArgumentError, OverloadedError, type RaftError } from '../model/errors.js';
 import type { GroupSettings } from '../model/group-settings.js';
 import type { Clock } from '../ports/clock.js';
-import { bounded, endedBefore, type Settle } from './bounded-call.js';
+import { bounded, errorBeforeStart, type Settle } from './bounded-call.js';
 import type { CallerOptions } from './call-options.js';
 
 /** The usage of a group's session table, as the leader sees it. */
-export interface SessionUse {
+export interface SessionUsage {
   /** The settings that apply to the next entry. */
   readonly settings: GroupSettings;
   /** Sessions that are open. */
@@ -30,32 +30,34 @@ interface Lowering {
  * client acknowledges the command and all that completed earlier. So the oldest command is always admitted, and others
  * as capacity allows.
  */
-export class SessionRoom {
-  readonly #use: () => SessionUse;
+export class SessionCapacity {
+  readonly #usage: () => SessionUsage;
   readonly #clock: Clock;
   readonly #lowering = new Set<Lowering>();
 
-  constructor(clock: Clock, use: () => SessionUse) {
+  constructor(clock: Clock, usage: () => SessionUsage) {
     this.#clock = clock;
-    this.#use = use;
+    this.#usage = usage;
   }
 
   /** The error if there is no capacity for a command. `window` is as in `WriteOptions`. */
   refuseCommand(window: number): RaftError | undefined {
-    return window === 1 ? undefined : this.#refuse(this.#use());
+    return window === 1 ? undefined : this.#refuse(this.#usage());
   }
 
   /** The error if there is no capacity for a new session. */
   refuseSession(): RaftError | undefined {
-    return this.#refuse(this.#use());
+    return this.#refuse(this.#usage());
   }
 
-  #refuse(use: SessionUse): RaftError | undefined {
-    let limit = use.settings.maxSessionSequences;
+  #refuse(usage: SessionUsage): RaftError | undefined {
+    let limit = usage.settings.maxSessionSequences;
     for (const lowering of this.#lowering) limit = Math.min(limit, lowering.limit);
-    return inUse(use) < limit
+    return inUse(usage) < limit
       ? undefined
-      : new OverloadedError(`clients have not acknowledged ${use.sequences} commands of sessions, of ${limit} at most`);
+      : new OverloadedError(
+          `clients have not acknowledged ${usage.sequences} commands of sessions, of ${limit} at most`,
+        );
   }
 
   /**
@@ -65,14 +67,14 @@ export class SessionRoom {
    * @throws {DeadlineExceededError | AbortedError} with the outcome `not_applied`.
    */
   lower<T>(limit: number, caller: CallerOptions, change: (left: CallerOptions) => Promise<T>): Promise<T> {
-    const ended = endedBefore(caller);
+    const ended = errorBeforeStart(caller);
     if (ended !== undefined) return Promise.reject(ended);
-    const begun = this.#clock.now();
+    const startedAt = this.#clock.now();
     return new Promise((resolve, reject) => {
       const settle = bounded<undefined>(this.#clock, caller, 'not_applied', {
         resolve: () => {
           const { timeout } = caller;
-          const left = timeout === undefined ? undefined : timeout - (this.#clock.now() - begun);
+          const left = timeout === undefined ? undefined : timeout - (this.#clock.now() - startedAt);
           // Keep enforcing the limit until it is in the log, so that no command slips in between.
           change({ ...caller, timeout: left }).then(resolve, reject);
           this.#lowering.delete(lowering);
@@ -91,15 +93,15 @@ export class SessionRoom {
   /** Rechecks the pending requests to lower the limit. Called after entries are applied. */
   look(): void {
     if (this.#lowering.size === 0) return;
-    const use = this.#use();
+    const usage = this.#usage();
     for (const { limit, settle } of [...this.#lowering]) {
-      if (use.sessions >= limit)
+      if (usage.sessions >= limit)
         settle.reject(
           new InvalidArgumentError(
-            `maxSessionSequences must be above the number of open sessions, which is ${use.sessions}`,
+            `maxSessionSequences must be above the number of open sessions, which is ${usage.sessions}`,
           ),
         );
-      else if (inUse(use) <= limit) settle.resolve(undefined);
+      else if (inUse(usage) <= limit) settle.resolve(undefined);
     }
   }
 
@@ -110,6 +112,6 @@ export class SessionRoom {
 }
 
 /** Includes the slot reserved for each session. */
-function inUse({ sessions, sequences, coming }: SessionUse): number {
+function inUse({ sessions, sequences, coming }: SessionUsage): number {
   return sessions + sequences + coming;
 }

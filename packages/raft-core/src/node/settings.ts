@@ -9,7 +9,7 @@ import {
 } from '../model/group-settings.js';
 import type { Setting, SettingScope, SettingValue } from '../model/service.js';
 import { checkSettingValue, type SettingDefinition } from '../model/setting-definition.js';
-import { checkCarried } from './carried.js';
+import { checkFitsInMessage } from './carried.js';
 import { DEFAULT_HOST_LIMITS, hostLimits, LIMITS, type HostLimits } from './limits.js';
 import {
   COMPACTION,
@@ -44,7 +44,7 @@ export type SettingChanges =
 /** Settings that are fixed for the cluster at bootstrap (rule 9), or when a group starts. */
 const FIXED: ReadonlySet<string> = new Set(['consensus.electionTimeoutMin', 'consensus.logCacheBytes']);
 
-interface Part {
+interface Section {
   readonly prefix: 'consensus' | 'compaction' | 'limits' | 'group';
   readonly scope: 'node' | 'group';
   readonly definitions: Readonly<Record<string, SettingDefinition>>;
@@ -54,7 +54,7 @@ interface Part {
 /** Casts a settings object for lookup by name. */
 const byName = <T>(all: object): Readonly<Record<string, T>> => all as Readonly<Record<string, T>>;
 
-const PARTS: readonly Part[] = [
+const SECTIONS: readonly Section[] = [
   {
     prefix: 'compaction',
     scope: 'node',
@@ -76,15 +76,15 @@ const PARTS: readonly Part[] = [
   { prefix: 'limits', scope: 'node', definitions: LIMITS, defaults: byName(DEFAULT_HOST_LIMITS) },
 ];
 
-function valuesOf(settings: Settings, prefix: Part['prefix']): Readonly<Record<string, SettingValue>> {
+function valuesOf(settings: Settings, prefix: Section['prefix']): Readonly<Record<string, SettingValue>> {
   return byName(prefix === 'group' ? settingsOf(settings.configuration) : (settings[prefix] ?? {}));
 }
 
-function described(part: Part, key: string, value: SettingValue): Setting {
-  const name = `${part.prefix}.${key}`;
-  const scope: SettingScope = FIXED.has(name) ? 'fixed' : part.scope;
-  const initial = part.defaults[key];
-  const definition = part.definitions[key];
+function described(section: Section, key: string, value: SettingValue): Setting {
+  const name = `${section.prefix}.${key}`;
+  const scope: SettingScope = FIXED.has(name) ? 'fixed' : section.scope;
+  const initial = section.defaults[key];
+  const definition = section.definitions[key];
   return {
     name,
     value,
@@ -103,11 +103,14 @@ export function listSettings(settings: Settings): Setting[] {
   return listed(settings, () => true);
 }
 
-function listed(settings: Settings, isWanted: (part: Part, key: string, value: SettingValue) => boolean): Setting[] {
-  return PARTS.flatMap((part) =>
-    Object.entries(valuesOf(settings, part.prefix))
-      .filter(([key, value]) => isWanted(part, key, value))
-      .map(([key, value]) => described(part, key, value)),
+function listed(
+  settings: Settings,
+  isWanted: (section: Section, key: string, value: SettingValue) => boolean,
+): Setting[] {
+  return SECTIONS.flatMap((section) =>
+    Object.entries(valuesOf(settings, section.prefix))
+      .filter(([key, value]) => isWanted(section, key, value))
+      .map(([key, value]) => described(section, key, value)),
   ).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -123,7 +126,7 @@ export function changedSettings(settings: Settings): Setting[] {
  */
 export function settingChanges(settings: Settings, wanted: ReadonlyMap<string, SettingValue>): SettingChanges {
   const known = new Map(listSettings(settings).map((setting) => [setting.name, setting]));
-  const given: Record<Part['prefix'], Record<string, SettingValue>> = {
+  const requested: Record<Section['prefix'], Record<string, SettingValue>> = {
     compaction: {},
     consensus: {},
     group: {},
@@ -136,15 +139,15 @@ export function settingChanges(settings: Settings, wanted: ReadonlyMap<string, S
       throw new InvalidArgumentError(`${name} is fixed when the node starts, or for the whole cluster`);
     if (typeof value !== typeof setting.value)
       throw new InvalidArgumentError(`${name} takes a ${typeof setting.value}, not ${JSON.stringify(value)}`);
-    const part = PARTS.find(({ prefix }) => name.startsWith(`${prefix}.`));
+    const section = SECTIONS.find(({ prefix }) => name.startsWith(`${prefix}.`));
     const key = name.slice(name.indexOf('.') + 1);
-    const definition = part?.definitions[key];
-    if (part === undefined || definition === undefined) continue;
+    const definition = section?.definitions[key];
+    if (section === undefined || definition === undefined) continue;
     checkSettingValue(name, definition, value);
-    given[part.prefix][key] = value;
+    requested[section.prefix][key] = value;
   }
   const some = (values: object): boolean => Object.keys(values).length > 0;
-  const { compaction, consensus, group, limits } = given;
+  const { compaction, consensus, group, limits } = requested;
   if (some(group)) {
     if (some(compaction) || some(consensus) || some(limits))
       throw new InvalidArgumentError(
@@ -152,7 +155,7 @@ export function settingChanges(settings: Settings, wanted: ReadonlyMap<string, S
       );
     return { scope: 'group', settings: checkGroupSettings(group) };
   }
-  checkCarried(settings.maxMessageBytes, limits, consensus);
+  checkFitsInMessage(settings.maxMessageBytes, limits, consensus);
   return {
     scope: 'node',
     consensus: some(consensus) ? consensusOptions(consensus, settings.consensus) : undefined,

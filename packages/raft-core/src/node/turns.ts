@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '../ports/clock.js';
-import { Deadlines, type Timed } from './deadlines.js';
+import { DeadlineHeap, type Timed } from './deadlines.js';
 import { SLICE_MS } from './steps.js';
 
 /** A component that the scheduler calls at the end of a turn, and at its deadline. */
@@ -13,28 +13,28 @@ export interface Wakeable extends Timed {
  * Schedules a host's work in turns of the event loop. Inputs step the groups immediately. At the end of the turn, the
  * resulting messages and writes are flushed together, and then the apps run. Idle groups cost nothing.
  */
-export class Turns {
+export class Scheduler {
   readonly #clock: Clock;
-  readonly #leave: () => void;
-  readonly #deadlines = new Deadlines<Wakeable>();
+  readonly #flush: () => void;
+  readonly #deadlines = new DeadlineHeap<Wakeable>();
   /** Groups whose deadline may have moved earlier since the timer was set. */
   readonly #retimed = new Set<Wakeable>();
   #awake = new Set<Wakeable>();
   /** An empty set that replaces `#awake` in the next turn. Undefined during a turn. */
   #awakeNext: Set<Wakeable> | undefined;
   /** Groups whose apps have work, longest waiting first. */
-  readonly #atWork = new Set<Wakeable>();
-  #isDue = false;
+  readonly #runnable = new Set<Wakeable>();
+  #isScheduled = false;
   /** True from the start of a turn until it has set the timer. */
   #isInTurn = false;
   #timer: Timer | undefined;
   #timerAt = Infinity;
   #closed = false;
 
-  /** @param leave Flushes the pending messages and disk writes. */
-  constructor(clock: Clock, leave: () => void) {
+  /** @param flush Flushes the pending messages and disk writes. */
+  constructor(clock: Clock, flush: () => void) {
     this.#clock = clock;
-    this.#leave = leave;
+    this.#flush = flush;
   }
 
   /** Starts tracking the group's deadline. */
@@ -62,10 +62,10 @@ export class Turns {
 
   /** Schedules the end-of-turn work, unless it is already scheduled. */
   ask(): void {
-    if (this.#isDue || this.#closed) return;
-    this.#isDue = true;
+    if (this.#isScheduled || this.#closed) return;
+    this.#isScheduled = true;
     this.#clock.defer(() => {
-      this.#isDue = false;
+      this.#isScheduled = false;
       this.#turn();
     });
     this.#clock.defer(this.#runApps);
@@ -82,8 +82,8 @@ export class Turns {
     this.#awake = this.#awakeNext ?? new Set();
     this.#awakeNext = undefined;
     for (const group of awake) group.takeQueued();
-    this.#leave();
-    for (const group of awake) this.#atWork.add(group);
+    this.#flush();
+    for (const group of awake) this.#runnable.add(group);
     awake.clear();
     this.#awakeNext = awake;
   }
@@ -95,18 +95,18 @@ export class Turns {
   readonly #runApps = (): void => {
     if (this.#closed) return;
     const end = this.#clock.now() + SLICE_MS;
-    for (const group of this.#atWork) {
-      this.#atWork.delete(group);
+    for (const group of this.#runnable) {
+      this.#runnable.delete(group);
       group.runApp();
       if (this.#clock.now() >= end) break;
     }
-    if (this.#atWork.size > 0) this.ask();
+    if (this.#runnable.size > 0) this.ask();
     this.#isInTurn = false;
     this.#arm();
   };
 
   /** The deadline heap, with all pending updates applied. */
-  get #known(): Deadlines<Wakeable> {
+  get #currentDeadlines(): DeadlineHeap<Wakeable> {
     for (const group of this.#retimed) this.#deadlines.update(group);
     this.#retimed.clear();
     return this.#deadlines;
@@ -114,7 +114,7 @@ export class Turns {
 
   /** Sets the one timer of all groups to the earliest deadline. If it fires too early, it is simply set again. */
   #arm(): void {
-    const at = this.#known.next;
+    const at = this.#currentDeadlines.next;
     if (at >= this.#timerAt || at === Infinity) return;
     this.#timer?.cancel();
     this.#timerAt = at;
@@ -125,7 +125,7 @@ export class Turns {
       this.#clock.defer(() => {
         if (this.#closed) return;
         this.#isInTurn = true;
-        for (const group of this.#known.due(this.#clock.now())) group.tick();
+        for (const group of this.#currentDeadlines.due(this.#clock.now())) group.tick();
         this.#turn();
       });
       this.#clock.defer(this.#runApps);

@@ -2,14 +2,14 @@ import { AppError, AppFailedError, InvalidArgumentError } from '../model/errors.
 import type {
   AppComparison,
   AppliedCommand,
-  CommandTerms,
+  ValidationInfo,
   MaybePromise,
   RaftApp,
   SnapshotSource,
   StoredSnapshot,
 } from '../ports/app.js';
 import type { AccessRole } from '../model/access.js';
-import { encodeError, readAnswer } from './app-answers.js';
+import { encodeError, unwrapResponse } from './app-answers.js';
 import type { AppCodec } from './codec.js';
 
 /** A command's index, term and log time, which are the same on every replica. */
@@ -33,7 +33,7 @@ export interface TypedApp<C, R, Q = C, A = R> {
   fold?(old: StoredSnapshot | undefined, commands: AsyncIterable<readonly TypedCommand<C>[]>): SnapshotSource;
   wantsSnapshot?(): boolean;
   /** Throw to refuse a command before it is appended. */
-  validate?(command: C, terms: CommandTerms): void;
+  validate?(command: C, info: ValidationInfo): void;
   /** The role that a client needs to write the command: `write` without this method. */
   roleOfCommand?(command: C): AccessRole;
   readonly comparison?: AppComparison;
@@ -62,27 +62,27 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
       answer,
       response: {
         encode: (value) => response.encode(value),
-        decode: (bytes) => response.decode(readAnswer(bytes)),
+        decode: (bytes) => response.decode(unwrapResponse(bytes)),
       },
     },
     apply: (commands) =>
       commands.map(({ payload, ...context }) => {
         try {
-          return answerOf(() => app.apply(codec.command.decode(payload), context), codec);
+          return applyAndEncode(() => app.apply(codec.command.decode(payload), context), codec);
         } catch (error) {
           throw new AppFailedError(context.index, error);
         }
       }),
     query: (request) => {
-      const answer = app.query(codec.query.decode(request));
-      return answer instanceof Promise
-        ? answer.then((value) => codec.answer.encode(value))
-        : codec.answer.encode(answer);
+      const result = app.query(codec.query.decode(request));
+      return result instanceof Promise
+        ? result.then((value) => codec.answer.encode(value))
+        : codec.answer.encode(result);
     },
     install: (snapshot) => app.install(snapshot),
-    validate: (payload, terms) => {
+    validate: (payload, info) => {
       const command = codec.command.decode(payload);
-      app.validate?.(command, terms);
+      app.validate?.(command, info);
     },
     ...optionalParts(app, decode),
     ...roles(app, codec),
@@ -96,23 +96,23 @@ const HAS_RUN = { outcome: 'unknown' } as const;
  * Applies one command and encodes its response. An invalid response becomes an error for the caller: stopping the
  * group would repeat at every start. The text must be the same on every replica, so it does not quote the JS engine.
  */
-function answerOf<R>(apply: () => R, codec: Pick<AppCodec<unknown, R>, 'response'>): Uint8Array {
-  let answer: R;
+function applyAndEncode<R>(apply: () => R, codec: Pick<AppCodec<unknown, R>, 'response'>): Uint8Array {
+  let result: R;
   try {
-    answer = apply();
+    result = apply();
   } catch (error) {
     if (error instanceof AppError) return encodeError(error);
     throw error;
   }
-  if (isPromise(answer)) {
+  if (isPromise(result)) {
     // An unhandled rejection would end the process.
-    answer.then(undefined, () => undefined);
+    result.then(undefined, () => undefined);
     return encodeError(
       new AppError('ASYNC_APPLY', 'apply gave a promise: it has to change the state at once', HAS_RUN),
     );
   }
   try {
-    return codec.response.encode(answer);
+    return codec.response.encode(result);
   } catch {
     return encodeError(
       new AppError('BAD_ANSWER', 'the command was applied, but its answer cannot be encoded', HAS_RUN),

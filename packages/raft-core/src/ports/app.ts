@@ -13,7 +13,7 @@ export interface AppliedCommand {
 }
 
 /** The context in which a command would be appended. */
-export interface CommandTerms {
+export interface ValidationInfo {
   /**
    * The current cluster version. All present and future members support its features. Newer features may be written
    * only after it is raised (rule 20).
@@ -35,7 +35,7 @@ export interface StoredSnapshot {
 }
 
 /** Describes the chunks that the app has yielded so far. */
-export interface GivenBytes {
+export interface WrittenBytes {
   /** CRC-32C of those chunks. */
   readonly checksum: number;
 }
@@ -46,9 +46,9 @@ export interface SnapshotSource {
    * Yields the state in chunks. Called at most once. Keep each step short, so that the event loop is not blocked. Each
    * chunk is copied before the next is requested. A throw fails only this snapshot. If the snapshot is cancelled,
    * iteration ends without awaiting the current step.
-   * @param given The running checksum, so that an app that ends its state with a checksum need not compute it.
+   * @param written The running checksum, so that an app that ends its state with a checksum need not compute it.
    */
-  read(given?: GivenBytes): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  read(written?: WrittenBytes): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   /** Called once, at the end, whether it was read or not. */
   release?(): void;
 }
@@ -147,7 +147,7 @@ export interface RaftApp {
    * member with an older build, could not decode (see `requireClusterVersion`). The caller owns the bytes, so copy
    * them to keep them after the call.
    */
-  validate?(payload: Uint8Array, terms: CommandTerms): void;
+  validate?(payload: Uint8Array, info: ValidationInfo): void;
 
   /**
    * The role that a client needs for this command, if access control is on. Default: `write`. Must depend only on the

@@ -5,15 +5,15 @@ import type { CallContext, ResponseEnd, TransportHandlers } from './transport.js
  * The callback form of `TransportHandlers.onCall`. Never throws. It settles `end` once, possibly synchronously or in
  * the middle of other work, so `end` should only record the response and defer anything else.
  */
-export type CallAnswerer = (request: ServiceRequest, context: CallContext, end: ResponseEnd) => void;
+export type CallResponder = (request: ServiceRequest, context: CallContext, end: ResponseEnd) => void;
 
-const answerers = new WeakMap<TransportHandlers['onCall'], CallAnswerer>();
+const responders = new WeakMap<TransportHandlers['onCall'], CallResponder>();
 
-/** Wraps a `CallAnswerer` as an `onCall` handler. `answererOf` unwraps it. */
-export function callHandler(answer: CallAnswerer): TransportHandlers['onCall'] {
+/** Wraps a `CallResponder` as an `onCall` handler. `responderOf` unwraps it. */
+export function callHandler(respond: CallResponder): TransportHandlers['onCall'] {
   const onCall: TransportHandlers['onCall'] = (request, context) =>
-    new Promise((resolve, reject) => answer(request, context, { resolve, reject }));
-  answerers.set(onCall, answer);
+    new Promise((resolve, reject) => respond(request, context, { resolve, reject }));
+  responders.set(onCall, respond);
   return onCall;
 }
 
@@ -21,13 +21,13 @@ export function callHandler(answer: CallAnswerer): TransportHandlers['onCall'] {
  * Returns the callback form of `handlers.onCall`, which needs no promise if that came from `callHandler`. If `onCall`
  * is replaced, for example for tracing, the replacement sees all calls.
  */
-export function answererOf(handlers: Pick<TransportHandlers, 'onCall'>): CallAnswerer {
+export function responderOf(handlers: Pick<TransportHandlers, 'onCall'>): CallResponder {
   const { onCall } = handlers;
-  const answer = answerers.get(onCall);
+  const respond = responders.get(onCall);
   return (request, context, end) => {
     try {
-      if (answer !== undefined && handlers.onCall === onCall) answer(request, context, end);
-      else tellEnd(handlers.onCall(request, context), end);
+      if (respond !== undefined && handlers.onCall === onCall) respond(request, context, end);
+      else settleEnd(handlers.onCall(request, context), end);
     } catch (error) {
       end.reject(error);
     }
@@ -35,8 +35,8 @@ export function answererOf(handlers: Pick<TransportHandlers, 'onCall'>): CallAns
 }
 
 /** Settles `end` with the result of a promise. */
-export function tellEnd(answer: Promise<ServiceResponse>, end: ResponseEnd): void {
-  answer.then(
+export function settleEnd(result: Promise<ServiceResponse>, end: ResponseEnd): void {
+  result.then(
     (response) => end.resolve(response),
     (error: unknown) => end.reject(error),
   );

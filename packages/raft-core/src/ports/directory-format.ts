@@ -75,13 +75,13 @@ export interface DirectoryFormat {
   succeed(directory: string, origin: StoreOrigin): Promise<void>;
 
   /**
-   * @param workplace A scratch folder, created on demand and removed by `close`. If inspection could destroy the
+   * @param scratchDirectory A scratch folder, created on demand and removed by `close`. If inspection could destroy the
    * remains of a damaged store, a copy there is inspected. Without it, such a store is rejected.
    * @throws {StorageFormatError} if there is no store, or it is from a newer build.
    * @throws {StorageLockedError} if the node is running.
    * @throws {CorruptionError} if the store is too damaged to inspect.
    */
-  inspect(directory: string, workplace?: string): Promise<StoreInspection>;
+  inspect(directory: string, scratchDirectory?: string): Promise<StoreInspection>;
 
   /**
    * Replaces the content of one entry, keeping its index, term and time. Do this on all members: otherwise their

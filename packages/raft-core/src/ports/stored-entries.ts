@@ -22,7 +22,7 @@ export interface InspectedEntry {
   readonly problem: string | undefined;
 }
 
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
 /** Checks the stored entries of one group in order. Unlike opening a store, it continues after a problem. */
 export class StoredEntries {
@@ -45,7 +45,7 @@ export class StoredEntries {
     if (from >= to) return [];
     this.#next = to;
     const problem = to - from === 1 ? 'it is missing' : `entries ${from} to ${to - 1} are missing`;
-    return [{ index: from, header: undefined, bytes: NOTHING, problem }];
+    return [{ index: from, header: undefined, bytes: EMPTY, problem }];
   }
 
   /** @param bytes The stored bytes. The result retains them. */
@@ -69,7 +69,7 @@ export class StoredEntries {
   /** Reports that the remainder of the log cannot be read. */
   unreadable(why: string): InspectedEntry {
     const problem = `it cannot be read, nor what follows it: ${why}`;
-    return { index: this.#next, header: undefined, bytes: NOTHING, problem };
+    return { index: this.#next, header: undefined, bytes: EMPTY, problem };
   }
 }
 
@@ -79,8 +79,8 @@ export function cutEntries(bytes: Uint8Array): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   for (let at = 0; at < bytes.length; ) {
     const length = at + ENTRY_HEADER_BYTES <= bytes.length ? view.getUint32(at, true) : 0;
-    const isSound = length >= ENTRY_HEADER_BYTES && at + length <= bytes.length;
-    const end = isSound ? at + length : bytes.length;
+    const isValid = length >= ENTRY_HEADER_BYTES && at + length <= bytes.length;
+    const end = isValid ? at + length : bytes.length;
     pieces.push(bytes.subarray(at, end));
     at = end;
   }

@@ -118,7 +118,7 @@ export interface TransportHandlers {
   onRefused(reason: string, remote: string): void;
   /**
    * Handles a client's call. A `RaftError` rejection reaches the caller unchanged. The payload of a write or query is
-   * copied before this returns, so it may be a view of the receive buffer. `answererOf` gives a callback form.
+   * copied before this returns, so it may be a view of the receive buffer. `responderOf` gives a callback form.
    */
   onCall(request: ServiceRequest, context: CallContext): Promise<ServiceResponse>;
   /**

@@ -59,7 +59,7 @@ export class ResponseCache {
     if (session === undefined) return;
     this.#order.moveToEnd(session);
     if (floor <= session.floor) return;
-    const own = this.#own(session);
+    const own = this.#mutableResponses(session);
     for (let value = own.takeUpTo(floor); value !== undefined; value = own.takeUpTo(floor))
       this.#forget(session, value);
     session.floor = floor;
@@ -69,7 +69,7 @@ export class ResponseCache {
   /** Takes ownership of `value`. */
   add(id: number, sequence: number, value: Uint8Array): void {
     const session = this.#sessions.get(id) ?? this.#begin(id, new SequenceMap());
-    this.#own(session).add(sequence, value);
+    this.#mutableResponses(session).add(sequence, value);
     this.#count(session, value.length + OVERHEAD_BYTES);
     this.#evict(session);
     this.#evictOldest();
@@ -82,7 +82,7 @@ export class ResponseCache {
     return session;
   }
 
-  #own(session: CachedSession): Responses {
+  #mutableResponses(session: CachedSession): Responses {
     if (session.epoch !== this.#epoch) {
       session.responses = new SequenceMap(session.responses);
       session.epoch = this.#epoch;
@@ -116,7 +116,7 @@ export class ResponseCache {
   }
 
   #evictFrom(session: CachedSession): void {
-    const own = this.#own(session);
+    const own = this.#mutableResponses(session);
     const value = own.takeOldest();
     if (value !== undefined) this.#forget(session, value);
     if (own.size === 0) this.end(session.id);

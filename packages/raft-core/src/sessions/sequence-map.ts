@@ -22,7 +22,7 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
   }
 
   /** The position of the key, or its insertion point. */
-  #placeOf(sequence: number): number {
+  #positionOf(sequence: number): number {
     let low = this.#first;
     let high = this.#slots.length;
     if (low === high || this.#at(high - 1).sequence < sequence) return high;
@@ -34,13 +34,15 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
     return low;
   }
 
-  #at(place: number): Slot<V> {
-    return this.#slots[place] as Slot<V>;
+  #at(position: number): Slot<V> {
+    return this.#slots[position] as Slot<V>;
   }
 
   get(sequence: number): V | undefined {
-    const place = this.#placeOf(sequence);
-    return place < this.#slots.length && this.#at(place).sequence === sequence ? this.#at(place).value : undefined;
+    const position = this.#positionOf(sequence);
+    return position < this.#slots.length && this.#at(position).sequence === sequence
+      ? this.#at(position).value
+      : undefined;
   }
 
   has(sequence: number): boolean {
@@ -50,15 +52,15 @@ export class SequenceMap<V> implements ReadonlyMap<number, V> {
   /** @param sequence Must not be in the map. */
   add(sequence: number, value: V): void {
     const slot = { sequence, value, arrival: this.#arrivals++ };
-    const place = this.#placeOf(sequence);
+    const position = this.#positionOf(sequence);
     if (this.#slots.length === 0) {
       // The first `push` would allocate 17 slots, and most sessions have one command at a time.
       this.#slots = [slot];
-    } else if (place === this.#slots.length) {
+    } else if (position === this.#slots.length) {
       this.#slots.push(slot);
     } else {
       this.#orderedAbove = this.#at(this.#slots.length - 1).sequence;
-      this.#slots.splice(place, 0, slot);
+      this.#slots.splice(position, 0, slot);
     }
   }
 

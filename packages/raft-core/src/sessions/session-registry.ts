@@ -28,7 +28,7 @@ export interface SessionEntry {
 }
 
 /** How to handle a committed entry. The same on every replica. */
-export type Verdict =
+export type EntryDecision =
   /** A command for the app. */
   | { readonly type: 'apply' }
   /** The entry succeeds without involving the app. */
@@ -38,8 +38,8 @@ export type Verdict =
   /** The entry is rejected. */
   | { readonly type: 'refused'; readonly error: RaftError };
 
-const APPLY: Verdict = { type: 'apply' };
-const DONE: Verdict = { type: 'done' };
+const APPLY: EntryDecision = { type: 'apply' };
+const DONE: EntryDecision = { type: 'done' };
 
 /** The state of one session. */
 export interface SessionState {
@@ -68,7 +68,7 @@ export interface FrozenSession {
 }
 
 /** The decision for an entry without a session. Undefined for any other entry. */
-export function verdictWithoutSession({ kind, session }: SessionEntry): Verdict | undefined {
+export function decisionWithoutSession({ kind, session }: SessionEntry): EntryDecision | undefined {
   if (kind === EntryKind.Session) return undefined;
   if (kind !== EntryKind.Command) return DONE;
   return session === 0 ? APPLY : undefined;
@@ -79,7 +79,7 @@ function copyOf({ active, floor, applied }: FrozenSession['state']): HeldState {
 }
 
 /** Called when a session is closed or expires. */
-export type Ended = (session: number) => void;
+export type OnSessionEnded = (session: number) => void;
 
 /**
  * Tracks the sessions and their applied commands (thesis §6.3). It sees every entry in order, before the app does, and
@@ -89,14 +89,14 @@ export class SessionRegistry {
   readonly #sessions = new Map<number, Session>();
   /** Least recently active first. */
   readonly #order = new LinkedList<Session>();
-  readonly #ended: Ended;
+  readonly #onEnded: OnSessionEnded;
   #settings: GroupSettings;
   #epoch = 0;
   #sequences = 0;
 
-  constructor(settings: GroupSettings, ended: Ended = () => undefined) {
+  constructor(settings: GroupSettings, ended: OnSessionEnded = () => undefined) {
     this.#settings = settings;
-    this.#ended = ended;
+    this.#onEnded = ended;
   }
 
   get size(): number {
@@ -122,10 +122,11 @@ export class SessionRegistry {
   }
 
   /** @throws {UnknownEntryError} on an operation that this build does not know. */
-  judge(entry: SessionEntry): Verdict {
+  classify(entry: SessionEntry): EntryDecision {
     this.#expire(entry.time);
     return (
-      verdictWithoutSession(entry) ?? (entry.kind === EntryKind.Session ? this.#operation(entry) : this.#command(entry))
+      decisionWithoutSession(entry) ??
+      (entry.kind === EntryKind.Session ? this.#operation(entry) : this.#command(entry))
     );
   }
 
@@ -139,7 +140,7 @@ export class SessionRegistry {
     }
   }
 
-  #operation({ index, term = 0, time, session, sequence, window, payload }: SessionEntry): Verdict {
+  #operation({ index, term = 0, time, session, sequence, window, payload }: SessionEntry): EntryDecision {
     const operation = readSessionPayload(payload);
     if (operation === 'open') return this.#open(sessionIdAt(index, term), time);
     const known = this.#sessions.get(session);
@@ -148,12 +149,12 @@ export class SessionRegistry {
       return DONE;
     }
     if (known === undefined) return { type: 'refused', error: new SessionExpiredError(session, 'not_applied') };
-    this.#raise(this.#touched(known, time), sequence - window);
+    this.#raiseFloor(this.#touch(known, time), sequence - window);
     return DONE;
   }
 
   /** A live session is never evicted for a new one. */
-  #open(id: number, time: number): Verdict {
+  #open(id: number, time: number): EntryDecision {
     const { maxSessions } = this.#settings;
     if (this.#sessions.size >= maxSessions) return { type: 'refused', error: new TooManySessionsError(maxSessions) };
     this.#add(id, { active: time, floor: 0, applied: new SequenceMap() });
@@ -166,11 +167,11 @@ export class SessionRegistry {
     this.#order.push(session);
   }
 
-  #command({ index, time, session: id, sequence, window }: SessionEntry): Verdict {
+  #command({ index, time, session: id, sequence, window }: SessionEntry): EntryDecision {
     const session = this.#sessions.get(id);
     if (session === undefined) return { type: 'refused', error: new SessionExpiredError(id) };
-    const state = this.#touched(session, time);
-    this.#raise(state, sequence - window);
+    const state = this.#touch(session, time);
+    this.#raiseFloor(state, sequence - window);
     if (sequence <= state.floor) return { type: 'refused', error: new SequenceForgottenError(id, sequence) };
     const known = state.applied.get(sequence);
     if (known !== undefined) return { type: 'duplicate', index: known };
@@ -193,7 +194,7 @@ export class SessionRegistry {
     return APPLY;
   }
 
-  #touched(session: Session, time: number): HeldState {
+  #touch(session: Session, time: number): HeldState {
     if (session.epoch !== this.#epoch) {
       session.state = copyOf(session.state);
       session.epoch = this.#epoch;
@@ -204,7 +205,7 @@ export class SessionRegistry {
   }
 
   /** The floor never decreases, although a delayed command may carry an older one. */
-  #raise(state: HeldState, floor: number): void {
+  #raiseFloor(state: HeldState, floor: number): void {
     if (floor <= state.floor) return;
     while (state.applied.takeUpTo(floor) !== undefined) this.#sequences--;
     state.floor = floor;
@@ -214,7 +215,7 @@ export class SessionRegistry {
     this.#sessions.delete(session.id);
     this.#order.remove(session);
     this.#sequences -= session.state.applied.size;
-    this.#ended(session.id);
+    this.#onEnded(session.id);
   }
 
   /** Returns an immutable view in order of last activity. O(sessions), regardless of the number of commands. */

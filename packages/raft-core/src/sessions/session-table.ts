@@ -5,18 +5,18 @@ import type { GroupSettings } from '../model/group-settings.js';
 import { ResponseCache, type FrozenResponses } from './response-cache.js';
 import {
   SessionRegistry,
-  verdictWithoutSession,
+  decisionWithoutSession,
   type FrozenSession,
   type SessionEntry,
   type SessionState,
-  type Verdict,
+  type EntryDecision,
 } from './session-registry.js';
 
 /** The result of an entry: the app's response, the cached response for a duplicate, or the reason for rejection. */
-export type Applied = Uint8Array | FormerAnswer | RaftError;
+export type Applied = Uint8Array | CachedResponse | RaftError;
 
 /** The response to a command that was already applied at `index`. */
-export interface FormerAnswer {
+export interface CachedResponse {
   readonly index: number;
   readonly value: Uint8Array;
 }
@@ -34,10 +34,10 @@ interface Sessions {
   readonly registry: SessionRegistry;
   readonly cache: ResponseCache;
   /** Changes from `judge` and `configure`, which the cache applies when their index is settled. */
-  later: Later[];
+  later: DeferredChange[];
 }
 
-type Later = { readonly index: number } & ({ readonly ended: number } | { readonly settings: GroupSettings });
+type DeferredChange = { readonly index: number } & ({ readonly ended: number } | { readonly settings: GroupSettings });
 
 /**
  * The sessions of a group (thesis §6.3; rule 15): a function of the log, equal on every replica.
@@ -49,17 +49,17 @@ type Later = { readonly index: number } & ({ readonly ended: number } | { readon
 export class SessionTable {
   /** Created lazily, because most groups never have a session. */
   #sessions: Sessions | undefined;
-  #judging = 0;
+  #currentIndex = 0;
   #settings: GroupSettings;
 
   constructor(settings: GroupSettings) {
     this.#settings = settings;
   }
 
-  get #made(): Sessions {
+  get #initialized(): Sessions {
     if (this.#sessions !== undefined) return this.#sessions;
     const registry = new SessionRegistry(this.#settings, (ended) => {
-      sessions.later.push({ index: this.#judging, ended });
+      sessions.later.push({ index: this.#currentIndex, ended });
     });
     const sessions: Sessions = { registry, cache: new ResponseCache(this.#settings), later: [] };
     this.#sessions = sessions;
@@ -86,10 +86,10 @@ export class SessionTable {
   }
 
   /** @throws {UnknownEntryError} */
-  judge(entry: SessionEntry): Verdict {
-    this.#judging = entry.index;
-    const verdict = this.#sessions === undefined ? verdictWithoutSession(entry) : undefined;
-    return verdict ?? this.#made.registry.judge(entry);
+  judge(entry: SessionEntry): EntryDecision {
+    this.#currentIndex = entry.index;
+    const decision = this.#sessions === undefined ? decisionWithoutSession(entry) : undefined;
+    return decision ?? this.#initialized.registry.classify(entry);
   }
 
   /** Applies the settings of the configuration entry at `index`, from that entry on. */
@@ -105,22 +105,23 @@ export class SessionTable {
    */
   settle(
     { index, kind, session, sequence, window }: Omit<SessionEntry, 'time' | 'payload'>,
-    verdict: Verdict,
+    decision: EntryDecision,
     response: Uint8Array | undefined,
   ): Applied | undefined {
     this.#catchUp(index);
-    if (session !== 0) this.#made.cache.touch(session, sequence - window);
-    switch (verdict.type) {
+    if (session !== 0) this.#initialized.cache.touch(session, sequence - window);
+    switch (decision.type) {
       case 'apply':
         // Copy, because the app or the caller may reuse the bytes.
-        if (session !== 0 && response !== undefined) this.#made.cache.add(session, sequence, copyBytes(response));
+        if (session !== 0 && response !== undefined)
+          this.#initialized.cache.add(session, sequence, copyBytes(response));
         return response;
       case 'done':
         return kind === EntryKind.Session ? NO_RESPONSE : undefined;
       case 'duplicate':
-        return this.#former(session, sequence, verdict.index);
+        return this.#cachedResponse(session, sequence, decision.index);
       case 'refused':
-        return verdict.error;
+        return decision.error;
     }
   }
 
@@ -142,7 +143,7 @@ export class SessionTable {
     sessions.later = sessions.later.slice(done);
   }
 
-  #former(session: number, sequence: number, index: number): FormerAnswer | AppliedResponseEvictedError {
+  #cachedResponse(session: number, sequence: number, index: number): CachedResponse | AppliedResponseEvictedError {
     const value = this.#sessions?.cache.get(session, sequence);
     return value === undefined ? new AppliedResponseEvictedError(index) : { index, value: copyBytes(value) };
   }
@@ -151,9 +152,13 @@ export class SessionTable {
    * The response to a command applied at or before `applied`, the last settled index. Undefined if the command was not
    * applied by then or has been forgotten.
    */
-  answered(session: number, sequence: number, applied: number): FormerAnswer | AppliedResponseEvictedError | undefined {
+  answered(
+    session: number,
+    sequence: number,
+    applied: number,
+  ): CachedResponse | AppliedResponseEvictedError | undefined {
     const index = this.#sessions?.registry.appliedAt(session, sequence);
-    return index === undefined || index > applied ? undefined : this.#former(session, sequence, index);
+    return index === undefined || index > applied ? undefined : this.#cachedResponse(session, sequence, index);
   }
 
   /** Returns an immutable view in O(sessions). Call it only when no entry is between `judge` and `settle`. */
@@ -164,7 +169,7 @@ export class SessionTable {
 
   /** Restores a session into a new table, in the order of `freeze`. Takes ownership of the responses. */
   restore({ id, state, responses }: StoredSession): void {
-    const { registry, cache } = this.#made;
+    const { registry, cache } = this.#initialized;
     registry.restore(id, state);
     cache.restore(id, responses);
   }

@@ -63,22 +63,22 @@ class PieceReader {
   readonly #pieces: readonly Uint8Array[];
   #piece = 0;
   #at = 0;
-  #rest: number;
+  #remaining: number;
 
   constructor(pieces: readonly Uint8Array[]) {
     this.#pieces = pieces.filter(({ length }) => length > 0);
-    this.#rest = this.#pieces.reduce((sum, { length }) => sum + length, 0);
+    this.#remaining = this.#pieces.reduce((sum, { length }) => sum + length, 0);
   }
 
   /** Bytes that are left. */
-  get rest(): number {
-    return this.#rest;
+  get remaining(): number {
+    return this.#remaining;
   }
 
   /** The next bytes, as a copy. @throws {CorruptionError} */
   take(length: number): Uint8Array {
-    if (length > this.#rest) throw new CorruptionError('the session table of a snapshot is cut short');
-    this.#rest -= length;
+    if (length > this.#remaining) throw new CorruptionError('the session table of a snapshot is cut short');
+    this.#remaining -= length;
     const taken = new Uint8Array(length);
     for (let filled = 0; filled < length; ) {
       const piece = this.#pieces[this.#piece] as Uint8Array;
@@ -100,7 +100,7 @@ class PieceReader {
  */
 export function* decodeSessions(pieces: readonly Uint8Array[]): Generator<StoredSession, void, undefined> {
   const reader = new PieceReader(pieces);
-  if (reader.rest === 0) return;
+  if (reader.remaining === 0) return;
   const [version] = reader.take(1);
   if (version !== VERSION)
     throw new UnknownEntryError(
@@ -114,7 +114,7 @@ export function* decodeSessions(pieces: readonly Uint8Array[]): Generator<Stored
     active = session.state.active;
     yield session;
   }
-  if (reader.rest > 0) throw new CorruptionError('the session table of a snapshot goes on behind its end');
+  if (reader.remaining > 0) throw new CorruptionError('the session table of a snapshot goes on behind its end');
 }
 
 function decodeSession(reader: PieceReader): StoredSession {

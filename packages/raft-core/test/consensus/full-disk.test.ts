@@ -4,7 +4,7 @@ import { nodeId } from '../../src/model/ids.js';
 import { Net } from '../support/net.js';
 
 /** A cluster led by `a`, in which the disks of `full` reject all further entries. */
-function withoutRoom(full: readonly string[], ids: readonly string[] = ['a', 'b', 'c']): Net {
+function withFullDisks(full: readonly string[], ids: readonly string[] = ['a', 'b', 'c']): Net {
   const net = new Net(ids);
   net.elect('a');
   net.propose('a', 'x');
@@ -23,7 +23,7 @@ function wait(net: Net, milliseconds: number, full: readonly string[]): void {
 
 describe('rule 17: a full disk', () => {
   it('of only the leader: the followers commit its entries, and one of them takes over', () => {
-    const net = withoutRoom(['a']);
+    const net = withFullDisks(['a']);
     const { term } = net.node('a').state;
     wait(net, 1000, ['a']);
     const [leader] = net.leaders();
@@ -40,7 +40,7 @@ describe('rule 17: a full disk', () => {
 
   it('of all nodes: the leader stays indefinitely to serve reads', () => {
     const all = ['a', 'b', 'c'];
-    const net = withoutRoom(all);
+    const net = withFullDisks(all);
     const { term } = net.node('a').state;
     wait(net, 30_000, all);
     expect(net.leaders().map((n) => [n.id, n.state.term])).to.deep.equal([['a', term]]);
@@ -54,7 +54,7 @@ describe('rule 17: a full disk', () => {
   });
 
   it('of a majority: the leader does not transfer to the node with space, which could commit nothing', () => {
-    const net = withoutRoom(['a', 'b']);
+    const net = withFullDisks(['a', 'b']);
     const { term } = net.node('a').state;
     wait(net, 10_000, ['a', 'b']);
     expect(net.node('c').log, 'it has the entry').to.match(/x$/);
@@ -62,20 +62,20 @@ describe('rule 17: a full disk', () => {
   });
 
   it('of the only voter: it remains leader', () => {
-    const net = withoutRoom(['a'], ['a']);
+    const net = withFullDisks(['a'], ['a']);
     wait(net, 30_000, ['a']);
     expect(net.leaders()).to.have.length(1);
   });
 
   it('that also hangs makes the leader step down', () => {
-    const net = withoutRoom(['a', 'b', 'c']);
+    const net = withFullDisks(['a', 'b', 'c']);
     wait(net, 2000, ['a', 'b', 'c']);
     net.advance(2500, ['a', 'b', 'c']);
     expect(net.node('a').state.role).not.to.equal('leader');
   });
 
   it('of a follower: it still votes in every term, and its votes survive a crash that loses its entries', () => {
-    const net = withoutRoom(['b']);
+    const net = withFullDisks(['b']);
     net.crash('a');
     net.now += 5000;
     net.step('c', { type: 'tick', now: net.now });
@@ -96,7 +96,7 @@ describe('rule 17: a full disk', () => {
   });
 
   it('of a follower: no hard state that was written later is replaced by an older one', () => {
-    const net = withoutRoom(['b']);
+    const net = withFullDisks(['b']);
     net.crash('a');
     net.now += 5000;
     net.step('c', { type: 'tick', now: net.now });
@@ -108,7 +108,7 @@ describe('rule 17: a full disk', () => {
   });
 
   it('of a follower: it neither campaigns nor accepts a transfer until there is space', () => {
-    const net = withoutRoom(['b']);
+    const net = withFullDisks(['b']);
     net.crash('a');
     net.crash('c');
     wait(net, 10_000, ['b']);

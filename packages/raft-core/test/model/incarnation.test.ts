@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Random } from '../../src/consensus/random.js';
 import { storeId } from '../../src/model/ids.js';
-import { hasGoneBack, lacksStart, nextStart, type StartHistory, trustedHistory } from '../../src/model/incarnation.js';
+import { isRolledBack, lacksStart, nextStart, type StartHistory, trustedHistory } from '../../src/model/incarnation.js';
 import { decodeNotes, encodeNotes, MAX_NOTES_BYTES } from '../../src/model/notes.js';
 
 /** The count and the history of a data directory. */
@@ -27,7 +27,7 @@ class Store {
   }
 
   isRefusedAfter(seen: number): boolean {
-    return hasGoneBack(seen, this.incarnation) || lacksStart(this.history?.starts ?? [], seen);
+    return isRolledBack(seen, this.incarnation) || lacksStart(this.history?.starts ?? [], seen);
   }
 }
 

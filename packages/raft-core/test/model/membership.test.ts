@@ -96,7 +96,7 @@ interface Modelled {
 }
 
 /** Reference model: the members after the operations, or undefined if one is invalid. */
-function model(from: Configuration, wishes: readonly MemberChange[]): Modelled | undefined {
+function model(from: Configuration, operations: readonly MemberChange[]): Modelled | undefined {
   const members: Modelled['members'] = new Map();
   for (const role of ['voter', 'learner'] as const)
     for (const { id, address, priority = 0 } of role === 'voter' ? from.voters : from.learners)
@@ -104,7 +104,7 @@ function model(from: Configuration, wishes: readonly MemberChange[]): Modelled |
   const stores = new Set(membersOf(from).flatMap(({ id, store }) => (store === undefined ? [] : [id])));
   const renewed = new Set<NodeId>();
   const isFree = (id: NodeId): boolean => !members.has(id) && from.removed?.includes(id) !== true;
-  for (const wish of wishes) {
+  for (const wish of operations) {
     const known = members.get(wish.id);
     if (wish.type === 'add') {
       if (known === undefined) {
@@ -175,9 +175,9 @@ function mayDisagree(a: Configuration, b: Configuration): boolean {
   return false;
 }
 
-function goalOrRefusal(from: Configuration, wishes: readonly MemberChange[]): MembershipGoal | undefined {
+function goalOrRefusal(from: Configuration, operations: readonly MemberChange[]): MembershipGoal | undefined {
   try {
-    return goalOf(from, wishes);
+    return goalOf(from, operations);
   } catch (error) {
     expect(error).to.be.instanceOf(InvalidArgumentError);
     return undefined;
@@ -185,7 +185,7 @@ function goalOrRefusal(from: Configuration, wishes: readonly MemberChange[]): Me
 }
 
 /** Binds every unbound member to a new store. */
-function met(of: Configuration): Configuration {
+function withAllBound(of: Configuration): Configuration {
   const bind = (list: readonly Member[]): Member[] =>
     list.map((m) => (m.store === undefined ? { ...m, store: findMember(of, m.id)?.store ?? NEW } : m));
   return { ...of, voters: bind(of.voters), outgoing: bind(of.outgoing), learners: bind(of.learners) };
@@ -203,7 +203,7 @@ function walk(from: Configuration, goal: MembershipGoal): { way: Configuration[]
     if (step.type === 'wait') {
       expect(step.for).to.not.have.length(0);
       for (const id of step.for) ready.add(id);
-      current = met(current);
+      current = withAllBound(current);
       way.push(current);
       readyAt.push(new Set(ready));
       continue;
@@ -222,9 +222,9 @@ function walk(from: Configuration, goal: MembershipGoal): { way: Configuration[]
 describe('membership', () => {
   it('goalOf applies any operations in order or rejects them, like a reference model', () => {
     fc.assert(
-      fc.property(start, changes, (from, wishes) => {
-        const expected = model(from, wishes);
-        const goal = goalOrRefusal(from, wishes);
+      fc.property(start, changes, (from, operations) => {
+        const expected = model(from, operations);
+        const goal = goalOrRefusal(from, operations);
         if (expected === undefined) {
           expect(goal, 'not possible').to.equal(undefined);
           return;
@@ -244,8 +244,8 @@ describe('membership', () => {
   it('any goal is reached by steps whose consecutive quorums overlap (rule 7)', () => {
     let walks = 0;
     fc.assert(
-      fc.property(start, changes, (from, wishes) => {
-        const goal = goalOrRefusal(from, wishes);
+      fc.property(start, changes, (from, operations) => {
+        const goal = goalOrRefusal(from, operations);
         if (goal === undefined) return;
         walks++;
         const { way, ready } = walk(from, goal);

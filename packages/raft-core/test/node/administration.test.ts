@@ -7,7 +7,7 @@ import { RaftError } from '../../src/model/errors.js';
 import { groupId, nodeId } from '../../src/model/ids.js';
 import type { MemberChange } from '../../src/model/membership.js';
 import type { PeerMessage } from '../../src/model/messages.js';
-import { foundingConfiguration } from '../../src/node/founding.js';
+import { bootstrapConfiguration } from '../../src/node/founding.js';
 import { peerIdentity } from '../support/test-transport.js';
 import { ListApp, SnapshotCluster, type SnapshotNode, type NodeSettings } from '../support/snapshot-cluster.js';
 
@@ -573,7 +573,7 @@ describe('joining', () => {
     await cluster.clock.advance(1_000);
     expect(early.ending).to.equal('UNAVAILABLE not_applied');
     expect(d.group.consensusState.snapshot.index).to.equal(0);
-    const configuration = foundingConfiguration(ids.map((id) => ({ id, address: `mem:${id}` })));
+    const configuration = bootstrapConfiguration(ids.map((id) => ({ id, address: `mem:${id}` })));
     await hear(2, EntryKind.Configuration, encodeConfiguration(configuration));
     const taken = watch(d.group.takeSnapshot());
     await cluster.until('it is taken', () => taken.ending !== 'open');

@@ -9,11 +9,11 @@ import type { SettingValue } from '../../src/model/service.js';
 import { CLUSTER_VERSION_MAX, requireClusterVersion } from '../../src/model/versions.js';
 import type { Consensus } from '../../src/consensus/consensus.js';
 import type { Applier } from '../../src/node/applier.js';
-import { foundingConfiguration } from '../../src/node/founding.js';
+import { bootstrapConfiguration } from '../../src/node/founding.js';
 import { GroupWrites } from '../../src/node/group-writes.js';
 import type { HostServices } from '../../src/node/host-services.js';
 import { DEFAULT_HOST_LIMITS } from '../../src/node/limits.js';
-import type { CommandTerms } from '../../src/ports/app.js';
+import type { ValidationInfo } from '../../src/ports/app.js';
 import { ManualClock } from '../support/manual-clock.js';
 import { peerIdentity } from '../support/test-transport.js';
 import { ListApp, SnapshotCluster, type SnapshotNode } from '../support/snapshot-cluster.js';
@@ -122,7 +122,7 @@ describe('a build that does not know the version of its cluster', () => {
   });
 
   const clusterVersion = CLUSTER_VERSION_MAX + 1;
-  const newer = { ...foundingConfiguration([{ id: 'a', address: 'mem:a' }]), clusterVersion };
+  const newer = { ...bootstrapConfiguration([{ id: 'a', address: 'mem:a' }]), clusterVersion };
   const entries = EntryBatch.pack(1, 9, 0, [
     { kind: EntryKind.Configuration, session: 0, sequence: 0, payload: encodeConfiguration(newer) },
   ]);
@@ -215,7 +215,7 @@ describe('a command that older builds do not know', () => {
   class NextApp extends ListApp {
     readonly asked: number[] = [];
 
-    validate(payload: Uint8Array, { clusterVersion }: CommandTerms): void {
+    validate(payload: Uint8Array, { clusterVersion }: ValidationInfo): void {
       this.asked.push(clusterVersion);
       if (payload[0] === 'N'.charCodeAt(0)) requireClusterVersion(2, clusterVersion, 'a new command');
     }

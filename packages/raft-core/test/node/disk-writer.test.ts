@@ -4,7 +4,7 @@ import { EntryBatch } from '../../src/model/entry-batch.js';
 import { InvalidArgumentError, StorageFailedError, StorageFullError } from '../../src/model/errors.js';
 import { groupId } from '../../src/model/ids.js';
 import { DiskWriter } from '../../src/node/disk-writer.js';
-import { foundingRecord } from '../../src/node/founding.js';
+import { initialSnapshotRecord } from '../../src/node/founding.js';
 import type { GroupWrite, RaftStorage } from '../../src/ports/storage.js';
 import { ManualClock } from '../support/manual-clock.js';
 import { command, voters } from '../support/net.js';
@@ -48,7 +48,7 @@ function setUp(): { disk: Disk; clock: ManualClock; writer: DiskWriter; seen: st
     onWritten: (group, write) => seen.push(`${group} ${String(write)}`),
     onHardState: (group, write) => seen.push(`hard state ${group} ${String(write)}`),
     onFailed: (error) => seen.push(error.code),
-    onNoRoom: () => undefined,
+    onNoSpace: () => undefined,
     onFull: (full) => seen.push(full ? 'full' : 'room'),
     onSlow: () => seen.push('slow'),
     onDone: (batch, milliseconds) => {
@@ -183,9 +183,9 @@ describe('the disk writer', () => {
     append(writer, 1, 1);
     writer.kick();
     await end(new StorageFullError('full'));
-    const snapshot = { ...foundingRecord(voters('a')), index: 0 };
-    writer.tidy(GROUP, { record: { snapshot, done: () => seen.push('recorded') } });
-    writer.tidy(GROUP, { compactTo: 0 });
+    const snapshot = { ...initialSnapshotRecord(voters('a')), index: 0 };
+    writer.addHousekeeping(GROUP, { record: { snapshot, done: () => seen.push('recorded') } });
+    writer.addHousekeeping(GROUP, { compactTo: 0 });
     append(writer, 2, 2);
     await clock.advance(300);
     expect(disk.writes[1], 'housekeeping alone').to.deep.equal([{ group: GROUP, snapshot, compactTo: 0 }]);
@@ -298,7 +298,7 @@ describe('the disk writer', () => {
     append(writer, 1, 1);
     writer.kick();
     await disk.end(new StorageFullError('full'));
-    writer.tidy(GROUP, { compactTo: 0 });
+    writer.addHousekeeping(GROUP, { compactTo: 0 });
     await clock.advance(300);
     await disk.end(new Error('EIO'));
     await clock.advance(1000);
@@ -312,7 +312,7 @@ describe('the disk writer', () => {
     append(writer, 1, 1);
     writer.kick();
     await disk.end(new StorageFullError('full'));
-    writer.tidy(GROUP, { compactTo: 0 });
+    writer.addHousekeeping(GROUP, { compactTo: 0 });
     await clock.advance(300);
     const closing = writer.close();
     await disk.end();
@@ -323,7 +323,7 @@ describe('the disk writer', () => {
 
   it('writes nothing of a group that has stopped, its housekeeping included', async () => {
     const { disk, writer, seen } = setUp();
-    writer.tidy(GROUP, { compactTo: 0 });
+    writer.addHousekeeping(GROUP, { compactTo: 0 });
     add(writer, 1);
     writer.drop(GROUP);
     writer.kick();
@@ -333,7 +333,7 @@ describe('the disk writer', () => {
 
   it('rule 14: does not merge later writes into a snapshot install', async () => {
     const { disk, writer, seen } = setUp();
-    const snapshot = { ...foundingRecord(voters('a')), index: 9 };
+    const snapshot = { ...initialSnapshotRecord(voters('a')), index: 9 };
     add(writer, 1);
     writer.add(GROUP, {
       type: 'write',
@@ -360,7 +360,12 @@ describe('the disk writer', () => {
 
   describe('rule 17: a snapshot that replaces pending entries', () => {
     const replace = (writer: DiskWriter, write: number, index: number): void => {
-      writer.add(GROUP, { ...NOTHING, type: 'write', write, snapshot: { ...foundingRecord(voters('a')), index } });
+      writer.add(GROUP, {
+        ...NOTHING,
+        type: 'write',
+        write,
+        snapshot: { ...initialSnapshotRecord(voters('a')), index },
+      });
     };
     const shape = (writes: readonly GroupWrite[] | undefined): unknown =>
       writes?.map(({ entries, snapshot }) => [entries?.map((batch) => batch.lastIndex), snapshot?.index]);
@@ -429,7 +434,7 @@ describe('the disk writer', () => {
       const entries = EntryBatch.pack(write, 1, 0, [command('x'.repeat(1_500_000))]);
       writer.add(GROUP, { ...NOTHING, type: 'write', write, entries });
     }
-    const snapshot = { ...foundingRecord(voters('a')), index: 20, term: 1 };
+    const snapshot = { ...initialSnapshotRecord(voters('a')), index: 20, term: 1 };
     writer.add(GROUP, { ...NOTHING, type: 'write', write: 9, snapshot });
     writer.kick();
     await disk.end(new StorageFullError('no room'));

@@ -29,7 +29,7 @@ interface Asked {
 }
 
 /** A transport whose connections the test controls. */
-class Elsewhere implements ClientTransport {
+class ScriptedTransport implements ClientTransport {
   readonly asked: Asked[] = [];
   readonly dials: string[] = [];
   readonly closed: string[] = [];
@@ -66,7 +66,7 @@ class Elsewhere implements ClientTransport {
 
 function setup(limits = {}) {
   const clock = new ManualClock();
-  const transport = new Elsewhere();
+  const transport = new ScriptedTransport();
   const forwarder = new Forwarder({ transport, connectTimeout: 2_000 }, { ...DEFAULT_HOST_LIMITS, ...limits }, clock);
   const pass = (options = {}, error: Error = elsewhere(), origin?: CallContext) => {
     const to = forwarder.target(error, origin);
@@ -129,7 +129,7 @@ describe('forwarded calls', () => {
 
   it('are limited to local callers if clients are to be redirected', async () => {
     const clock = new ManualClock();
-    const transport = new Elsewhere();
+    const transport = new ScriptedTransport();
     const forwarder = new Forwarder({ transport, clients: false }, DEFAULT_HOST_LIMITS, clock);
     expect(forwarder.target(elsewhere(), { forwarded: false } as CallContext)).to.equal(undefined);
     expect(forwarder.target(elsewhere(), { forwarded: false, isLocal: true } as CallContext)).to.not.equal(undefined);

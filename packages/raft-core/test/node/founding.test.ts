@@ -5,7 +5,7 @@ import { sha256Hex } from '../../src/model/sha256.js';
 import {
   clusterIdOf,
   establishIdentity,
-  foundingConfiguration,
+  bootstrapConfiguration,
   type IdentityOptions,
 } from '../../src/node/founding.js';
 import type { RaftStorage, StoreIdentity } from '../../src/ports/storage.js';
@@ -48,9 +48,9 @@ describe('bootstrap', () => {
   });
 
   it('refuses an invalid list of initial members', () => {
-    expect(() => foundingConfiguration([])).to.throw(/no voter/);
-    expect(() => foundingConfiguration([...members, { id: 'n1', address: 'x:3' }])).to.throw(/twice/);
-    expect(() => foundingConfiguration([{ id: '../etc', address: 'x:1' }])).to.throw(/node id/);
+    expect(() => bootstrapConfiguration([])).to.throw(/no voter/);
+    expect(() => bootstrapConfiguration([...members, { id: 'n1', address: 'x:3' }])).to.throw(/twice/);
+    expect(() => bootstrapConfiguration([{ id: '../etc', address: 'x:1' }])).to.throw(/node id/);
   });
 });
 

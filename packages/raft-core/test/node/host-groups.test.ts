@@ -10,7 +10,7 @@ import { TestStorage } from '../support/test-storage.js';
 const X = groupId('x');
 const encoder = new TextEncoder();
 
-const founding = (members: string, app = new ListApp()): NewGroupOptions => ({
+const bootstrapOptions = (members: string, app = new ListApp()): NewGroupOptions => ({
   initial: 'new',
   members: Array.from(members).map((id) => ({ id, address: `mem:${id}` })),
   app,
@@ -34,7 +34,7 @@ class Hosts extends SnapshotCluster {
   }
 
   async create(on: string, members = on): Promise<void> {
-    await Promise.all(Array.from(on).map((id) => this.end(this.host(id).createGroup(X, founding(members)))));
+    await Promise.all(Array.from(on).map((id) => this.end(this.host(id).createGroup(X, bootstrapOptions(members)))));
   }
 
   leaderOf(ids: string, group = X): SnapshotNode | undefined {
@@ -139,7 +139,7 @@ describe('groups that are managed at run time', () => {
     expect(handle.failure).to.include({ code: 'CLOSED' });
     expect(await cluster.end(cluster.host(former).stopGroup(X)), 'once more').to.equal(undefined);
     await cluster.say(others, 'two');
-    expect(await cluster.end(cluster.host(former).createGroup(X, founding('abc')))).to.include({
+    expect(await cluster.end(cluster.host(former).createGroup(X, bootstrapOptions('abc')))).to.include({
       code: 'GROUP_EXISTS',
     });
 
@@ -155,8 +155,8 @@ describe('groups that are managed at run time', () => {
   it('restart with their host as configured, and a failed one restarts with a new app', async () => {
     const cluster = await hosts('a');
     const app = new ListApp();
-    await cluster.end(cluster.host('a').createGroup(X, founding('a', app)));
-    await cluster.end(cluster.host('a').createGroup('y', founding('a')));
+    await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a', app)));
+    await cluster.end(cluster.host('a').createGroup('y', bootstrapOptions('a')));
     await cluster.say('a', 'one');
     app.beforeApply = () => {
       throw new Error('no more');
@@ -202,13 +202,15 @@ describe('groups that are managed at run time', () => {
     expect(missing).to.deep.equal(['x of c: removed']);
     expect(cluster.leaderOf('c'), 'nobody votes for it').to.equal(undefined);
 
-    for (const options of [founding('ab'), joining()])
+    for (const options of [bootstrapOptions('ab'), joining()])
       expect(await cluster.end(cluster.host('a').createGroup(X, options))).to.include({ code: 'GROUP_REMOVED' });
     expect(await cluster.end(cluster.host('a').startGroup(X, joining()))).to.include({ code: 'GROUP_REMOVED' });
     await cluster.stop('a');
     await cluster.start('a');
     expect(states(cluster, 'a')).to.deep.equal({ main: 'running' });
-    expect(await cluster.end(cluster.host('a').createGroup(X, founding('ab')))).to.include({ code: 'GROUP_REMOVED' });
+    expect(await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('ab')))).to.include({
+      code: 'GROUP_REMOVED',
+    });
     await cluster.stop('a');
     const refused = await cluster.start('a', { others: { x: new ListApp() } }).catch((error: unknown) => error);
     expect(refused, 'not by the options of a start either').to.include({ code: 'GROUP_REMOVED' });
@@ -246,7 +248,7 @@ describe('groups that are managed at run time', () => {
   for (const [when, fail] of Object.entries(STEPS))
     it(`whose removal ended ${when} never run again, and the next start removes the rest`, async () => {
       const cluster = await hosts('a');
-      await cluster.end(cluster.host('a').createGroup(X, { ...founding('a'), compaction: { keep: 2 } }));
+      await cluster.end(cluster.host('a').createGroup(X, { ...bootstrapOptions('a'), compaction: { keep: 2 } }));
       for (const text of ['one', 'two']) {
         await cluster.say('a', text);
         await cluster.end(cluster.host('a').group(X).takeSnapshot());
@@ -272,7 +274,9 @@ describe('groups that are managed at run time', () => {
       await cluster.start('a');
       await cluster.until('it is gone', () => !('x' in states(cluster, 'a')));
       expect([left(), [...node.storage.groups.keys()]]).to.deep.equal([[], ['main']]);
-      expect(await cluster.end(cluster.host('a').createGroup(X, founding('a')))).to.include({ code: 'GROUP_REMOVED' });
+      expect(await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a')))).to.include({
+        code: 'GROUP_REMOVED',
+      });
       await cluster.close();
     });
 
@@ -307,13 +311,13 @@ describe('groups that are managed at run time', () => {
     const cluster = await hosts('a');
     const host = cluster.host('a');
     const signal = AbortSignal.abort(new Error('enough'));
-    expect(await cluster.end(host.createGroup(X, founding('a'), { signal }))).to.include({ code: 'ABORTED' });
+    expect(await cluster.end(host.createGroup(X, bootstrapOptions('a'), { signal }))).to.include({ code: 'ABORTED' });
     expect(states(cluster, 'a')).to.deep.equal({ main: 'running' });
     const [created, again, removed, late] = await Promise.all([
-      cluster.end(host.createGroup(X, founding('a'))),
-      cluster.end(host.createGroup(X, founding('a'))),
+      cluster.end(host.createGroup(X, bootstrapOptions('a'))),
+      cluster.end(host.createGroup(X, bootstrapOptions('a'))),
       cluster.end(host.removeGroup(X)),
-      cluster.end(host.createGroup(X, founding('a'))),
+      cluster.end(host.createGroup(X, bootstrapOptions('a'))),
     ]);
     expect(created).to.have.property('id', 'x');
     expect(again).to.include({ code: 'GROUP_EXISTS' });
@@ -321,21 +325,27 @@ describe('groups that are managed at run time', () => {
     expect(late).to.include({ code: 'GROUP_REMOVED' });
     expect(await cluster.end(host.removeGroup('nobody'))).to.include({ code: 'GROUP_NOT_FOUND' });
     expect(await cluster.end(host.stopGroup('nobody'))).to.include({ code: 'GROUP_NOT_FOUND' });
-    for (const options of [founding('bc'), { ...founding('a'), initial: 'old' as 'new' }, founding('')])
+    for (const options of [
+      bootstrapOptions('bc'),
+      { ...bootstrapOptions('a'), initial: 'old' as 'new' },
+      bootstrapOptions(''),
+    ])
       expect(await cluster.end(host.createGroup('y', options))).to.include({ code: 'INVALID_ARGUMENT' });
     await cluster.close();
-    expect(await host.createGroup('z', founding('a')).catch((error: unknown) => error)).to.include({ code: 'CLOSED' });
+    expect(await host.createGroup('z', bootstrapOptions('a')).catch((error: unknown) => error)).to.include({
+      code: 'CLOSED',
+    });
   });
 
   it('stop with their host during any operation', async () => {
     for (const act of [
-      (cluster: Hosts): Promise<unknown> => cluster.host('a').createGroup('y', founding('a')),
+      (cluster: Hosts): Promise<unknown> => cluster.host('a').createGroup('y', bootstrapOptions('a')),
       (cluster: Hosts) => cluster.host('a').stopGroup(X),
       (cluster: Hosts) => cluster.host('a').removeGroup(X),
     ])
       for (let turns = 0; turns < 6; turns++) {
         const cluster = await hosts('a');
-        await cluster.end(cluster.host('a').createGroup(X, founding('a')));
+        await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a')));
         await cluster.say('a', 'kept');
         const watched = watch(act(cluster));
         for (let i = 0; i < turns; i++) await Promise.resolve();
@@ -352,7 +362,7 @@ describe('groups that are managed at run time', () => {
   it('refuse to start with an app that is still busy, which would mix two states', async () => {
     const cluster = await hosts('a');
     const app = new ListApp();
-    await cluster.end(cluster.host('a').createGroup(X, founding('a', app)));
+    await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a', app)));
     await cluster.say('a', 'one');
     app.beforeApply = () => new Promise(() => undefined);
     const write = watch((await cluster.x('a')).write(encoder.encode('two')));
@@ -369,7 +379,7 @@ describe('groups that are managed at run time', () => {
 
   it('finish stopping only after their disk I/O has ended', async () => {
     const cluster = await hosts('a');
-    await cluster.end(cluster.host('a').createGroup(X, founding('a')));
+    await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a')));
     await cluster.say('a', 'one');
     const { storage } = cluster.node('a');
     let write: (() => void) | undefined;
@@ -397,7 +407,7 @@ describe('groups that are managed at run time', () => {
 
   it('end their status watches as soon as they stop', async () => {
     const cluster = await hosts('a');
-    await cluster.end(cluster.host('a').createGroup(X, founding('a')));
+    await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a')));
     const context = {
       ...{ signal: new AbortController().signal, remaining: undefined, traceparent: undefined },
       ...{ credential: undefined, forwarded: false },
@@ -414,7 +424,7 @@ describe('groups that are managed at run time', () => {
 
   it('stop when they are disposed', async () => {
     const cluster = await hosts('a');
-    const group = (await cluster.end(cluster.host('a').createGroup(X, founding('a')))) as RaftGroup;
+    const group = (await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a')))) as RaftGroup;
     await cluster.end(group[Symbol.asyncDispose]());
     expect(states(cluster, 'a')).to.deep.equal({ main: 'running', x: 'stopped' });
     await cluster.end(cluster.host('a').startGroup(X, { app: new ListApp() }));

@@ -22,12 +22,12 @@ class Host {
 
   constructor(name: string) {
     this.identity = { ...peerIdentity(name), rests: true };
-    const site = {
+    const deps = {
       now: () => now,
       turns: { retime: () => undefined, ask: () => undefined },
       send: (_to: NodeId, beat: HostBeat) => void this.beats.push(beat),
     };
-    this.liveness = new HostLiveness(site, options);
+    this.liveness = new HostLiveness(deps, options);
   }
 
   group(name: string): Vouched {
@@ -44,7 +44,7 @@ class Host {
 
   hears(from: Host, beats = from.beats.splice(0)): void {
     for (const beat of beats) {
-      this.liveness.heard(from.identity);
+      this.liveness.recordActivity(from.identity);
       this.liveness.received(from.identity, beat);
     }
   }
@@ -114,7 +114,7 @@ describe('hosts that vouch for their groups', () => {
     pass(100, false);
     a.beats.length = 0;
     a.liveness.stamp(b.identity.node, { type: 'preVoteRequest', term: 2, lastIndex: 1, lastTerm: 1 });
-    b.liveness.heard(a.identity);
+    b.liveness.recordActivity(a.identity);
     pass(100);
     expect(b.ended).to.deep.equal(names);
     expect(a.liveness.deadline, 'with nothing more to say').to.equal(Infinity);
@@ -167,7 +167,7 @@ describe('hosts that vouch for their groups', () => {
     expect(b.ended).to.deep.equal(names.map((name) => `${name} silent`));
     pass(10_000, false);
     expect(b.ended, 'once').to.have.length(3);
-    b.liveness.heard(a.identity);
+    b.liveness.recordActivity(a.identity);
     expect(b.ended.slice(3)).to.deep.equal(names);
   });
 

@@ -7,7 +7,7 @@ import { StorageFullError } from '../../src/model/errors.js';
 import { groupId } from '../../src/model/ids.js';
 import type { HardState, SnapshotRecord } from '../../src/model/state.js';
 import { DiskWriter } from '../../src/node/disk-writer.js';
-import { foundingRecord } from '../../src/node/founding.js';
+import { initialSnapshotRecord } from '../../src/node/founding.js';
 import { PendingWrite } from '../../src/node/pending-write.js';
 import { planGroupWrite } from '../../src/ports/group-write.js';
 import type { GroupWrite, RaftStorage, StoredGroup } from '../../src/ports/storage.js';
@@ -84,7 +84,7 @@ class Store {
     this.group = planGroupWrite(undefined, {
       group: GROUP,
       hardState: { term: 1, votedFor: undefined },
-      snapshot: foundingRecord(voters('a')),
+      snapshot: initialSnapshotRecord(voters('a')),
     });
   }
 
@@ -105,7 +105,7 @@ class Store {
 }
 
 const record = (index: number, term: number): SnapshotRecord => ({
-  ...foundingRecord(voters('a')),
+  ...initialSnapshotRecord(voters('a')),
   tag: new TextEncoder().encode(`${String(index)}-${String(term)}`),
   index,
   term,
@@ -187,7 +187,7 @@ class Pair {
       onFailed: (error) => {
         throw error;
       },
-      onNoRoom: () => undefined,
+      onNoSpace: () => undefined,
       onFull: () => undefined,
       onSlow: () => undefined,
       onDone: () => undefined,
@@ -269,7 +269,7 @@ class Pair {
       if (this.#full && this.writer.full) this.overtaken.push(String(index));
       this.#recording = false;
     };
-    this.writer.tidy(GROUP, { record: { snapshot, done } });
+    this.writer.addHousekeeping(GROUP, { record: { snapshot, done } });
   }
 
   #compact(share: number): void {
@@ -279,7 +279,7 @@ class Pair {
     if (compactTo < this.#compacted) return;
     this.#compacted = compactTo;
     this.direct.write({ group: GROUP, compactTo });
-    this.writer.tidy(GROUP, { compactTo });
+    this.writer.addHousekeeping(GROUP, { compactTo });
   }
 
   async step(step: Change): Promise<void> {

@@ -6,7 +6,7 @@ import { EntryBatch } from '../../src/model/entry-batch.js';
 import { EntryKind } from '../../src/model/entry.js';
 import { CorruptionError } from '../../src/model/errors.js';
 import { groupId, nodeId, storeId } from '../../src/model/ids.js';
-import { foundingRecord } from '../../src/node/founding.js';
+import { initialSnapshotRecord } from '../../src/node/founding.js';
 import { recoverConsensus } from '../../src/node/recovery.js';
 import type { RaftStorage, StoredGroup } from '../../src/ports/storage.js';
 import { command, voters } from '../support/net.js';
@@ -22,7 +22,7 @@ async function recover(
   const group: StoredGroup = {
     group: GROUP,
     hardState: { term: 3, votedFor: undefined },
-    snapshot: foundingRecord(voters('a', 'b')),
+    snapshot: initialSnapshotRecord(voters('a', 'b')),
     firstIndex: 1,
     lastIndex: 6,
     ...stored,
@@ -59,7 +59,7 @@ describe('recovery', () => {
   });
 
   describe('of a log that begins before its snapshot', () => {
-    const snapshot = { ...foundingRecord(voters('a', 'b')), tag: Uint8Array.of(1), index: 4, term: 3, time: 0 };
+    const snapshot = { ...initialSnapshotRecord(voters('a', 'b')), tag: Uint8Array.of(1), index: 4, term: 3, time: 0 };
 
     it('loads the entries that were retained for slow followers', async () => {
       for (const firstIndex of [1, 2, 4]) {

@@ -4,7 +4,7 @@ import { afterEach, describe, it } from 'mocha';
 import { EntryKind } from '../../src/model/entry.js';
 import { NotLeaderError, OverloadedError } from '../../src/model/errors.js';
 import { DEFAULT_GROUP_SETTINGS } from '../../src/model/group-settings.js';
-import { SessionRoom, type SessionUse } from '../../src/node/session-room.js';
+import { SessionCapacity, type SessionUsage } from '../../src/node/session-room.js';
 import { ManualClock } from '../support/manual-clock.js';
 import { sessionPayload } from '../../src/sessions/session-payload.js';
 import { SessionTable } from '../../src/sessions/session-table.js';
@@ -13,10 +13,10 @@ import { alone, endAll } from '../support/snapshot-trial.js';
 
 const settings = { ...DEFAULT_GROUP_SETTINGS, maxSessionSequences: 10 };
 
-function room(first: Partial<SessionUse>) {
+function room(first: Partial<SessionUsage>) {
   const use = { settings, sessions: 1, sequences: 0, coming: 0, ...first };
   const clock = new ManualClock();
-  return { use, clock, room: new SessionRoom(clock, () => use) };
+  return { use, clock, room: new SessionCapacity(clock, () => use) };
 }
 
 /** A client that numbers commands like a real one, and retries if a response is lost. */
@@ -77,7 +77,7 @@ describe('the capacity for session commands', () => {
         const log: (() => void)[] = [];
         const clients: Client[] = [];
         let [index, loses] = [0, false];
-        const made = new SessionRoom(new ManualClock(), () => ({
+        const made = new SessionCapacity(new ManualClock(), () => ({
           settings: newest,
           sessions: table.size,
           sequences: table.sequences,

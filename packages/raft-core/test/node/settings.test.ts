@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { DEFAULT_CONSENSUS_OPTIONS } from '../../src/consensus/options.js';
 import { InvalidArgumentError } from '../../src/model/errors.js';
 import type { SettingValue } from '../../src/model/service.js';
-import { foundingConfiguration } from '../../src/node/founding.js';
+import { bootstrapConfiguration } from '../../src/node/founding.js';
 import { hostLimits } from '../../src/node/limits.js';
 import { changedSettings, listSettings, settingChanges, type Settings } from '../../src/node/settings.js';
 import { DEFAULT_COMPACTION } from '../../src/node/snapshots/compaction-options.js';
@@ -13,7 +13,7 @@ const settings: Settings = {
   consensus: DEFAULT_CONSENSUS_OPTIONS,
   compaction: DEFAULT_COMPACTION,
   limits: hostLimits(),
-  configuration: foundingConfiguration([{ id: 'a', address: 'mem:a' }]),
+  configuration: bootstrapConfiguration([{ id: 'a', address: 'mem:a' }]),
   maxMessageBytes: 1024 * 1024 * 1024,
 };
 const wanted = (values: Record<string, SettingValue>): Map<string, SettingValue> => new Map(Object.entries(values));

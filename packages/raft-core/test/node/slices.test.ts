@@ -5,7 +5,7 @@ import { EntryKind } from '../../src/model/entry.js';
 import { AppFailedError, type RaftError } from '../../src/model/errors.js';
 import { DEFAULT_GROUP_SETTINGS } from '../../src/model/group-settings.js';
 import { Applier } from '../../src/node/applier.js';
-import { GroupReads, type ReadSite } from '../../src/node/group-reads.js';
+import { GroupReads, type ReadDeps } from '../../src/node/group-reads.js';
 import { DEFAULT_HOST_LIMITS } from '../../src/node/limits.js';
 import type { ReadOptions } from '../../src/node/call-options.js';
 import type { RaftApp, Steps } from '../../src/ports/app.js';
@@ -50,7 +50,7 @@ describe('time-sliced reads', () => {
     awake = false;
     Object.assign(applier, { applied: 0, busy: false });
     const events = { isWatched: () => false, emit: () => undefined };
-    const site = {
+    const deps = {
       group: 'main',
       host: { now: () => now, clock, limits: DEFAULT_HOST_LIMITS, events },
       app,
@@ -59,11 +59,11 @@ describe('time-sliced reads', () => {
       comparison: { refusal: undefined, isVerifying: false },
       wake: () => (awake = true),
     };
-    return new GroupReads(site as unknown as ReadSite);
+    return new GroupReads(deps as unknown as ReadDeps);
   }
 
   /** Starts reads. Returns the list of their results, in order of completion. */
-  function ask(reads: GroupReads, names: readonly string[], options: ReadOptions = {}): string[] {
+  function startReads(reads: GroupReads, names: readonly string[], options: ReadOptions = {}): string[] {
     const ended: string[] = [];
     for (const name of names) {
       const level = { type: 'local', minIndex: 1 } as const;
@@ -96,7 +96,7 @@ describe('time-sliced reads', () => {
       },
     });
     const names = Array.from({ length: 20 }, (_, i) => String(i));
-    const ended = ask(reads, names);
+    const ended = startReads(reads, names);
     applier.applied = 1;
     let turns = 0;
     do {
@@ -109,7 +109,7 @@ describe('time-sliced reads', () => {
 
   it('run a slow query in steps while quick ones are served', async () => {
     const reads = readsOf({ queryInSteps: (request) => work(nameOf(request) === 'long' ? 100 : 1, payload) });
-    const ended = ask(reads, ['long', 'quick']);
+    const ended = startReads(reads, ['long', 'quick']);
     applier.applied = 1;
     expect(await turn(reads)).to.be.at.most(2 * SLICE);
     expect(ended).to.deep.equal(['quick']);
@@ -122,8 +122,8 @@ describe('time-sliced reads', () => {
 
   it('stop working on a read that has timed out', async () => {
     const reads = readsOf({ queryInSteps: () => work(100, payload) });
-    const ended = ask(reads, ['long'], { timeout: 20 });
-    ask(reads, ['patient'], { level: { type: 'local', minIndex: 99 } });
+    const ended = startReads(reads, ['long'], { timeout: 20 });
+    startReads(reads, ['patient'], { level: { type: 'local', minIndex: 99 } });
     applier.applied = 1;
     await turn(reads);
     const done = steps;
@@ -141,7 +141,7 @@ describe('time-sliced reads', () => {
     const reads = readsOf({ query: () => (asked++, payload) });
     const full = new Promise<void>((resolve) => (makeRoom = resolve));
     let isFull = true;
-    const ended = ask(reads, ['one'], { room: () => (isFull ? full : undefined) });
+    const ended = startReads(reads, ['one'], { room: () => (isFull ? full : undefined) });
     applier.applied = 1;
     await turn(reads);
     expect([asked, reads.count]).to.deep.equal([0, 1]);

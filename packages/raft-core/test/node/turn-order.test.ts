@@ -1,13 +1,13 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { systemClock } from '../../src/node/system-clock.js';
-import { Turns } from '../../src/node/turns.js';
+import { Scheduler } from '../../src/node/turns.js';
 import { ManualClock } from '../support/manual-clock.js';
 
 describe('a deadline that has moved earlier', () => {
   it('fires without any other input, as when the last node of a new cluster has connected', async () => {
     const clock = new ManualClock();
-    const turns = new Turns(clock, () => undefined);
+    const turns = new Scheduler(clock, () => undefined);
     const group = {
       deadline: clock.now() + 10_000,
       tick: () => void (group.deadline = Infinity),
@@ -32,7 +32,7 @@ describe('a turn on the system clock', () => {
       for (let i = 0; i < 10; i++) await Promise.resolve();
       order.push('disk');
     };
-    const turns = new Turns(systemClock(), () => {
+    const turns = new Scheduler(systemClock(), () => {
       process.nextTick(() => order.push('network'));
       void write();
     });

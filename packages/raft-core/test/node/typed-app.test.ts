@@ -70,7 +70,7 @@ describe('typed apps', () => {
 
   describe('that make a common mistake', () => {
     /** The result that the writer of a command gets from an app with this `apply`. */
-    async function answer(apply: () => unknown): Promise<unknown> {
+    async function resultOf(apply: () => unknown): Promise<unknown> {
       const careless = typedApp(
         { apply, query: () => undefined, install: () => undefined },
         jsonCodec<null, unknown>(),
@@ -81,13 +81,13 @@ describe('typed apps', () => {
       return careless.codec.response.decode(first ?? new Uint8Array());
     }
     const failure = async (apply: () => unknown): Promise<unknown> => {
-      const error: unknown = await answer(apply).catch((reason: unknown) => reason);
+      const error: unknown = await resultOf(apply).catch((reason: unknown) => reason);
       expect(error).to.be.an.instanceOf(AppError);
       return (error as AppError).appCode;
     };
 
     it('may return undefined from a command or a query', async () => {
-      expect(await answer(() => undefined)).to.equal(undefined);
+      expect(await resultOf(() => undefined)).to.equal(undefined);
       const silent = typedApp(
         { apply: () => 0, query: (): unknown => undefined, install: () => undefined },
         jsonCodec(),
@@ -114,7 +114,7 @@ describe('typed apps', () => {
         }),
       ).to.equal('TOO_POOR');
       const broken = (): Promise<unknown> =>
-        answer(() => {
+        resultOf(() => {
           throw new Error('no');
         });
       expect(await broken().catch((error: unknown) => error)).to.be.an.instanceOf(AppFailedError);

@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { OverloadedError } from '../../src/model/errors.js';
 import { DEFAULT_GROUP } from '../../src/model/ids.js';
-import { answererOf, callHandler } from '../../src/ports/call-handler.js';
+import { responderOf, callHandler } from '../../src/ports/call-handler.js';
 import type { CallContext, TransportHandlers } from '../../src/ports/transport.js';
 
 const REQUEST = { type: 'takeSnapshot', group: DEFAULT_GROUP } as const;
@@ -14,7 +14,7 @@ describe('a handler of calls without promises', () => {
   const onCall = callHandler((_request, _context, end) => end.resolve(RESPONSE));
 
   function asker(handlers: Pick<TransportHandlers, 'onCall'>): () => unknown[] {
-    const answer = answererOf(handlers);
+    const answer = responderOf(handlers);
     return () => {
       const ends: unknown[] = [];
       const note = (end: unknown): void => void ends.push(end);

@@ -3,14 +3,14 @@ import { describe, it } from 'mocha';
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { InvalidArgumentError } from '../../src/model/errors.js';
 import { groupId, nodeId } from '../../src/model/ids.js';
-import { foundingRecord } from '../../src/node/founding.js';
+import { initialSnapshotRecord } from '../../src/node/founding.js';
 import { checkTermOrder, planGroupWrite } from '../../src/ports/group-write.js';
 import type { GroupWrite, StoredGroup } from '../../src/ports/storage.js';
 import { command, voters } from '../support/net.js';
 
 const GROUP = groupId('g');
 const A = nodeId('a');
-const snapshot = { ...foundingRecord(voters('a', 'b')), index: 10, term: 2 };
+const snapshot = { ...initialSnapshotRecord(voters('a', 'b')), index: 10, term: 2 };
 
 /** Entries 8 to 20, of which a snapshot covers those up to 10; term 5, in which it has voted. */
 const BEFORE: StoredGroup = {
@@ -94,7 +94,7 @@ describe('planning a storage write', () => {
 
   it('a new group begins with its initial record', () => {
     expect(() => planGroupWrite(undefined, { group: GROUP, entries: [batch(1, 1)] })).to.throw(InvalidArgumentError);
-    const founding = foundingRecord(voters('a'));
+    const founding = initialSnapshotRecord(voters('a'));
     const hardState = { term: 0, votedFor: undefined };
     expect(planGroupWrite(undefined, { group: GROUP, hardState, snapshot: founding })).to.deep.equal({
       group: GROUP,

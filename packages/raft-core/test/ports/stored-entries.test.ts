@@ -12,7 +12,7 @@ function entries(first: number, count: number, term = 1): Uint8Array {
 
 describe('inspection of stored entries', () => {
   /** The problem of each entry, in order. */
-  function judge(first: number, bytes: Uint8Array, walk = new StoredEntries(first)): (string | undefined)[] {
+  function problemsOf(first: number, bytes: Uint8Array, walk = new StoredEntries(first)): (string | undefined)[] {
     return cutEntries(bytes).map((piece, i) => walk.judge(first + i, piece).problem);
   }
 
@@ -26,15 +26,15 @@ describe('inspection of stored entries', () => {
     const bytes = entries(1, 3);
     const second = cutEntries(bytes)[1] ?? new Uint8Array(0);
     second[20] = 99;
-    expect(judge(1, bytes)).to.deep.equal([undefined, 'entry 2 fails its checksum', undefined]);
+    expect(problemsOf(1, bytes)).to.deep.equal([undefined, 'entry 2 fails its checksum', undefined]);
   });
 
   it('reports decreasing terms, wrong indexes and malformed entries', () => {
     const walk = new StoredEntries(1);
-    expect(judge(1, entries(1, 1, 3), walk)).to.deep.equal([undefined]);
-    expect(judge(2, entries(2, 1, 2), walk)).to.deep.equal(['it has term 2 after term 3']);
-    expect(judge(3, entries(8, 1, 3), walk)).to.deep.equal(['entry 3 carries index 8']);
-    expect(judge(4, entries(4, 2, 3).subarray(0, 60), walk)).to.deep.equal([
+    expect(problemsOf(1, entries(1, 1, 3), walk)).to.deep.equal([undefined]);
+    expect(problemsOf(2, entries(2, 1, 2), walk)).to.deep.equal(['it has term 2 after term 3']);
+    expect(problemsOf(3, entries(8, 1, 3), walk)).to.deep.equal(['entry 3 carries index 8']);
+    expect(problemsOf(4, entries(4, 2, 3).subarray(0, 60), walk)).to.deep.equal([
       undefined,
       'entry 5 has an impossible length',
     ]);

@@ -136,12 +136,12 @@ export class Explorer {
   }
 
   #isAlive({ voters: incoming, outgoing }: Configuration): boolean {
-    const isFounded = [...incoming, ...outgoing].some(({ store }) => store !== undefined);
+    const isBootstrapped = [...incoming, ...outgoing].some(({ store }) => store !== undefined);
     return [incoming, outgoing].every((half) => {
       const intact = half.filter(({ id, store }) => {
         const { state, store: has } = this.net.node(id);
         // An empty node of a cluster that was bootstrapped without it waits for a leader.
-        const isWaiting = store === undefined && isFounded && state.log.lastIndex <= 1;
+        const isWaiting = store === undefined && isBootstrapped && state.log.lastIndex <= 1;
         return !state.stopped && !state.blank && !isWaiting && (store === undefined || store === has);
       });
       return half.length === 0 || intact.length * 2 > half.length;

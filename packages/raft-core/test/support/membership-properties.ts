@@ -23,7 +23,7 @@ export class MembershipProperties {
   /** Members that a committed configuration has left out. */
   readonly #gone = new Set<string>();
   /** The removal notices that were sent. */
-  #told: Wire[] = [];
+  #removalNotices: Wire[] = [];
   /** The pending calls, each with its node and, for a transfer, its term. */
   readonly #changes = new Map<number, NetNode>();
   readonly #transfers = new Map<number, { readonly node: NetNode; readonly term: number }>();
@@ -60,7 +60,7 @@ export class MembershipProperties {
 
   /** Checks a message as it is sent. */
   sent(wire: Wire, from: NetNode, to: NetNode): void {
-    if (wire.message.type === 'memberRemoved') this.#told.push(wire);
+    if (wire.message.type === 'memberRemoved') this.#removalNotices.push(wire);
     if (wire.message.type !== 'timeoutNow') return;
     const { state } = from;
     const { lastIndex, lastTerm } = state.log;
@@ -96,9 +96,9 @@ export class MembershipProperties {
   }
 
   check(up: readonly NetNode[], committed: number): void {
-    for (const { from, to } of this.#told)
+    for (const { from, to } of this.#removalNotices)
       if (!this.#gone.has(to)) fail('removal', `${from} tells ${to} that it was removed`);
-    this.#told = [];
+    this.#removalNotices = [];
     for (const node of up) {
       const open = node.state.configurations.possibleFrom(committed).filter(({ index }) => index > committed);
       if (open.length > 1)

@@ -9,7 +9,7 @@ import type { HardState, SnapshotRecord } from '../../src/model/state.js';
 import { BUILD_VERSIONS, type PeerBuild } from '../../src/model/versions.js';
 import { Consensus } from '../../src/consensus/consensus.js';
 import type { Effect, Input } from '../../src/consensus/effects.js';
-import { foundingRecord } from '../../src/node/founding.js';
+import { initialSnapshotRecord } from '../../src/node/founding.js';
 import type { LogBase } from '../../src/consensus/log.js';
 import type { RaftApp } from '../../src/ports/app.js';
 import { consensusOptions, type ConsensusOptions } from '../../src/consensus/options.js';
@@ -173,7 +173,7 @@ export class Net {
     this.#founding = configuration;
     for (const name of ids) {
       const id = nodeId(name);
-      const snapshot = foundingRecord(configuration);
+      const snapshot = initialSnapshotRecord(configuration);
       const node = new NetNode(id, this.#make(id, storeOf(name), { term: 0, votedFor: undefined }, snapshot), snapshot);
       if (given.rests === true) node.build = { ...BUILD_VERSIONS, rests: true };
       this.nodes.set(name, node);
@@ -481,7 +481,7 @@ export class Net {
   /** Adds a node with an empty configuration, which waits to become a member. */
   join(name: string): NetNode {
     const id = nodeId(name);
-    const snapshot = foundingRecord(BLANK_CONFIGURATION);
+    const snapshot = initialSnapshotRecord(BLANK_CONFIGURATION);
     const node = new NetNode(id, this.#make(id, storeOf(name), { term: 0, votedFor: undefined }, snapshot), snapshot);
     this.nodes.set(name, node);
     this.perform(node, node.core.start());
@@ -544,7 +544,7 @@ export class Net {
     node.disk = [];
     node.noted = 0;
     node.notes = undefined;
-    node.snapshot = foundingRecord(begins === 'founds' ? this.#founding : BLANK_CONFIGURATION);
+    node.snapshot = initialSnapshotRecord(begins === 'founds' ? this.#founding : BLANK_CONFIGURATION);
   }
 
   leaders(): NetNode[] {

@@ -3,7 +3,7 @@ import { RaftError } from '../../src/model/errors.js';
 import { DEFAULT_GROUP_SETTINGS, type GroupSettings } from '../../src/model/group-settings.js';
 import type { SessionOperation } from '../../src/model/service.js';
 import { readSessionPayload, sessionPayload } from '../../src/sessions/session-payload.js';
-import type { SessionEntry, Verdict } from '../../src/sessions/session-registry.js';
+import type { SessionEntry, EntryDecision } from '../../src/sessions/session-registry.js';
 import { SessionTable, type Applied } from '../../src/sessions/session-table.js';
 import { decodeSessions, encodeSessions } from '../../src/sessions/table-codec.js';
 
@@ -64,10 +64,10 @@ export class LogMaker {
 }
 
 /** The app's response at `index`. */
-export const answerOf = ({ index, answer }: Step): Uint8Array => new Uint8Array(answer).fill(index % 251);
+export const responseOf = ({ index, answer }: Step): Uint8Array => new Uint8Array(answer).fill(index % 251);
 
 /** The result of an entry as comparable text. */
-export function told(verdict: Verdict, applied: Applied | undefined): string {
+export function describeResult(verdict: EntryDecision, applied: Applied | undefined): string {
   const end =
     applied === undefined
       ? 'nothing'
@@ -90,8 +90,10 @@ export function replay(table: SessionTable, steps: readonly Step[], sizes: reado
       return verdict;
     });
     batch.forEach((step, i) => {
-      const verdict = verdicts[i] as Verdict;
-      all.push(told(verdict, table.settle(step, verdict, verdict.type === 'apply' ? answerOf(step) : undefined)));
+      const verdict = verdicts[i] as EntryDecision;
+      all.push(
+        describeResult(verdict, table.settle(step, verdict, verdict.type === 'apply' ? responseOf(step) : undefined)),
+      );
     });
     at += batch.length;
   }
@@ -143,7 +145,7 @@ export class SessionModel {
     }
     const result = ((): string => {
       if (step.kind === EntryKind.Command) {
-        if (step.session === 0) return told({ type: 'apply' }, answerOf(step));
+        if (step.session === 0) return describeResult({ type: 'apply' }, responseOf(step));
         if (session === undefined) return 'refused: SESSION_EXPIRED unknown ';
         if (step.sequence <= session.floor) return 'refused: SEQUENCE_FORGOTTEN unknown ';
         const former = session.applied.find(({ sequence }) => sequence === step.sequence);
@@ -154,8 +156,8 @@ export class SessionModel {
         if (step.sequence > session.floor + sessionWindow) return 'refused: INVALID_ARGUMENT not_applied ';
         const all = this.#sessions.reduce((sum, { applied }) => sum + applied.length, 0);
         if (all >= maxSessionSequences) return 'refused: OVERLOADED not_applied ';
-        session.applied.push({ sequence: step.sequence, index: step.index, value: answerOf(step) });
-        return told({ type: 'apply' }, answerOf(step));
+        session.applied.push({ sequence: step.sequence, index: step.index, value: responseOf(step) });
+        return describeResult({ type: 'apply' }, responseOf(step));
       }
       if (operation === undefined) return 'done: nothing';
       if (operation === 'open') {

@@ -51,8 +51,8 @@ export const messages = <T extends PeerMessage['type']>({ sent }: SnapshotCluste
 export const isOfLate = ({ late }: Story, path: string): boolean => path.includes(`/${late.id}/`);
 
 /** Damages the resource that a node has recorded. */
-export function damage(node: SnapshotNode, places: TestSnapshots = node.snapshots): void {
-  for (const [path, bytes] of places.whole)
+export function damage(node: SnapshotNode, store: TestSnapshots = node.snapshots): void {
+  for (const [path, bytes] of store.whole)
     if (path.includes(`/${node.id}/`)) bytes[300_000] = (bytes[300_000] ?? 0) ^ 1;
 }
 

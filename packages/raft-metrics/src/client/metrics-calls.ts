@@ -51,8 +51,8 @@ function split({ prefixes = [], groups = [], ...call }: ReadMetricsOptions) {
 /** The current metrics of one node. @throws {RaftError} `METHOD_NOT_FOUND` if the node lacks the metrics service. */
 export async function readMetrics(client: ServiceCaller, options: ReadMetricsOptions = {}): Promise<MetricsSample> {
   const { filter, call } = split(options);
-  const answer = await client.call(METRICS_SERVICE, 'Read', encodeMessage(proto.ReadRequest, { filter }), call);
-  return new SampleDecoder().decode(answer);
+  const response = await client.call(METRICS_SERVICE, 'Read', encodeMessage(proto.ReadRequest, { filter }), call);
+  return new SampleDecoder().decode(response);
 }
 
 /**

@@ -46,25 +46,25 @@ export interface HistogramDefinition extends Definition {
 
 export type MetricDefinition = CounterDefinition | GaugeDefinition | HistogramDefinition;
 
-interface Given {
+interface MetricOptions {
   readonly name: string;
   readonly unit?: Unit;
   readonly help: string;
   readonly labels?: readonly LabelName[];
 }
 
-const defined = ({ name, unit, help, labels = [] }: Given): Definition => ({ name, unit, help, labels });
+const defined = ({ name, unit, help, labels = [] }: MetricOptions): Definition => ({ name, unit, help, labels });
 
-export function counter(given: Given): CounterDefinition {
-  return { type: 'counter', ...defined(given) };
+export function counter(options: MetricOptions): CounterDefinition {
+  return { type: 'counter', ...defined(options) };
 }
 
-export function gauge(given: Given): GaugeDefinition {
-  return { type: 'gauge', ...defined(given) };
+export function gauge(options: MetricOptions): GaugeDefinition {
+  return { type: 'gauge', ...defined(options) };
 }
 
-export function histogram(given: Given & { readonly buckets: readonly number[] }): HistogramDefinition {
-  return { type: 'histogram', ...defined(given), buckets: given.buckets };
+export function histogram(options: MetricOptions & { readonly buckets: readonly number[] }): HistogramDefinition {
+  return { type: 'histogram', ...defined(options), buckets: options.buckets };
 }
 
 /** The value of each label of a metric. */

@@ -1,6 +1,6 @@
 import { counter, gauge } from './metric.js';
 
-const ofGroup = ['group', 'peer'] as const;
+const groupLabels = ['group', 'peer'] as const;
 const labels = ['peer'] as const;
 
 /** Metrics per peer: the replication progress that the leader sees, and the state of the connection. */
@@ -13,36 +13,36 @@ export const PEER_METRICS = {
   matchIndex: gauge({
     name: 'lol_raft_peer_match_index',
     help: 'Last entry that the peer is known to have. Leader only.',
-    labels: ofGroup,
+    labels: groupLabels,
   }),
   peerLag: gauge({
     name: 'lol_raft_peer_lag_entries',
     unit: 'entries',
     help: 'Entries that the peer is not known to have. Leader only.',
-    labels: ofGroup,
+    labels: groupLabels,
   }),
   inflightMessages: gauge({
     name: 'lol_raft_peer_inflight_messages',
     unit: 'messages',
     help: 'Unanswered messages with entries to the peer. Leader only.',
-    labels: ofGroup,
+    labels: groupLabels,
   }),
   inflightBytes: gauge({
     name: 'lol_raft_peer_inflight_bytes',
     unit: 'bytes',
     help: 'Bytes of unanswered entries to the peer. Leader only.',
-    labels: ofGroup,
+    labels: groupLabels,
   }),
   lastContact: gauge({
     name: 'lol_raft_peer_last_contact_seconds',
     unit: 'seconds',
     help: 'Time since the last message from the peer in this term. Leader only.',
-    labels: ofGroup,
+    labels: groupLabels,
   }),
   peerFaults: counter({
     name: 'lol_raft_peer_faults_total',
     help: 'Messages of the peer that broke the protocol and were ignored.',
-    labels: ofGroup,
+    labels: groupLabels,
   }),
   connected: gauge({
     name: 'lol_raft_peer_connected',

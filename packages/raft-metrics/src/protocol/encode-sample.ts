@@ -5,7 +5,7 @@ import { proto } from './generated.js';
 const TYPES = { counter: proto.Type.COUNTER, gauge: proto.Type.GAUGE, histogram: proto.Type.HISTOGRAM } as const;
 
 /** One sample to encode. */
-export interface Told {
+export interface SampleInput {
   readonly node: string;
   /** Milliseconds, rounded down when encoded. */
   readonly elapsed: number;
@@ -15,7 +15,7 @@ export interface Told {
 }
 
 /** @throws {InvalidArgumentError} if a counter is not an integer. */
-export function encodeSample({ node, elapsed, catalogue, families }: Told): Uint8Array {
+export function encodeSample({ node, elapsed, catalogue, families }: SampleInput): Uint8Array {
   return encodeMessage(proto.Sample, {
     node,
     elapsed: Math.floor(elapsed),

@@ -44,7 +44,7 @@ export class MetricsService implements Disposable {
   readonly #sources: readonly MetricSource[];
   readonly #catalogue: readonly MetricDescription[];
   readonly #clock: Clock;
-  readonly #began: number;
+  readonly #startedAt: number;
   readonly #maxWatchers: number;
   #watchers = 0;
 
@@ -59,7 +59,7 @@ export class MetricsService implements Disposable {
     this.#sources = [this.#counted, ...sources];
     this.#catalogue = catalogueOf(this.#sources);
     this.#clock = clock;
-    this.#began = clock.now();
+    this.#startedAt = clock.now();
     this.#maxWatchers = maxWatchers;
     this.mounted = {
       name: METRICS_SERVICE,
@@ -112,7 +112,7 @@ export class MetricsService implements Disposable {
     const families = selection.of(this.#sources.flatMap((source) => source.read()));
     return encodeSample({
       node: this.#host.id,
-      elapsed: now - this.#began,
+      elapsed: now - this.#startedAt,
       catalogue: isFirst ? this.#catalogue.filter((metric) => selection.hasMetric(metric)) : undefined,
       families,
     });
@@ -133,8 +133,8 @@ function catalogueOf(sources: readonly MetricSource[]): readonly MetricDescripti
   return [...byName.values()];
 }
 
-function checkedInterval(given: number): number {
-  const interval = given === 0 ? DEFAULT_INTERVAL : given;
+function checkedInterval(requested: number): number {
+  const interval = requested === 0 ? DEFAULT_INTERVAL : requested;
   if (interval < MIN_INTERVAL || interval > MAX_INTERVAL)
     throw new InvalidArgumentError(
       `the interval must be from ${MIN_INTERVAL} to ${MAX_INTERVAL} milliseconds, not ${interval}`,

@@ -9,7 +9,7 @@ import {
   type StoredSnapshot,
   type Transport,
 } from '@lolraft/raft-core';
-import { FaultyStorage, MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } from '@lolraft/raft-testkit';
+import { FaultyStorage, MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from './wait.js';
 
@@ -50,9 +50,9 @@ export const payload = Uint8Array.of(1, 2, 3);
 export class Node {
   readonly host: RaftHost;
   readonly storage: FaultyStorage;
-  readonly place: MemorySnapshotPlace;
+  readonly place: MemorySnapshotBucket;
 
-  constructor(host: RaftHost, storage: FaultyStorage, place: MemorySnapshotPlace) {
+  constructor(host: RaftHost, storage: FaultyStorage, place: MemorySnapshotBucket) {
     this.host = host;
     this.storage = storage;
     this.place = place;
@@ -96,7 +96,7 @@ export class Cluster implements AsyncDisposable {
     const nodes = await Promise.all(
       ends.map(async (end, at) => {
         const disk = new FaultyStorage(storage?.() ?? new MemoryStorage());
-        const place = new MemorySnapshotPlace();
+        const place = new MemorySnapshotBucket();
         const host = await RaftHost.start({
           id: `n${at + 1}`,
           cluster: { name: 'metrics', token: '' },

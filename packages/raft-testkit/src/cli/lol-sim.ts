@@ -38,20 +38,20 @@ function runNumber(seed: number, { steady, nodes }: SimOptions, run: RunOptions)
 async function runAll(options: SimOptions, run: RunOptions): Promise<number> {
   const { json, trace, keepGoing, count, seconds } = options;
   const nodes = options.nodes === undefined ? '' : ` --nodes ${options.nodes}`;
-  const same = options.steady ? `${nodes} --steady` : nodes;
+  const replayFlags = options.steady ? `${nodes} --steady` : nodes;
   const summary = new Summary();
   for (const seed of options.seeds) {
     if (summary.seconds >= seconds) break;
-    const share = Math.max(summary.runs / (count ?? Infinity), summary.seconds / seconds);
-    progress.draw(share, () => `seed ${seed}  ${summary.line}`);
+    const fraction = Math.max(summary.runs / (count ?? Infinity), summary.seconds / seconds);
+    progress.draw(fraction, () => `seed ${seed}  ${summary.line}`);
     const result = await runNumber(seed, options, run);
     summary.add(result);
     if (json) {
       print(JSON.stringify(result));
     } else if (result.violation !== undefined) {
       print(describeFailure(result));
-      print(`  to see all its events: lol-sim --seed ${seed}${same} --trace`);
-      print(`  to find a smaller run: lol-sim --seed ${seed}${same} --shrink`);
+      print(`  to see all its events: lol-sim --seed ${seed}${replayFlags} --trace`);
+      print(`  to find a smaller run: lol-sim --seed ${seed}${replayFlags} --shrink`);
     } else if (trace) {
       print(`seed ${seed} passed, trace ${result.hash}`);
     }
@@ -75,10 +75,10 @@ async function runShrink(options: SimOptions, run: RunOptions): Promise<number> 
       : await runScenario(decodeReplay(readFileSync(options.scenario, 'utf8')), run);
   if (!options.json) print(describeFailure(first));
   if (first.violation === undefined) return 0;
-  const begun = performance.now();
+  const startedAt = performance.now();
   const shrunk = await shrink(first, {
     ...SHRINK,
-    goOn: () => performance.now() - begun < options.seconds * 1_000,
+    goOn: () => performance.now() - startedAt < options.seconds * 1_000,
     onStep: (what, { inputs }, runs) => {
       if (!options.json) print(`  ${what}: still fails, after ${inputs} inputs (run ${runs})`);
     },

@@ -42,7 +42,7 @@ function* freshSeeds(): Generator<number> {
   for (let seed = Math.floor(Date.now() / 1000) % 0x7000_0000; ; seed++) yield seed;
 }
 
-function wholeNumber(name: string, text: string, min: number, max: number): number {
+function parseInteger(name: string, text: string, min: number, max: number): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < min || value > max)
     throw new Error(`--${name} ${text}: expected a whole number from ${min} to ${max}`);
@@ -83,8 +83,8 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
     seeds: list ?? freshSeeds(),
     count: list?.length,
     scenario: values.scenario,
-    seconds: values.for === undefined ? Infinity : wholeNumber('for', values.for, 1, 1_000_000),
-    nodes: values.nodes === undefined ? undefined : wholeNumber('nodes', values.nodes, 1, 7),
+    seconds: values.for === undefined ? Infinity : parseInteger('for', values.for, 1, 1_000_000),
+    nodes: values.nodes === undefined ? undefined : parseInteger('nodes', values.nodes, 1, 7),
     steady: values.steady,
     trace: values.trace,
     shrink: values.shrink,

@@ -3,7 +3,7 @@ const WIDTH = 24;
 /** A progress line that is redrawn in place. Prints nothing unless the stream is a terminal. */
 export class Progress {
   readonly #stream: NodeJS.WriteStream;
-  readonly #begun = performance.now();
+  readonly #startedAt = performance.now();
   #drawnAt = -Infinity;
   #shown = false;
 
@@ -12,18 +12,18 @@ export class Progress {
   }
 
   /** @param fraction The completed part of the work, from 0 to 1, or NaN if unknown. */
-  draw(share: number, text: () => string): void {
+  draw(fraction: number, text: () => string): void {
     const now = performance.now();
     if (!this.#stream.isTTY || now - this.#drawnAt < 100) return;
     this.#drawnAt = now;
     this.#shown = true;
-    const line = Number.isNaN(share) ? text() : `${bar(share)} ${text()}${this.#left(share, now)}`;
+    const line = Number.isNaN(fraction) ? text() : `${bar(fraction)} ${text()}${this.#timeLeft(fraction, now)}`;
     this.#stream.write(`\r\x1b[K${line.slice(0, Math.max(20, this.#stream.columns - 1))}`);
   }
 
-  #left(share: number, now: number): string {
-    if (share < 0.01 || share >= 1) return '';
-    const seconds = Math.round((((now - this.#begun) / share) * (1 - share)) / 1000);
+  #timeLeft(fraction: number, now: number): string {
+    if (fraction < 0.01 || fraction >= 1) return '';
+    const seconds = Math.round((((now - this.#startedAt) / fraction) * (1 - fraction)) / 1000);
     return `  ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')} left`;
   }
 
@@ -35,7 +35,7 @@ export class Progress {
   }
 }
 
-function bar(share: number): string {
-  const full = Math.round(Math.min(1, Math.max(0, share)) * WIDTH);
+function bar(fraction: number): string {
+  const full = Math.round(Math.min(1, Math.max(0, fraction)) * WIDTH);
   return `[${'#'.repeat(full)}${'.'.repeat(WIDTH - full)}]`;
 }

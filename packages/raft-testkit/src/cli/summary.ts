@@ -3,7 +3,7 @@ import type { SeedResult } from '../sim/run-seed.js';
 
 /** Totals over many runs. */
 export class Summary {
-  readonly #begun = performance.now();
+  readonly #startedAt = performance.now();
   readonly #cpu = process.cpuUsage();
   readonly failed: number[] = [];
   passed = 0;
@@ -26,7 +26,7 @@ export class Summary {
   }
 
   get seconds(): number {
-    return (performance.now() - this.#begun) / 1_000;
+    return (performance.now() - this.#startedAt) / 1_000;
   }
 
   /** CPU time, which measures speed even while other programs run. */

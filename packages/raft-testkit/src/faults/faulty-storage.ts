@@ -105,9 +105,9 @@ export class FaultyStorage implements RaftStorage {
   /** Releases held writes, oldest first. Later writes are still held. */
   release(count = Number.POSITIVE_INFINITY): void {
     for (const gate of [this.#gates.after, this.#gates.before]) {
-      const going = Math.min(count, gate.held);
-      gate.release(going);
-      count -= going;
+      const released = Math.min(count, gate.held);
+      gate.release(released);
+      count -= released;
     }
   }
 
@@ -171,14 +171,14 @@ export class FaultyStorage implements RaftStorage {
       throw new StorageFullError('injected: the disk is full');
     }
     await this.#gates.before.pass();
-    await this.#strike(fault, 'before');
+    await this.#inject(fault, 'before');
     if (this.#crashed) return never();
     await this.inner.write(writes);
-    await this.#strike(fault, 'after');
+    await this.#inject(fault, 'after');
     await this.#gates.after.pass();
   }
 
-  async #strike(fault: PlannedFault | undefined, point: FaultPoint): Promise<void> {
+  async #inject(fault: PlannedFault | undefined, point: FaultPoint): Promise<void> {
     if (fault?.point !== point) return;
     if (fault.kind === 'crash') {
       this.crash();

@@ -35,10 +35,10 @@ function px(value: number): string {
   return String(Math.round(value * 100) / 100);
 }
 
-function drawBar({ operation, text, from, to, runsOn }: Bar, left: number, top: number): string[] {
-  const [x, right, y] = [left + from * COLUMN, left + (runsOn ? to + 1 : to) * COLUMN, top + (LANE - BAR) / 2];
+function drawBar({ operation, text, from, to, continues }: Bar, left: number, top: number): string[] {
+  const [x, right, y] = [left + from * COLUMN, left + (continues ? to + 1 : to) * COLUMN, top + (LANE - BAR) / 2];
   // A bar that continues past the window ends in an arrowhead.
-  const edge = runsOn
+  const edge = continues
     ? `H${px(right - BAR / 2)} L${px(right)} ${px(y + BAR / 2)} L${px(right - BAR / 2)} ${px(y + BAR)}`
     : `H${px(right)} V${px(y + BAR)}`;
   const middle = px((x + right) / 2);

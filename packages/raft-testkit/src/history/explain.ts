@@ -31,7 +31,7 @@ function listed(parts: readonly string[], conjunction: string): string {
 function describeStart({ state, done }: WindowStart, operations: readonly WindowOperation[]): string {
   if (done.length === 0) return printable(state);
   const before = listed(
-    done.flatMap((place) => operations[place] ?? []).map((operation) => nameOf(operation)),
+    done.flatMap((index) => operations[index] ?? []).map((operation) => nameOf(operation)),
     'and',
   );
   return `${printable(state)} (after ${before})`;

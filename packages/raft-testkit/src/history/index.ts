@@ -1,7 +1,7 @@
 export { drawSvg } from './draw-svg.js';
 export { drawText } from './draw-text.js';
 export { explainWindow } from './explain.js';
-export { checkLinearizability, type Verdict } from './linearizability.js';
+export { checkLinearizability, type LinearizabilityResult } from './linearizability.js';
 export { lockModel, locksModel, type LockInput, type LockOutput } from './locks.js';
 export { perKey, type Effect, type Model, type Operation } from './model.js';
 export {

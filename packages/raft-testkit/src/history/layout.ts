@@ -9,7 +9,7 @@ export interface Bar {
   readonly from: number;
   readonly to: number;
   /** Whether the operation continues past the end of the window. */
-  readonly runsOn: boolean;
+  readonly continues: boolean;
 }
 
 export interface Lane {
@@ -29,7 +29,7 @@ export interface Layout {
 
 const GAP = 2;
 /** Columns of a bar besides its text: two ends and two spaces. */
-const AROUND = 4;
+const BAR_PADDING = 4;
 
 /**
  * Assigns operations to lanes, one or more per process, and times to columns. Columns keep the order of the times and
@@ -37,45 +37,46 @@ const AROUND = 4;
  */
 export function layOut(window: ViolationWindow, width: number): Layout {
   const labels = window.operations.map(({ label }) => printable(label));
-  const full = place(window, labels, width);
+  const full = arrange(window, labels, width);
   if (full.columns <= width) return { ...full, legend: [] };
   const numbers = labels.map((_, i) => String(i + 1));
-  return { ...place(window, numbers, width), legend: labels.map((label, i) => `${i + 1}: ${label}`) };
+  return { ...arrange(window, numbers, width), legend: labels.map((label, i) => `${i + 1}: ${label}`) };
 }
 
-function place(window: ViolationWindow, texts: readonly string[], width: number): Omit<Layout, 'legend'> {
+function arrange(window: ViolationWindow, texts: readonly string[], width: number): Omit<Layout, 'legend'> {
   const { operations, end } = window;
-  const runsOn = ({ returned }: WindowOperation): boolean => returned > end;
-  const ends = operations.filter((operation) => !runsOn(operation)).map(({ returned }) => returned);
+  const continues = ({ returned }: WindowOperation): boolean => returned > end;
+  const ends = operations.filter((operation) => !continues(operation)).map(({ returned }) => returned);
   const times = [...new Set([...operations.map(({ called }) => called), ...ends])].sort((a, b) => a - b);
-  const room = (i: number): number => widthOf(texts[i] ?? '') + AROUND;
+  const minWidth = (i: number): number => widthOf(texts[i] ?? '') + BAR_PADDING;
 
   // The minimum column of each time: after the previous time, and wide enough for each bar that ends there.
-  const least = new Map<number, number>();
+  const minColumns = new Map<number, number>();
   let column = -GAP;
   for (const time of times) {
     column += GAP;
     operations.forEach((operation, i) => {
-      if (!runsOn(operation) && operation.returned === time)
-        column = Math.max(column, (least.get(operation.called) ?? column) + room(i) - 1);
+      if (!continues(operation) && operation.returned === time)
+        column = Math.max(column, (minColumns.get(operation.called) ?? column) + minWidth(i) - 1);
     });
-    least.set(time, column);
+    minColumns.set(time, column);
   }
   let last = column;
   operations.forEach((operation, i) => {
-    if (runsOn(operation)) last = Math.max(last, (least.get(operation.called) ?? 0) + room(i) - 1, column + GAP);
+    if (continues(operation))
+      last = Math.max(last, (minColumns.get(operation.called) ?? 0) + minWidth(i) - 1, column + GAP);
   });
 
   const [first = 0] = times;
   const span = (times.at(-1) ?? first) - first;
   const spare = Math.max(0, width - last - 1);
   const columnOf = (time: number): number =>
-    (least.get(time) ?? 0) + (span === 0 ? 0 : Math.round((spare * (time - first)) / span));
+    (minColumns.get(time) ?? 0) + (span === 0 ? 0 : Math.round((spare * (time - first)) / span));
   const columns = last + 1 + (span === 0 ? 0 : spare);
   const bars = operations.map((operation, i): Bar => {
-    const open = runsOn(operation);
+    const open = continues(operation);
     const to = open ? columns - 1 : columnOf(operation.returned);
-    return { operation, text: texts[i] ?? '', from: columnOf(operation.called), to, runsOn: open };
+    return { operation, text: texts[i] ?? '', from: columnOf(operation.called), to, continues: open };
   });
   return {
     lanes: pack(bars),

@@ -2,7 +2,7 @@ import type { Model, Operation } from './model.js';
 import { Search } from './search.js';
 
 /** `steps` counts the search steps. `key` is the key that the result concerns, if the model has keys. */
-export type Verdict =
+export type LinearizabilityResult =
   | { readonly type: 'linearizable'; readonly steps: number }
   /**
    * `stuck` is the length of the longest linearizable prefix of this key's completed operations, ordered by return
@@ -42,7 +42,7 @@ export function checkLinearizability<State extends string | number, Input, Outpu
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
   bound = DEFAULT_BOUND,
-): Verdict {
+): LinearizabilityResult {
   let steps = 0;
   let undecided: { readonly key: string | undefined } | undefined;
   for (const [key, part] of byKey(model, operations)) {

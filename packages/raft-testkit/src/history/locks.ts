@@ -26,7 +26,7 @@ interface LockState {
 }
 
 /** The state before the first grant. All tokens are larger than this one. */
-const NEVER: LockState = { owner: null, token: -1, isKnown: true };
+const NEVER_GRANTED: LockState = { owner: null, token: -1, isKnown: true };
 
 const encode = ({ owner, token, isKnown }: LockState): string => JSON.stringify([owner, token, isKnown]);
 
@@ -75,7 +75,7 @@ function describe(input: LockInput, output: LockOutput | undefined): string {
  */
 export function lockModel(): Model<string, LockInput, LockOutput> {
   return {
-    initial: encode(NEVER),
+    initial: encode(NEVER_GRANTED),
     step: (state, input, output) => {
       const next = step(decode(state), input, output);
       return next === undefined ? undefined : encode(next);

@@ -91,11 +91,11 @@ export class OpenKinds<State extends string | number, Input, Output> {
     const from = new Map<State | undefined, Kind[]>();
     const unless = new Set<State>();
     const wanted = new Set<State>();
-    const ask = (effect: Effect<State>): void => {
+    const addGuards = (effect: Effect<State>): void => {
       if (effect.when !== undefined) wanted.add(effect.when);
       if (effect.unless !== undefined) unless.add(effect.unless);
     };
-    effects.forEach(ask);
+    effects.forEach(addGuards);
     // A required open operation has preconditions of its own. The loop also visits states that it adds to the set.
     for (const state of wanted) {
       const write = this.#writes.get(state);
@@ -106,7 +106,7 @@ export class OpenKinds<State extends string | number, Input, Output> {
       }
       for (const { kind, effect } of this.#byResult.get(state) ?? []) {
         push(from, effect.when, kind);
-        ask(effect);
+        addGuards(effect);
       }
     }
     return { from, unless };

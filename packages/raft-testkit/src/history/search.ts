@@ -130,7 +130,7 @@ export class Search<State extends string | number, Input, Output> {
   /** The position of the last return that lookahead considers. */
   #horizon = Infinity;
   /** Writes of states that the object may leave at any time. */
-  #plentiful: readonly (readonly [State, Kind])[] = [];
+  #freeWrites: readonly (readonly [State, Kind])[] = [];
   #frames: Frame<State>[] = [];
   #called = 0;
   /** The open operations that the linearization uses, if one was found. */
@@ -243,11 +243,11 @@ export class Search<State extends string | number, Input, Output> {
     if (effectsOf === undefined) return undefined;
     const all = new Map(selection.map((i) => [i, effectsOf(this.#at(i).input, this.#at(i).output)]));
     if (exact) return all;
-    const asked = new Set<State | undefined>([undefined]);
-    for (const effects of all.values()) for (const { when, unless } of effects) asked.add(when).add(unless);
+    const tested = new Set<State | undefined>([undefined]);
+    for (const effects of all.values()) for (const { when, unless } of effects) tested.add(when).add(unless);
     let other: State | undefined;
     const merged = (effect: Effect<State>): Effect<State> => {
-      if (asked.has(effect.to)) return effect;
+      if (tested.has(effect.to)) return effect;
       other ??= effect.to;
       return other === undefined ? effect : { ...effect, to: other };
     };
@@ -259,7 +259,7 @@ export class Search<State extends string | number, Input, Output> {
     this.#frames = [];
     this.#called = 0;
     this.#explained = undefined;
-    this.#plentiful = [...this.#open.writes].filter(([state]) => !this.#isAskedOnce(state));
+    this.#freeWrites = [...this.#open.writes].filter(([state]) => !this.#isRequiredSoleWrite(state));
     const first = this.#frame(0);
     if (first === undefined) return;
     const must = new Set(this.#calls);
@@ -302,11 +302,11 @@ export class Search<State extends string | number, Input, Output> {
   }
 
   /** The kinds that the first path uses more often than they had been called. Empty if any path overuses none. */
-  #overused(ways: readonly (Use<State> | undefined)[]): ReadonlyMap<Kind, number> {
+  #overused(paths: readonly (Use<State> | undefined)[]): ReadonlyMap<Kind, number> {
     let first: ReadonlyMap<Kind, number> | undefined;
-    for (const way of ways) {
+    for (const path of paths) {
       const uses: Use<State>[] = [];
-      for (let use = way; use !== undefined; use = use.before) uses.push(use);
+      for (let use = path; use !== undefined; use = use.before) uses.push(use);
       const counts = new Map<Kind, number>();
       const overused = new Map<Kind, number>();
       for (const { kind, frame } of uses.reverse()) {
@@ -366,7 +366,7 @@ export class Search<State extends string | number, Input, Output> {
       return true;
     }
     const left = isDone ? done.filter((i) => i !== frame.operation) : done;
-    if (after !== state && this.#isStillAsked(state, left, position)) return false;
+    if (after !== state && this.#isStillRequired(state, left, position)) return false;
     return this.#arrive(next, {
       state: after,
       done: left,
@@ -376,32 +376,32 @@ export class Search<State extends string | number, Input, Output> {
   }
 
   #arrive(frame: Frame<State>, configuration: Configuration<State>): boolean {
-    if (frame.arrived.length > 0 && this.#isWithinReach(frame, configuration)) return false;
+    if (frame.arrived.length > 0 && this.#isReachable(frame, configuration)) return false;
     const isNew = this.#add(frame, configuration);
     if (isNew) frame.arrived.push(configuration);
     return isNew;
   }
 
   /** Whether a configuration that arrived earlier can reach this one by an unlimited write. */
-  #isWithinReach(frame: Frame<State>, { state, done, spent }: Configuration<State>): boolean {
+  #isReachable(frame: Frame<State>, { state, done, spent }: Configuration<State>): boolean {
     const write = this.#open.writes.get(state);
     if (write === undefined || !this.#isFree(write, state, frame)) return false;
     return frame.arrived.some(
       (other) =>
         isSame(other.done, done) &&
         isSubset(other.spent, spent) &&
-        !this.#isStillAsked(other.state, done, frame.position),
+        !this.#isStillRequired(other.state, done, frame.position),
     );
   }
 
   /** Whether this kind of write is unlimited, and the object may leave the state that it writes. */
   #isFree(kind: Kind, to: State, frame: Frame<State>): boolean {
-    return !this.#isCounted(kind, frame) && this.#isCalled(kind, 0, frame) && !this.#isAskedOnce(to);
+    return !this.#isCounted(kind, frame) && this.#isCalled(kind, 0, frame) && !this.#isRequiredSoleWrite(to);
   }
 
   /** Whether this state has a single write, and an output within the horizon requires it. */
-  #isAskedOnce(state: State): boolean {
-    const last = this.#soleWrites.lastAsk(state);
+  #isRequiredSoleWrite(state: State): boolean {
+    const last = this.#soleWrites.lastRequiredAt(state);
     return last !== undefined && last <= this.#horizon;
   }
 
@@ -417,8 +417,10 @@ export class Search<State extends string | number, Input, Output> {
   /**
    * Whether the object must stay in this state, because an operation that returns at `position` or later requires it.
    */
-  #isStillAsked(state: State, done: readonly number[], position: number): boolean {
-    return this.#soleWrites.isAsked(state, position, this.#horizon, (at) => done.includes(this.#returns[at] as number));
+  #isStillRequired(state: State, done: readonly number[], position: number): boolean {
+    return this.#soleWrites.isRequired(state, position, this.#horizon, (at) =>
+      done.includes(this.#returns[at] as number),
+    );
   }
 
   /** Adds a configuration and eagerly applies all reads that match: they change nothing, and may not match later. */
@@ -434,30 +436,30 @@ export class Search<State extends string | number, Input, Output> {
    * when its value is needed.
    */
   #writesAway(state: State, frame: Frame<State>, done: readonly number[]): readonly Kind[] {
-    for (const [to, kind] of this.#plentiful) if (to !== state && this.#isFree(kind, to, frame)) return [kind];
-    const soon = [...this.#askedSoon(frame, done)].flatMap((to) => this.#open.writes.get(to) ?? []);
-    return [...this.#plentiful.map(([, kind]) => kind), ...soon];
+    for (const [to, kind] of this.#freeWrites) if (to !== state && this.#isFree(kind, to, frame)) return [kind];
+    const soon = [...this.#requiredSoon(frame, done)].flatMap((to) => this.#open.writes.get(to) ?? []);
+    return [...this.#freeWrites.map(([, kind]) => kind), ...soon];
   }
 
   /**
    * The states that are required up to the next return that fixes the state: a write, or a test for one state. A state
    * that must not be left while it is required is only useful if it is among these.
    */
-  #askedSoon({ position, writes, reads, called }: Frame<State>, done: readonly number[]): ReadonlySet<State> {
-    const isOutlasted = (i: number): boolean =>
+  #requiredSoon({ position, writes, reads, called }: Frame<State>, done: readonly number[]): ReadonlySet<State> {
+    const keepsState = (i: number): boolean =>
       done.includes(i) ||
       this.#effects?.get(i)?.some(({ when, to }) => when === undefined && to === undefined) === true;
     let at = position;
-    while (at < this.#returns.length && isOutlasted(this.#returns[at] as number)) at++;
+    while (at < this.#returns.length && keepsState(this.#returns[at] as number)) at++;
     const next = this.#returns[at];
     const time = next === undefined ? Infinity : this.#at(next).returned;
     const soon = new Set<State>();
-    const ask = (i: number): void => {
+    const addRequired = (i: number): void => {
       for (const { when } of this.#effects?.get(i) ?? []) if (when !== undefined) soon.add(when);
     };
-    for (const i of [...writes, ...reads]) if (!done.includes(i)) ask(i);
+    for (const i of [...writes, ...reads]) if (!done.includes(i)) addRequired(i);
     for (let i = called; i < this.#calls.length && this.#at(this.#calls[i] as number).called <= time; i++)
-      ask(this.#calls[i] as number);
+      addRequired(this.#calls[i] as number);
     return soon;
   }
 
@@ -474,10 +476,10 @@ export class Search<State extends string | number, Input, Output> {
       const after = this.#step(state, operation);
       if (after === undefined) continue;
       const more = inserted(done, operation);
-      if (after === state || !this.#isStillAsked(state, more, frame.position))
+      if (after === state || !this.#isStillRequired(state, more, frame.position))
         this.#add(frame, { state: after, done: more, spent, uses });
     }
-    if (this.#isStillAsked(state, done, frame.position)) return;
+    if (this.#isStillRequired(state, done, frame.position)) return;
     frame.needs ??= this.#needsAt(frame);
     for (const kind of this.#open.worthTrying(state, frame.needs, () => this.#writesAway(state, frame, done))) {
       const isCounted = this.#isCounted(kind, frame);
@@ -485,7 +487,7 @@ export class Search<State extends string | number, Input, Output> {
       const after = this.#step(state, kind.members[0] as number);
       if (after === undefined || after === state) continue;
       // All operations that require this state have seen it, so its only write is spent.
-      if (this.#isAskedOnce(after) && !this.#isStillAsked(after, done, frame.position)) continue;
+      if (this.#isRequiredSoleWrite(after) && !this.#isStillRequired(after, done, frame.position)) continue;
       this.#add(frame, {
         state: after,
         done,

@@ -6,7 +6,7 @@ import type { Effect } from './model.js';
  */
 export class SoleWrites<State> {
   /** For each such state, the return positions of the operations that require it, in ascending order. */
-  readonly #asks = new Map<State, number[]>();
+  readonly #requiredAt = new Map<State, number[]>();
 
   /**
    * @param returns the effects of each operation that must take effect, in the order of the returns.
@@ -25,9 +25,9 @@ export class SoleWrites<State> {
     for (const [position, effects] of returns.entries()) {
       const state = effects.length === 1 ? effects[0]?.when : undefined;
       if (state === undefined || (writes.get(state) ?? 0) > 1) continue;
-      const asks = this.#asks.get(state);
-      if (asks === undefined) this.#asks.set(state, [position]);
-      else asks.push(position);
+      const positions = this.#requiredAt.get(state);
+      if (positions === undefined) this.#requiredAt.set(state, [position]);
+      else positions.push(position);
     }
   }
 
@@ -35,26 +35,26 @@ export class SoleWrites<State> {
    * The last return position of an operation that requires this state. Undefined if there is none, or if the state has
    * several writes.
    */
-  lastAsk(state: State): number | undefined {
-    return this.#asks.get(state)?.at(-1);
+  lastRequiredAt(state: State): number | undefined {
+    return this.#requiredAt.get(state)?.at(-1);
   }
 
   /** Whether an operation with a return position in `from..to` requires the state and has not taken effect. */
-  isAsked(state: State, from: number, to: number, isDone: (position: number) => boolean): boolean {
-    const asks = this.#asks.get(state) ?? [];
-    for (let i = firstFrom(asks, from); i < asks.length && (asks[i] as number) <= to; i++)
-      if (!isDone(asks[i] as number)) return true;
+  isRequired(state: State, from: number, to: number, isDone: (position: number) => boolean): boolean {
+    const positions = this.#requiredAt.get(state) ?? [];
+    for (let i = lowerBound(positions, from); i < positions.length && (positions[i] as number) <= to; i++)
+      if (!isDone(positions[i] as number)) return true;
     return false;
   }
 }
 
-/** The index of the first value that is at least `least`. `values` is sorted in ascending order. */
-function firstFrom(values: readonly number[], least: number): number {
+/** The index of the first value that is at least `min`. `values` is sorted in ascending order. */
+function lowerBound(values: readonly number[], min: number): number {
   let low = 0;
   let high = values.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((values[middle] as number) < least) low = middle + 1;
+    if ((values[middle] as number) < min) low = middle + 1;
     else high = middle;
   }
   return low;

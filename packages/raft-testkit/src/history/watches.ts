@@ -31,13 +31,13 @@ export interface WatchHistory {
 /**
  * Checks that the watches delivered every known change exactly once, in order, and with the same value. Takes time
  * proportional to the number of changes times the number of watches.
- * @returns Descriptions of at most `most` problems. Empty if there are none.
+ * @returns Descriptions of at most `maxProblems` problems. Empty if there are none.
  */
-export function checkWatches({ watches, writes }: WatchHistory, most = 20): string[] {
+export function checkWatches({ watches, writes }: WatchHistory, maxProblems = 20): string[] {
   const problems: string[] = [];
   const changes = new Map<string, { readonly change: RecordedChange; readonly source: string }>();
   const add = (problem: string): void => {
-    if (problems.length < most) problems.push(problem);
+    if (problems.length < maxProblems) problems.push(problem);
   };
   const learn = (change: RecordedChange, source: string): void => {
     const name = nameOf(change);
@@ -52,7 +52,7 @@ export function checkWatches({ watches, writes }: WatchHistory, most = 20): stri
     const seen = new Set<string>();
     for (const change of watch.changes) {
       learn(change, watch.name);
-      if (!wants(watch, change)) add(`${watch.name} was told of ${describe(change)}, which it does not watch`);
+      if (!covers(watch, change)) add(`${watch.name} was told of ${describe(change)}, which it does not watch`);
       if (change.revision < before) add(`${watch.name} was told of ${describe(change)} after revision ${before}`);
       if (seen.has(nameOf(change))) add(`${watch.name} was told twice of ${describe(change)}`);
       seen.add(nameOf(change));
@@ -65,7 +65,7 @@ export function checkWatches({ watches, writes }: WatchHistory, most = 20): stri
     const seen = new Set(watch.changes.map(nameOf));
     for (const change of inOrder) {
       if (change.revision > last) break;
-      if (wants(watch, change) && !seen.has(nameOf(change)))
+      if (covers(watch, change) && !seen.has(nameOf(change)))
         add(`${watch.name} was never told of ${describe(change)}, and of all up to revision ${last}`);
     }
   }
@@ -77,7 +77,7 @@ function nameOf({ revision, key }: RecordedChange): string {
   return `${revision} ${key}`;
 }
 
-function wants({ first, from = '', to }: RecordedWatch, { revision, key }: RecordedChange): boolean {
+function covers({ first, from = '', to }: RecordedWatch, { revision, key }: RecordedChange): boolean {
   return revision >= first && key >= from && (to === undefined || key < to);
 }
 

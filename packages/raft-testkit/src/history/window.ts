@@ -58,7 +58,7 @@ export interface ViolationWindow {
  *    needed ones can be ordered without them too.
  *
  * The result is minimal, not minimum: no operation can be omitted, but another choice of operations might be smaller.
- * @param bound Maximum search steps (see `checkLinearizability`), and as many again to minimize the window. If those
+ * @param candidates Maximum search steps (see `checkLinearizability`), and as many again to minimize the window. If those
  * run out, the window has the latest start and only shows that one operation contradicts the states before it.
  */
 export function violationWindow<State extends string | number, Input, Output>(
@@ -69,8 +69,8 @@ export function violationWindow<State extends string | number, Input, Output>(
   for (const [key, part] of byKey(model, operations)) {
     const search = failedSearch(model, part, bound);
     if (search === undefined) continue;
-    const places = new Map(operations.map((operation, index) => [operation, index]));
-    return new WindowMaker(model, part, search, bound).make(key, (operation) => places.get(operation) ?? -1);
+    const indexes = new Map(operations.map((operation, index) => [operation, index]));
+    return new WindowBuilder(model, part, search, bound).make(key, (operation) => indexes.get(operation) ?? -1);
   }
   return undefined;
 }
@@ -102,7 +102,7 @@ interface Draft<State> {
   readonly starts: readonly Start<State>[];
 }
 
-class WindowMaker<State extends string | number, Input, Output> {
+class WindowBuilder<State extends string | number, Input, Output> {
   readonly #model: Model<State, Input, Output>;
   readonly #operations: readonly Operation<Input, Output>[];
   readonly #failed: Search<State, Input, Output>;
@@ -123,8 +123,8 @@ class WindowMaker<State extends string | number, Input, Output> {
     this.#budget = budget;
   }
 
-  make(key: string | undefined, placeOf: (operation: Operation<Input, Output>) => number): ViolationWindow {
-    let cut = this.#begin();
+  make(key: string | undefined, indexOf: (operation: Operation<Input, Output>) => number): ViolationWindow {
+    let cut = this.#findStart();
     let needed = this.#relax(cut);
     if (this.#budget === 0) {
       // Out of budget. The stuck operation and the states before it still prove the violation.
@@ -132,8 +132,8 @@ class WindowMaker<State extends string | number, Input, Output> {
       needed = new Set([this.#stuck]);
     }
     const draft = { ...cut, relaxed: new Set(cut.selection.filter((i) => !needed.has(i))) };
-    const shown = this.#withoutIdle(draft, needed);
-    return this.#describe(key, { ...draft, selection: shown }, needed, cut.selection.length - shown.length, placeOf);
+    const shown = this.#withoutIrrelevant(draft, needed);
+    return this.#describe(key, { ...draft, selection: shown }, needed, cut.selection.length - shown.length, indexOf);
   }
 
   #check({ selection, relaxed, starts }: Draft<State>): SearchResult {
@@ -148,12 +148,12 @@ class WindowMaker<State extends string | number, Input, Output> {
    * Finds the latest start from which two operations contradict each other, or else the latest start. An earlier start
    * only allows more orders, so an exponential search followed by a binary search finds it.
    */
-  #begin(): Draft<State> {
+  #findStart(): Draft<State> {
     const last = this.#failed.passed;
     let late = last;
     let found: number | undefined;
-    for (let leap = 1; found === undefined; leap *= 2) {
-      const position = Math.max(0, last - leap);
+    for (let stride = 1; found === undefined; stride *= 2) {
+      const position = Math.max(0, last - stride);
       const result = late === 0 ? 'undecided' : this.#aloneFrom(position);
       if (result === 'undecided') return this.#from(last);
       if (result === 'linearizable') found = position;
@@ -177,22 +177,22 @@ class WindowMaker<State extends string | number, Input, Output> {
   #from(position: number): Draft<State> {
     const { returns, passed } = this.#failed;
     const starts = this.#failed.startsAt(position);
-    const past = new Set(returns.slice(0, position));
+    const earlier = new Set(returns.slice(0, position));
     const end = this.#at(this.#stuck).returned;
     const selection = this.#operations.flatMap((operation, i) =>
-      operation.called > end || past.has(i) || starts.every(({ done }) => done.includes(i)) ? [] : [i],
+      operation.called > end || earlier.has(i) || starts.every(({ done }) => done.includes(i)) ? [] : [i],
     );
     return { selection, relaxed: new Set(returns.slice(passed + 1)), starts };
   }
 
   #relax(draft: Draft<State>): ReadonlySet<number> {
     const isFree = (i: number): boolean => draft.relaxed.has(i) || isOpen(this.#at(i));
-    const bound = draft.selection.filter((i) => !isFree(i) && i !== this.#stuck);
+    const candidates = draft.selection.filter((i) => !isFree(i) && i !== this.#stuck);
     const relaxed = new Set(draft.relaxed);
     const needed = new Set([this.#stuck]);
     // Relax earlier operations first, so that the needed ones are close to the end.
-    bound.sort((a, b) => this.#at(a).returned - this.#at(b).returned);
-    inHalves(bound, (some) => {
+    candidates.sort((a, b) => this.#at(a).returned - this.#at(b).returned);
+    bisect(candidates, (some) => {
       const tried = new Set([...relaxed, ...some]);
       const wrong = this.#check({ ...draft, relaxed: tried }) === 'violation';
       if (wrong) for (const i of some) relaxed.add(i);
@@ -203,18 +203,18 @@ class WindowMaker<State extends string | number, Input, Output> {
   }
 
   /** The selection without the irrelevant relaxed operations. */
-  #withoutIdle(draft: Draft<State>, needed: ReadonlySet<number>): readonly number[] {
+  #withoutIrrelevant(draft: Draft<State>, needed: ReadonlySet<number>): readonly number[] {
     let { selection } = draft;
-    inHalves(
+    bisect(
       selection.filter((i) => !needed.has(i)),
       (some) => {
         const without = selection.filter((i) => !some.includes(i));
-        const idle = [...needed].every(
+        const irrelevant = [...needed].every(
           (one) =>
             this.#check({ ...draft, selection: without, relaxed: new Set([...draft.relaxed, one]) }) === 'linearizable',
         );
-        if (idle) selection = without;
-        return idle;
+        if (irrelevant) selection = without;
+        return irrelevant;
       },
     );
     return selection;
@@ -225,17 +225,17 @@ class WindowMaker<State extends string | number, Input, Output> {
     { selection, starts }: Draft<State>,
     needed: ReadonlySet<number>,
     others: number,
-    placeOf: (operation: Operation<Input, Output>) => number,
+    indexOf: (operation: Operation<Input, Output>) => number,
   ): ViolationWindow {
     const shown = [...selection].sort((a, b) => this.#at(a).called - this.#at(b).called || a - b);
-    const places = new Map(shown.map((i, place) => [i, place]));
+    const indexes = new Map(shown.map((i, index) => [i, index]));
     const describe = this.#model.describe ?? ((input, output) => `${json(input)} → ${json(output)}`);
     const describeState = this.#model.describeState ?? json;
     const byText = new Map<string, WindowStart>();
     for (const { state, done } of starts) {
       const start = {
         state: describeState(state),
-        done: done.flatMap((i) => places.get(i) ?? []).sort((a, b) => a - b),
+        done: done.flatMap((i) => indexes.get(i) ?? []).sort((a, b) => a - b),
       };
       byText.set(JSON.stringify(start), start);
     }
@@ -246,7 +246,7 @@ class WindowMaker<State extends string | number, Input, Output> {
         const operation = this.#at(i);
         const { input, output, called, process = '' } = operation;
         return {
-          index: placeOf(operation),
+          index: indexOf(operation),
           process,
           label: describe(input, output),
           called,
@@ -265,11 +265,11 @@ class WindowMaker<State extends string | number, Input, Output> {
 }
 
 /** Offers all items to `take`. If it declines, recurses into both halves, down to single items. */
-function inHalves(items: readonly number[], take: (some: readonly number[]) => boolean): void {
+function bisect(items: readonly number[], take: (some: readonly number[]) => boolean): void {
   if (items.length === 0 || take(items) || items.length === 1) return;
   const middle = Math.ceil(items.length / 2);
-  inHalves(items.slice(0, middle), take);
-  inHalves(items.slice(middle), take);
+  bisect(items.slice(0, middle), take);
+  bisect(items.slice(middle), take);
 }
 
 function json(value: unknown): string {

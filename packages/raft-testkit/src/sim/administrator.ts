@@ -61,18 +61,18 @@ export class Administrator {
     const state = node.group(group)?.consensusState;
     if (state === undefined) return;
     const { configuration, index } = state.configurations.current;
-    const changes = this.#wishes(configuration);
+    const changes = this.#drawChanges(configuration);
     if (changes.length === 0) return;
     const expected = this.#random.chance(0.3) ? index - (this.#random.chance(0.2) ? 1 : 0) : undefined;
-    const told = changes.map((change) => `${change.type} ${change.id}`).join(', ');
-    this.#cluster.kernel.trace.tell(this.#cluster.now, node.id, `-- g${group + 1} is to ${told}`);
+    const description = changes.map((change) => `${change.type} ${change.id}`).join(', ');
+    this.#cluster.kernel.trace.tell(this.#cluster.now, node.id, `-- g${group + 1} is to ${description}`);
     this.#cluster.change(node, group, changes, { expected, timeout }, (end: CallEnd) => {
       if (end.type === 'ok') this.#cluster.membershipChanges++;
     });
   }
 
   /** Draws one or two changes or, occasionally, replaces all voters at once. */
-  #wishes(configuration: Configuration): MemberChange[] {
+  #drawChanges(configuration: Configuration): MemberChange[] {
     const random = this.#random;
     // A node that is joining has no configuration yet.
     if (isBlank(configuration)) return [];
@@ -86,15 +86,15 @@ export class Administrator {
       });
     }
     const count = random.chance(0.3) ? 2 : 1;
-    return Array.from({ length: count }, () => this.#wish(configuration, outside.pop()));
+    return Array.from({ length: count }, () => this.#drawChange(configuration, outside.pop()));
   }
 
-  #wish(configuration: Configuration, newcomer: SimNode['id'] | undefined): MemberChange {
+  #drawChange(configuration: Configuration, newcomer: SimNode['id'] | undefined): MemberChange {
     const random = this.#random;
     const { id } = random.pick(membersOf(configuration));
     const kind = random.unit();
-    const room = configuration.voters.length < MAX_VOTERS;
-    if (newcomer !== undefined && room && kind < 0.45) {
+    const canAddVoter = configuration.voters.length < MAX_VOTERS;
+    if (newcomer !== undefined && canAddVoter && kind < 0.45) {
       const role = random.chance(0.75) ? 'voter' : 'learner';
       return { type: 'add', id: newcomer, address: `sim:${newcomer}`, role };
     }

@@ -21,7 +21,7 @@ import {
 } from './command.js';
 import type { Kernel } from './kernel.js';
 import type { SimProcess } from './process.js';
-import { Happening } from './trace.js';
+import { TraceEvent } from './trace.js';
 
 /** The replica that a client calls. */
 export interface Callee {
@@ -114,7 +114,7 @@ export class SimCalls {
   readonly #pending = new Map<SimCall, { readonly process: SimProcess; readonly settle: (end: CallEnd) => void }>();
   readonly #refused = new Map<number, SimCall>();
   /** Commands that were acknowledged on commit, by group and then by index. */
-  readonly #promised = new Map<Ledger, Map<number, number>>();
+  readonly #commitAcks = new Map<Ledger, Map<number, number>>();
   #order = 0;
   #commands = 0;
 
@@ -277,7 +277,7 @@ export class SimCalls {
     const call: SimCall = { group, level, command, key, began: this.#order++, ended: Infinity, end: undefined };
     this.history.push(call);
     const { trace, now } = this.#kernel;
-    trace.add(now, Happening.Call, callee.index, command?.id ?? 0, key);
+    trace.add(now, TraceEvent.Call, callee.index, command?.id ?? 0, key);
     if (trace.told) trace.tell(now, `n${callee.index + 1}`, `-- ${group} asked to ${describeCall(call)}`);
     return call;
   }
@@ -308,7 +308,7 @@ export class SimCalls {
     this.#pending.delete(call);
     const { trace, now } = this.#kernel;
     const index = end.type === 'ok' ? end.index : 0;
-    trace.add(now, Happening.Return, callee.index, call.command?.id ?? 0, index, end.type.length);
+    trace.add(now, TraceEvent.Return, callee.index, call.command?.id ?? 0, index, end.type.length);
     if (trace.told)
       trace.tell(now, `n${callee.index + 1}`, `-- ${call.group} ${describeCall(call)}: ${describeEnd(end)}`);
     this.#check(callee.ledger, call, end);
@@ -323,7 +323,7 @@ export class SimCalls {
       this.refusedIsApplied(ledger, command.id);
     }
     if (end.type !== 'ok' || call.level === 'snapshot' || call.level === 'administration') return;
-    if (command !== undefined && end.response === undefined) this.#promise(ledger, command.id, end.index);
+    if (command !== undefined && end.response === undefined) this.#recordCommitAck(ledger, command.id, end.index);
     else if (command !== undefined) {
       const effect = ledger.effectAt(end.index);
       if (effect?.id !== command.id || end.response?.id !== command.id)
@@ -343,16 +343,16 @@ export class SimCalls {
   }
 
   /** Records that a command was acknowledged as committed at `index`. It may not be applied anywhere yet. */
-  #promise(ledger: Ledger, id: number, index: number): void {
-    let promised = this.#promised.get(ledger);
-    if (promised === undefined) this.#promised.set(ledger, (promised = new Map<number, number>()));
+  #recordCommitAck(ledger: Ledger, id: number, index: number): void {
+    let promised = this.#commitAcks.get(ledger);
+    if (promised === undefined) this.#commitAcks.set(ledger, (promised = new Map<number, number>()));
     promised.set(index, id);
     this.promisedIsApplied(ledger, index);
   }
 
   /** Call when a command is applied at `index`. Checks that no other command was acknowledged as committed there. */
   promisedIsApplied(ledger: Ledger, index: number): void {
-    const promised = this.#promised.get(ledger)?.get(index);
+    const promised = this.#commitAcks.get(ledger)?.get(index);
     const effect = ledger.effectAt(index);
     if (promised !== undefined && effect !== undefined && effect.id !== promised)
       ledger.violate(
@@ -364,7 +364,7 @@ export class SimCalls {
   /** Call once everything is applied. Checks that every command acknowledged on commit was applied. */
   checkPromises(ledgers: readonly Ledger[]): void {
     for (const ledger of ledgers)
-      for (const [index, id] of this.#promised.get(ledger) ?? []) {
+      for (const [index, id] of this.#commitAcks.get(ledger) ?? []) {
         if (ledger.effectAt(index)?.id !== id)
           ledger.violate(
             'acknowledged commit',
@@ -383,8 +383,8 @@ export class SimCalls {
 
   /** Settles the pending calls to a dead process with an unknown outcome. */
   abandon(process: SimProcess): void {
-    for (const [, { process: asked, settle }] of [...this.#pending])
-      if (asked === process) settle({ type: 'unknown', error: undefined });
+    for (const [, { process: owner, settle }] of [...this.#pending])
+      if (owner === process) settle({ type: 'unknown', error: undefined });
   }
 
   describePending(): string {

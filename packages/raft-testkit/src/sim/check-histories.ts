@@ -44,13 +44,13 @@ export function checkHistories(cluster: SimCluster): number {
   }
   let undecided = 0;
   for (const [key, operations] of byKey) {
-    const verdict = checkLinearizability(registerModel(), operations, BOUND);
-    if (verdict.type === 'undecided') undecided++;
-    if (verdict.type === 'violation') {
+    const result = checkLinearizability(registerModel(), operations, BOUND);
+    if (result.type === 'undecided') undecided++;
+    if (result.type === 'violation') {
       const window = violationWindow(registerModel(), operations, BOUND);
       cluster.kernel.violate(
         'linearizability',
-        `the ${operations.length} operations on ${key} cannot be ordered (stuck behind ${verdict.stuck})` +
+        `the ${operations.length} operations on ${key} cannot be ordered (stuck behind ${result.stuck})` +
           (window === undefined ? '' : `\n${drawText(window)}`),
       );
     }

@@ -116,14 +116,14 @@ export class GroupImage {
     }
     let at = this.#find(from);
     const parts: EntryBatch[] = [];
-    let room = maxBytes;
+    let bytesLeft = maxBytes;
     let next = from;
     for (; next <= to && at < this.#log.length; at++) {
       const batch = this.#log[at] as EntryBatch;
-      if (parts.length > 0 && batch.sizeOf(next) > room) break;
-      const part = batch.take(next, to, room);
+      if (parts.length > 0 && batch.sizeOf(next) > bytesLeft) break;
+      const part = batch.take(next, to, bytesLeft);
       parts.push(part);
-      room -= part.byteLength;
+      bytesLeft -= part.byteLength;
       next = part.lastIndex + 1;
       if (next <= batch.lastIndex) break;
     }

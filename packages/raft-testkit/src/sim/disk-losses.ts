@@ -7,7 +7,7 @@ import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
 
 /** Milliseconds between attempts to report a lost disk to the cluster. */
-const RETRY = 50;
+const RETRY_MS = 50;
 
 /**
  * Destroys disks one at a time, of initial and joined members, even during bootstrap. A supervisor restarts the node
@@ -51,13 +51,13 @@ export class DiskLosses {
   #next(): void {
     this.#cluster.kernel.after(this.#random.between(0, 2 * this.#settings.every), () => {
       if (this.#stopped) return;
-      this.#strike(this.#first?.begins === 'founds' ? this.#first : this.#random.pick(this.#cluster.nodes));
+      this.#loseDisk(this.#first?.begins === 'founds' ? this.#first : this.#random.pick(this.#cluster.nodes));
       this.#next();
     });
   }
 
-  #strike(node: SimNode): void {
-    if (!this.settled || !this.#canDoWithout(node)) return;
+  #loseDisk(node: SimNode): void {
+    if (!this.settled || !this.#toleratesLossOf(node)) return;
     const { onlyOldCopies = false } = this.#settings;
     const isOld = (onlyOldCopies || this.#random.chance(0.4)) && this.#isKnown(node);
     if (onlyOldCopies && !isOld) return;
@@ -91,7 +91,7 @@ export class DiskLosses {
       }
       // The runbook says to join with an empty disk, but the usual command works too. Wiping a disk that a group has
       // accepted would be a second loss.
-      if (isOld || (this.#random.chance(0.5) && !ledgers.some((_, index) => this.#hasTaken(index, node)))) {
+      if (isOld || (this.#random.chance(0.5) && !ledgers.some((_, index) => this.#hasAccepted(index, node)))) {
         node.loseDisk();
         node.begins = 'joins';
       }
@@ -131,30 +131,31 @@ export class DiskLosses {
    * Whether every group can tolerate the loss of this node's disk: in each possible voter set, the other nodes that
    * have participated form a majority. The library guarantees no more than that.
    */
-  #canDoWithout(node: SimNode): boolean {
+  #toleratesLossOf(node: SimNode): boolean {
     const { nodes, ledgers } = this.#cluster;
     return ledgers.every(({ group, committed }, index) => {
       // The first entry does not yet record the stores of the initial members.
       const entries = (other: SimNode): number => other.disk.group(groupId(group))?.lastIndex ?? 0;
-      const part = new Set(nodes.filter((other) => other !== node && entries(other) > 1));
-      if (part.size === 0) {
+      const participants = new Set(nodes.filter((other) => other !== node && entries(other) > 1));
+      if (participants.size === 0) {
         // During bootstrap, a loss is tolerated only if all other initial members are up and stay up.
         if (this.#cluster.troubled || this.#restarts || this.#isExplicit || this.#first !== undefined) return false;
         const others = nodes.filter((other) => other !== node && other.begins === 'founds');
-        const isThere = (other: SimNode): boolean => {
+        const isReady = (other: SimNode): boolean => {
           const state = other.group(index)?.consensusState;
           return state?.log.lastIndex === 0 && others.every(({ id }) => id === other.id || state.peerStores.has(id));
         };
-        return committed === 0 && entries(node) === 0 && others.every(isThere);
+        return committed === 0 && entries(node) === 0 && others.every(isReady);
       }
       // A node that is down may be the only one with the newest configuration.
-      if ([node, ...part].some((other) => other.group(index) === undefined)) return false;
-      const has = (half: Configuration['voters']): number => {
+      if ([node, ...participants].some((other) => other.group(index) === undefined)) return false;
+      const countParticipants = (half: Configuration['voters']): number => {
         // Once there are seats, a voter without one has no vote (rule 19), even if it has entries from an earlier
         // leader.
         const seated = half.filter(({ store }) => store !== undefined);
-        return (seated.length > 0 ? seated : half).filter(({ id }) => [...part].some((other) => other.id === id))
-          .length;
+        return (seated.length > 0 ? seated : half).filter(({ id }) =>
+          [...participants].some((other) => other.id === id),
+        ).length;
       };
       const known = nodes.flatMap((other) => other.group(index)?.consensusState.configurations.possibleFrom(0) ?? []);
       // A change that is under way may count on this node already.
@@ -162,12 +163,12 @@ export class DiskLosses {
       const halves = [...known, ...goals]
         .flatMap(({ configuration: { voters, outgoing } }) => [voters, outgoing])
         .filter((half) => half.some(({ id }) => id === node.id));
-      return known.length > 0 && halves.every((half) => half.length >= 3 && has(half) > half.length / 2);
+      return known.length > 0 && halves.every((half) => half.length >= 3 && countParticipants(half) > half.length / 2);
     });
   }
 
   /** Whether a group has given a seat to the disk that the node has now, as far as a running node knows. */
-  #hasTaken(group: number, { id, disk }: SimNode): boolean {
+  #hasAccepted(group: number, { id, disk }: SimNode): boolean {
     return this.#cluster.nodes.some((other) => {
       const configuration = other.group(group)?.consensusState.configuration;
       return configuration !== undefined && findMember(configuration, id)?.store === disk.store;
@@ -183,7 +184,7 @@ export class DiskLosses {
    * may have gone to a stale leader.
    */
   #confirm(node: SimNode): void {
-    this.#later(RETRY, () => {
+    this.#later(RETRY_MS, () => {
       const { ledgers } = this.#cluster;
       const groups = ledgers.map((_, index) => node.group(index));
       if (this.#isRefused(node)) {
@@ -225,8 +226,8 @@ export class DiskLosses {
       this.#confirm(node);
       return;
     }
-    const again = (): void => {
-      this.#later(RETRY, () => {
+    const retry = (): void => {
+      this.#later(RETRY_MS, () => {
         this.#replace(node, group);
       });
     };
@@ -234,8 +235,8 @@ export class DiskLosses {
     const state = leader?.group(group)?.consensusState;
     if (leader === undefined || state === undefined || !nodes.includes(leader)) {
       // A group that has accepted the new disk may need it to elect a leader.
-      if (this.#hasTaken(group, node)) this.#replace(node, group + 1);
-      else again();
+      if (this.#hasAccepted(group, node)) this.#replace(node, group + 1);
+      else retry();
       return;
     }
     const { configuration, index } = state.configurations.current;
@@ -245,7 +246,7 @@ export class DiskLosses {
       this.#replace(node, group + 1);
       return;
     }
-    const asked = this.#cluster.change(
+    const call = this.#cluster.change(
       leader,
       group,
       [{ type: 'renew', id: node.id }],
@@ -253,9 +254,9 @@ export class DiskLosses {
       { timeout: this.#cluster.consensus.electionTimeoutMax },
       (end: CallEnd) => {
         if (end.type === 'ok') this.#replace(node, group + 1);
-        else again();
+        else retry();
       },
     );
-    if (asked === undefined) again();
+    if (call === undefined) retry();
   }
 }

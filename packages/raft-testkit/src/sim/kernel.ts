@@ -21,7 +21,7 @@ export interface Inspectable {
 }
 
 /** Steps between yields to the real event loop, which runs progress output, signal handlers and test timeouts. */
-const BREATHE = 20_000;
+const YIELD_EVERY_STEPS = 20_000;
 
 const READY = Promise.resolve();
 
@@ -29,7 +29,7 @@ const READY = Promise.resolve();
 const { process: node } = globalThis as { readonly process?: { readonly nextTick: (run: () => void) => void } };
 
 /** Calls `run` once the microtask queue is empty. */
-function whenQuiet(run: () => void): void {
+function afterMicrotasks(run: () => void): void {
   if (node === undefined) throw new Error('the simulator runs in Node only');
   node.nextTick(run);
 }
@@ -51,7 +51,7 @@ export class Kernel {
   readonly #violations: Violation[] = [];
   #now = 0;
   #steps = 0;
-  #stirred = false;
+  #hasMicrotasks = false;
   /** Messages, timers, completed writes and client calls that reached a host. */
   inputs = 0;
 
@@ -101,12 +101,12 @@ export class Kernel {
 
   /** Makes the kernel wait for the microtasks of the current step. */
   stir(): void {
-    this.#stirred = true;
+    this.#hasMicrotasks = true;
   }
 
-  touch(what: Inspectable): void {
-    this.#stirred = true;
-    if (!this.#touched.includes(what)) this.#touched.push(what);
+  touch(target: Inspectable): void {
+    this.#hasMicrotasks = true;
+    if (!this.#touched.includes(target)) this.#touched.push(target);
   }
 
   /**
@@ -115,13 +115,13 @@ export class Kernel {
    */
   run(done: () => boolean, limit: number): Promise<boolean> {
     return new Promise((resolve, reject) => {
-      const goOn = (): void => {
+      const resume = (): void => {
         try {
-          this.#look();
+          this.#inspectTouched();
           const end = this.#advance(done, limit);
           if (end !== undefined) resolve(end);
-          else if (this.#steps % BREATHE === 0) setImmediate(tick);
-          else whenQuiet(tick);
+          else if (this.#steps % YIELD_EVERY_STEPS === 0) setImmediate(tick);
+          else afterMicrotasks(tick);
         } catch (error) {
           reject(error instanceof Error ? error : new Error(String(error)));
         }
@@ -129,9 +129,9 @@ export class Kernel {
       // Ticks run before microtasks. Running the step in a microtask makes the next tick wait for the step's own
       // microtasks.
       const tick = (): void => {
-        void READY.then(goOn);
+        void READY.then(resume);
       };
-      whenQuiet(tick);
+      afterMicrotasks(tick);
     });
   }
 
@@ -147,15 +147,15 @@ export class Kernel {
         this.#now = Math.max(this.#now, limit);
         return done();
       }
-      this.#act(turn, next);
-      if (++this.#steps % BREATHE === 0 || this.#stirred) return undefined;
+      this.#step(turn, next);
+      if (++this.#steps % YIELD_EVERY_STEPS === 0 || this.#hasMicrotasks) return undefined;
     }
     return false;
   }
 
   /** Runs one step. An uncaught error would crash a real host, so it is a violation under any fault. */
-  #act(turn: Turn | undefined, next: number): void {
-    this.#stirred = false;
+  #step(turn: Turn | undefined, next: number): void {
+    this.#hasMicrotasks = false;
     try {
       if (turn !== undefined) {
         turn.runTurn();
@@ -173,8 +173,8 @@ export class Kernel {
     this.violate('escaped error', error instanceof Error ? (error.stack ?? error.message) : String(error));
   }
 
-  #look(): void {
-    for (const what of this.#touched) what.inspect();
+  #inspectTouched(): void {
+    for (const target of this.#touched) target.inspect();
     this.#touched.length = 0;
   }
 }

@@ -8,13 +8,13 @@ import { QUICK_SNAPSHOTS } from './sim-snapshots.js';
 import { QUIET_NETWORK } from './network-settings.js';
 
 /** Election timeouts within which a healed cluster must recover. */
-const PATIENCE = 30;
+const RECOVERY_ELECTION_TIMEOUTS = 30;
 /** Additional milliseconds for each entry that a node may have to catch up on, one message at a time. */
-const PER_ENTRY = 8;
+const CATCH_UP_MS_PER_ENTRY = 8;
 /** Enough for the largest state of a scenario. */
 const STATE_CHECK_WRITES = 4;
 /** Milliseconds before another try. */
-const RETRY = 20;
+const RETRY_MS = 20;
 
 /**
  * Checks liveness after the faults have ended. Within a bound, each group has one leader and serves a new write and a
@@ -30,11 +30,11 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
       stepMax: Math.min(snapshots.settings.stepMax, QUICK_SNAPSHOTS.stepMax),
     };
   }
-  const patience = recoveryTime(cluster);
-  const deadline = cluster.now + patience;
+  const timeout = recoveryTime(cluster);
+  const deadline = cluster.now + timeout;
   const fail = (what: string): void => {
     if (cluster.kernel.violation !== undefined) return;
-    cluster.kernel.violate('liveness', `${what}, ${patience.toFixed(0)} ms after all faults were over`);
+    cluster.kernel.violate('liveness', `${what}, ${timeout.toFixed(0)} ms after all faults were over`);
   };
   for (const [group] of cluster.ledgers.entries()) {
     if (!(await serve(cluster, group, deadline))) {
@@ -42,17 +42,17 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
       return;
     }
   }
-  const whole = (): boolean => isComplete() && cluster.ledgers.every((_, group) => isWhole(cluster, group));
-  if (!(await cluster.kernel.run(whole, deadline))) fail(`the nodes do not agree: ${describe(cluster)}`);
+  const converged = (): boolean => isComplete() && cluster.ledgers.every((_, group) => hasConverged(cluster, group));
+  if (!(await cluster.kernel.run(converged, deadline))) fail(`the nodes do not agree: ${describe(cluster)}`);
   const repaired = (): boolean => cluster.ledgers.every((_, group) => isRepairedOrDisputed(cluster, group));
   // The work budget for digesting a large state comes from writes, so a group with few writes gets more. Writes within
   // one interval share a check.
   const pause = cluster.consensus.electionTimeoutMin / 2 + (cluster.consensus.checkInterval ?? 0);
   for (let writes = 0; writes < STATE_CHECK_WRITES && !repaired(); writes++) {
-    if (await cluster.kernel.run(repaired, Math.min(deadline, cluster.now + Math.max(pause, patience / 20)))) break;
+    if (await cluster.kernel.run(repaired, Math.min(deadline, cluster.now + Math.max(pause, timeout / 20)))) break;
     for (const [group] of cluster.ledgers.entries()) await serve(cluster, group, deadline);
   }
-  if (!(repaired() && whole()) && !(await cluster.kernel.run(() => repaired() && whole(), deadline)))
+  if (!(repaired() && converged()) && !(await cluster.kernel.run(() => repaired() && converged(), deadline)))
     fail(`a corrupt replica is not repaired: ${describe(cluster)}`);
   for (const [group] of cluster.ledgers.entries()) checkSessions(cluster, group);
   // Reads that wait at a node settle by their own time limit.
@@ -132,7 +132,7 @@ export async function checkFailover(cluster: SimCluster): Promise<void> {
 /** Milliseconds within which a cluster without faults must have recovered. */
 function recoveryTime({ nodes, ledgers, consensus }: SimCluster): number {
   const entries = Math.max(...nodes.flatMap(({ disk }) => ledgers.map((l) => lastIndex(disk, l.group))));
-  return PATIENCE * consensus.electionTimeoutMax + 5_000 + entries * PER_ENTRY;
+  return RECOVERY_ELECTION_TIMEOUTS * consensus.electionTimeoutMax + 5_000 + entries * CATCH_UP_MS_PER_ENTRY;
 }
 
 function lastIndex(disk: SimCluster['nodes'][number]['disk'], group: string): number {
@@ -145,20 +145,20 @@ async function serve(cluster: SimCluster, group: number, deadline: number): Prom
   const write = (leader: SimNode, done: (end: CallEnd) => void) =>
     cluster.write(leader, cluster.put(key, 7, group), {}, done);
   const read = (leader: SimNode, done: (end: CallEnd) => void) => cluster.read(leader, group, key, {}, done);
-  for (const ask of [write, read]) {
+  for (const send of [write, read]) {
     const ends: CallEnd[] = [];
     while (ends.at(-1)?.type !== 'ok') {
       if (cluster.now >= deadline || cluster.kernel.violation !== undefined) return false;
       const before = ends.length;
       const leader = cluster.leader(group);
-      const asked =
+      const sent =
         leader !== undefined &&
-        ask(leader, (answer) => {
-          ends.push(answer);
+        send(leader, (outcome) => {
+          ends.push(outcome);
         }) !== undefined;
-      if (asked) await cluster.kernel.run(() => ends.length > before, deadline);
+      if (sent) await cluster.kernel.run(() => ends.length > before, deadline);
       // There is no leader, or only a stale one.
-      if (ends.at(-1)?.type !== 'ok') await cluster.kernel.run(() => false, Math.min(deadline, cluster.now + RETRY));
+      if (ends.at(-1)?.type !== 'ok') await cluster.kernel.run(() => false, Math.min(deadline, cluster.now + RETRY_MS));
     }
   }
   return true;
@@ -167,7 +167,7 @@ async function serve(cluster: SimCluster, group: number, deadline: number): Prom
 /**
  * Whether all members match the sole leader. Runs after every step, so the conditions that usually fail come first.
  */
-function isWhole(cluster: SimCluster, group: number): boolean {
+function hasConverged(cluster: SimCluster, group: number): boolean {
   let leader: SimNode | undefined;
   for (const node of cluster.nodes) {
     const found = node.group(group);
@@ -183,7 +183,7 @@ function isWhole(cluster: SimCluster, group: number): boolean {
   for (const node of cluster.nodes) {
     if (findMember(leading.configuration, node.id) === undefined) continue;
     const state = node.group(group)?.consensusState;
-    const isLikeIt =
+    const matchesLeader =
       state !== undefined &&
       state.leader === leader.id &&
       state.log.lastIndex === last &&
@@ -191,7 +191,7 @@ function isWhole(cluster: SimCluster, group: number): boolean {
       state.appliedIndex === last &&
       node.app(group)?.digest === digest &&
       node.healthy;
-    if (!isLikeIt) return false;
+    if (!matchesLeader) return false;
   }
   return true;
 }

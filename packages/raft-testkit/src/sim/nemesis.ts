@@ -3,7 +3,7 @@ import { driftOf, type FaultWeights, type Scenario } from './scenario.js';
 import type { CrashPoint } from './sim-disk.js';
 import type { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
-import { Happening } from './trace.js';
+import { TraceEvent } from './trace.js';
 
 /**
  * Injects faults at random times and at critical moments: when a node campaigns, wins an election or appends a
@@ -25,11 +25,11 @@ export class Nemesis {
     if (scenario.faultEvery !== Infinity) this.#next();
     cluster.onRole = (node, _group, role) => {
       if (this.#stopped || role === 'follower' || role === 'preCandidate') return;
-      if (this.#random.chance(scenario.electionFaults)) this.#befall(node);
+      if (this.#random.chance(scenario.electionFaults)) this.#injectAt(node);
     };
     const { membership } = scenario;
     cluster.onConfiguration = (node) => {
-      if (!this.#stopped && this.#random.chance(membership?.faults ?? 0)) this.#befall(node);
+      if (!this.#stopped && this.#random.chance(membership?.faults ?? 0)) this.#injectAt(node);
     };
   }
 
@@ -52,13 +52,13 @@ export class Nemesis {
   #next(): void {
     this.#cluster.kernel.after(this.#random.between(0, 2 * this.#scenario.faultEvery), () => {
       if (this.#stopped) return;
-      this.#strike();
+      this.#injectRandom();
       this.#next();
     });
   }
 
   /** Draws a fault duration, from well below to well above an election timeout. */
-  #while(): number {
+  #drawDuration(): number {
     return this.#cluster.consensus.electionTimeoutMax * this.#random.pick([0.1, 0.5, 1.5, 4]);
   }
 
@@ -76,17 +76,17 @@ export class Nemesis {
     return leader ?? this.#random.pick(this.#cluster.nodes);
   }
 
-  #strike(): void {
+  #injectRandom(): void {
     if (this.#usable.length === 0 || this.#cluster.spared) return;
     if (this.#cluster.now < (this.#scenario.faultsFrom ?? 0)) return;
     this.#cluster.troubled = true;
     const fault = this.#random.weighted(this.#usable);
     const node = this.#victim();
-    this.#cluster.kernel.trace.add(this.#cluster.now, Happening.Fault, node.index, fault.length);
+    this.#cluster.kernel.trace.add(this.#cluster.now, TraceEvent.Fault, node.index, fault.length);
     this[fault](node);
   }
 
-  #befall(node: SimNode): void {
+  #injectAt(node: SimNode): void {
     if (this.#cluster.spared) return;
     this.#cluster.troubled = true;
     this.#random.pick([
@@ -111,7 +111,7 @@ export class Nemesis {
     ])();
   }
 
-  #tell(node: SimNode, line: string): void {
+  #trace(node: SimNode, line: string): void {
     this.#cluster.kernel.trace.tell(this.#cluster.now, node.id, `** ${line}`);
   }
 
@@ -119,7 +119,7 @@ export class Nemesis {
 
   crash(node: SimNode): void {
     node.crash();
-    this.#later(this.#while(), () => {
+    this.#later(this.#drawDuration(), () => {
       node.start();
     });
   }
@@ -137,7 +137,7 @@ export class Nemesis {
   /** Crashes the node before, during or after one of its next writes. */
   crashAtWrite(node: SimNode): void {
     const point = this.#random.pick<CrashPoint>(['before', 'hardState', 'after']);
-    this.#tell(node, `will crash ${point} one of its next writes`);
+    this.#trace(node, `will crash ${point} one of its next writes`);
     node.disk.crashAtWrite(1 + this.#random.int(3), point, () => {
       this.crash(node);
     });
@@ -148,16 +148,16 @@ export class Nemesis {
   }
 
   pause(node: SimNode): void {
-    const time = this.#while();
-    this.#tell(node, `is paused for ${time.toFixed(0)} ms`);
+    const time = this.#drawDuration();
+    this.#trace(node, `is paused for ${time.toFixed(0)} ms`);
     node.process?.block(time);
   }
 
   /** Pauses all hosts, as if they shared a frozen machine. Connections stay open. */
   pauseAll(): void {
-    const time = this.#while();
+    const time = this.#drawDuration();
     for (const node of this.#cluster.nodes) {
-      this.#tell(node, `is paused for ${time.toFixed(0)} ms`);
+      this.#trace(node, `is paused for ${time.toFixed(0)} ms`);
       node.process?.block(time);
     }
   }
@@ -167,7 +167,7 @@ export class Nemesis {
   }
 
   #healLater(links: readonly (readonly [number, number])[]): void {
-    this.#later(this.#while(), () => {
+    this.#later(this.#drawDuration(), () => {
       for (const [from, to] of links) this.#cluster.network.heal(from, to);
     });
   }
@@ -182,7 +182,7 @@ export class Nemesis {
    * acts as leader.
    */
   cutNode(node: SimNode): void {
-    this.#tell(node, 'is cut off');
+    this.#trace(node, 'is cut off');
     this.#cut(this.#others(node).flatMap((other) => [[node.index, other] as const, [other, node.index] as const]));
     if (this.#random.chance(0.5))
       for (const other of this.#others(node)) this.#cluster.network.reset(node.index, other);
@@ -192,7 +192,7 @@ export class Nemesis {
   cutLink(node: SimNode): void {
     const [other] = this.#random.shuffled(this.#others(node));
     if (other === undefined) return;
-    this.#tell(node, `is cut from n${other + 1}`);
+    this.#trace(node, `is cut from n${other + 1}`);
     this.#cut([
       [node.index, other],
       [other, node.index],
@@ -202,7 +202,7 @@ export class Nemesis {
   cutOneWay(node: SimNode): void {
     const out = this.#random.chance(0.5);
     const some = this.#others(node).filter(() => this.#random.chance(0.7));
-    this.#tell(node, out ? 'is not heard by some' : 'does not hear some');
+    this.#trace(node, out ? 'is not heard by some' : 'does not hear some');
     this.#cut(some.map((other) => (out ? ([node.index, other] as const) : ([other, node.index] as const))));
   }
 
@@ -212,7 +212,7 @@ export class Nemesis {
     const size = this.#random.int(others.length + 1);
     const left = [node.index, ...others.slice(0, size)];
     const right = others.slice(size + (this.#random.chance(0.3) ? 1 : 0));
-    this.#tell(node, `splits from n${right.map((i) => i + 1).join(', n')}`);
+    this.#trace(node, `splits from n${right.map((i) => i + 1).join(', n')}`);
     this.#cut(left.flatMap((a) => right.flatMap((b) => [[a, b] as const, [b, a] as const])));
   }
 
@@ -222,17 +222,17 @@ export class Nemesis {
   }
 
   hang(node: SimNode): void {
-    this.#tell(node, 'has a disk that hangs');
+    this.#trace(node, 'has a disk that hangs');
     node.disk.hang();
-    this.#later(this.#while(), () => {
+    this.#later(this.#drawDuration(), () => {
       node.disk.resume();
     });
   }
 
   full(node: SimNode): void {
-    this.#tell(node, 'has a full disk');
+    this.#trace(node, 'has a full disk');
     node.disk.full = true;
-    this.#later(this.#while(), () => {
+    this.#later(this.#drawDuration(), () => {
       node.disk.full = false;
       node.start();
     });
@@ -240,18 +240,18 @@ export class Nemesis {
 
   /** Fails a write, which stops every group on the node. The node is restarted later. */
   fail(node: SimNode): void {
-    this.#tell(node, 'has a disk that fails');
+    this.#trace(node, 'has a disk that fails');
     node.disk.failWrite(1 + this.#random.int(3), this.#random.pick(['before', 'after']));
-    this.#later(this.#while(), () => {
+    this.#later(this.#drawDuration(), () => {
       if (node.disk.poisoned) this.crash(node);
     });
   }
 
   /** Makes the node's snapshot store unavailable for a while. */
   place(node: SimNode): void {
-    this.#tell(node, 'cannot reach its snapshots');
+    this.#trace(node, 'cannot reach its snapshots');
     node.snapshots.away = true;
-    this.#later(this.#while(), () => {
+    this.#later(this.#drawDuration(), () => {
       node.snapshots.away = false;
     });
   }
@@ -263,7 +263,7 @@ export class Nemesis {
     if (settings !== undefined) {
       const drift = driftOf(settings);
       clock.setRate(this.#random.pick([1 - drift, 1 + drift]));
-    } else if (this.#random.chance(0.5)) clock.jump(this.#while());
+    } else if (this.#random.chance(0.5)) clock.jump(this.#drawDuration());
     else clock.setRate(this.#random.between(0.8, 1.25));
   }
 }

@@ -63,10 +63,10 @@ export class SimProcess {
   defer(run: () => void): void {
     if (!this.#alive) return;
     this.#deferred.push(run);
-    this.#callTurn();
+    this.#requestTurn();
   }
 
-  #callTurn(): void {
+  #requestTurn(): void {
     if (this.#turnDue || this.blocked) return;
     this.#turnDue = true;
     this.kernel.turn(this);
@@ -111,7 +111,7 @@ export class SimProcess {
           this.input(run);
         });
       }
-      if (this.#deferred.length > 0) this.#callTurn();
+      if (this.#deferred.length > 0) this.#requestTurn();
     });
   }
 

@@ -139,15 +139,15 @@ function startAtFailover(cluster: SimCluster, late: SimNode[]): void {
 function connectOnceBound(cluster: SimCluster, node: SimNode, group: number): void {
   const { kernel, network, consensus } = cluster;
   const deadline = kernel.now + consensus.electionTimeoutMax;
-  const look = (): void => {
+  const poll = (): void => {
     if (node.group(group)?.consensusState.seated === true) {
       for (const { index } of cluster.nodes) {
         network.heal(node.index, index);
         network.heal(index, node.index);
       }
-    } else if (kernel.now < deadline) kernel.quietly(consensus.heartbeatInterval / 4, look);
+    } else if (kernel.now < deadline) kernel.quietly(consensus.heartbeatInterval / 4, poll);
   };
-  look();
+  poll();
 }
 
 /** The checks that need a cluster without faults. */

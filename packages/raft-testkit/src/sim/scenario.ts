@@ -3,7 +3,7 @@ import {
   DEFAULT_HOST_LIMITS,
   type CompactionOptions,
   type ConsensusOptions,
-  type FoundingSettings,
+  type BootstrapSettings,
   type HostLimits,
 } from '@lolraft/raft-core';
 import type { NetworkSettings } from './network-settings.js';
@@ -124,7 +124,7 @@ export interface Scenario {
   readonly losses?: LossSettings;
   readonly groups: number;
   /** Non-default bootstrap settings of the groups. If present, clocks stay within its `maxClockDrift`. */
-  readonly settings?: Partial<FoundingSettings>;
+  readonly settings?: Partial<BootstrapSettings>;
   readonly consensus: ConsensusOptions;
   /** The `electionTimeoutMin` of each node; undefined: all have that of `consensus`, as they should. */
   readonly electionTimeouts?: readonly number[];
@@ -390,12 +390,14 @@ export function drawBasicScenario(random: SimRandom, fixedNodes?: number): Scena
     ...(random.chance(0.5) ? { sessions: sessionsOf(random, electionTimeoutMin) } : undefined),
   };
   const maxClockDrift = boundOf(drift);
-  const founded: Scenario = random.chance(0.4) ? { ...scenario, settings: { leases: true, maxClockDrift } } : scenario;
+  const withLeases: Scenario = random.chance(0.4)
+    ? { ...scenario, settings: { leases: true, maxClockDrift } }
+    : scenario;
   // Drawn last, so that seeds without upgrades keep their runs.
   const upgrades = random.chance(0.2) ? { every: electionTimeoutMin * random.pick([0.5, 2, 5]) } : undefined;
   // Leases may be enabled during the run.
-  const upgraded = upgrades && { settings: { leases: false, maxClockDrift }, ...founded, upgrades };
-  return withHardships(random, { ...(upgraded ?? founded), ...lossesOf(random, nodes, electionTimeoutMin) });
+  const upgraded = upgrades && { settings: { leases: false, maxClockDrift }, ...withLeases, upgrades };
+  return withAdverseTiming(random, { ...(upgraded ?? withLeases), ...lossesOf(random, nodes, electionTimeoutMin) });
 }
 
 function lossesOf(random: SimRandom, nodes: number, electionTimeoutMin: number): { readonly losses?: LossSettings } {
@@ -406,7 +408,7 @@ function lossesOf(random: SimRandom, nodes: number, electionTimeoutMin: number):
 }
 
 /** Occasionally gives nodes different election timeouts, or makes each disk write take nearly an election timeout. */
-function withHardships(random: SimRandom, scenario: Scenario): Scenario {
+function withAdverseTiming(random: SimRandom, scenario: Scenario): Scenario {
   const { heartbeatInterval, electionTimeoutMin, electionTimeoutMax } = scenario.consensus;
   const timeouts = [Math.max(2 * heartbeatInterval, electionTimeoutMin / 2), electionTimeoutMin, electionTimeoutMax];
   const differ = random.chance(0.1);
@@ -449,7 +451,7 @@ function boundOf(drift: number): number {
 }
 
 /** The inverse of `boundOf`: how far clock rates may differ from 1. */
-export function driftOf({ maxClockDrift = DEFAULT_GROUP_SETTINGS.maxClockDrift }: Partial<FoundingSettings>): number {
+export function driftOf({ maxClockDrift = DEFAULT_GROUP_SETTINGS.maxClockDrift }: Partial<BootstrapSettings>): number {
   const ratio = 1 + maxClockDrift / 1000;
   return (ratio - 1) / (ratio + 1);
 }

@@ -56,7 +56,7 @@ export class SessionLoad {
       return false;
     }
     if (this.#random.chance(this.#settings.leave)) {
-      this.#leave(session, node, command.group);
+      this.#keepAliveOrClose(session, node, command.group);
       return false;
     }
     const { id } = session;
@@ -67,27 +67,27 @@ export class SessionLoad {
       if (end.type === 'unknown' && end.error?.code === 'SESSION_EXPIRED' && session.id === id) session.id = undefined;
       done(end);
     });
-    const place = (): ApplyOptions => {
+    const sessionOptions = (): ApplyOptions => {
       let first = Infinity;
       for (const open of session.open) first = Math.min(first, open);
       return { session: id, sequence, window: sequence - first + 1 };
     };
-    this.#attempt(write, node, place, this.#random.between(1, this.#settings.attempts));
+    this.#attempt(write, node, sessionOptions, this.#random.between(1, this.#settings.attempts));
     return true;
   }
 
   #open(session: ClientSession, node: SimNode, group: number): void {
     if (session.isOpening) return;
     session.isOpening = true;
-    const asked = this.#cluster.session(node, group, 'open', 0, 0, (end) => {
+    const sent = this.#cluster.session(node, group, 'open', 0, 0, (end) => {
       session.isOpening = false;
       if (end.type === 'ok') Object.assign(session, { id: end.index, next: 1, open: new Set<number>() });
     });
-    if (asked === undefined) session.isOpening = false;
+    if (sent === undefined) session.isOpening = false;
   }
 
   /** Either sends a keep-alive or closes the session. */
-  #leave(session: ClientSession, node: SimNode, group: number): void {
+  #keepAliveOrClose(session: ClientSession, node: SimNode, group: number): void {
     const { id = 0, open, next } = session;
     if (this.#random.chance(0.5)) {
       const acknowledged = Math.min(next, ...open) - 1;
@@ -98,23 +98,23 @@ export class SessionLoad {
     this.#cluster.session(node, group, 'close', id, 0, () => undefined);
   }
 
-  #attempt(write: SessionWrite, node: SimNode, place: () => ApplyOptions, left: number): void {
+  #attempt(write: SessionWrite, node: SimNode, sessionOptions: () => ApplyOptions, attemptsLeft: number): void {
     if (write.isSettled) return;
-    if (this.#stopped || left <= 0) {
+    if (this.#stopped || attemptsLeft <= 0) {
       write.giveUp(undefined);
       return;
     }
-    let isNext = false;
+    let isScheduled = false;
     const next = (at: SimNode, wait: number): void => {
-      if (isNext) return;
-      isNext = true;
+      if (isScheduled) return;
+      isScheduled = true;
       this.#cluster.kernel.quietly(wait, () => {
-        this.#attempt(write, at, place, left - 1);
+        this.#attempt(write, at, sessionOptions, attemptsLeft - 1);
       });
     };
-    const anybody = (): SimNode => this.#random.pick(this.#cluster.nodes);
+    const randomNode = (): SimNode => this.#random.pick(this.#cluster.nodes);
     const { heartbeatInterval } = this.#cluster.consensus;
-    const asked = this.#cluster.tryInSession(node, write, place(), (end) => {
+    const sent = this.#cluster.tryInSession(node, write, sessionOptions(), (end) => {
       if (write.isSettled || end.type === 'ok') return;
       const { error } = end;
       if (error instanceof AppliedResponseEvictedError) write.evicted(error.index);
@@ -123,9 +123,12 @@ export class SessionLoad {
         return;
       }
       const hint = error instanceof NotLeaderError ? error.leader?.id : undefined;
-      next(this.#cluster.nodes.find(({ id }) => id === hint) ?? anybody(), this.#random.between(0, heartbeatInterval));
+      next(
+        this.#cluster.nodes.find(({ id }) => id === hint) ?? randomNode(),
+        this.#random.between(0, heartbeatInterval),
+      );
     });
-    if (asked) next(node, this.#random.between(0, this.#settings.impatience));
-    else next(anybody(), heartbeatInterval);
+    if (sent) next(node, this.#random.between(0, this.#settings.impatience));
+    else next(randomNode(), heartbeatInterval);
   }
 }

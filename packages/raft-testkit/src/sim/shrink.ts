@@ -12,7 +12,7 @@ interface Reduction {
   readonly apply: (scenario: Scenario) => Scenario;
 }
 
-const CALM_CLOCK = { rate: 1, origin: 0, slack: 0 };
+const EXACT_CLOCK = { rate: 1, origin: 0, slack: 0 };
 
 /** The largest reductions come first, because each that succeeds speeds up all later runs. */
 function reductions(from: Scenario): Reduction[] {
@@ -36,7 +36,7 @@ function reductions(from: Scenario): Reduction[] {
     to('a quiet network', { network: QUIET_NETWORK }),
     to('quick disks', { disk: QUICK_DISK }),
     to('a place of snapshots that works', { snapshots: QUICK_SNAPSHOTS, snapshotPadding: 0 }),
-    to('true clocks', { clocks: from.clocks.map(() => CALM_CLOCK) }),
+    to('true clocks', { clocks: from.clocks.map(() => EXACT_CLOCK) }),
     to('an app that answers at once', { applyMax: 0 }),
     to('processes that are never busy', { process: { turnMin: 0, turnMax: 0 } }),
     to('the default limits', { limits: { ...DEFAULT_HOST_LIMITS, maxEntryBytes: from.limits.maxEntryBytes } }),

@@ -52,7 +52,7 @@ export class SimClientConnection implements ClientConnection {
   readonly #onEnd: () => void;
   readonly #calls = new Set<ClientCall>();
   readonly #served = new Set<ServedCall>();
-  readonly #forgetNode: () => void;
+  readonly #unsubscribe: () => void;
   #markClosed: () => void = () => undefined;
   /** When the last message of each direction arrives. */
   readonly #last = { client: 0, node: 0 };
@@ -67,16 +67,16 @@ export class SimClientConnection implements ClientConnection {
       this.#markClosed = resolve;
     });
     const gone = (): void => {
-      this.#carry('client', () => {
+      this.#send('client', () => {
         this.#end((outcome) => new UnavailableError(`the connection to ${path.address} has closed`, outcome));
       });
     };
-    this.#forgetNode = path.node.serving.onEnd(gone);
+    this.#unsubscribe = path.node.serving.onEnd(gone);
     // The node went away while the response to the dial was in flight.
     if (!path.node.process.alive || path.node.serving.handlers === undefined) gone();
   }
 
-  #carry(to: 'client' | 'node', arrive: () => void): void {
+  #send(to: 'client' | 'node', arrive: () => void): void {
     const path = this.#path;
     const { kernel } = path;
     if (this.#lost) return;
@@ -96,12 +96,12 @@ export class SimClientConnection implements ClientConnection {
       client.input(() => {
         this.#end((outcome) => new UnavailableError(`nothing comes through to ${address}`, outcome));
       });
-      node.input(() => this.#leave());
+      node.input(() => this.#abortServed());
     });
   }
 
   /** Aborts the calls at the node, because the client has gone. */
-  #leave(): void {
+  #abortServed(): void {
     for (const call of [...this.#served]) call.end();
   }
 
@@ -110,30 +110,30 @@ export class SimClientConnection implements ClientConnection {
       const call = this.#begin(request, options, reject);
       if (call === undefined) return;
       const copy = copyRequest(request);
-      this.#carry('node', () => {
+      this.#send('node', () => {
         const { handlers } = this.#path.node.serving;
         if (handlers === undefined) return;
         const served = this.#serve(call, options);
-        const answer = async (): Promise<ServiceResponse> => handlers.onCall(copy, served);
-        const back = (run: () => void): void => {
+        const handle = async (): Promise<ServiceResponse> => handlers.onCall(copy, served);
+        const respond = (run: () => void): void => {
           this.#served.delete(served);
           served.finish();
           if (this.#path.node.process.alive)
-            this.#carry('client', () => {
+            this.#send('client', () => {
               if (call.finish()) run();
             });
         };
-        answer().then(
+        handle().then(
           (response) => {
             // Other responses are freshly created and need no copy.
             const copied = 'value' in response ? copyResponse(response) : response;
-            back(() => {
+            respond(() => {
               resolve(copied);
             });
           },
           (error: unknown) => {
             const failure = this.#failure(error, served);
-            back(() => {
+            respond(() => {
               reject(failure);
             });
           },
@@ -174,23 +174,23 @@ export class SimClientConnection implements ClientConnection {
       [Symbol.asyncIterator]: () => ({
         next: () =>
           new Promise((resolve, reject) => {
-            const back = (run: () => void): void => {
-              if (this.#path.node.process.alive) this.#carry('client', run);
+            const respond = (run: () => void): void => {
+              if (this.#path.node.process.alive) this.#send('client', run);
             };
-            this.#carry('node', () => {
-              const ask = async (): Promise<IteratorResult<StreamItem> | undefined> => open()?.next();
-              ask().then(
+            this.#send('node', () => {
+              const pull = async (): Promise<IteratorResult<StreamItem> | undefined> => open()?.next();
+              pull().then(
                 (result) => {
                   if (result === undefined) return;
                   if (result.done === true) served?.finish();
-                  back(() => {
+                  respond(() => {
                     resolve(result);
                   });
                 },
                 (error: unknown) => {
                   served?.finish();
                   const failure = this.#failure(error, served);
-                  back(() => {
+                  respond(() => {
                     reject(failure);
                   });
                 },
@@ -198,7 +198,7 @@ export class SimClientConnection implements ClientConnection {
             });
           }),
         return: () => {
-          this.#carry('node', () => {
+          this.#send('node', () => {
             served?.end();
             source?.return?.().catch((error: unknown) => this.#failure(error, served));
           });
@@ -223,7 +223,7 @@ export class SimClientConnection implements ClientConnection {
         onOver: () => this.#calls.delete(call),
         onFailure: (error) => {
           onFailure(error);
-          this.#carry('node', () => call.served?.end());
+          this.#send('node', () => call.served?.end());
         },
       });
       this.#calls.add(call);
@@ -255,7 +255,7 @@ export class SimClientConnection implements ClientConnection {
   #end(errorOf: (outcome: Outcome) => RaftError): void {
     if (this.#ended !== undefined) return;
     this.#ended = errorOf;
-    this.#forgetNode();
+    this.#unsubscribe();
     for (const call of [...this.#calls]) call.fail(errorOf(call.outcome));
     this.#onEnd();
     this.#markClosed();
@@ -263,15 +263,15 @@ export class SimClientConnection implements ClientConnection {
 
   close(): Promise<void> {
     this.#end((outcome) => new ClosedError('the connection', outcome));
-    this.#carry('node', () => this.#leave());
+    this.#send('node', () => this.#abortServed());
     return Promise.resolve();
   }
 
   /** The client's process is gone. */
   drop(): void {
-    this.#forgetNode();
+    this.#unsubscribe();
     this.#onEnd();
-    this.#carry('node', () => this.#leave());
+    this.#send('node', () => this.#abortServed());
   }
 }
 
@@ -281,7 +281,7 @@ class ClientCall {
   served: ServedCall | undefined;
   /** The outcome to report if the call fails. */
   readonly outcome: Outcome;
-  readonly #site: { onOver(): void; onFailure(error: RaftError): void };
+  readonly #deps: { onOver(): void; onFailure(error: RaftError): void };
   readonly #release: () => void;
   #isOver = false;
 
@@ -289,10 +289,10 @@ class ClientCall {
     clock: Clock,
     request: ServiceRequest | StreamRequest,
     { signal, timeout }: CallOptions,
-    site: { onOver(): void; onFailure(error: RaftError): void },
+    deps: { onOver(): void; onFailure(error: RaftError): void },
   ) {
     this.outcome = mayHaveEffect(request) ? 'unknown' : 'not_applied';
-    this.#site = site;
+    this.#deps = deps;
     const onAbort = (): void => {
       this.fail(new AbortedError(this.outcome, signal?.reason));
     };
@@ -314,12 +314,12 @@ class ClientCall {
     if (this.#isOver) return false;
     this.#isOver = true;
     this.#release();
-    this.#site.onOver();
+    this.#deps.onOver();
     return true;
   }
 
   fail(error: RaftError): void {
-    if (this.finish()) this.#site.onFailure(error);
+    if (this.finish()) this.#deps.onFailure(error);
   }
 }
 

@@ -58,8 +58,8 @@ export class SimClient implements ClientTransport {
   }
 
   /** Runs a callback in the client's process. If the process is paused, the callback waits. */
-  run(what: () => void): void {
-    this.process.input(what);
+  run(callback: () => void): void {
+    this.process.input(callback);
   }
 
   /** Kills the process. The nodes see its connections close. */
@@ -92,7 +92,7 @@ export class SimClient implements ClientTransport {
         return;
       }
       signal?.addEventListener('abort', onAbort, { once: true });
-      const answer = (end: () => void): void => {
+      const respond = (end: () => void): void => {
         this.#kernel.after(this.#delay(), () => {
           this.run(() => {
             signal?.removeEventListener('abort', onAbort);
@@ -106,11 +106,11 @@ export class SimClient implements ClientTransport {
         if (node !== undefined && this.#cuts.has(node.index)) return;
         const path = node === undefined ? undefined : this.#pathTo(node.index);
         if (path === undefined)
-          answer(() => {
+          respond(() => {
             reject(new UnavailableError(`nobody listens at ${address}`, 'not_applied'));
           });
         else
-          answer(() => {
+          respond(() => {
             const connection: SimClientConnection = new SimClientConnection(path, () => {
               this.#connections.delete(connection);
             });

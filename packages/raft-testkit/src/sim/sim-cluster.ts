@@ -5,7 +5,7 @@ import {
   consensusOptions,
   type ConsensusOptions,
   groupId,
-  type FoundingSettings,
+  type BootstrapSettings,
   hostLimits,
   isTransfer,
   type HostLimits,
@@ -24,8 +24,8 @@ import {
 import { SimCalls, type CallEnd, type SimCall, type SessionWrite } from './calls.js';
 import { checkStored, checkTruncation } from './checks/disk-checks.js';
 import { Ledger } from './checks/ledger.js';
-import { RestWatch } from './checks/rest-watch.js';
-import { RepairWatch } from './checks/repair-watch.js';
+import { RestChecker } from './checks/rest-watch.js';
+import { RepairChecker } from './checks/repair-watch.js';
 import { checkOldCopyIgnored, checkSent } from './checks/wire-checks.js';
 import type { SimCommand } from './command.js';
 import { Kernel, type Violation } from './kernel.js';
@@ -35,8 +35,8 @@ import type { ClockSettings } from './sim-clock.js';
 import { QUICK_DISK, SimDisk, type DiskSettings } from './sim-disk.js';
 import { SimNetwork } from './sim-network.js';
 import { SimNode } from './sim-node.js';
-import { QUICK_SNAPSHOTS, SimSnapshotPlace, type SnapshotSettings } from './sim-snapshots.js';
-import { MemorySnapshotPlace } from '@lolraft/memory-kit';
+import { QUICK_SNAPSHOTS, SimSnapshotStorage, type SnapshotSettings } from './sim-snapshots.js';
+import { MemorySnapshotBucket } from '@lolraft/memory-kit';
 import {
   hostOfReplica,
   numberOfReplica,
@@ -54,7 +54,7 @@ export interface ClusterSettings {
   readonly groups?: number;
   readonly consensus?: Partial<ConsensusOptions>;
   /** The bootstrap settings of the groups. */
-  readonly settings?: Partial<FoundingSettings>;
+  readonly settings?: Partial<BootstrapSettings>;
   /**
    * If false, skips the per-step check that a lease excludes other leaders. Results that clients see are still
    * checked.
@@ -122,8 +122,8 @@ export class SimCluster {
   constructor(settings: ClusterSettings) {
     const kernel = new Kernel(settings.seed, settings.onLine);
     this.kernel = kernel;
-    const founders = settings.nodes ?? 3;
-    const all = Array.from({ length: founders + (settings.spares ?? 0) }, (_, i) => {
+    const initialMembers = settings.nodes ?? 3;
+    const all = Array.from({ length: initialMembers + (settings.spares ?? 0) }, (_, i) => {
       const id = nodeId(`n${i + 1}`);
       return { id, address: `sim:${id}` };
     });
@@ -141,15 +141,15 @@ export class SimCluster {
       return (node: NodeId) => diskOf.get(hostOfReplica(node))?.replica(name, numberOfReplica(node));
     };
     const snapshots = { ...QUICK_SNAPSHOTS, ...settings.snapshots };
-    const shared = new MemorySnapshotPlace();
-    const place = (): MemorySnapshotPlace => (snapshots.shared ? shared : new MemorySnapshotPlace());
+    const shared = new MemorySnapshotBucket();
+    const snapshotBacking = (): MemorySnapshotBucket => (snapshots.shared ? shared : new MemorySnapshotBucket());
     this.nodes = disks.map(
       (disk, index) =>
         new SimNode(
           index,
-          index < founders ? 'founds' : 'joins',
+          index < initialMembers ? 'founds' : 'joins',
           disk,
-          new SimSnapshotPlace(kernel, place(), snapshots),
+          new SimSnapshotStorage(kernel, snapshotBacking(), snapshots),
           {
             consensus: this.consensus,
             groups: settings.settings ?? {},
@@ -168,7 +168,7 @@ export class SimCluster {
             network: this.network,
             calls: this.calls,
             ledgers: this.ledgers,
-            members: all.slice(0, founders),
+            members: all.slice(0, initialMembers),
             initialGroups: this.ledgers.length,
             imageOf,
             onRole: (...change) => {
@@ -180,7 +180,7 @@ export class SimCluster {
           },
         ),
     );
-    new RestWatch(this);
+    new RestChecker(this);
     this.#watchWire();
     this.#watchDisks();
   }
@@ -196,7 +196,7 @@ export class SimCluster {
 
   #watchWire(): void {
     const byId = new Map(this.nodes.map((node) => [node.id, node]));
-    const repairs = new RepairWatch();
+    const repairs = new RepairChecker();
     this.network.onSend = (station, to, { group: name, message }) => {
       // These messages carry no term or log position.
       if (message.type === 'hostBeat' || message.type === 'peerRequest' || message.type === 'peerResponse') return;
@@ -276,9 +276,9 @@ export class SimCluster {
    */
   async until(what: string, done: () => boolean, within = 20_000): Promise<void> {
     const from = this.now;
-    const came = await this.kernel.run(done, from + within);
+    const reached = await this.kernel.run(done, from + within);
     this.check();
-    if (!came) throw new Error(`not within ${within} simulated ms: ${what}`);
+    if (!reached) throw new Error(`not within ${within} simulated ms: ${what}`);
   }
 
   // ---- inspection ----

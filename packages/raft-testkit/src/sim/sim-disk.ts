@@ -18,7 +18,7 @@ import { GroupImage } from './disk-image.js';
 import type { Kernel } from './kernel.js';
 import type { SimProcess } from './process.js';
 import type { SimRandom } from './random.js';
-import { Happening } from './trace.js';
+import { TraceEvent } from './trace.js';
 
 /** How long a disk takes, in simulated milliseconds. */
 export interface DiskSettings {
@@ -223,7 +223,7 @@ export class SimDisk {
   // ---- storage calls of the process that has the disk open ----
 
   /** Milliseconds for a write, or for a read. */
-  #time(read: boolean): number {
+  #latency(read: boolean): number {
     const { writeMin, writeMax, readMin, readMax, tailChance, tailMax } = this.settings;
     const time = read ? this.#random.between(readMin, readMax) : this.#random.between(writeMin, writeMax);
     return this.#random.chance(tailChance) ? time + this.#random.between(0, tailMax) : time;
@@ -231,7 +231,7 @@ export class SimDisk {
 
   /** Calls `run` after the disk's latency and any hang, unless the process has died. */
   later(process: SimProcess, read: boolean, run: () => void): void {
-    this.#kernel.quietly(this.#time(read), () => {
+    this.#kernel.quietly(this.#latency(read), () => {
       const go = (): void => {
         if (process.alive) run();
       };
@@ -269,11 +269,11 @@ export class SimDisk {
     return this.#poisoned;
   }
 
-  write(process: SimProcess, given: readonly GroupWrite[]): Promise<void> {
+  write(process: SimProcess, writes: readonly GroupWrite[]): Promise<void> {
     this.#writes++;
     if (this.#busy) this.#kernel.violate('port', 'a second write while one is under way');
-    if (this.full && given.some((write) => this.#needsRoom(write))) {
-      for (const { group, truncateFrom } of given) {
+    if (this.full && writes.some((write) => this.#needsSpace(write))) {
+      for (const { group, truncateFrom } of writes) {
         const image = this.#groups.get(group);
         if (image === undefined || truncateFrom === undefined) continue;
         image.refusedInTerm ??= image.state?.hardState.term;
@@ -289,11 +289,11 @@ export class SimDisk {
     let plans: readonly Plan[];
     // An invalid write is rejected before any part of it takes effect.
     try {
-      plans = given.map((write) => this.#plan(copyWrite(write)));
+      plans = writes.map((write) => this.#plan(copyWrite(write)));
     } catch (error) {
       return Promise.reject(error instanceof Error ? error : new Error(String(error)));
     }
-    this.#kernel.trace.add(this.#kernel.now, Happening.DiskBegin, this.#index, this.#writes, plans.length);
+    this.#kernel.trace.add(this.#kernel.now, TraceEvent.DiskBegin, this.#index, this.#writes, plans.length);
     const number = this.#writes;
     return new Promise((resolve, reject) => {
       const write: Write = { process, plans, resolve, reject };
@@ -306,7 +306,7 @@ export class SimDisk {
   }
 
   /** By the storage contract, hard states, snapshot records and compaction still work on a full disk. */
-  #needsRoom({ group, entries }: GroupWrite): boolean {
+  #needsSpace({ group, entries }: GroupWrite): boolean {
     return (entries?.length ?? 0) > 0 || this.#groups.get(group)?.state === undefined;
   }
 
@@ -332,7 +332,7 @@ export class SimDisk {
     // The write is finished. A blocked process sees that only when it resumes.
     process.input(() => {
       this.#busy = false;
-      this.#kernel.trace.add(this.#kernel.now, Happening.DiskDone, this.#index, number);
+      this.#kernel.trace.add(this.#kernel.now, TraceEvent.DiskDone, this.#index, number);
       if (this.#poisoned === undefined) resolve();
       else reject(this.#poisoned);
     });
@@ -361,7 +361,7 @@ export class SimDisk {
       this.onApply(image, write);
       image.apply(write, next);
       const { trace, now } = this.#kernel;
-      trace.add(now, Happening.DiskApplied, this.#index, next.hardState.term, next.lastIndex, write.truncateFrom ?? 0);
+      trace.add(now, TraceEvent.DiskApplied, this.#index, next.hardState.term, next.lastIndex, write.truncateFrom ?? 0);
       if (trace.told) trace.tell(now, `n${this.#index + 1}`, `synced ${describeWrite(write)}`);
       this.onApplied(image, write);
     }

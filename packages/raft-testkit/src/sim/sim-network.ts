@@ -11,7 +11,7 @@ import type { Kernel } from './kernel.js';
 import type { NetworkSettings } from './network-settings.js';
 import type { SimProcess } from './process.js';
 import type { SimRandom } from './random.js';
-import { Happening } from './trace.js';
+import { TraceEvent } from './trace.js';
 import { Wire } from './wire.js';
 
 /** One incarnation of a host on the network. */
@@ -244,8 +244,8 @@ export class SimNetwork {
         own.station.process.input(() => {
           if (own.closed) return;
           own.up = true;
-          this.#kernel.trace.add(this.#kernel.now, Happening.PeerUp, own.station.index, other.station.index);
-          if (this.#kernel.trace.told) this.#tell(own.station, `connected to ${other.station.identity.node}`);
+          this.#kernel.trace.add(this.#kernel.now, TraceEvent.PeerUp, own.station.index, other.station.index);
+          if (this.#kernel.trace.told) this.#trace(own.station, `connected to ${other.station.identity.node}`);
           own.station.handlers.onPeerUp(other.station.identity);
         });
       });
@@ -272,8 +272,8 @@ export class SimNetwork {
     end.station.process.input(() => {
       if (!end.up) return;
       end.up = false;
-      this.#kernel.trace.add(this.#kernel.now, Happening.PeerDown, end.station.index, peer.station.index);
-      if (this.#kernel.trace.told) this.#tell(end.station, `lost ${peer.station.identity.node}: ${reason}`);
+      this.#kernel.trace.add(this.#kernel.now, TraceEvent.PeerDown, end.station.index, peer.station.index);
+      if (this.#kernel.trace.told) this.#trace(end.station, `lost ${peer.station.identity.node}: ${reason}`);
       end.station.handlers.onPeerDown(peer.station.identity, reason);
     });
   }
@@ -330,7 +330,7 @@ export class SimNetwork {
             const received = this.#wire.transmit(from.identity.node, [envelope]);
             this.#kernel.quietly(this.#delay(), () => {
               const station = this.#stations[to];
-              if (station !== undefined) this.#hand(from, station, received);
+              if (station !== undefined) this.#deliverAsInput(from, station, received);
             });
           }
         }
@@ -364,7 +364,7 @@ export class SimNetwork {
     for (const envelope of envelopes) {
       this.#kernel.trace.add(
         this.#kernel.now,
-        Happening.Send,
+        TraceEvent.Send,
         from.index,
         to,
         typeNumber(envelope.message),
@@ -388,12 +388,12 @@ export class SimNetwork {
     // Fast path: usually all messages have the same class.
     const priority = classOf(first.message);
     if (sent.every(({ message }) => classOf(message) === priority)) {
-      this.#carry(connection, own, priority, this.#wire.transmit(from.identity.node, sent));
+      this.#transmit(connection, own, priority, this.#wire.transmit(from.identity.node, sent));
       return true;
     }
     for (const each of CLASSES) {
       const some = sent.filter(({ message }) => classOf(message) === each);
-      if (some.length > 0) this.#carry(connection, own, each, this.#wire.transmit(from.identity.node, some));
+      if (some.length > 0) this.#transmit(connection, own, each, this.#wire.transmit(from.identity.node, some));
     }
     return true;
   }
@@ -407,7 +407,7 @@ export class SimNetwork {
     return false;
   }
 
-  #carry(connection: Connection, own: End, priority: MessageClass, sent: readonly PeerEnvelope[]): void {
+  #transmit(connection: Connection, own: End, priority: MessageClass, sent: readonly PeerEnvelope[]): void {
     const { loss, beatLoss = 0, disorder, duplication } = this.settings;
     const other = connection.ends[0] === own ? connection.ends[1] : connection.ends[0];
     const from = own.station;
@@ -448,7 +448,7 @@ export class SimNetwork {
     });
   }
 
-  #hand(from: Station, to: Station, envelopes: readonly PeerEnvelope[]): void {
+  #deliverAsInput(from: Station, to: Station, envelopes: readonly PeerEnvelope[]): void {
     to.process.input(() => {
       this.#deliver(from, to, envelopes);
     });
@@ -459,8 +459,8 @@ export class SimNetwork {
     this.delivered += envelopes.length;
     this.#kernel.inputs += envelopes.length - 1;
     for (const { group, message } of envelopes) {
-      trace.add(this.#kernel.now, Happening.Deliver, to.index, from.index, typeNumber(message), termOf(message));
-      if (trace.told) this.#tell(to, `<- ${from.identity.node} ${group} ${describeMessage(message)}`);
+      trace.add(this.#kernel.now, TraceEvent.Deliver, to.index, from.index, typeNumber(message), termOf(message));
+      if (trace.told) this.#trace(to, `<- ${from.identity.node} ${group} ${describeMessage(message)}`);
     }
     to.handlers.onMessages(from.identity, envelopes);
   }
@@ -468,16 +468,16 @@ export class SimNetwork {
   #dropped(from: Station, to: number, envelopes: readonly PeerEnvelope[]): void {
     const { trace, now } = this.#kernel;
     for (const { group, message } of envelopes) {
-      trace.add(now, Happening.Drop, from.index, to, typeNumber(message), termOf(message));
+      trace.add(now, TraceEvent.Drop, from.index, to, typeNumber(message), termOf(message));
       if (trace.told)
-        this.#tell(
+        this.#trace(
           from,
           `lost on the way to ${this.#ids[to] ?? 'a second process'}: ${group} ${describeMessage(message)}`,
         );
     }
   }
 
-  #tell(station: Station, line: string): void {
+  #trace(station: Station, line: string): void {
     const mark = station.index === this.otherAddress ? "'" : '';
     this.#kernel.trace.tell(this.#kernel.now, station.identity.node + mark, line);
   }

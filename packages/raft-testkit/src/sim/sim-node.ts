@@ -4,7 +4,7 @@ import {
   type ConsensusOptions,
   type ConsensusState,
   type GroupId,
-  type FoundingSettings,
+  type BootstrapSettings,
   type HostLimits,
   type HostOptions,
   type MemberOption,
@@ -20,9 +20,9 @@ import {
   type VersionRange,
 } from '@lolraft/raft-core';
 import { numberOfReplica } from '@lolraft/raft-core/internal';
-import { GroupWatch, type ImageOf } from './checks/group-watch.js';
+import { GroupChecker, type ImageOf } from './checks/group-watch.js';
 import type { Ledger } from './checks/ledger.js';
-import { OutvotedWatch } from './checks/repair-watch.js';
+import { OutvotedChecker } from './checks/repair-watch.js';
 import type { SimCalls } from './calls.js';
 import type { Kernel } from './kernel.js';
 import { SimProcess, type ProcessSettings } from './process.js';
@@ -31,13 +31,13 @@ import { clockOf, type ClockSettings, type SimClock } from './sim-clock.js';
 import { ServingTransport } from './serving-transport.js';
 import type { SimDisk } from './sim-disk.js';
 import type { SimNetwork } from './sim-network.js';
-import type { SimSnapshotPlace } from './sim-snapshots.js';
+import type { SimSnapshotStorage } from './sim-snapshots.js';
 import { SimStorage } from './sim-storage.js';
-import { Happening } from './trace.js';
+import { TraceEvent } from './trace.js';
 
 export interface NodeSettings {
   readonly consensus: ConsensusOptions;
-  readonly groups: Partial<FoundingSettings>;
+  readonly groups: Partial<BootstrapSettings>;
   readonly leaseChecks: boolean;
   readonly limits: HostLimits;
   readonly process: ProcessSettings;
@@ -55,7 +55,7 @@ export interface NodeSettings {
 }
 
 /** What a node shares with the rest of the cluster. */
-export interface NodeSurroundings {
+export interface SimNodeDeps {
   readonly kernel: Kernel;
   readonly network: SimNetwork;
   readonly calls: SimCalls;
@@ -70,7 +70,7 @@ export interface NodeSurroundings {
 }
 
 /** One incarnation of a node, from the start of its process to its end. */
-interface Life {
+interface Incarnation {
   readonly process: SimProcess;
   readonly clock: SimClock;
   readonly transport: ServingTransport;
@@ -79,7 +79,7 @@ interface Life {
   readonly creating: Set<number>;
   host: RaftHost | undefined;
   /** By group; undefined for a group that this host has not created yet. */
-  watches: (GroupWatch | undefined)[];
+  checkers: (GroupChecker | undefined)[];
   /** A fault was injected that may stop a group. */
   excused: boolean;
 }
@@ -101,7 +101,7 @@ export class SimNode {
   /** @internal Whether it was the only voter of a group at its last start. */
   hasStartedAlone = false;
   readonly disk: SimDisk;
-  readonly snapshots: SimSnapshotPlace;
+  readonly snapshots: SimSnapshotStorage;
   settings: NodeSettings;
   /** The cluster versions that the node's build supports, from the next start on. */
   build: VersionRange = BUILD_VERSIONS;
@@ -113,18 +113,18 @@ export class SimNode {
   isAddressTaken = false;
   /** @internal If defined, it starts with this bootstrap record in place of the plain list of members. */
   bootstrapRecord: readonly MemberOption[] | undefined;
-  readonly #around: NodeSurroundings;
-  readonly #outvoted = new OutvotedWatch();
-  #life: Life | undefined;
-  #lives = 0;
+  readonly #deps: SimNodeDeps;
+  readonly #outvoted = new OutvotedChecker();
+  #incarnation: Incarnation | undefined;
+  #starts = 0;
 
   constructor(
     index: number,
     begins: 'founds' | 'joins',
     disk: SimDisk,
-    snapshots: SimSnapshotPlace,
+    snapshots: SimSnapshotStorage,
     settings: NodeSettings,
-    around: NodeSurroundings,
+    deps: SimNodeDeps,
   ) {
     this.index = index;
     this.id = nodeId(`n${index + 1}`);
@@ -132,20 +132,20 @@ export class SimNode {
     this.disk = disk;
     this.snapshots = snapshots;
     this.settings = settings;
-    this.#around = around;
+    this.#deps = deps;
   }
 
   /** Whether the host has started and none of its groups has stopped, except by removal. */
   get healthy(): boolean {
     return (
-      this.#life?.host !== undefined &&
-      this.#life.watches.every((watch) => (watch?.group.failure?.code ?? 'REMOVED') === 'REMOVED')
+      this.#incarnation?.host !== undefined &&
+      this.#incarnation.checkers.every((checker) => (checker?.group.failure?.code ?? 'REMOVED') === 'REMOVED')
     );
   }
 
   /** Undefined until the host has started. */
   group(index: number): RaftGroup | undefined {
-    return this.#life?.watches[index]?.group;
+    return this.#incarnation?.checkers[index]?.group;
   }
 
   /** @internal Undefined unless this replica of the group runs. */
@@ -156,54 +156,54 @@ export class SimNode {
 
   /** Undefined if the node is down or runs a custom app. */
   app(index: number): SimApp | undefined {
-    const app = this.#life?.apps[index];
+    const app = this.#incarnation?.apps[index];
     return app instanceof SimApp ? app : undefined;
   }
 
   get process(): SimProcess | undefined {
-    return this.#life?.process;
+    return this.#incarnation?.process;
   }
 
   get clock(): SimClock | undefined {
-    return this.#life?.clock;
+    return this.#incarnation?.clock;
   }
 
   /** The transport that clients connect to. */
   get serving(): ServingTransport | undefined {
-    return this.#life?.transport;
+    return this.#incarnation?.transport;
   }
 
   get host(): RaftHost | undefined {
-    return this.#life?.host;
+    return this.#incarnation?.host;
   }
 
   // ---- lifecycle ----
 
   /** Starts a process on the disk. */
   start(): void {
-    if (this.#life !== undefined || this.isAddressTaken) return;
-    const { kernel, network, ledgers } = this.#around;
+    if (this.#incarnation !== undefined || this.isAddressTaken) return;
+    const { kernel, network, ledgers } = this.#deps;
     const { settings, id } = this;
-    this.#lives++;
+    this.#starts++;
     if (!this.knowsRest) this.#outvoted.forget();
-    this.#note(Happening.Start, `starts, life ${this.#lives}`);
+    this.#trace(TraceEvent.Start, `starts, life ${this.#starts}`);
     const process = new SimProcess(kernel, settings.process);
     const clock = clockOf(process, settings.clock);
     const address = `sim:${id}`;
     const transport = new ServingTransport(network, process, this.index, address, this.knowsRest);
     transport.isAddressInUse = this.failingStarts > 0;
     const apps = ledgers.map((_, group) => this.#newApp(group, process));
-    const life: Life = {
+    const incarnation: Incarnation = {
       process,
       clock,
       transport,
       apps,
       creating: new Set(),
       host: undefined,
-      watches: [],
+      checkers: [],
       excused: false,
     };
-    this.#life = life;
+    this.#incarnation = incarnation;
     kernel.stir();
     const { build } = this;
     RaftHost.start(
@@ -222,17 +222,17 @@ export class SimNode {
       (host) => {
         if (!process.alive) return;
         this.hasStartedAlone = [...host.groups.values()].some(({ consensusState }) => consensusState.isAlone);
-        this.#started(life, host, build);
+        this.#started(incarnation, host, build);
       },
       (error: unknown) => {
         if (!process.alive) return;
         // The process exits with the error. A full disk may be reported only after space has been freed.
         const excused = isTooOld(error, build) || error instanceof StorageFullError || transport.isAddressInUse;
-        if (!excused) this.#ended(life, `does not start: ${String(error)}`);
-        life.process.kill();
+        if (!excused) this.#recordFailure(incarnation, `does not start: ${String(error)}`);
+        incarnation.process.kill();
         this.disk.powerLoss();
         this.snapshots.powerLoss();
-        this.#life = undefined;
+        this.#incarnation = undefined;
         // The faults may have ended while the process was paused. Nothing else would restart it then.
         if (error instanceof StorageFullError && !this.disk.full) this.start();
         else if (transport.isAddressInUse) {
@@ -245,7 +245,7 @@ export class SimNode {
 
   /** @internal The options that every process of this node is started with, except for its adapters. */
   usualOptions(apps: readonly RaftApp[]): Omit<HostOptions, 'transport' | 'storage'> {
-    const { ledgers, members, initialGroups = ledgers.length } = this.#around;
+    const { ledgers, members, initialGroups = ledgers.length } = this.#deps;
     const { consensus, groups: settings, limits } = this.settings;
     const groups = apps.map((app, i) => [(ledgers[i] as Ledger).group, { app }] as const);
     return {
@@ -264,24 +264,24 @@ export class SimNode {
 
   /** @internal Creates a group on the running host, unless the host has it or is creating it. */
   createGroup(index: number, options: Pick<NewGroupOptions, 'initial' | 'members' | 'replica'>): void {
-    const life = this.#life;
-    const ledger = this.#around.ledgers[index];
-    if (life?.host === undefined || ledger === undefined) return;
-    if (life.watches[index] !== undefined || life.creating.has(index)) return;
-    const { host, process, creating } = life;
+    const incarnation = this.#incarnation;
+    const ledger = this.#deps.ledgers[index];
+    if (incarnation?.host === undefined || ledger === undefined) return;
+    if (incarnation.checkers[index] !== undefined || incarnation.creating.has(index)) return;
+    const { host, process, creating } = incarnation;
     const app = this.#newApp(index, process);
-    life.apps[index] = app;
+    incarnation.apps[index] = app;
     creating.add(index);
-    this.#note(Happening.Start, `creates ${ledger.group} as ${options.initial}`);
+    this.#trace(TraceEvent.Start, `creates ${ledger.group} as ${options.initial}`);
     process.input(() => {
       host.createGroup(ledger.group, { app, ...options }).then(
         (created) => {
-          if (process.alive) life.watches[index] = this.#watch(life, ledger, index, created);
+          if (process.alive) incarnation.checkers[index] = this.#createChecker(incarnation, ledger, index, created);
         },
         (error: unknown) => {
           creating.delete(index);
           if (process.alive && !(error instanceof StorageFullError))
-            this.#ended(life, `does not create ${ledger.group}: ${String(error)}`);
+            this.#recordFailure(incarnation, `does not create ${ledger.group}: ${String(error)}`);
         },
       );
     });
@@ -289,40 +289,40 @@ export class SimNode {
 
   /** @internal Removes a group from the running host, unless it does not run there. */
   removeGroup(index: number): void {
-    const life = this.#life;
-    const watch = life?.watches[index];
-    if (life?.host === undefined || watch === undefined) return;
-    const { host, process } = life;
-    const { id } = watch.group;
-    this.#note(Happening.Stopped, `removes ${id}`);
+    const incarnation = this.#incarnation;
+    const checker = incarnation?.checkers[index];
+    if (incarnation?.host === undefined || checker === undefined) return;
+    const { host, process } = incarnation;
+    const { id } = checker.group;
+    this.#trace(TraceEvent.Stopped, `removes ${id}`);
     process.input(() => {
       host.removeGroup(id).then(
         () => {
-          if (life.watches[index] !== watch) return;
-          life.watches[index] = undefined;
-          life.creating.delete(index);
+          if (incarnation.checkers[index] !== checker) return;
+          incarnation.checkers[index] = undefined;
+          incarnation.creating.delete(index);
         },
         (error: unknown) => {
-          if (process.alive) this.#ended(life, `does not remove ${id}: ${String(error)}`);
+          if (process.alive) this.#recordFailure(incarnation, `does not remove ${id}: ${String(error)}`);
         },
       );
     });
   }
 
-  #started(life: Life, host: RaftHost, build: VersionRange): void {
-    const { kernel, ledgers } = this.#around;
-    life.host = host;
-    life.watches = ledgers.map((ledger, index) => {
+  #started(incarnation: Incarnation, host: RaftHost, build: VersionRange): void {
+    const { kernel, ledgers } = this.#deps;
+    incarnation.host = host;
+    incarnation.checkers = ledgers.map((ledger, index) => {
       const group = host.groups.get(ledger.group as GroupId);
-      return group && this.#watch(life, ledger, index, group);
+      return group && this.#createChecker(incarnation, ledger, index, group);
     });
-    life.process.inspect = () => {
-      for (const watch of life.watches) watch?.look();
-      for (const watch of life.watches) watch?.checkRemoved();
+    incarnation.process.inspect = () => {
+      for (const checker of incarnation.checkers) checker?.check();
+      for (const watch of incarnation.checkers) watch?.checkRemoved();
     };
-    this.#tellSnapshots(host);
+    this.#traceSnapshots(host);
     host.events.on('diverged', ({ group, repairing, message }) => {
-      this.#note(Happening.Fault, message);
+      this.#trace(TraceEvent.Fault, message);
       const ledger = ledgers.find((each) => each.group === group);
       if (ledger === undefined) return;
       ledger.diverges(this.id, repairing, message);
@@ -331,62 +331,71 @@ export class SimNode {
     });
     host.events.on('stopped', ({ group, error }) => {
       // The group's checker verifies the removal after this step.
-      if (error.code === 'REMOVED') this.#note(Happening.Stopped, `was removed from ${group}`);
-      else if (isTooOld(error, build)) this.#note(Happening.Stopped, `is too old for ${group}`);
-      else this.#ended(life, `stops ${group}: ${error.message}`);
+      if (error.code === 'REMOVED') this.#trace(TraceEvent.Stopped, `was removed from ${group}`);
+      else if (isTooOld(error, build)) this.#trace(TraceEvent.Stopped, `is too old for ${group}`);
+      else this.#recordFailure(incarnation, `stops ${group}: ${error.message}`);
     });
-    kernel.touch(life.process);
+    kernel.touch(incarnation.process);
   }
 
-  #watch(life: Life, ledger: Ledger, index: number, group: RaftGroup): GroupWatch {
-    const { kernel, imageOf, onRole, onConfiguration } = this.#around;
+  #createChecker(incarnation: Incarnation, ledger: Ledger, index: number, group: RaftGroup): GroupChecker {
+    const { kernel, imageOf, onRole, onConfiguration } = this.#deps;
     const member = { index: this.index, id: group.consensusState.identity.node };
-    const watch = new GroupWatch(kernel, ledger, member, group, imageOf(group.id), this.settings.limits.maxEntryBytes);
-    watch.checkRecovered();
+    const checker = new GroupChecker(
+      kernel,
+      ledger,
+      member,
+      group,
+      imageOf(group.id),
+      this.settings.limits.maxEntryBytes,
+    );
+    checker.checkRecovered();
     if (this.settings.leaseChecks)
-      watch.leaseNow = () =>
-        life.process.alive && life.host !== undefined && group.failure === undefined ? life.clock.now() : Infinity;
-    watch.onRole = (role, term) => {
+      checker.leaseNow = () =>
+        incarnation.process.alive && incarnation.host !== undefined && group.failure === undefined
+          ? incarnation.clock.now()
+          : Infinity;
+    checker.onRole = (role, term) => {
       onRole(this, index, role, term);
     };
-    watch.onConfiguration = () => {
+    checker.onConfiguration = () => {
       onConfiguration(this);
     };
-    return watch;
+    return checker;
   }
 
   /** Stops one group, and starts it again from what is on the disk, with an empty app. */
   restartGroup(index: number): void {
-    const life = this.#life;
-    const ledger = this.#around.ledgers[index];
-    if (life?.host === undefined || ledger === undefined || life.watches[index] === undefined) return;
-    const { host, process } = life;
+    const incarnation = this.#incarnation;
+    const ledger = this.#deps.ledgers[index];
+    if (incarnation?.host === undefined || ledger === undefined || incarnation.checkers[index] === undefined) return;
+    const { host, process } = incarnation;
     const { group } = ledger;
     const app = this.#newApp(index, process);
-    this.#note(Happening.Fault, `stops ${group}, and starts it again`);
+    this.#trace(TraceEvent.Fault, `stops ${group}, and starts it again`);
     host
       .stopGroup(group)
       .then(() => host.startGroup(group, { app }))
       .then(
         (started) => {
           if (!process.alive) return;
-          life.apps[index] = app;
-          life.watches[index] = this.#watch(life, ledger, index, started);
-          this.#note(Happening.Start, `runs ${group} again`);
+          incarnation.apps[index] = app;
+          incarnation.checkers[index] = this.#createChecker(incarnation, ledger, index, started);
+          this.#trace(TraceEvent.Start, `runs ${group} again`);
         },
         (error: unknown) => {
           // Expected if two restarts overlap, or if the disk has failed, in which case the process is restarted later.
           if (!(error instanceof RaftError) || !['GROUP_EXISTS', 'CLOSED', 'STORAGE_FAILED'].includes(error.code))
-            this.#around.kernel.violate('group stopped', `${this.id} does not start ${group} again: ${String(error)}`);
+            this.#deps.kernel.violate('group stopped', `${this.id} does not start ${group} again: ${String(error)}`);
         },
       );
   }
 
   /** Traces snapshot events. Failures come from injected faults, and the host retries. */
-  #tellSnapshots({ events }: RaftHost): void {
-    const { kernel } = this.#around;
+  #traceSnapshots({ events }: RaftHost): void {
+    const { kernel } = this.#deps;
     const note = (index: number, line: string): void => {
-      kernel.trace.add(kernel.now, Happening.Snapshot, this.index, index);
+      kernel.trace.add(kernel.now, TraceEvent.Snapshot, this.index, index);
       kernel.trace.tell(kernel.now, this.id, `## ${line}`);
     };
     events.on('snapshotTaken', ({ group, index }) => {
@@ -401,15 +410,15 @@ export class SimNode {
   }
 
   /** Records a failure, which is a violation unless an injected fault explains it. */
-  #ended(life: Life, what: string): void {
-    this.#note(Happening.Stopped, what);
-    if (!life.excused && !this.lost && !this.disk.poisoned && !this.disk.full)
-      this.#around.kernel.violate('group stopped', `${this.id} ${what}`);
+  #recordFailure(incarnation: Incarnation, what: string): void {
+    this.#trace(TraceEvent.Stopped, what);
+    if (!incarnation.excused && !this.lost && !this.disk.poisoned && !this.disk.full)
+      this.#deps.kernel.violate('group stopped', `${this.id} ${what}`);
   }
 
   /** Records the group's new commits. Call before any check that depends on a commit of the same step. */
   lookAtCommit(group: number): void {
-    this.#life?.watches[group]?.lookAtCommit();
+    this.#incarnation?.checkers[group]?.checkCommit();
   }
 
   #newApp(group: number, process: SimProcess): RaftApp {
@@ -417,7 +426,7 @@ export class SimNode {
   }
 
   #makeApp(group: number, process: SimProcess): SimApp {
-    const { kernel, ledgers, calls } = this.#around;
+    const { kernel, ledgers, calls } = this.#deps;
     const ledger = ledgers[group] as Ledger;
     const { applyMax, snapshotPadding } = this.settings;
     const watcher: AppWatcher = {
@@ -430,12 +439,12 @@ export class SimNode {
         ledger.applies(this.id, index, command, response, digest);
         calls.refusedIsApplied(ledger, command.id);
         calls.promisedIsApplied(ledger, index);
-        kernel.trace.add(kernel.now, Happening.Apply, this.index, group, index, digest);
+        kernel.trace.add(kernel.now, TraceEvent.Apply, this.index, group, index, digest);
       },
       onInstall: (index, state) => {
         ledger.installs(this.id, index, state);
         if (state.isCorrupt) ledger.corrupted.add(this.id);
-        kernel.trace.add(kernel.now, Happening.Apply, this.index, group, index, state.digest);
+        kernel.trace.add(kernel.now, TraceEvent.Apply, this.index, group, index, state.digest);
       },
       onQuery: () => {
         if (this.isInRepair(group)) ledger.violate('diverged replica', `${this.id} serves a query`);
@@ -459,17 +468,17 @@ export class SimNode {
 
   /** Kills the process between two events. The disk keeps its synced state. */
   crash(): void {
-    const life = this.#life;
-    if (life === undefined) return;
-    this.#life = undefined;
-    this.#note(Happening.Crash, 'crashes');
-    this.#around.kernel.stir();
-    life.process.kill();
-    life.clock.freeze();
-    life.transport.detach();
+    const incarnation = this.#incarnation;
+    if (incarnation === undefined) return;
+    this.#incarnation = undefined;
+    this.#trace(TraceEvent.Crash, 'crashes');
+    this.#deps.kernel.stir();
+    incarnation.process.kill();
+    incarnation.clock.freeze();
+    incarnation.transport.detach();
     this.disk.powerLoss();
     this.snapshots.powerLoss();
-    this.#around.calls.abandon(life.process);
+    this.#deps.calls.abandon(incarnation.process);
   }
 
   /** Kills the process and replaces its disk with an empty one. */
@@ -480,7 +489,7 @@ export class SimNode {
     this.lost = true;
     this.hasOldCopy = false;
     this.failingStarts = 0;
-    this.#note(Happening.Fault, 'has lost its disk');
+    this.#trace(TraceEvent.Fault, 'has lost its disk');
   }
 
   /** Kills the process and restores the disk to its state before the process started. */
@@ -490,7 +499,7 @@ export class SimNode {
     this.#outvoted.forget();
     this.lost = true;
     this.hasOldCopy = true;
-    this.#note(Happening.Fault, 'has an old copy of its disk');
+    this.#trace(TraceEvent.Fault, 'has an old copy of its disk');
   }
 
   /** Changes the state of one replica outside of the log. */
@@ -498,8 +507,8 @@ export class SimNode {
     const app = this.app(group);
     if (app === undefined) return;
     app.corrupt();
-    this.#around.ledgers[group]?.corrupted.add(this.id);
-    this.#note(Happening.Fault, `has a corrupt state in g${group + 1}`);
+    this.#deps.ledgers[group]?.corrupted.add(this.id);
+    this.#trace(TraceEvent.Fault, `has a corrupt state in g${group + 1}`);
   }
 
   /** Whether a replica knows that it differs from the majority, and waits for a snapshot. */
@@ -514,12 +523,12 @@ export class SimNode {
 
   /** Declares that injected faults may stop groups of this incarnation. */
   excuse(): void {
-    if (this.#life !== undefined) this.#life.excused = true;
+    if (this.#incarnation !== undefined) this.#incarnation.excused = true;
   }
 
-  #note(what: Happening, line: string): void {
-    const { trace, now } = this.#around.kernel;
-    trace.add(now, what, this.index, this.#lives);
+  #trace(what: TraceEvent, line: string): void {
+    const { trace, now } = this.#deps.kernel;
+    trace.add(now, what, this.index, this.#starts);
     trace.tell(now, this.id, `** ${line}`);
   }
 }

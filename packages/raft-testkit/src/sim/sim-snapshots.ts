@@ -1,5 +1,5 @@
 import { SnapshotStoreError, type SnapshotTag } from '@lolraft/raft-core';
-import { type MemorySnapshotPlace, MemorySnapshots, type SnapshotStep } from '@lolraft/memory-kit';
+import { type MemorySnapshotBucket, MemorySnapshots, type SnapshotStep } from '@lolraft/memory-kit';
 import type { Kernel } from './kernel.js';
 import type { SimProcess } from './process.js';
 import type { SimRandom } from './random.js';
@@ -16,18 +16,18 @@ export interface SnapshotSettings {
 export const QUICK_SNAPSHOTS: SnapshotSettings = { shared: false, stepMax: 1, failures: 0 };
 
 /** The storage behind one node's snapshot store. It outlives the processes that use it. */
-export class SimSnapshotPlace {
+export class SimSnapshotStorage {
   settings: SnapshotSettings;
   readonly #kernel: Kernel;
   #forked: SimRandom | undefined;
-  readonly #place: MemorySnapshotPlace;
+  readonly #backing: MemorySnapshotBucket;
   #store: MemorySnapshots | undefined;
   /** While true, every step fails. */
   away = false;
 
-  constructor(kernel: Kernel, place: MemorySnapshotPlace, settings: SnapshotSettings) {
+  constructor(kernel: Kernel, backing: MemorySnapshotBucket, settings: SnapshotSettings) {
     this.#kernel = kernel;
-    this.#place = place;
+    this.#backing = backing;
     this.settings = settings;
   }
 
@@ -39,7 +39,7 @@ export class SimSnapshotPlace {
   /** Opens a store for a process. */
   open(process: SimProcess): MemorySnapshots {
     this.#store = new MemorySnapshots({
-      place: this.#place,
+      place: this.#backing,
       chunkBytes: 1 + this.#random.int(300_000),
       ...(this.settings.shared ? { realm: 'sim' } : undefined),
       before: (step) => this.#step(process, step, 'before'),
@@ -76,6 +76,6 @@ export class SimSnapshotPlace {
 
   /** Deletes a snapshot, as an operator might by mistake. */
   lose(tag: SnapshotTag): void {
-    this.#place.lose(tag);
+    this.#backing.lose(tag);
   }
 }

@@ -20,7 +20,7 @@ function withoutRest<T extends PeerIdentity>({
   return identity;
 }
 
-function hearingNoRest(handlers: TransportHandlers): TransportHandlers {
+function hidingPeerRest(handlers: TransportHandlers): TransportHandlers {
   return {
     ...handlers,
     onPeerUp: (peer) => {
@@ -57,13 +57,15 @@ export class SimTransport implements Transport {
   async start(identity: LocalIdentity, handlers: TransportHandlers): Promise<void> {
     if (this.#closed) throw new ClosedError('the transport');
     if (this.isAddressInUse) throw new Error(`${this.address} is in use`);
-    const [own, heard] = this.#knowsRest ? [identity, handlers] : [withoutRest(identity), hearingNoRest(handlers)];
+    const [own, ownHandlers] = this.#knowsRest
+      ? [identity, handlers]
+      : [withoutRest(identity), hidingPeerRest(handlers)];
     const { isCopy } = this;
     this.#station = {
       index: this.#index,
       process: this.#process,
       identity: own,
-      handlers: heard,
+      handlers: ownHandlers,
       isCopy,
       peers: new Set(),
     };

@@ -1,5 +1,5 @@
 /** The kinds of events. Their numbers go into the trace hash. */
-export const Happening = {
+export const TraceEvent = {
   Send: 1,
   Deliver: 2,
   Drop: 3,
@@ -21,7 +21,7 @@ export const Happening = {
   Stopped: 19,
   Snapshot: 20,
 } as const;
-export type Happening = (typeof Happening)[keyof typeof Happening];
+export type TraceEvent = (typeof TraceEvent)[keyof typeof TraceEvent];
 
 /**
  * Records a run as a hash of all events and, if there is a listener, as one readable line per event. Runs with the
@@ -48,7 +48,7 @@ export class Trace {
     return this.#events;
   }
 
-  add(at: number, what: Happening, node: number, x: number, y = 0, z = 0): void {
+  add(at: number, what: TraceEvent, node: number, x: number, y = 0, z = 0): void {
     this.#events++;
     this.#float[0] = at;
     this.#mix((this.#words[0] as number) ^ Math.imul(what, 0x1000193));
@@ -63,8 +63,8 @@ export class Trace {
     this.#b = (Math.imul(this.#b ^ this.#a, 0x1b873593) + 0x52dce729) | 0;
   }
 
-  tell(at: number, who: string, line: string): void {
-    this.#listener?.(`${at.toFixed(3).padStart(11)} ${who.padEnd(4)} ${line}`);
+  tell(at: number, source: string, line: string): void {
+    this.#listener?.(`${at.toFixed(3).padStart(11)} ${source.padEnd(4)} ${line}`);
   }
 
   /** 64 bits as 16 hexadecimal digits. */

@@ -55,7 +55,7 @@ export class Upgrader {
   stop(): void {
     this.#stopped = true;
     if (!this.#raised && this.#raising === 0) return;
-    for (const node of this.#cluster.nodes) this.#run(node, NEXT);
+    for (const node of this.#cluster.nodes) this.#switchBuild(node, NEXT);
   }
 
   #next(): void {
@@ -72,8 +72,8 @@ export class Upgrader {
     const group = random.int(this.#cluster.ledgers.length);
     const leader = random.chance(0.9) ? this.#cluster.leader(group) : random.pick(this.#cluster.nodes);
     if (kind < 0.6) {
-      const mayGoBack = !this.#raised && this.#raising === 0;
-      this.#run(random.pick(this.#cluster.nodes), mayGoBack && random.chance(0.35) ? BUILD_VERSIONS : NEXT);
+      const mayDowngrade = !this.#raised && this.#raising === 0;
+      this.#switchBuild(random.pick(this.#cluster.nodes), mayDowngrade && random.chance(0.35) ? BUILD_VERSIONS : NEXT);
     } else if (leader !== undefined) {
       if (kind < 0.85) this.#raise(leader, group);
       else this.#set(leader, group, random.chance(0.5) ? { leases: random.chance(0.5) } : sessionLimits(random));
@@ -81,7 +81,7 @@ export class Upgrader {
   }
 
   /** Switches the node to `build`, and restarts it if it is running another one. */
-  #run(node: SimNode, build: VersionRange): void {
+  #switchBuild(node: SimNode, build: VersionRange): void {
     if (node.build === build) return;
     const { kernel } = this.#cluster;
     kernel.trace.tell(kernel.now, node.id, `-- runs a build of cluster versions up to ${build.max} from now on`);
@@ -92,7 +92,7 @@ export class Upgrader {
   }
 
   #raise(leader: SimNode, group: number): void {
-    const asked = this.#cluster.change(
+    const call = this.#cluster.change(
       leader,
       group,
       [{ type: 'clusterVersion', version: NEXT.max }],
@@ -103,7 +103,7 @@ export class Upgrader {
         if (end.type === 'ok') this.#cluster.raises++;
       },
     );
-    if (asked !== undefined) this.#raising++;
+    if (call !== undefined) this.#raising++;
   }
 
   #set(leader: SimNode, group: number, settings: Partial<GroupSettings>): void {

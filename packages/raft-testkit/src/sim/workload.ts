@@ -10,7 +10,7 @@ import type { SimNode } from './sim-node.js';
 const MAX_CALLS = 1_500;
 
 /** One client's presumed leader of each group. Clients learn independently, so some keep calling a deposed leader. */
-type Beliefs = (SimNode | undefined)[] & { readonly sessions: readonly ClientSession[] };
+type LeaderHints = (SimNode | undefined)[] & { readonly sessions: readonly ClientSession[] };
 
 /** Clients that write, compare-and-set and read. They follow leader hints, and sometimes call the wrong node. */
 export class Workload {
@@ -20,7 +20,7 @@ export class Workload {
   readonly #sessions: SessionLoad | undefined;
   #stopped = false;
   #values = 0;
-  #asked = 0;
+  #sent = 0;
 
   constructor(cluster: SimCluster, scenario: Scenario) {
     this.#cluster = cluster;
@@ -29,8 +29,8 @@ export class Workload {
     const { sessions } = scenario;
     this.#sessions = sessions === undefined ? undefined : new SessionLoad(cluster, sessions, this.#random);
     for (let i = 0; i < scenario.clients; i++) {
-      const beliefs = cluster.ledgers.map(() => undefined);
-      this.#think(Object.assign(beliefs, { sessions: cluster.ledgers.map(noSession) }));
+      const hints = cluster.ledgers.map(() => undefined);
+      this.#scheduleBurst(Object.assign(hints, { sessions: cluster.ledgers.map(noSession) }));
     }
   }
 
@@ -40,55 +40,55 @@ export class Workload {
   }
 
   /** Schedules a client's next burst. `patience` is the mean extra delay after a rejected call, in milliseconds. */
-  #think(beliefs: Beliefs, patience = 0): void {
-    const wait = this.#random.between(0, this.#scenario.thinkMax + 2 * patience);
+  #scheduleBurst(hints: LeaderHints, backoff = 0): void {
+    const wait = this.#random.between(0, this.#scenario.thinkMax + 2 * backoff);
     this.#cluster.kernel.quietly(wait, () => {
-      if (this.#stopped || this.#asked > MAX_CALLS) return;
+      if (this.#stopped || this.#sent > MAX_CALLS) return;
       const group = this.#random.int(this.#cluster.ledgers.length);
-      const guess = beliefs[group];
+      const guess = hints[group];
       // A client that knows no leader probes with a single call.
       const count = guess === undefined || this.#random.chance(0.3) ? 1 : 1 + this.#random.int(this.#scenario.burst);
       const node =
         guess === undefined || this.#random.chance(this.#scenario.stray)
           ? this.#random.pick(this.#cluster.nodes)
           : guess;
-      this.#asked += count;
+      this.#sent += count;
       let open = count;
-      let patience = 0;
+      let backoff = 0;
       let waiting = true;
-      const goOn = (): void => {
-        if (waiting) this.#think(beliefs, patience);
+      const proceed = (): void => {
+        if (waiting) this.#scheduleBurst(hints, backoff);
         waiting = false;
       };
       const end = (): void => {
-        if (--open === 0) goOn();
+        if (--open === 0) proceed();
       };
       // The client continues after this time, even if responses are outstanding.
-      this.#cluster.kernel.quietly(this.#scenario.patience, goOn);
+      this.#cluster.kernel.quietly(this.#scenario.patience, proceed);
       const done = (result: CallEnd): void => {
-        this.#learn(beliefs, group, result);
-        if (result.type === 'notApplied') patience = this.#cluster.consensus.heartbeatInterval;
+        this.#learn(hints, group, result);
+        if (result.type === 'notApplied') backoff = this.#cluster.consensus.heartbeatInterval;
         end();
       };
       for (let i = 0; i < count; i++) {
-        if (this.#ask(node, group, beliefs.sessions[group], done)) continue;
-        beliefs[group] = undefined;
-        patience = this.#cluster.consensus.heartbeatInterval;
+        if (this.#send(node, group, hints.sessions[group], done)) continue;
+        hints[group] = undefined;
+        backoff = this.#cluster.consensus.heartbeatInterval;
         end();
       }
     });
   }
 
-  #learn(beliefs: Beliefs, group: number, end: CallEnd): void {
+  #learn(hints: LeaderHints, group: number, end: CallEnd): void {
     if (end.type === 'ok') return;
-    beliefs[group] =
+    hints[group] =
       end.error instanceof NotLeaderError
         ? this.#cluster.nodes.find(({ id }) => id === (end.error as NotLeaderError).leader?.id)
         : this.#random.pick(this.#cluster.nodes);
   }
 
   /** Sends one random call. Returns false if the node is down or has not started. */
-  #ask(node: SimNode, group: number, session: ClientSession | undefined, done: (end: CallEnd) => void): boolean {
+  #send(node: SimNode, group: number, session: ClientSession | undefined, done: (end: CallEnd) => void): boolean {
     const random = this.#random;
     const key = random.int(this.#scenario.keys);
     const timeout = random.chance(0.1) ? random.between(1, this.#cluster.consensus.electionTimeoutMax) : undefined;

@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { gauge } from '../../src/index.js';
-import { knowsThreads, threadTime } from '../../src/aids/thread-time.js';
+import { hasPerThreadTime, threadTime } from '../../src/aids/thread-time.js';
 
 /** Blocks the event loop for this much CPU time. */
 function hold(milliseconds: number): void {
@@ -52,7 +52,7 @@ describe('the gauge of an event loop', () => {
   });
 
   it('does not count the CPU time of other threads', async function () {
-    if (!knowsThreads()) this.skip();
+    if (!hasPerThreadTime()) this.skip();
     await besides(async () => {
       const others = process.cpuUsage();
       const { stallMs } = await gauge(async () => {

@@ -32,7 +32,7 @@ function histories<Input, Output>(
 }
 
 /** Tests the histories of all keys, unchanged and with one wrong output for the last key. */
-function judges<State extends string | number, Input, Output>(
+function itDecides<State extends string | number, Input, Output>(
   name: string,
   model: Model<State, Keyed<Input>, Output>,
   of: (random: SimRandom, key: string) => Operation<Input, Output>[],
@@ -56,19 +56,19 @@ function judges<State extends string | number, Input, Output>(
 }
 
 describe('the linearizability checker, under load', () => {
-  judges(
+  itDecides(
     'registers',
     perKey(registerModel()),
     (random) => correctHistory(servedRegister, random, OPERATIONS, CLIENTS),
     ({ input, output }) => (input.type === 'get' && output !== undefined ? { value: -7 } : undefined),
   );
-  judges(
+  itDecides(
     'keys of a map',
     mapModel(),
     (random, key) => correctHistory(servedKey(key), random, OPERATIONS, CLIENTS),
     ({ input, output }) => (input.type === 'get' && output !== undefined ? { value: 'none' } : undefined),
   );
-  judges(
+  itDecides(
     'locks',
     locksModel(),
     (random) => correctHistory(servedLock, random, OPERATIONS, CLIENTS),

@@ -10,18 +10,22 @@ import type { RegisterOp } from './support/operations.js';
 const RUNS = 3000;
 
 /** A state, and the operations that have taken effect, as bits. */
-interface Place {
+interface Configuration {
   readonly state: number;
   readonly done: number;
 }
 
-const nameOf = ({ state, done }: Place): string => `${state}/${done}`;
+const nameOf = ({ state, done }: Configuration): string => `${state}/${done}`;
 const bits = (operations: readonly number[]): number => operations.reduce((all, i) => all | (1 << i), 0);
 
 /** All configurations reachable from `begin` by operations called up to `time`. */
-function placesFrom(operations: readonly RegisterOp[], time: number, begin: readonly Place[]): Map<string, Place> {
+function reachableFrom(
+  operations: readonly RegisterOp[],
+  time: number,
+  begin: readonly Configuration[],
+): Map<string, Configuration> {
   const model = registerModel();
-  const found = new Map(begin.map((place) => [nameOf(place), place]));
+  const found = new Map(begin.map((configuration) => [nameOf(configuration), configuration]));
   for (const { state, done } of found.values()) {
     const left = operations.flatMap((operation, i) => ((done & (1 << i)) === 0 ? [{ ...operation, i }] : []));
     const limit = Math.min(time, ...left.filter((operation) => !isOpen(operation)).map(({ returned }) => returned));
@@ -29,8 +33,8 @@ function placesFrom(operations: readonly RegisterOp[], time: number, begin: read
       if (called > limit) continue;
       const next = model.step(state, input, output);
       if (next === undefined) continue;
-      const place = { state: next, done: done | (1 << i) };
-      if (!found.has(nameOf(place))) found.set(nameOf(place), place);
+      const configuration = { state: next, done: done | (1 << i) };
+      if (!found.has(nameOf(configuration))) found.set(nameOf(configuration), configuration);
     }
   }
   return found;
@@ -65,20 +69,20 @@ describe('a search that has failed', () => {
         for (let position = 0; position <= search.passed; position++) {
           const time = operations[search.returns[position]!]!.returned;
           const past = bits(search.returns.slice(0, position));
-          const possible = [...placesFrom(operations, time, [{ state: 0, done: 0 }]).values()].filter(
+          const possible = [...reachableFrom(operations, time, [{ state: 0, done: 0 }]).values()].filter(
             ({ done }) => (done & past) === past,
           );
           const starts = search.startsAt(position).map(({ state, done }) => ({ state, done: past | bits(done) }));
-          const known = placesFrom(operations, time, starts);
-          for (const place of known.values()) expect(possible).to.deep.include(place);
+          const known = reachableFrom(operations, time, starts);
+          for (const configuration of known.values()) expect(possible).to.deep.include(configuration);
           for (const { state, done: all } of possible) {
             const done = withEarliest(operations, all);
             // Matches with the same operations done, with more reads, or with fewer open operations.
             const isKnown = [...known.values()].some(
-              (place) =>
-                place.state === state &&
-                (withEarliest(operations, place.done) & ~done & ~reads) === 0 &&
-                (done & ~place.done & ~open) === 0,
+              (configuration) =>
+                configuration.state === state &&
+                (withEarliest(operations, configuration.done) & ~done & ~reads) === 0 &&
+                (done & ~configuration.done & ~open) === 0,
             );
             expect(isKnown, `${nameOf({ state, done })} before return ${position}`).to.equal(true);
           }

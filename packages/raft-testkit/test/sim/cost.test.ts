@@ -18,7 +18,7 @@ async function costOf(cluster: SimCluster, commands: number): Promise<Cost> {
   const before = new Map(cluster.nodes.map((node) => [node, node.disk.writes]));
   const sent: string[] = [];
   // This filter only counts messages, and holds none.
-  const look = hold(cluster, ['append'], (_, to) => {
+  const observer = hold(cluster, ['append'], (_, to) => {
     sent.push(to);
     return false;
   });
@@ -27,7 +27,7 @@ async function costOf(cluster: SimCluster, commands: number): Promise<Cost> {
     cluster.write(leader, cluster.put(key % 8, key), {}, (end) => ends.push(end));
   await cluster.until('all are answered', () => ends.length === commands);
   expect(ends.every(({ type }) => type === 'ok')).to.equal(true);
-  look.release();
+  observer.release();
   const writes = (node: SimNode): number => node.disk.writes - (before.get(node) ?? 0);
   return {
     leader: writes(leader),

@@ -28,9 +28,9 @@ describe('read scenarios', () => {
       await write(cluster, 1, 5);
       const old = leaderOf(cluster);
       // The old leader keeps the largest side that is not a majority.
-      const companions = othersOf(cluster, old).slice(0, Math.floor(nodes / 2) - 1);
-      const rest = othersOf(cluster, old, ...companions);
-      split(cluster, [old, ...companions], rest);
+      const sameSide = othersOf(cluster, old).slice(0, Math.floor(nodes / 2) - 1);
+      const rest = othersOf(cluster, old, ...sameSide);
+      split(cluster, [old, ...sameSide], rest);
       const electing = rest.length * 2 > nodes;
       if (electing) {
         await cluster.until('a new leader', () => rest.some((node) => stateOf(node).role === 'leader'));

@@ -1,10 +1,10 @@
 import { describe, it } from 'mocha';
-import { MemorySnapshotPlace, MemorySnapshots, snapshotConformance, type SnapshotFactory } from '../../src/index.js';
+import { MemorySnapshotBucket, MemorySnapshots, snapshotConformance, type SnapshotFactory } from '../../src/index.js';
 
 function factory(realm?: string): SnapshotFactory {
   return {
     create: async () => {
-      const place = new MemorySnapshotPlace();
+      const place = new MemorySnapshotBucket();
       return {
         open: async () => new MemorySnapshots({ place, ...(realm === undefined ? {} : { realm }) }),
         crash: async (store) => {

@@ -10,13 +10,13 @@ import type {
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { MemorySnapshotPlace, MemorySnapshots, snapshotConformance, type SnapshotHook } from '../../src/index.js';
+import { MemorySnapshotBucket, MemorySnapshots, snapshotConformance, type SnapshotHook } from '../../src/index.js';
 
 /** A correct store, as the base for stores with one bug each. */
 class Wrapped implements SnapshotStore {
   readonly inner: MemorySnapshots;
-  readonly place: MemorySnapshotPlace;
-  constructor(place: MemorySnapshotPlace, before: SnapshotHook = () => undefined) {
+  readonly place: MemorySnapshotBucket;
+  constructor(place: MemorySnapshotBucket, before: SnapshotHook = () => undefined) {
     this.place = place;
     this.inner = new MemorySnapshots({ place, realm: 'shared', before });
   }
@@ -46,13 +46,13 @@ class Wrapped implements SnapshotStore {
   }
 }
 
-type Fault = (place: MemorySnapshotPlace) => Wrapped;
+type Fault = (place: MemorySnapshotBucket) => Wrapped;
 
 const text = (tag: Uint8Array): string => Buffer.from(tag).toString('latin1');
 const bytes = (path: string): Uint8Array => Buffer.from(path, 'latin1');
 
 /** Changes what its writers do. */
-function writing(change: (inner: SnapshotWriter, place: MemorySnapshotPlace, path: string) => object): Fault {
+function writing(change: (inner: SnapshotWriter, place: MemorySnapshotBucket, path: string) => object): Fault {
   return (place) =>
     new (class extends Wrapped {
       override async create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
@@ -94,7 +94,7 @@ function committing(change: (saved: SavedSnapshot) => object): Fault {
 
 /** Changes what is listed. */
 function listing(
-  change: (listed: ListedSnapshot, owner: SnapshotOwner, place: MemorySnapshotPlace) => readonly ListedSnapshot[],
+  change: (listed: ListedSnapshot, owner: SnapshotOwner, place: MemorySnapshotBucket) => readonly ListedSnapshot[],
 ): Fault {
   return (place) =>
     new (class extends Wrapped {
@@ -494,7 +494,7 @@ let realms = 0;
 const suite = (open: Fault) =>
   snapshotConformance({
     create: async () => {
-      const place = new MemorySnapshotPlace();
+      const place = new MemorySnapshotBucket();
       return {
         open: async () => open(place),
         crash: async (store) => {

@@ -67,10 +67,10 @@ export class FrameWriter {
    * array, which comes from `allocate`. Returns undefined if nothing is queued or `maxBytes` is under 1 KiB.
    */
   nextFrame(maxBytes: number = this.limits.maxFrameBytes, allocate: Allocate = allocateNew): Uint8Array | undefined {
-    const room = Math.min(maxBytes, this.limits.maxFrameBytes);
-    if (room < MIN_FRAME_BYTES) return undefined;
+    const capacity = Math.min(maxBytes, this.limits.maxFrameBytes);
+    if (capacity < MIN_FRAME_BYTES) return undefined;
     const cls = this.#next();
-    return cls === undefined ? undefined : cut(this.#queue(cls), cls, room, allocate);
+    return cls === undefined ? undefined : buildFrame(this.#queue(cls), cls, capacity, allocate);
   }
 
   #next(): FrameClass | undefined {
@@ -104,8 +104,8 @@ export class FrameWriter {
   }
 }
 
-/** Builds a frame from a non-empty queue: as many messages as fit in `room`, or a piece of the first. */
-function cut(queue: FrameQueue, cls: FrameClass, room: number, allocate: Allocate): Uint8Array {
+/** Builds a frame from a non-empty queue: as many messages as fit in `capacity`, or a piece of the first. */
+function buildFrame(queue: FrameQueue, cls: FrameClass, capacity: number, allocate: Allocate): Uint8Array {
   const pieces: { message: QueuedMessage; from: number; to: number }[] = [];
   let size = 0;
   for (;;) {
@@ -113,7 +113,7 @@ function cut(queue: FrameQueue, cls: FrameClass, room: number, allocate: Allocat
     if (message === undefined) break;
     const from = queue.sent;
     const left = message.bytes.length - from;
-    const space = room - size - FRAME_HEADER_BYTES;
+    const space = capacity - size - FRAME_HEADER_BYTES;
     // A message is split only at the start of a frame.
     if (left > space && size > 0) break;
     const to = from + Math.min(left, space);

@@ -1,6 +1,6 @@
 import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
 import { InvalidArgumentError, nodeId, ProtocolError } from '@lolraft/raft-core';
-import { wholeNumber } from '../arguments.js';
+import { checkInteger } from '../arguments.js';
 import { MAX_INT32 } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
@@ -15,8 +15,8 @@ export const MAX_TOKEN_BYTES = 4096;
 /** @throws {InvalidArgumentError} on a token that is empty or too long, or a number out of its range. */
 export function encodeHello(hello: Hello): Uint8Array {
   const { protocolMin, protocolMax } = hello;
-  wholeNumber('protocolMin', protocolMin, 1, protocolMax);
-  wholeNumber('protocolMax', protocolMax, 1, MAX_INT32);
+  checkInteger('protocolMin', protocolMin, 1, protocolMax);
+  checkInteger('protocolMax', protocolMax, 1, MAX_INT32);
   const writer = new WireWriter(256);
   if (hello.type === 'client') {
     proto.Hello.encode({ protocolMin, protocolMax, client: {} }, writer);
@@ -49,9 +49,9 @@ export function decodeHello(bytes: Uint8Array): Hello {
     checkRange('protocol versions', protocolMin, protocolMax);
     if (m.client) return { type: 'client', protocolMin, protocolMax };
     if (!m.peer) throw new ProtocolError('it is from neither a peer nor a client');
-    const given = scalars(m.peer);
-    const { targetNodeId, token } = given;
-    const [address, dialledAddress] = [addressFromProto(given.address), addressFromProto(given.dialledAddress)];
+    const fields = scalars(m.peer);
+    const { targetNodeId, token } = fields;
+    const [address, dialledAddress] = [addressFromProto(fields.address), addressFromProto(fields.dialledAddress)];
     if (token.length > MAX_TOKEN_BYTES) throw new ProtocolError(`its token has ${token.length} bytes`);
     return {
       type: 'peer',
@@ -62,7 +62,7 @@ export function decodeHello(bytes: Uint8Array): Hello {
       token: token.length === 0 ? undefined : new Uint8Array(token),
       ...(address === undefined ? undefined : { address }),
       ...(dialledAddress === undefined ? undefined : { dialledAddress }),
-      ...(given.knowsCopies ? { knowsCopies: true } : undefined),
+      ...(fields.knowsCopies ? { knowsCopies: true } : undefined),
     };
   });
 }

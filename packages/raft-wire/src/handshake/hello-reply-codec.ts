@@ -1,6 +1,6 @@
 import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
 import { nodeId, ProtocolError } from '@lolraft/raft-core';
-import { wholeNumber } from '../arguments.js';
+import { checkInteger } from '../arguments.js';
 import { bounded, inRange, MAX_INT32 } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
@@ -38,7 +38,7 @@ function toProto(reply: HelloReply): proto.HelloReply.$Properties {
     case 'peer':
       return {
         peer: {
-          protocol: wholeNumber('protocol', reply.protocol, 1, MAX_INT32),
+          protocol: checkInteger('protocol', reply.protocol, 1, MAX_INT32),
           identity: identityToProto(reply.identity),
           address: addressToProto(reply.address),
         },
@@ -46,7 +46,7 @@ function toProto(reply: HelloReply): proto.HelloReply.$Properties {
     case 'client':
       return {
         client: {
-          protocol: wholeNumber('protocol', reply.protocol, 1, MAX_INT32),
+          protocol: checkInteger('protocol', reply.protocol, 1, MAX_INT32),
           ...(reply.duplex === true ? { duplex: true } : undefined),
         },
       };
@@ -69,9 +69,9 @@ export function decodeHelloReply(bytes: Uint8Array): HelloReply {
   return decoding('a reply to a hello', () => {
     const m = proto.HelloReply.decode(asReader(new WireReader(bytes)));
     if (m.peer) {
-      const given = scalars(m.peer);
-      const protocol = inRange('the protocol version', given.protocol, 1, MAX_INT32);
-      const address = addressFromProto(given.address);
+      const fields = scalars(m.peer);
+      const protocol = inRange('the protocol version', fields.protocol, 1, MAX_INT32);
+      const address = addressFromProto(fields.address);
       const identity = identityFromProto(m.peer.identity);
       return { type: 'peer', protocol, identity, ...(address === undefined ? undefined : { address }) };
     }

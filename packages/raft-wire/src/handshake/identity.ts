@@ -1,6 +1,6 @@
 import { scalars } from '@lolraft/proto-kit';
 import { clusterId, type LocalIdentity, nodeId, storeId } from '@lolraft/raft-core';
-import { wholeNumber } from '../arguments.js';
+import { checkInteger } from '../arguments.js';
 import { checkRange } from './version-range.js';
 import { inRange, MAX_INT32, present } from '../protobuf/check.js';
 import { type proto } from '../protobuf/generated.js';
@@ -10,10 +10,10 @@ const MAX_HISTORY = 16;
 /** @throws {InvalidArgumentError} on a number out of its range. */
 export function identityToProto(identity: LocalIdentity): proto.PeerIdentity.$Properties {
   const { cluster, node, store, incarnation, clusterVersionMin, clusterVersionMax, maxMessageBytes, rests } = identity;
-  wholeNumber('clusterVersionMin', clusterVersionMin, 1, clusterVersionMax);
-  wholeNumber('clusterVersionMax', clusterVersionMax, 1, MAX_INT32);
+  checkInteger('clusterVersionMin', clusterVersionMin, 1, clusterVersionMax);
+  checkInteger('clusterVersionMax', clusterVersionMax, 1, MAX_INT32);
   const { history } = identity;
-  wholeNumber('the length of the history', history?.length ?? 0, 0, MAX_HISTORY);
+  checkInteger('the length of the history', history?.length ?? 0, 0, MAX_HISTORY);
   return {
     clusterId: cluster,
     nodeId: node,

@@ -1,6 +1,6 @@
 import { asReader, WireReader, scalars, ownBytes } from '@lolraft/proto-kit';
 import {
-  type Acquaintance,
+  type SeatInfo,
   type AppendReply,
   type AppendRequest,
   copyBytes,
@@ -65,7 +65,7 @@ export function decodePeerBatch(bytes: Uint8Array): ReceivedEnvelope[] {
 
 function toMessage(m: proto.PeerMessage): ReceivedMessage {
   try {
-    return understood(m);
+    return decodeBody(m);
   } catch (error) {
     if (error instanceof UnknownEntryError) return notUnderstood(m, error);
     throw error;
@@ -78,7 +78,7 @@ function notUnderstood({ appendRequest, snapshotOffer }: proto.PeerMessage, erro
   return { type: 'notUnderstood', term: checkedTerm(scalars(message).term), why: error.message };
 }
 
-function understood(m: proto.PeerMessage): PeerMessage {
+function decodeBody(m: proto.PeerMessage): PeerMessage {
   if (m.appendRequest) return appendRequest(m.appendRequest);
   if (m.appendReply) return appendReply(m.appendReply);
   if (m.heartbeat) {
@@ -89,7 +89,7 @@ function understood(m: proto.PeerMessage): PeerMessage {
   if (m.heartbeatReply) return heartbeatReply(m.heartbeatReply);
   if (m.preVoteRequest) {
     const { term, lastIndex, lastTerm, bindsOtherStore } = scalars(m.preVoteRequest);
-    const stores = { ...acquaintance(m.preVoteRequest), ...(bindsOtherStore && { bindsOtherStore }) };
+    const stores = { ...seatInfo(m.preVoteRequest), ...(bindsOtherStore && { bindsOtherStore }) };
     return { type: 'preVoteRequest', term: checkedTerm(term), lastIndex, lastTerm, ...stores };
   }
   if (m.preVoteReply) {
@@ -109,7 +109,7 @@ function understood(m: proto.PeerMessage): PeerMessage {
       lastIndex,
       lastTerm,
       transfer,
-      ...acquaintance(m.voteRequest),
+      ...seatInfo(m.voteRequest),
     };
   }
   if (m.voteReply) {
@@ -159,10 +159,7 @@ function ownPayload(payload: Uint8Array): Uint8Array {
   return copyBytes(payload);
 }
 
-function acquaintance({
-  seat,
-  standing,
-}: proto.PreVoteRequest.$Properties | proto.VoteRequest.$Properties): Acquaintance {
+function seatInfo({ seat, standing }: proto.PreVoteRequest.$Properties | proto.VoteRequest.$Properties): SeatInfo {
   return { ...seatField('seat', seat), ...seatField('standing', standing) };
 }
 

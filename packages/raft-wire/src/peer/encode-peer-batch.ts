@@ -1,7 +1,7 @@
 import { WireWriter } from '@lolraft/proto-kit';
 import { MAX_NAMED_GROUPS, MAX_PEER_PAYLOAD_BYTES, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
 import { type Allocate, allocateNew } from '../allocate.js';
-import { atMost, wholeNumber } from '../arguments.js';
+import { atMost, checkInteger } from '../arguments.js';
 import { proto } from '../protobuf/generated.js';
 import { messageTag } from '../protobuf/repeated.js';
 import { MAX_BATCH_MESSAGES, MESSAGES } from './batch-fields.js';
@@ -41,7 +41,7 @@ function contentBytes(message: PeerMessage): number {
 }
 
 function checkedPayload(payload: Uint8Array): Uint8Array {
-  wholeNumber('the size of a payload', payload.length, 0, MAX_PEER_PAYLOAD_BYTES);
+  checkInteger('the size of a payload', payload.length, 0, MAX_PEER_PAYLOAD_BYTES);
   return payload;
 }
 
@@ -49,8 +49,8 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
   switch (message.type) {
     case 'preVoteRequest': {
       const { term, lastIndex, lastTerm, seat, standing, bindsOtherStore = false } = message;
-      const acquaintance = { seat: seatToProto(seat), standing: seatToProto(standing) };
-      return { group, preVoteRequest: { term, lastIndex, lastTerm, ...acquaintance, bindsOtherStore } };
+      const seatInfo = { seat: seatToProto(seat), standing: seatToProto(standing) };
+      return { group, preVoteRequest: { term, lastIndex, lastTerm, ...seatInfo, bindsOtherStore } };
     }
     case 'preVoteReply': {
       const { term, granted, standing } = message;
@@ -58,8 +58,8 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
     }
     case 'voteRequest': {
       const { term, lastIndex, lastTerm, transfer, seat, standing } = message;
-      const acquaintance = { seat: seatToProto(seat), standing: seatToProto(standing) };
-      return { group, voteRequest: { term, lastIndex, lastTerm, transfer, ...acquaintance } };
+      const seatInfo = { seat: seatToProto(seat), standing: seatToProto(standing) };
+      return { group, voteRequest: { term, lastIndex, lastTerm, transfer, ...seatInfo } };
     }
     case 'voteReply': {
       const { term, granted, standing } = message;
@@ -103,7 +103,7 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
     }
     case 'hostBeat': {
       const { named, awake } = message;
-      wholeNumber('the number of groups that are named', awake.length, 0, MAX_NAMED_GROUPS);
+      checkInteger('the number of groups that are named', awake.length, 0, MAX_NAMED_GROUPS);
       return { hostBeat: { named, awake: [...awake] } };
     }
     case 'peerRequest':

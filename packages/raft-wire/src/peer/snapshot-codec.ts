@@ -12,7 +12,7 @@ import {
   type SnapshotTag,
   type TransferMessage,
 } from '@lolraft/raft-core';
-import { wholeNumber } from '../arguments.js';
+import { checkInteger } from '../arguments.js';
 import { present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
@@ -38,7 +38,7 @@ const STATUSES = new Names<SnapshotReply['status'], proto.SnapshotReplyStatus>({
 // `InvalidArgumentError`, which a decoder turns into `ProtocolError`.
 
 function checkLength(what: string, length: number, min: number, max: number): void {
-  wholeNumber(`the length of ${what}`, length, min, max);
+  checkInteger(`the length of ${what}`, length, min, max);
 }
 
 function checkTag(tag: SnapshotTag): SnapshotTag {
@@ -58,7 +58,7 @@ function checkRecord(bytes: Uint8Array): Uint8Array {
 
 function checkRange(what: string, offset: number, length: number): void {
   checkLength(what, length, 1, MAX_CHUNK_BYTES);
-  wholeNumber(`the end of ${what}`, offset + length, 1, Number.MAX_SAFE_INTEGER);
+  checkInteger(`the end of ${what}`, offset + length, 1, Number.MAX_SAFE_INTEGER);
 }
 
 /** @throws {InvalidArgumentError} on input that a decoder would reject. */

@@ -4,7 +4,7 @@ import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
 import { messageTag, readRepeated } from '../protobuf/repeated.js';
 import { type Allocate, allocateNew } from '../allocate.js';
-import { atMost, printable, wholeNumber } from '../arguments.js';
+import { atMost, printable, checkInteger } from '../arguments.js';
 import { callId } from './call-id.js';
 import { MAX_CREDENTIAL, MAX_SERVICE_MESSAGES, MAX_TRACEPARENT, MAX_TRACESTATE } from './limits.js';
 import { type CallMessage, type ClientMessage } from './messages.js';
@@ -36,13 +36,13 @@ export function writeClientFrame(messages: readonly ClientMessage[], allocate: A
   for (const message of messages) capacity += EXPECTED_BYTES + variableBytes(message);
   const writer = new WireWriter(allocate(capacity));
   for (const message of messages) {
-    const id = wholeNumber('id', message.id, 1, Number.MAX_SAFE_INTEGER);
+    const id = checkInteger('id', message.id, 1, Number.MAX_SAFE_INTEGER);
     switch (message.type) {
       case 'call':
         proto.Call.encode(callToProto(message), writer.uint32(messageTag(CALLS)).fork());
         break;
       case 'pull': {
-        const count = wholeNumber('count', message.count, 1, MAX_INT32);
+        const count = checkInteger('count', message.count, 1, MAX_INT32);
         proto.StreamPull.encode({ id, count }, writer.uint32(messageTag(PULLS)).fork());
         break;
       }
@@ -56,7 +56,7 @@ export function writeClientFrame(messages: readonly ClientMessage[], allocate: A
         break;
       }
       case 'window': {
-        const bytes = wholeNumber('bytes', message.bytes, 1, MAX_INT32);
+        const bytes = checkInteger('bytes', message.bytes, 1, MAX_INT32);
         proto.StreamWindow.encode({ id, bytes }, writer.uint32(messageTag(WINDOWS)).fork());
         break;
       }
@@ -79,7 +79,7 @@ function callToProto(message: CallMessage): proto.Call.$Properties {
   const call: proto.Call.$Properties =
     request.type === 'invokeDuplex' ? { invokeDuplex: duplexToProto(request) } : requestToProto(request);
   call.id = message.id;
-  if (timeout !== undefined) call.timeout = wholeNumber('timeout', timeout, 1, MAX_INT32);
+  if (timeout !== undefined) call.timeout = checkInteger('timeout', timeout, 1, MAX_INT32);
   if (credential !== undefined) call.credential = printable('credential', credential, MAX_CREDENTIAL);
   if (message.forwarded === true) call.forwarded = true;
   if (traceparent === undefined) return call;

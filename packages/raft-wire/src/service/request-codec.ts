@@ -15,7 +15,7 @@ import {
 import { inRange, MAX_INT32 } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
-import { printable, wholeNumber } from '../arguments.js';
+import { printable, checkInteger } from '../arguments.js';
 import { memberIdFromWire, memberIdToWire } from './member-id.js';
 import { changesFromProto, changesToProto } from './membership-codec.js';
 import { wantedFromProto, wantedToProto } from './settings-codec.js';
@@ -58,7 +58,7 @@ export function requestToProto(request: Request): RequestFields {
   switch (request.type) {
     case 'write': {
       const { session, sequence, payload, acknowledge } = request;
-      const window = wholeNumber('window', request.window, 0, MAX_WINDOW);
+      const window = checkInteger('window', request.window, 0, MAX_WINDOW);
       return { write: { group, session, sequence, window, payload, onCommit: acknowledge === 'commit' } };
     }
     case 'session': {
@@ -70,7 +70,7 @@ export function requestToProto(request: Request): RequestFields {
     case 'status':
       return { status: { group } };
     case 'watchStatus':
-      return { watchStatus: { group, interval: wholeNumber('interval', request.interval, 1, MAX_INT32) } };
+      return { watchStatus: { group, interval: checkInteger('interval', request.interval, 1, MAX_INT32) } };
     case 'takeSnapshot':
       return { takeSnapshot: { group } };
     case 'readSnapshot':
@@ -91,7 +91,7 @@ export function requestToProto(request: Request): RequestFields {
     }
     case 'raiseClusterVersion': {
       const { version, expected = null } = request;
-      return { raiseClusterVersion: { group, version: wholeNumber('version', version, 1, MAX_INT32), expected } };
+      return { raiseClusterVersion: { group, version: checkInteger('version', version, 1, MAX_INT32), expected } };
     }
   }
 }

@@ -1,6 +1,6 @@
 import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit';
 import { MAX_WINDOW, ProtocolError, type ServiceResponse, type StreamItem } from '@lolraft/raft-core';
-import { wholeNumber } from '../arguments.js';
+import { checkInteger } from '../arguments.js';
 import { inRange } from '../protobuf/check.js';
 import { type proto } from '../protobuf/generated.js';
 import { memberIdFromWire, memberIdToWire } from './member-id.js';
@@ -31,7 +31,7 @@ export function responseToProto(response: ServiceResponse): ResponseFields {
       return { tune: { settings: settingsToProto(response.settings) } };
     case 'session': {
       const { session, index, ttl, window } = response;
-      return { session: { session, index, ttl, window: wholeNumber('window', window, 1, MAX_WINDOW) } };
+      return { session: { session, index, ttl, window: checkInteger('window', window, 1, MAX_WINDOW) } };
     }
     case 'raiseClusterVersion':
       return { raiseClusterVersion: { index: response.index } };
@@ -77,7 +77,7 @@ export function itemToProto(item: StreamItem): ItemFields {
       return { status: { status: statusToProto(item.status) } };
     case 'snapshotPart': {
       const { index, size, offset, bytes: data } = item;
-      wholeNumber('the end of a part', offset + data.length, 0, size);
+      checkInteger('the end of a part', offset + data.length, 0, size);
       return { snapshotPart: { index, size, offset, data } };
     }
     case 'invokeItem':

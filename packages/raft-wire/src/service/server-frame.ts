@@ -1,6 +1,6 @@
 import { asReader, WireReader, WireWriter } from '@lolraft/proto-kit';
 import { type Allocate, allocateNew } from '../allocate.js';
-import { atMost, wholeNumber } from '../arguments.js';
+import { atMost, checkInteger } from '../arguments.js';
 import { errorFromProto, errorToProto } from '../error/error-codec.js';
 import { fromWireError, toWireError } from '../error/wire-error.js';
 import { inRange, MAX_INT32 } from '../protobuf/check.js';
@@ -36,7 +36,7 @@ export function writeServerFrame(messages: readonly ServerMessage[], allocate: A
   for (const message of messages) capacity += EXPECTED_BYTES + valueBytes(message);
   const writer = new WireWriter(allocate(capacity));
   for (const message of messages) {
-    const id = wholeNumber('id', message.id, 1, Number.MAX_SAFE_INTEGER);
+    const id = checkInteger('id', message.id, 1, Number.MAX_SAFE_INTEGER);
     switch (message.type) {
       case 'reply': {
         const reply: proto.Reply.$Properties = responseToProto(message.response);
@@ -59,7 +59,7 @@ export function writeServerFrame(messages: readonly ServerMessage[], allocate: A
         break;
       }
       case 'window': {
-        const bytes = wholeNumber('bytes', message.bytes, 1, MAX_INT32);
+        const bytes = checkInteger('bytes', message.bytes, 1, MAX_INT32);
         proto.StreamWindow.encode({ id, bytes }, writer.uint32(messageTag(WINDOWS)).fork());
         break;
       }

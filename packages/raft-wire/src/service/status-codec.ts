@@ -45,7 +45,7 @@ const ACTIVITIES = new Names<SnapshotStatus['activity'], proto.SnapshotActivity>
   unreadable: proto.SnapshotActivity.SNAPSHOT_ACTIVITY_UNREADABLE,
 });
 /** The status of a node without snapshots. Omitted on the wire. */
-const NOTHING: SnapshotStatus = { size: 0, activity: 'idle', received: 0, total: 0, failure: undefined };
+const NO_SNAPSHOT: SnapshotStatus = { size: 0, activity: 'idle', received: 0, total: 0, failure: undefined };
 
 export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties {
   const { leader, leaderAddress, phi, failure, divergence } = status;
@@ -78,14 +78,14 @@ export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties 
 
 function snapshotToProto(status: SnapshotStatus): proto.SnapshotStatus.$Properties | null {
   const { size, activity, received, total, failure } = status;
-  const isNothing = size === 0 && received === 0 && total === 0;
-  if (isNothing && activity === NOTHING.activity && failure === undefined) return null;
+  const isEmpty = size === 0 && received === 0 && total === 0;
+  if (isEmpty && activity === NO_SNAPSHOT.activity && failure === undefined) return null;
   const text = failure === undefined ? null : cutText(failure, MAX_FAILURE_BYTES);
   return { size, activity: ACTIVITIES.valueOf(activity), received, total, failure: text };
 }
 
 function snapshotFromProto(m: proto.SnapshotStatus.$Properties | null | undefined): SnapshotStatus {
-  if (!m) return NOTHING;
+  if (!m) return NO_SNAPSHOT;
   const { size, activity, received, total } = scalars(m);
   const failure = typeof m.failure === 'string' ? bounded('a failure', m.failure, MAX_FAILURE_BYTES) : undefined;
   return { size, activity: present('what is done', ACTIVITIES.nameOf(activity)), received, total, failure };

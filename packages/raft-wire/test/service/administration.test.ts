@@ -44,10 +44,10 @@ const tuned = (...settings: Setting[]): ServerMessage => ({
 const sent = (message: CallMessage): unknown => decodeClientFrame(encodeClientFrame([message]))[0];
 
 /** An admin request, as a third party might encode it. */
-const asked = (field: number, ...content: number[]): number[] =>
+const rawRequest = (field: number, ...content: number[]): number[] =>
   delimited(1, [...number(1, 1), ...delimited(field, [...delimited(1, 'main'), ...content])]);
-const changing = (...content: number[]): number[] => asked(11, ...delimited(2, content));
-const setting = (...content: number[]): number[] => asked(13, ...delimited(2, content));
+const changing = (...content: number[]): number[] => rawRequest(11, ...delimited(2, content));
+const setting = (...content: number[]): number[] => rawRequest(13, ...delimited(2, content));
 const double = (field: number, value: number): number[] => {
   const bytes = new Uint8Array(8);
   new DataView(bytes.buffer).setFloat64(0, value, true);
@@ -131,7 +131,7 @@ describe('requests of administrators', () => {
       'a change of no type': [changing(), /of no type that this build knows/],
       'a change of an unknown type': [changing(...delimited(9, delimited(1, 'n1'))), /of no type/],
       'a known change beside an unknown one': [
-        asked(11, ...delimited(2, delimited(2, delimited(1, 'n1'))), ...delimited(2, delimited(31, []))),
+        rawRequest(11, ...delimited(2, delimited(2, delimited(1, 'n1'))), ...delimited(2, delimited(31, []))),
         /of no type/,
       ],
       'an addition without role': [changing(...delimited(1, [...delimited(1, 'n1'), ...delimited(2, 'x')])), /role/],
@@ -157,11 +157,11 @@ describe('requests of administrators', () => {
         /priority of n1/,
       ],
       'too many changes': [
-        asked(11, ...Array.from({ length: 1025 }, () => delimited(2, delimited(2, delimited(1, 'n1')))).flat()),
+        rawRequest(11, ...Array.from({ length: 1025 }, () => delimited(2, delimited(2, delimited(1, 'n1')))).flat()),
         /1025 changes/,
       ],
-      'a configuration of index 2^53': [asked(11, ...number(3, 2n ** 53n)), /2\^53/],
-      'a target that is no node': [asked(12, ...delimited(2, '')), /node id/],
+      'a configuration of index 2^53': [rawRequest(11, ...number(3, 2n ** 53n)), /2\^53/],
+      'a target that is no node': [rawRequest(12, ...delimited(2, '')), /node id/],
       'a setting without name': [setting(...double(2, 1)), /name of a setting/],
       'a setting with a name of two lines': [setting(...delimited(1, 'a\nb'), ...double(2, 1)), /name of a setting/],
       'a setting without value': [setting(...named([])), /value of a\.b is missing/],
@@ -169,11 +169,11 @@ describe('requests of administrators', () => {
       'a setting below all numbers': [setting(...named(double(2, -Infinity))), /-Infinity/],
       'a setting of a long text': [setting(...named(delimited(3, 'x'.repeat(1025)))), /more than 1024/],
       'a setting that is named twice': [
-        asked(13, ...delimited(2, named(double(2, 1))), ...delimited(2, named(double(2, 2)))),
+        rawRequest(13, ...delimited(2, named(double(2, 1))), ...delimited(2, named(double(2, 2)))),
         /named twice/,
       ],
       'too many settings': [
-        asked(
+        rawRequest(
           13,
           ...Array.from({ length: 257 }, (_, i) => delimited(2, [...delimited(1, `a.${i}`), ...double(2, 1)])).flat(),
         ),

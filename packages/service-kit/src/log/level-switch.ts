@@ -3,13 +3,13 @@ import type { Logger } from 'pino';
 
 /** Each SIGUSR2 toggles between the initial log level and `debug`. Returns a function that stops listening. */
 export function switchLevelOnSignal(log: Logger): () => void {
-  const standard = log.level;
-  const change = (): void => {
-    log.level = log.level === 'debug' ? standard : 'debug';
+  const initialLevel = log.level;
+  const toggle = (): void => {
+    log.level = log.level === 'debug' ? initialLevel : 'debug';
     log.info({ logLevel: log.level }, 'log level');
   };
-  process.on('SIGUSR2', change);
+  process.on('SIGUSR2', toggle);
   return () => {
-    process.removeListener('SIGUSR2', change);
+    process.removeListener('SIGUSR2', toggle);
   };
 }

@@ -6,7 +6,7 @@ import type { DestinationStream } from 'pino';
 const MAX_WAITING_BYTES = 1024 * 1024;
 const RETRY_MS = 50;
 /** How long an exiting process waits for a slow reader. */
-const LAST_WORDS_MS = 500;
+const EXIT_FLUSH_TIMEOUT_MS = 500;
 const PAUSE_MS = 10;
 
 /**
@@ -75,7 +75,7 @@ export class LogOutput implements DestinationStream {
     if (this.#isWatchingExit) return;
     this.#isWatchingExit = true;
     process.once('exit', () => {
-      const end = performance.now() + LAST_WORDS_MS;
+      const end = performance.now() + EXIT_FLUSH_TIMEOUT_MS;
       const pause = new Int32Array(new SharedArrayBuffer(4));
       while (!this.#writeWaiting() && performance.now() < end) Atomics.wait(pause, 0, 0, PAUSE_MS);
     });

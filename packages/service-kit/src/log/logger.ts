@@ -13,11 +13,11 @@ export interface LogOptions {
   readonly destination?: DestinationStream;
 }
 
-const CAUSES = 4;
+const MAX_CAUSE_DEPTH = 4;
 const STANDARD_OUTPUT = 1;
 
 /** Serializes only an error's standard properties: others may hold a request with its credentials. */
-function plainError(error: unknown, causes = CAUSES): object {
+function plainError(error: unknown, causes = MAX_CAUSE_DEPTH): object {
   if (!(error instanceof Error)) return { message: withoutCredentials(String(error)) };
   return {
     type: error.name,

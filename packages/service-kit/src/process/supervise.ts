@@ -36,39 +36,39 @@ const SIGNALS = ['SIGTERM', 'SIGINT'] as const;
  */
 export async function supervise<S extends Supervised>(options: SuperviseOptions<S>): Promise<End> {
   const { log, start, onStarted, shutdownTimeout, cutShort } = options;
-  const asked = new AbortController();
-  const leave = (why: string): never => {
+  const stopRequest = new AbortController();
+  const exitNow = (why: string): never => {
     log.fatal({ why }, 'ended at once');
     process.exit(cutShort);
   };
-  let first: (signal: NodeJS.Signals) => void = () => undefined;
+  let resolveSignalled: (signal: NodeJS.Signals) => void = () => undefined;
   const signalled = new Promise<NodeJS.Signals>((resolve) => {
-    first = resolve;
+    resolveSignalled = resolve;
   });
-  const heard = (signal: NodeJS.Signals): void => {
-    if (asked.signal.aborted) leave(`a second signal, ${signal}`);
-    arm();
-    first(signal);
-    asked.abort(signal);
+  const onSignal = (signal: NodeJS.Signals): void => {
+    if (stopRequest.signal.aborted) exitNow(`a second signal, ${signal}`);
+    startShutdownTimer();
+    resolveSignalled(signal);
+    stopRequest.abort(signal);
   };
   let timer: NodeJS.Timeout | undefined;
-  const arm = (): void => {
-    timer ??= setTimeout(() => leave(`the end took longer than ${shutdownTimeout} ms`), shutdownTimeout);
+  const startShutdownTimer = (): void => {
+    timer ??= setTimeout(() => exitNow(`the end took longer than ${shutdownTimeout} ms`), shutdownTimeout);
   };
-  for (const name of SIGNALS) process.on(name, heard);
+  for (const name of SIGNALS) process.on(name, onSignal);
   try {
-    const service = await start(asked.signal);
-    if (!asked.signal.aborted) onStarted?.(service);
+    const service = await start(stopRequest.signal);
+    if (!stopRequest.signal.aborted) onStarted?.(service);
     const end = await Promise.race([
       signalled.then((signal): End => ({ type: 'signal', signal })),
       service.failed.then((error): End => ({ type: 'failure', error })),
     ]);
     log.info(end.type === 'signal' ? { signal: end.signal } : { code: end.error.code }, 'closing');
-    arm();
+    startShutdownTimer();
     await service.close();
     return end;
   } finally {
     clearTimeout(timer);
-    for (const name of SIGNALS) process.removeListener(name, heard);
+    for (const name of SIGNALS) process.removeListener(name, onSignal);
   }
 }

@@ -2,7 +2,7 @@ import { DEFAULT_GROUP, UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import {
-  askHealth,
+  probeHealth,
   type Barrier,
   type CheckResult,
   Health,
@@ -173,7 +173,7 @@ describe('health', () => {
     expect(text).to.match(
       /^\[-\]shutdown failed: the server is about to end\n\[\+\]started ok\n[^]*readyz check failed\n$/,
     );
-    const asked = await askHealth({ url: http.url, endpoint: 'readyz', timeout: 10_000 });
+    const asked = await probeHealth({ url: http.url, endpoint: 'readyz', timeout: 10_000 });
     expect(asked).to.deep.equal({ isPassed: false, report: text });
 
     expect((await get('/metrics'))[1]).to.match(/^process_cpu_seconds_total /m);
@@ -182,7 +182,7 @@ describe('health', () => {
     expect(page).to.match(/^lol_raft_has_leader\{group="main"\} 1$/m);
     expect(page).to.match(/^nodejs_eventloop_lag_seconds /m);
     await http.close();
-    await askHealth({ url: http.url, endpoint: 'livez', timeout: 10_000 }).then(
+    await probeHealth({ url: http.url, endpoint: 'livez', timeout: 10_000 }).then(
       () => expect.fail('it answered'),
       (error: unknown) => expect(error).to.be.instanceOf(UnavailableError),
     );

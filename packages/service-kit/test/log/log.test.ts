@@ -12,11 +12,11 @@ function capture(level: LogLevel = 'trace') {
 }
 
 /** The log lines for the emitted events. */
-function told(tell: (events: Events<HostEvents>) => void): Line[] {
+function linesFor(emit: (events: Events<HostEvents>) => void): Line[] {
   const { log, lines } = capture();
   const events = new Events<HostEvents>();
   logHost({ events }, log);
-  tell(events);
+  emit(events);
   return lines();
 }
 
@@ -50,7 +50,7 @@ describe('the log', () => {
 
   it('reports roles, leaders and members', () => {
     const member = (id: string) => ({ id: id as typeof n2, address: 'x', store: undefined });
-    const lines = told((events) => {
+    const lines = linesFor((events) => {
       events.emit('state', { group, role: 'follower', term: 3, leader: n2 });
       events.emit('configuration', {
         group,
@@ -67,7 +67,7 @@ describe('the log', () => {
   });
 
   it('reports why a group has stopped: a removal as info, anything else as fatal', () => {
-    const lines = told((events) => {
+    const lines = linesFor((events) => {
       events.emit('stopped', { group, error: new RemovedError(n2) });
       events.emit('stopped', { group, error: new RaftError('APP_FAILED', 'oh') });
     });
@@ -78,7 +78,7 @@ describe('the log', () => {
   });
 
   it('reports full and slow disks, and when space is free again', () => {
-    const lines = told((events) => {
+    const lines = linesFor((events) => {
       events.emit('diskSlow', { milliseconds: 512.4 });
       events.emit('diskFull', { full: true });
       events.emit('diskFull', { full: false });
@@ -92,7 +92,7 @@ describe('the log', () => {
 
   it('warns of the same refusal only once until a peer connects', () => {
     const refusal = { reason: 'nobody', remote: 'ws://x' };
-    const lines = told((events) => {
+    const lines = linesFor((events) => {
       events.emit('connectionRefused', refusal);
       events.emit('connectionRefused', refusal);
       events.emit('connectionRefused', { ...refusal, reason: 'another' });
@@ -103,7 +103,7 @@ describe('the log', () => {
   });
 
   it('logs a repeated fault of a peer as an error only once for each connection', () => {
-    const lines = told((events) => {
+    const lines = linesFor((events) => {
       for (const why of ['x', 'y', 'x']) events.emit('peerFault', { group, peer: n2, why });
       events.emit('peerUp', { peer: n2 });
       events.emit('peerFault', { group, peer: n2, why: 'x' });
@@ -130,7 +130,7 @@ describe('the log', () => {
       stopped: { group, error: new RaftError('APP_FAILED', 'x') },
     };
     for (const [event, sample] of Object.entries(samples)) {
-      const [line, ...more] = told((events) => {
+      const [line, ...more] = linesFor((events) => {
         events.emit(event as keyof HostEvents, sample);
       }) as [Line, ...Line[]];
       expect(more).to.deep.equal([]);

@@ -33,21 +33,21 @@ export class Cluster implements AsyncDisposable {
   readonly network = new MemoryNetwork();
   readonly nodes: Node[] = [];
 
-  static async start(size: number, given = size): Promise<Cluster> {
+  static async start(size: number, initialMembers = size): Promise<Cluster> {
     const cluster = new Cluster();
-    for (let n = 1; n <= size; n++) await cluster.add(n, given);
+    for (let n = 1; n <= size; n++) await cluster.add(n, initialMembers);
     return cluster;
   }
 
-  /** @param given The number of initial members, running or not. With 0, the node joins. */
-  async add(n: number, given: number): Promise<Node> {
+  /** @param initialMembers The number of initial members, running or not. With 0, the node joins. */
+  async add(n: number, initialMembers: number): Promise<Node> {
     const app = new CountingApp();
     const storage = new FaultyStorage(new MemoryStorage());
-    const members = Array.from({ length: given }, (_, i) => ({ id: `n${i + 1}`, address: `mem:n${i + 1}` }));
+    const members = Array.from({ length: initialMembers }, (_, i) => ({ id: `n${i + 1}`, address: `mem:n${i + 1}` }));
     const host = await RaftHost.start({
       id: `n${n}`,
-      cluster: given === 0 ? { id: this.nodes[0]?.host.clusterId ?? '' } : { name: 'service', token: '' },
-      initial: given === 0 ? 'existing' : 'new',
+      cluster: initialMembers === 0 ? { id: this.nodes[0]?.host.clusterId ?? '' } : { name: 'service', token: '' },
+      initial: initialMembers === 0 ? 'existing' : 'new',
       members,
       groups: { [DEFAULT_GROUP]: { app } },
       transport: this.network.transport(`mem:n${n}`),

@@ -29,7 +29,7 @@ export interface AdminCallOptions {
 const UNDER_WAY = { outcome: 'unknown', hint: 'it goes on: look at the map' } as const;
 
 /** The interval at which the map is polled. */
-const LOOK_EVERY = 100;
+const POLL_MS = 100;
 export const ADMIN_TIMEOUT = 600_000;
 /** See `DirectoryClientOptions.timeout`. */
 const CALL_TIMEOUT = 10_000;
@@ -80,7 +80,7 @@ export class AdminClient {
     return isCurrent ? view : new ServiceView(await this.map(), (await this.view()).reports);
   }
 
-  founded(options: AdminCallOptions = {}): Promise<ShardMap> {
+  bootstrapped(options: AdminCallOptions = {}): Promise<ShardMap> {
     return this.until('the service has shards', options, ({ epoch }) => epoch > 0, {
       outcome: 'not_applied',
       hint: 'its hosts have not bootstrapped it yet: nothing was changed',
@@ -108,7 +108,7 @@ export class AdminClient {
         if (this.clock.now() >= deadline) throw busy ?? error;
         if (why === STALE) continue;
       }
-      await waitFor(this.clock, LOOK_EVERY, options.signal);
+      await waitFor(this.clock, POLL_MS, options.signal);
       options.signal?.throwIfAborted();
     }
   }
@@ -126,7 +126,7 @@ export class AdminClient {
       if (await holds(map)) return map;
       if (this.clock.now() >= deadline)
         throw new DeadlineExceededError(outcome, `not within ${timeout} ms: ${what}; ${hint}`);
-      await waitFor(this.clock, LOOK_EVERY, signal);
+      await waitFor(this.clock, POLL_MS, signal);
       signal?.throwIfAborted();
     }
   }

@@ -1,6 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type Clock, MethodNotFoundError, RaftError, UnavailableError, waitFor } from '@lolraft/raft-core';
-import { askForRoutes, askForSurvey, type Survey } from '../directory/map-service.js';
+import { fetchRoutes, fetchSurvey, type Survey } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
 
 /**
@@ -39,7 +39,7 @@ export class AnyHost {
   survey(): Promise<Survey | { readonly map: ShardMap; readonly reports?: undefined }> {
     return this.#retry(async () => {
       const { address, map } = await this.#find();
-      return askForSurvey(this.#client, address).catch((error: unknown) => {
+      return fetchSurvey(this.#client, address).catch((error: unknown) => {
         if (error instanceof MethodNotFoundError) return { map };
         throw error;
       });
@@ -49,7 +49,7 @@ export class AnyHost {
   async #find(): Promise<{ readonly address: string; readonly map: ShardMap }> {
     const responses = this.#endpoints.map(async (address) => ({
       address,
-      map: await askForRoutes(this.#client, address, MAP_TIMEOUT),
+      map: await fetchRoutes(this.#client, address, MAP_TIMEOUT),
     }));
     try {
       // A host with an empty directory has no map yet, so it counts only if no other has one.

@@ -4,7 +4,7 @@ import { policyOf } from '../reconcile/scheduler.js';
 import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../survey/health.js';
 
 /** The maximum number of groups that one line names. */
-const NAMED = 3;
+const MAX_NAMES = 3;
 const RUNBOOK = 'docs/runbooks/losing-a-majority.md';
 
 /** Lays rows out as columns. */
@@ -23,8 +23,8 @@ export function serviceLines(map: ShardMap, health: ServiceHealth | undefined, t
   const more = (...cells: string[]): string[] => (health === undefined ? [] : cells);
   const groupRow = (from: string, id: string, isServed: boolean): string[] => {
     const { hosts: on = [], wanted } = map.groups[id] ?? {};
-    const places = `${on.join(', ')}${wanted === undefined ? '' : ` -> ${wanted.join(', ')}`}`;
-    return [from, id, places, ...groupCells(groups.get(id), isServed)];
+    const hostList = `${on.join(', ')}${wanted === undefined ? '' : ` -> ${wanted.join(', ')}`}`;
+    return [from, id, hostList, ...groupCells(groups.get(id), isServed)];
   };
   const shardRows = map.shards.map(({ from, group }) => groupRow(JSON.stringify(from), group, !unserved.has(from)));
   if (health !== undefined && map.directory !== undefined) shardRows.push(groupRow('-', map.directory, true));
@@ -173,5 +173,7 @@ export function recoveryAdvice(health: ServiceHealth): string[] {
 }
 
 function namesText(ids: readonly string[]): string {
-  return ids.length > NAMED ? `${ids.slice(0, NAMED).join(', ')} and ${ids.length - NAMED} more` : ids.join(', ');
+  return ids.length > MAX_NAMES
+    ? `${ids.slice(0, MAX_NAMES).join(', ')} and ${ids.length - MAX_NAMES} more`
+    : ids.join(', ');
 }

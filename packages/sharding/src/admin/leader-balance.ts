@@ -5,7 +5,7 @@ import { transferLeader } from '../reconcile/spread-leaders.js';
 import type { AdminClient } from './admin-client.js';
 import { type LeftChange, UnfinishedPlanError } from './unfinished-plan.js';
 
-const OF_THE_CALLER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const CALLER_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   ...(['ABORTED', 'CLOSED', 'PERMISSION_DENIED', 'UNAUTHENTICATED'] as const),
 ]);
 
@@ -27,7 +27,7 @@ export class LeaderBalance {
           if (leader !== undefined) leaders.set(group, hostOfReplica(leader));
         } catch (error) {
           // Skip a group without a reachable leader.
-          if (!isOfGroup(error)) throw error;
+          if (!isGroupError(error)) throw error;
         }
       }),
     );
@@ -38,31 +38,31 @@ export class LeaderBalance {
     const left: LeftChange<PlannedLeader>[] = [];
     for (const change of changes) {
       try {
-        await this.#handOver(change);
+        await this.#transfer(change);
       } catch (error) {
-        if (!isOfGroup(error)) throw error;
+        if (!isGroupError(error)) throw error;
         left.push({ change, error });
       }
     }
     if (left.length > 0) throw new UnfinishedPlanError(left, changes.length);
   }
 
-  async #handOver(change: PlannedLeader): Promise<void> {
+  async #transfer(change: PlannedLeader): Promise<void> {
     const map = await this.#client.map();
     try {
       await transferLeader(map, this.#client.groups, change);
     } catch (error) {
-      if (isDueStill(change, await this.#client.groups.call(change.group, map, (client) => client.status())))
+      if (isStillNeeded(change, await this.#client.groups.call(change.group, map, (client) => client.status())))
         throw error;
     }
   }
 }
 
 /** Whether an error concerns one group, rather than the caller. */
-const isOfGroup = (error: unknown): error is Error => error instanceof RaftError && !OF_THE_CALLER.has(error.code);
+const isGroupError = (error: unknown): error is Error => error instanceof RaftError && !CALLER_ERRORS.has(error.code);
 
 /** Whether the source still leads, and the target is still a voter. */
-function isDueStill({ from, to }: PlannedLeader, { leader, membership }: NodeStatus): boolean {
+function isStillNeeded({ from, to }: PlannedLeader, { leader, membership }: NodeStatus): boolean {
   const isVoter = membership.members.some(({ id, role }) => hostOfReplica(id) === to && role === 'voter');
   return hostOfReplica(leader ?? '') === from && isVoter;
 }

@@ -10,7 +10,7 @@ import { ServiceView } from '../survey/service-view.js';
 import type { AdminCallOptions, AdminClient } from './admin-client.js';
 
 /** A range and its destination. */
-type Wish = Pick<Extract<MapChange, { readonly type: 'move' }>, 'range' | 'to'>;
+type MoveRequest = Pick<Extract<MapChange, { readonly type: 'move' }>, 'range' | 'to'>;
 
 /** Splits, merges and moves ranges of keys. `ShardAdmin` describes the calls. */
 export class RangeMoves {
@@ -25,7 +25,7 @@ export class RangeMoves {
     { hosts, ...options }: AdminCallOptions & { readonly hosts?: readonly string[] } = {},
   ): Promise<ShardMap> {
     checkKey(at);
-    if ((await this.#client.founded(options)).automaticSplits?.includes(at) === true)
+    if ((await this.#client.bootstrapped(options)).automaticSplits?.includes(at) === true)
       await this.#client.directory.change({ type: 'keepSplit', at });
     return this.#moveBy(options, async (map) => {
       if (map.shards.some(({ from }) => from === at)) {
@@ -52,11 +52,11 @@ export class RangeMoves {
 
   async merge(at: Key, options: AdminCallOptions = {}): Promise<ShardMap> {
     return this.#moveBy(options, ({ shards }) => {
-      const place = shards.findIndex(({ from }) => from === at);
-      const before = shards[place - 1];
+      const index = shards.findIndex(({ from }) => from === at);
+      const before = shards[index - 1];
       if (before === undefined)
         throw new InvalidArgumentError(`no shard but the first begins at ${JSON.stringify(at)}`);
-      return { range: { from: at, to: shards[place + 1]?.from }, to: before.group };
+      return { range: { from: at, to: shards[index + 1]?.from }, to: before.group };
     });
   }
 
@@ -64,25 +64,29 @@ export class RangeMoves {
     return this.#moveBy(options, () => ({ range, to }));
   }
 
-  /** Calls `wishOf` again whenever the map has changed concurrently. If it returns undefined, nothing has to move. */
+  /** Calls `requestOf` again whenever the map has changed concurrently. If it returns undefined, nothing has to move. */
   async #moveBy(
     options: AdminCallOptions,
-    wishOf: (map: ShardMap) => MaybePromise<Wish | undefined>,
+    requestOf: (map: ShardMap) => MaybePromise<MoveRequest | undefined>,
   ): Promise<ShardMap> {
-    await this.#client.founded(options);
-    let wish: Wish | undefined;
+    await this.#client.bootstrapped(options);
+    let request: MoveRequest | undefined;
     const changed = await this.#client.change(options, async () => {
       const map = await this.#client.map();
-      wish = await wishOf(map);
-      if (wish === undefined) return undefined;
-      checkSameGoal(map, wish);
-      return { type: 'move', ...wish, expected: map.epoch };
+      request = await requestOf(map);
+      if (request === undefined) return undefined;
+      checkSameGoal(map, request);
+      return { type: 'move', ...request, expected: map.epoch };
     });
-    return wish === undefined ? this.#client.map() : this.#follow(wish, changed, options);
+    return request === undefined ? this.#client.map() : this.#waitForMove(request, changed, options);
   }
 
   /** Waits for the end of a move. */
-  async #follow({ range, to }: Wish, changed: MapChanged | undefined, options: AdminCallOptions): Promise<ShardMap> {
+  async #waitForMove(
+    { range, to }: MoveRequest,
+    changed: MapChanged | undefined,
+    options: AdminCallOptions,
+  ): Promise<ShardMap> {
     const move = changed?.move;
     const target = typeof to === 'string' ? to : groupOfEpoch(move ?? 0);
     /** The move as it was seen last. */
@@ -113,7 +117,7 @@ export class RangeMoves {
  * released builds apply the same log.
  * @throws {AppError} with `appCode` `BUSY` if the range is moving with another goal.
  */
-function checkSameGoal(map: ShardMap, { range, to }: Wish): void {
+function checkSameGoal(map: ShardMap, { range, to }: MoveRequest): void {
   const move = map.moves.find((each) => sameRange(each.range, range));
   if (move === undefined) return;
   const { hosts = [], wanted = hosts } = groupOf(map, move.target) ?? {};

@@ -8,11 +8,11 @@ import type { ServiceView } from '../survey/service-view.js';
 /** Milliseconds between two surveys. */
 const INTERVAL = 250;
 /** The maximum number of groups that an error names. */
-const SHOWN = 5;
+const MAX_SHOWN = 5;
 /** Groups without a majority may be electing a leader. After this many milliseconds they count as lost. */
 const UNAVAILABLE_AFTER = 15_000;
 
-export interface RenewalSite extends ReconcilerClients {
+export interface RenewalDeps extends ReconcilerClients {
   readonly view: () => Promise<ServiceView>;
   readonly clock: Clock;
   /** Milliseconds. */
@@ -21,8 +21,8 @@ export interface RenewalSite extends ReconcilerClients {
 }
 
 /** See `ShardAdmin.renew`. It takes the same steps as the reconciling loop, so both may run concurrently. */
-export async function renewHost(host: string, site: RenewalSite): Promise<boolean> {
-  const { clock, timeout, signal } = site;
+export async function renewHost(host: string, deps: RenewalDeps): Promise<boolean> {
+  const { clock, timeout, signal } = deps;
   const start = clock.now();
   const end = new AbortController();
   const abort = (): void => end.abort();
@@ -42,9 +42,9 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
     }
   };
   try {
-    for (let round = 0, hopefulAt = start; ; round++) {
+    for (let round = 0, repairableAt = start; ; round++) {
       signal?.throwIfAborted();
-      const view = await site.view();
+      const view = await deps.view();
       if (!Object.hasOwn(view.map.hosts, host)) throw new InvalidArgumentError(`there is no host ${host}`);
       const groups = groupsToRenew(view, host);
       if (groups.length === 0) return round > 0;
@@ -54,19 +54,19 @@ export async function renewHost(host: string, site: RenewalSite): Promise<boolea
           `not within ${timeout} ms: ${describe(view, host, groups, failures)}`,
         );
       const repairable = groups.filter((id) => view.isAvailable(id) && !hasStoppedWithData(view, id, host));
-      if (repairable.length > 0) hopefulAt = clock.now();
-      else if (clock.now() - hopefulAt >= UNAVAILABLE_AFTER)
+      if (repairable.length > 0) repairableAt = clock.now();
+      else if (clock.now() - repairableAt >= UNAVAILABLE_AFTER)
         throw new RaftError('UNAVAILABLE', describe(view, host, groups, failures));
       const { maxChanges } = policyOf(view.map);
       const isOwn = (each: string): boolean => each === host;
       if (view.host(host) !== undefined)
         await forEach(repairable, maxChanges, end.signal, (id) =>
-          attempt(id, (ended) => reconcileGroup(view, id, site, isOwn, ended)),
+          attempt(id, (ended) => reconcileGroup(view, id, deps, isOwn, ended)),
         );
       // Only in the first round: later, a host that is down may already have its new directory.
       else if (round === 0)
         await forEach(repairable, Infinity, end.signal, (id) =>
-          attempt(id, (ended) => unbind(view, id, host, site, ended)),
+          attempt(id, (ended) => unbind(view, id, host, deps, ended)),
         );
       await waitFor(clock, INTERVAL, end.signal);
     }
@@ -101,26 +101,26 @@ async function unbind(
   view: ServiceView,
   id: string,
   host: string,
-  site: RenewalSite,
+  deps: RenewalDeps,
   signal: AbortSignal,
 ): Promise<void> {
   const { members = [], index } = view.leader(id)?.leadership?.membership ?? {};
   const member = members.find((each) => hostOfReplica(each.id) === host);
   if (member?.store === undefined || index === undefined) return;
-  const call = { expected: index, timeout: site.timeout, signal };
-  await site.groups.call(id, view.map, (client) => client.changeMembership([{ type: 'renew', id: member.id }], call));
+  const call = { expected: index, timeout: deps.timeout, signal };
+  await deps.groups.call(id, view.map, (client) => client.changeMembership([{ type: 'renew', id: member.id }], call));
 }
 
 async function forEach(
   groups: string[],
-  atOnce: number,
+  concurrency: number,
   signal: AbortSignal,
   run: (group: string) => Promise<unknown>,
 ): Promise<void> {
   const work = async (): Promise<void> => {
     for (let id = groups.shift(); id !== undefined && !signal.aborted; id = groups.shift()) await run(id);
   };
-  await Promise.all(Array.from({ length: Math.min(groups.length, atOnce) }, work));
+  await Promise.all(Array.from({ length: Math.min(groups.length, concurrency) }, work));
 }
 
 function describe(
@@ -129,7 +129,7 @@ function describe(
   groups: readonly string[],
   failures: ReadonlyMap<string, string>,
 ): string {
-  const reasons = groups.slice(0, SHOWN).map((id) => {
+  const reasons = groups.slice(0, MAX_SHOWN).map((id) => {
     const leaderProblem = view.leader(id)?.stateProblem;
     if (leaderProblem !== undefined) return `the leader of ${id} serves nothing: ${leaderProblem}`;
     if (!view.isAvailable(id)) return `${id} has no majority (docs/runbooks/losing-a-majority.md)`;

@@ -42,12 +42,12 @@ export class ReplicaPlans {
         await this.#client.change(options, async () => {
           const found = groupOf(await this.#client.map(), group);
           if (found === undefined) return undefined;
-          checkDue(change, found.wanted ?? found.hosts);
+          checkStillApplies(change, found.wanted ?? found.hosts);
           if (found.wanted !== undefined && !sameIds(found.wanted, hosts))
-            await this.#arrival(group, found.wanted, options);
+            await this.#waitForPlacement(group, found.wanted, options);
           return { type: 'place', group, hosts };
         });
-        await this.#arrival(group, hosts, options);
+        await this.#waitForPlacement(group, hosts, options);
       } catch (error) {
         if (!(error instanceof AppError) || error.appCode !== REFUSED) throw error;
         throw new UnfinishedPlanError(
@@ -71,14 +71,14 @@ export class ReplicaPlans {
       try {
         await reconcileGroup(new ServiceView(map, {}), group, clients, (host) => host === from, signal);
       } catch (error) {
-        if (!isOvertaken(error)) throw error;
+        if (!isConflict(error)) throw error;
       }
       return false;
     });
   }
 
   /** Waits for the end of a placement. @throws {AppError} with `appCode` `REFUSED` if it was cancelled or replaced. */
-  async #arrival(id: string, hosts: readonly string[], options: AdminCallOptions): Promise<void> {
+  async #waitForPlacement(id: string, hosts: readonly string[], options: AdminCallOptions): Promise<void> {
     await this.#client.until(`group ${id} is on ${hosts.join(', ')}`, options, (map) => {
       const group = groupOf(map, id);
       if (group === undefined || sameIds(group.hosts, hosts)) return true;
@@ -99,13 +99,13 @@ function planOf(view: ServiceView, weights?: GroupWeights): PlannedChange[] {
 }
 
 /** Whether another change of the map or of the members came first. */
-function isOvertaken(error: unknown): boolean {
+function isConflict(error: unknown): boolean {
   if (error instanceof AppError) return error.appCode === STALE;
   return error instanceof RaftError && ['CHANGE_IN_PROGRESS', 'CONFIGURATION_CHANGED'].includes(error.code);
 }
 
 /** @throws {AppError} if the group's hosts match neither the start nor the goal of the planned change. */
-function checkDue({ group, from, to, hosts }: PlannedChange, present: readonly string[]): void {
+function checkStillApplies({ group, from, to, hosts }: PlannedChange, present: readonly string[]): void {
   const before = [...hosts.filter((id) => id !== to), ...(from === undefined ? [] : [from])];
   if (sameIds(before, present) || sameIds(hosts, present)) return;
   throw new AppError(REFUSED, `group ${group} is on ${present.join(', ')} by now`);

@@ -26,8 +26,8 @@ export class ShardAdmin implements AsyncDisposable {
   readonly #leaders: LeaderBalance;
 
   /** @throws {InvalidArgumentError} */
-  constructor(given: DirectoryClientOptions) {
-    this.#options = withRelay(given);
+  constructor(options: DirectoryClientOptions) {
+    this.#options = withRelay(options);
     this.#client = new AdminClient(this.#options);
     this.#moves = new RangeMoves(this.#client);
     this.#replicas = new ReplicaPlans(this.#client);
@@ -41,7 +41,7 @@ export class ShardAdmin implements AsyncDisposable {
 
   /** Waits until the map exists, and returns it. The hosts create it as soon as a majority of them runs. */
   founded(options: AdminCallOptions = {}): Promise<ShardMap> {
-    return this.#client.founded(options);
+    return this.#client.bootstrapped(options);
   }
 
   /** What the hosts report now. It needs only one host that responds, and no majority of any group. */

@@ -8,7 +8,7 @@ export interface LeftChange<T extends PlannedChange | PlannedLeader = PlannedCha
 }
 
 /** The maximum number of reasons in the message. */
-const SHOWN = 5;
+const MAX_REASONS = 5;
 
 /** Some changes of a plan could not be made. All others are made. */
 export class UnfinishedPlanError extends AppError {
@@ -17,7 +17,7 @@ export class UnfinishedPlanError extends AppError {
 
   constructor(left: readonly LeftChange[], planned: number) {
     const reasons = [...new Set(left.map(({ error }) => error.message))];
-    if (reasons.length > SHOWN) reasons.splice(SHOWN, Infinity, `and ${reasons.length - SHOWN} more`);
+    if (reasons.length > MAX_REASONS) reasons.splice(MAX_REASONS, Infinity, `and ${reasons.length - MAX_REASONS} more`);
     super(
       'SHARD_PLAN_UNFINISHED',
       `${left.length} of ${planned} planned changes could not be made: plan anew (${reasons.join('; ')})`,

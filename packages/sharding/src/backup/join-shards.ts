@@ -9,7 +9,7 @@ import {
   type StoredSnapshot,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '../directory/directory-app.js';
-import type { ImportContext, PartedApp } from '../group/parted-app.js';
+import type { ImportContext, ShardableApp } from '../group/parted-app.js';
 import { openShardState } from '../group/shard-snapshot.js';
 import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
@@ -19,7 +19,7 @@ import { BackupReader, type SavedShard } from './backup-format.js';
 const NO_GROUP = 'restore';
 const PIECE_BYTES = 256 * 1024;
 
-type NewApp = (group: string) => PartedApp;
+type NewApp = (group: string) => ShardableApp;
 type Position = Pick<StoredSnapshot, 'index' | 'term' | 'time'>;
 
 /**
@@ -63,25 +63,30 @@ async function join(
   { index, term, time }: Position,
   newApp: NewApp,
 ): Promise<{ readonly position: Position; readonly snapshot: SnapshotSource }> {
-  const whole = newApp(NO_GROUP);
-  if (whole.snapshot === undefined) throw new InvalidArgumentError('to restore a backup, the app needs snapshot()');
-  await whole.install(undefined);
+  const merged = newApp(NO_GROUP);
+  if (merged.snapshot === undefined) throw new InvalidArgumentError('to restore a backup, the app needs snapshot()');
+  await merged.install(undefined);
   for await (const { range, snapshot } of shards) {
     [index, term] = [Math.max(index, snapshot.index), Math.max(term, snapshot.term)];
     try {
       const part = newApp(NO_GROUP);
       await part.install(snapshot);
-      copyKeys(part, whole, range, { index: index + RESTORE_GAP, time, exportTime: snapshot.time });
+      copyKeys(part, merged, range, { index: index + RESTORE_GAP, time, exportTime: snapshot.time });
     } catch (cause) {
       const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';
       const what = `this app cannot read the keys from ${JSON.stringify(range.from)} on`;
       throw new RaftError(code, `restore: ${what}. Use the code that wrote the backup: ${String(cause)}`, { cause });
     }
   }
-  return { position: { index: index + RESTORE_GAP, term, time }, snapshot: whole.snapshot() };
+  return { position: { index: index + RESTORE_GAP, term, time }, snapshot: merged.snapshot() };
 }
 
-function copyKeys(source: PartedApp, target: PartedApp, { from: first, to }: KeyRange, context: ImportContext): void {
+function copyKeys(
+  source: ShardableApp,
+  target: ShardableApp,
+  { from: first, to }: KeyRange,
+  context: ImportContext,
+): void {
   for (let from: Key | undefined = first; from !== undefined; ) {
     const { bytes, next } = source.exportKeys({ from, to }, PIECE_BYTES);
     target.importKeys({ from, to: next ?? to }, bytes, context);

@@ -10,7 +10,7 @@ import {
 import type { ShardClient } from '../client/shard-client.js';
 import { shardsOf } from '../directory/shard-map.js';
 import { NOT_HERE } from '../group/not-here.js';
-import { decodeAnswer, encodeQuestion, type Standing } from '../group/orders.js';
+import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { openShardState } from '../group/shard-snapshot.js';
 import { ALL_KEYS, holdsKey, type Key, type KeyRange } from '../keys/key-range.js';
 import { nameGroup } from './name-group.js';
@@ -81,8 +81,8 @@ export async function readShards(
  * @throws {AppError} `NOT_HERE` if it does not.
  */
 async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Promise<number> {
-  const { index, value } = await group.read(encodeQuestion({ type: 'standing' }), options);
-  const { held, halted } = decodeAnswer<Standing>(value).value;
+  const { index, value } = await group.read(encodeShardQuery({ type: 'standing' }), options);
+  const { held, halted } = decodeShardResponse<MoveStatus>(value).value;
   // A group that waits for the end of a recovery only claims its ranges, and may have given them away.
   rangeAround(halted?.isForced === true ? [] : held, key);
   return index;

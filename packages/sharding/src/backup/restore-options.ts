@@ -1,11 +1,11 @@
 import { groupId, type GroupOptions, type HostOptions } from '@lolraft/raft-core';
 import { wasRestored } from '@lolraft/raft-core/internal';
 import { warnings } from '../group/warnings.js';
-import type { ShardDutyOptions } from '../host/shard-duty-options.js';
+import type { ShardRuntimeOptions } from '../host/shard-duty-options.js';
 import { joinShards } from './join-shards.js';
 
 /** From plain JavaScript, the resources and the members may be missing. `RaftHost.start` reports that. */
-type StartOptions = Pick<ShardDutyOptions, 'initial' | 'first' | 'restore' | 'app' | 'log'> &
+type StartOptions = Pick<ShardRuntimeOptions, 'initial' | 'first' | 'restore' | 'app' | 'log'> &
   Partial<Pick<HostOptions, 'members' | 'storage' | 'transport' | 'snapshots'>>;
 type RestoreOptions = Partial<Pick<HostOptions, 'groups' | 'cluster'>>;
 type OptionsOfGroup = (group: string) => GroupOptions;

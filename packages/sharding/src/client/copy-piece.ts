@@ -1,5 +1,5 @@
 import { RaftError } from '@lolraft/raft-core';
-import { encodeOrder, type Order, type Standing } from '../group/orders.js';
+import { encodeOrder, type Order, type MoveStatus } from '../group/orders.js';
 import type { Key } from '../keys/key-range.js';
 import type { GroupOrders } from './group-orders.js';
 
@@ -27,7 +27,7 @@ type Orders = Pick<GroupOrders, 'give' | 'copy'>;
 export async function copyPiece(
   orders: Orders,
   { source, target, ...position }: PieceRequest,
-): Promise<Standing | undefined> {
+): Promise<MoveStatus | undefined> {
   let refusedBytes = Infinity;
   for (let maxBytes = PIECE_BYTES; ; ) {
     const fetched = await orders.copy(source, { ...position, maxBytes });
@@ -39,22 +39,22 @@ export async function copyPiece(
       if (!isTooLarge(error)) throw error;
     }
     const encoded = encodeOrder(put, fetched.bytes);
-    if (maxBytes === 1) return giveFragments(orders, target, position.move, encoded);
+    if (maxBytes === 1) return sendFragments(orders, target, position.move, encoded);
     // If halving gains nothing, the piece has a large key, which must not be fetched again and again.
     maxBytes = encoded.length < refusedBytes ? Math.ceil(Math.min(maxBytes, encoded.length) / 2) : 1;
     refusedBytes = encoded.length;
   }
 }
 
-async function giveFragments(orders: Orders, target: string, move: number, put: Uint8Array): Promise<Standing> {
+async function sendFragments(orders: Orders, target: string, move: number, put: Uint8Array): Promise<MoveStatus> {
   const id = crypto.randomUUID();
   let size = Math.min(PIECE_BYTES, put.length);
   for (let offset = 0; ; ) {
     const bytes = put.subarray(offset, offset + size);
     const isLast = offset + bytes.length === put.length;
     try {
-      const standing = await orders.give(target, { type: 'fragment', move, id, offset, isLast }, bytes);
-      if (isLast) return standing;
+      const status = await orders.give(target, { type: 'fragment', move, id, offset, isLast }, bytes);
+      if (isLast) return status;
       offset += bytes.length;
     } catch (error) {
       if (!isTooLarge(error) || size <= MIN_FRAGMENT_BYTES) throw error;

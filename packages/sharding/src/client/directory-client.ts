@@ -20,7 +20,7 @@ export interface DirectoryClientOptions {
 }
 
 /** How long a call waits for the directory before it polls hosts for their maps, and the polling interval. In ms. */
-const ASK_HOSTS = { after: 300, interval: 1_000 };
+const POLL_HOSTS = { after: 300, interval: 1_000 };
 
 /**
  * Reads and changes the map of shards. It keeps the newest one that it has seen. It finds the directory as long as any
@@ -60,11 +60,11 @@ export class DirectoryClient implements AsyncDisposable {
   }
 
   async #call<T>(run: (client: RaftClient) => Promise<T>): Promise<T> {
-    const askHosts = (): void => {
-      void this.#hosts.ask(this.recent);
-      timer = this.#clock.setTimer(ASK_HOSTS.interval, askHosts);
+    const pollHosts = (): void => {
+      void this.#hosts.poll(this.recent);
+      timer = this.#clock.setTimer(POLL_HOSTS.interval, pollHosts);
     };
-    let timer = this.#clock.setTimer(ASK_HOSTS.after, askHosts);
+    let timer = this.#clock.setTimer(POLL_HOSTS.after, pollHosts);
     this.#updateEndpoints();
     const tried = this.#client.addresses;
     try {
@@ -73,7 +73,7 @@ export class DirectoryClient implements AsyncDisposable {
       if (!(error instanceof RaftError) || !GROUP_ELSEWHERE.has(error.code) || error.outcome !== 'not_applied')
         throw error;
       const hasNewAddress = (): boolean => this.#client.addresses.some((address) => !tried.includes(address));
-      if (!hasNewAddress()) await this.#untilHint(hasNewAddress, this.#hosts.ask(this.recent));
+      if (!hasNewAddress()) await this.#untilHint(hasNewAddress, this.#hosts.poll(this.recent));
       if (!hasNewAddress()) throw error;
       return await run(this.#client);
     } finally {

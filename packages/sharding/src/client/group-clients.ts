@@ -93,7 +93,7 @@ export class GroupClients {
     const addresses = addressesOf(map, group);
     if (addresses.length === 0) return [];
     const hosts = Object.values(map.hosts);
-    return [...addresses, ...this.#endpoints.filter((given) => !hosts.some(({ address }) => address === given))];
+    return [...addresses, ...this.#endpoints.filter((endpoint) => !hosts.some(({ address }) => address === endpoint))];
   }
 
   #open(group: string, map: ShardMap): Entry {

@@ -3,12 +3,12 @@ import type { ShardMap } from '../directory/shard-map.js';
 import { FRAGMENTS_SINCE } from '../group/fragments.js';
 import {
   type CopiedPiece,
-  decodeAnswer,
+  decodeShardResponse,
   encodeOrder,
-  encodeQuestion,
+  encodeShardQuery,
   type Order,
-  type Question,
-  type Standing,
+  type ShardQuery,
+  type MoveStatus,
 } from '../group/orders.js';
 import type { GroupClients } from './group-clients.js';
 
@@ -30,7 +30,7 @@ export class GroupOrders {
   }
 
   /** Resolves once the group has applied the order. @throws {RaftError} A retry is safe: see `Order`. */
-  async give(group: string, order: Order, bytes?: Uint8Array): Promise<Standing> {
+  async give(group: string, order: Order, bytes?: Uint8Array): Promise<MoveStatus> {
     const payload = encodeOrder(order, bytes);
     const { value } = await this.#groups.call(group, this.#map, async (client) => {
       try {
@@ -42,24 +42,26 @@ export class GroupOrders {
         return client.write(payload, { idempotent: true });
       }
     });
-    return decodeAnswer<Standing>(value).value;
+    return decodeShardResponse<MoveStatus>(value).value;
   }
 
-  async standing(group: string): Promise<Standing> {
-    return decodeAnswer<Standing>(await this.#ask(group, { type: 'standing' })).value;
+  async standing(group: string): Promise<MoveStatus> {
+    return decodeShardResponse<MoveStatus>(await this.#query(group, { type: 'standing' })).value;
   }
 
   /** Undefined if the group is in another round. */
   async copy(
     group: string,
-    question: Omit<Extract<Question, { type: 'copy' }>, 'type'>,
+    request: Omit<Extract<ShardQuery, { type: 'copy' }>, 'type'>,
   ): Promise<FetchedPiece | undefined> {
-    const { value, bytes } = decodeAnswer<CopiedPiece | null>(await this.#ask(group, { type: 'copy', ...question }));
+    const { value, bytes } = decodeShardResponse<CopiedPiece | null>(
+      await this.#query(group, { type: 'copy', ...request }),
+    );
     return value === null ? undefined : { piece: value, bytes };
   }
 
-  async #ask(group: string, question: Question): Promise<Uint8Array> {
-    const query = encodeQuestion(question);
+  async #query(group: string, request: ShardQuery): Promise<Uint8Array> {
+    const query = encodeShardQuery(request);
     return (await this.#groups.call(group, this.#map, (client) => client.read(query))).value;
   }
 }

@@ -1,6 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
-import { askForRoutes } from '../directory/map-service.js';
+import { fetchRoutes } from '../directory/map-service.js';
 import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 
 /** The number of hosts that one round polls. The next round polls the next ones. */
@@ -24,15 +24,15 @@ export class HostMaps {
   }
 
   /** Polls the endpoints and the hosts of `known`, or joins the round in progress. */
-  ask(known: ShardMap): Promise<void> {
+  poll(known: ShardMap): Promise<void> {
     if (this.#isClosed) return Promise.resolve();
-    this.#round ??= this.#ask(known).finally(() => {
+    this.#round ??= this.#poll(known).finally(() => {
       this.#round = undefined;
     });
     return this.#round;
   }
 
-  async #ask(known: ShardMap): Promise<void> {
+  async #poll(known: ShardMap): Promise<void> {
     const { endpoints } = this.#options;
     const all = [...new Set([...endpoints, ...Object.values(known.hosts).map(({ address }) => address)])];
     const first = this.#offset % all.length;
@@ -40,12 +40,12 @@ export class HostMaps {
     this.#offset = first + addresses.length;
     const client = new RaftClient({ ...this.#options, timeout: TIMEOUT_MS, maxDials: HOSTS_PER_ROUND });
     this.#client = client;
-    const askHost = async (address: string): Promise<void> => {
+    const pollHost = async (address: string): Promise<void> => {
       const map = await mapAt(client, address);
       if (map !== undefined && (endpoints.includes(address) || hasSameHost(known, map, address))) this.#onMap(map);
     };
     try {
-      await Promise.all(addresses.map(askHost));
+      await Promise.all(addresses.map(pollHost));
     } finally {
       await client.close();
     }
@@ -60,7 +60,7 @@ export class HostMaps {
 /** One host's cached map. Undefined if it has none or does not respond: the caller's own request reports why. */
 export async function mapAt(client: Pick<RaftClient, 'call'>, address: string): Promise<ShardMap | undefined> {
   try {
-    const map = await askForRoutes(client, address);
+    const map = await fetchRoutes(client, address);
     return map.epoch > 0 ? map : undefined;
   } catch (error) {
     if (error instanceof RaftError) return undefined;

@@ -7,3 +7,9 @@ export { addressesOf, mapAt } from './host-maps.js';
 export { ShardClient, type ShardClientOptions } from './shard-client.js';
 /** @internal */
 export { nameGroup } from '../backup/name-group.js';
+
+// Former names.
+export {
+  /** @deprecated Use `endsAfter`. */
+  endsAfter as endsBehind,
+} from '../keys/key-range.js';

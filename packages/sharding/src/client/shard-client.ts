@@ -8,7 +8,7 @@ import {
   groupId,
   GroupNotFoundError,
   RaftError,
-  readAnswer,
+  unwrapResponse,
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
@@ -42,14 +42,14 @@ export interface ShardReadOptions extends ShardCallOptions {
 }
 
 /** One shard's response for its part of a range. */
-export interface PartAnswer extends Answer {
+export interface PartResponse extends Answer {
   readonly range: KeyRange;
   /** The group that responded. */
   readonly group: string;
 }
 
 /** Bounds of the backoff while a group does not serve the keys yet, in milliseconds. */
-const PAUSE = { first: 2, last: 100 };
+const BACKOFF = { first: 2, last: 100 };
 /** Milliseconds after which the map is refreshed in the background, so that clients of removed groups are closed. */
 const STALE_AFTER = 30_000;
 /** Minimum milliseconds between background refreshes, which a stale map or an unreachable host triggers. */
@@ -59,7 +59,7 @@ const BACKGROUND_INTERVAL = 1_000;
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
 
 /** One call, with all its attempts. */
-interface Pending {
+interface PendingCall {
   readonly keys: readonly KeyRange[];
   readonly deadline: number;
   readonly signal: AbortSignal | undefined;
@@ -112,21 +112,21 @@ export class ShardClient implements AsyncDisposable {
   async write(keys: Keys, payload: Uint8Array, options: ShardWriteOptions = {}): Promise<Answer> {
     const { idempotent = false } = options;
     const call = this.#begin(keys, options);
-    const [answer] = await this.#follow(call, true, async (client, _, timeout) => {
+    const [response] = await this.#route(call, true, async (client, _, timeout) => {
       const written = await client.write(payload, { timeout, idempotent, ...signalOf(call) });
       throwNotHere(written.value);
       return written;
     });
-    return answer;
+    return response;
   }
 
   /** Queries keys of one shard. @throws as `write` */
   async read(keys: Keys, query: Uint8Array, options: ShardReadOptions = {}): Promise<Answer> {
     const call = this.#begin(keys, options);
-    const [answer] = await this.#follow(call, true, (client, _, timeout) =>
+    const [response] = await this.#route(call, true, (client, _, timeout) =>
       client.read(query, { timeout, ...signalOf(call), ...levelOf(options) }),
     );
-    return answer;
+    return response;
   }
 
   /**
@@ -139,11 +139,11 @@ export class ShardClient implements AsyncDisposable {
     range: KeyRange,
     queryOf: (part: KeyRange) => Uint8Array,
     options: ShardReadOptions = {},
-  ): AsyncGenerator<PartAnswer, void, undefined> {
+  ): AsyncGenerator<PartResponse, void, undefined> {
     for (let from: Key | undefined = range.from; from !== undefined && from !== range.to; ) {
-      const answer: PartAnswer = await this.readFirst({ from, to: range.to }, queryOf, options);
-      yield answer;
-      from = answer.range.to;
+      const response: PartResponse = await this.readFirst({ from, to: range.to }, queryOf, options);
+      yield response;
+      from = response.range.to;
     }
   }
 
@@ -152,12 +152,12 @@ export class ShardClient implements AsyncDisposable {
     range: KeyRange,
     queryOf: (part: KeyRange) => Uint8Array,
     options: ShardReadOptions = {},
-  ): Promise<PartAnswer> {
+  ): Promise<PartResponse> {
     const call = this.#begin(range, options);
-    const [answer, { from, to, group }] = await this.#follow(call, false, (client, part, timeout) =>
+    const [response, { from, to, group }] = await this.#route(call, false, (client, part, timeout) =>
       client.read(queryOf({ from: part.from, to: part.to }), { timeout, ...signalOf(call), ...levelOf(options) }),
     );
-    return { ...answer, range: { from, to }, group };
+    return { ...response, range: { from, to }, group };
   }
 
   /**
@@ -169,10 +169,10 @@ export class ShardClient implements AsyncDisposable {
     run: (client: RaftClient, group: string, timeout: number) => Promise<T>,
     options: ShardCallOptions = {},
   ): Promise<T> {
-    const [answer] = await this.#follow(this.#begin(keys, options), true, (client, { group }, timeout) =>
+    const [response] = await this.#route(this.#begin(keys, options), true, (client, { group }, timeout) =>
       run(client, group, timeout),
     );
-    return answer;
+    return response;
   }
 
   /**
@@ -188,14 +188,14 @@ export class ShardClient implements AsyncDisposable {
     return this.#groups.call(group, map, run);
   }
 
-  #begin(keys: Keys, { timeout = this.#timeout, signal }: ShardCallOptions): Pending {
+  #begin(keys: Keys, { timeout = this.#timeout, signal }: ShardCallOptions): PendingCall {
     return { keys: rangesOf(keys), deadline: this.#clock.now() + timeout, signal };
   }
 
   /** Calls the group that serves the keys, or their first part, and retries until a group accepts the call. */
-  async #follow<T>(
-    call: Pending,
-    isWhole: boolean,
+  async #route<T>(
+    call: PendingCall,
+    needsOneShard: boolean,
     run: (client: RaftClient, part: ShardRange, timeout: number) => Promise<T>,
   ): Promise<[T, ShardRange]> {
     let map = this.#directory.recent;
@@ -204,10 +204,10 @@ export class ShardClient implements AsyncDisposable {
     for (let attempt = 0; ; attempt++) {
       const parts = call.keys.flatMap((range) => shardsOf(map, range));
       const [part] = parts;
-      const isOne = parts.every(({ group }) => group === part?.group);
-      if (part !== undefined && (isOne || !isWhole)) {
+      const isOneShard = parts.every(({ group }) => group === part?.group);
+      if (part !== undefined && (isOneShard || !needsOneShard)) {
         try {
-          const timeout = this.#left(call);
+          const timeout = this.#timeLeft(call);
           return [await this.#groups.call(part.group, map, (client) => run(client, part, timeout), part), part];
         } catch (error) {
           if (!isElsewhere(error)) throw error;
@@ -216,17 +216,17 @@ export class ShardClient implements AsyncDisposable {
       // A group needs a moment to start serving the keys, and a new service to create its map.
       const { epoch } = map;
       map = await this.#refresh(call);
-      if (map.epoch === epoch && (isOne || !isWhole)) await this.#pause(call, attempt);
+      if (map.epoch === epoch && (isOneShard || !needsOneShard)) await this.#pause(call, attempt);
     }
   }
 
-  async #refresh(call: Pending): Promise<ShardMap> {
+  async #refresh(call: PendingCall): Promise<ShardMap> {
     for (let attempt = 0; ; attempt++) {
       try {
-        return this.#learn(await this.#unlessOver(call, this.#directory.locate()));
+        return this.#learn(await this.#withDeadline(call, this.#directory.locate()));
       } catch (error) {
-        const isWorthMore = error instanceof RaftError && error.retryable && this.#clock.now() < call.deadline;
-        if (!isWorthMore || call.signal?.aborted === true) throw error;
+        const shouldRetry = error instanceof RaftError && error.retryable && this.#clock.now() < call.deadline;
+        if (!shouldRetry || call.signal?.aborted === true) throw error;
         await this.#pause(call, attempt);
       }
     }
@@ -247,19 +247,19 @@ export class ShardClient implements AsyncDisposable {
   }
 
   /** Milliseconds that are left. @throws {DeadlineExceededError} */
-  #left({ deadline }: Pending): number {
+  #timeLeft({ deadline }: PendingCall): number {
     const left = deadline - this.#clock.now();
     if (left <= 0) throw new DeadlineExceededError('not_applied', 'no group has served the keys in time');
     return left;
   }
 
-  #pause(call: Pending, attempt: number): Promise<void> {
-    const full = Math.min(PAUSE.last, PAUSE.first * 2 ** Math.min(attempt, 20));
+  #pause(call: PendingCall, attempt: number): Promise<void> {
+    const full = Math.min(BACKOFF.last, BACKOFF.first * 2 ** Math.min(attempt, 20));
     return waitFor(this.#clock, full * (0.5 + this.#clock.random() / 2), call.signal);
   }
 
   /** Races a promise against the call's deadline and signal. The call has had no effect so far. */
-  #unlessOver<T>(call: Pending, promise: Promise<T>): Promise<T> {
+  #withDeadline<T>(call: PendingCall, promise: Promise<T>): Promise<T> {
     const { signal } = call;
     return new Promise((resolve, reject) => {
       const onAbort = (): void => {
@@ -291,7 +291,7 @@ function ignore(): void {
   // The next call that needs the map reads it again, and reports the error.
 }
 
-function signalOf({ signal }: Pending): { readonly signal?: AbortSignal } {
+function signalOf({ signal }: PendingCall): { readonly signal?: AbortSignal } {
   return signal === undefined ? {} : { signal };
 }
 
@@ -302,7 +302,7 @@ function levelOf({ level }: ShardReadOptions): Pick<ReadOptions, 'level'> {
 /** Throws only `NOT_HERE`. Other app errors stay encoded for the caller. @throws {AppError} */
 function throwNotHere(value: Uint8Array): void {
   try {
-    readAnswer(value);
+    unwrapResponse(value);
   } catch (error) {
     if (error instanceof AppError && error.appCode === NOT_HERE) throw error;
   }

@@ -36,11 +36,11 @@ export class SharedConnections implements ClientTransport {
   async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
     const shared = this.#open.get(address) ?? this.#dial(address);
     shared.users++;
-    const leave = (): Promise<void> => this.#leave(address, shared);
+    const release = (): Promise<void> => this.#release(address, shared);
     try {
-      return new Lease(await unlessAborted(shared.connection, signal), leave);
+      return new ConnectionHandle(await unlessAborted(shared.connection, signal), release);
     } catch (error) {
-      await leave();
+      await release();
       throw error;
     }
   }
@@ -60,7 +60,7 @@ export class SharedConnections implements ClientTransport {
     if (this.#open.get(address) === shared) this.#open.delete(address);
   }
 
-  async #leave(address: string, shared: Shared): Promise<void> {
+  async #release(address: string, shared: Shared): Promise<void> {
     this.#forget(address, shared);
     if (--shared.users > 0) return;
     shared.abort.abort();
@@ -85,21 +85,21 @@ function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined):
 }
 
 /** One user's view of a connection. */
-class Lease implements ClientConnection {
+class ConnectionHandle implements ClientConnection {
   readonly closed: Promise<void>;
   readonly duplex?: NonNullable<ClientConnection['duplex']>;
   readonly #connection: ClientConnection;
-  readonly #leave: () => Promise<void>;
-  #left: Promise<void> | undefined;
-  #tellClosed: () => void = () => undefined;
+  readonly #release: () => Promise<void>;
+  #released: Promise<void> | undefined;
+  #notifyClosed: () => void = () => undefined;
 
-  constructor(connection: ClientConnection, leave: () => Promise<void>) {
+  constructor(connection: ClientConnection, release: () => Promise<void>) {
     this.#connection = connection;
-    this.#leave = leave;
-    const left = new Promise<void>((resolve) => {
-      this.#tellClosed = resolve;
+    this.#release = release;
+    const released = new Promise<void>((resolve) => {
+      this.#notifyClosed = resolve;
     });
-    this.closed = Promise.race([connection.closed, left]);
+    this.closed = Promise.race([connection.closed, released]);
     if (connection.duplex !== undefined) this.duplex = connection.duplex.bind(connection);
   }
 
@@ -117,7 +117,7 @@ class Lease implements ClientConnection {
   }
 
   close(): Promise<void> {
-    this.#left ??= this.#leave().finally(this.#tellClosed);
-    return this.#left;
+    this.#released ??= this.#release().finally(this.#notifyClosed);
+    return this.#released;
   }
 }

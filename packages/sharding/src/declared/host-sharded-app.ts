@@ -1,7 +1,7 @@
 import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import { ShardReplica, Workers } from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames } from '@lolraft/raft-core';
-import type { PartedApp } from '../group/parted-app.js';
+import type { ShardableApp } from '../group/parted-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { checkSharded, type ShardedApp } from './sharded-app.js';
@@ -11,7 +11,7 @@ import { watchService } from './watch-service.js';
  * The option `app` of a `ShardHost`. The leader of each group runs the effects of its keys, so register the same work
  * on every host. A cron job runs in one group only: the one with the first keys.
  */
-export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => PartedApp) &
+export type HostedShardedApp<A extends DeclaredApp> = ((group: string) => ShardableApp) &
   Pick<Background<A>, 'handle' | 'cron'>;
 
 /**
@@ -27,14 +27,14 @@ export function hostShardedApp<A extends DeclaredApp>(
   const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
   const workers = new Workers(app);
   const running = new Map<AppHost, ShardReplica>();
-  const appOf = (group: string): PartedApp => {
-    const { shard, parted } = createGroup(app, workers, (line) => log(`group ${group}: ${line}`));
+  const appOf = (group: string): ShardableApp => {
+    const { shard, parted: shardable } = createGroup(app, workers, (line) => log(`group ${group}: ${line}`));
     return {
-      ...parted,
+      ...shardable,
       attachToHost: (host) => {
         running.set(host, shard);
         host.signal.addEventListener('abort', () => running.delete(host), { once: true });
-        parted.attachToHost?.(host);
+        shardable.attachToHost?.(host);
       },
     };
   };
@@ -49,7 +49,7 @@ function createGroup(
   app: DeclaredApp,
   workers: Workers,
   log: (line: string) => void,
-): { readonly shard: ShardReplica; readonly parted: PartedApp } {
+): { readonly shard: ShardReplica; readonly parted: ShardableApp } {
   let held = new KeySet();
   /** The keys whose tasks are in the queues of the scheduler. */
   let queued: readonly KeyRange[] = [];
@@ -59,7 +59,7 @@ function createGroup(
     serves: (key) => held.covers(rangeOf(key)),
     held: () => held.ranges,
   });
-  const parted: PartedApp = {
+  const shardable: ShardableApp = {
     ...shard.app,
     install: async (snapshot) => {
       await shard.app.install(snapshot);
@@ -77,7 +77,7 @@ function createGroup(
     importKeys: (range, bytes) => shard.importKeys(range, bytes),
     checkImport: (bytes) => shard.checkImport(bytes),
   };
-  return { shard, parted };
+  return { shard, parted: shardable };
 }
 
 function without(ranges: readonly KeyRange[], others: readonly KeyRange[]): readonly KeyRange[] {

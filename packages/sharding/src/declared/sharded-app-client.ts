@@ -58,7 +58,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
    */
   async status(options?: ShardReadOptions): Promise<AppStatus> {
     const parts: AppStatus[] = [];
-    for await (const part of this.#askEach<AppStatus>('status', '', options)) parts.push(part);
+    for await (const part of this.#queryEachShard<AppStatus>('status', '', options)) parts.push(part);
     return parts.reduce((all, part) => ({
       name: all.name,
       version: Math.min(all.version, part.version),
@@ -72,7 +72,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   /** The oldest timers, effects and cron runs that have failed for good, at most 100. */
   async failures(options?: ShardReadOptions): Promise<Failure[]> {
     let oldest: Failure[] = [];
-    for await (const part of this.#askEach<EncodedFailure[]>('failures', '', options))
+    for await (const part of this.#queryEachShard<EncodedFailure[]>('failures', '', options))
       oldest = [...oldest, ...part.map(decodeFailure)]
         .sort((a, b) => Number(a.failedAt) - Number(b.failedAt))
         .slice(0, MAX_FAILURES);
@@ -100,7 +100,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   }
 
   async #changeFailure(type: 'retry' | 'dismiss', failure: string, options: ShardCallOptions = {}): Promise<void> {
-    for await (const shardKey of this.#askEach<string | undefined>('locate', failure, options)) {
+    for await (const shardKey of this.#queryEachShard<string | undefined>('locate', failure, options)) {
       if (shardKey === undefined) continue;
       await this.#caller.write(type, failure, undefined, shardKey, options as CallerOptions);
       return;
@@ -108,7 +108,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
     throw new AppError('UNKNOWN_FAILURE', `there is no failure with the key ${JSON.stringify(failure)}`);
   }
 
-  async *#askEach<T>(
+  async *#queryEachShard<T>(
     type: 'status' | 'failures' | 'locate',
     name: string,
     options: ShardReadOptions | undefined,

@@ -1,7 +1,7 @@
 import { AppError, groupId, InvalidArgumentError, nodeId, storeId, UnknownEntryError } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { describeRange, isEmptyRange, type Key, type KeyRange, sameRange } from '../keys/key-range.js';
-import type { HostPlace, MapChange, MapChanged, StepChange } from './changes.js';
+import type { HostLocation, MapChange, MapChanged, StepChange } from './changes.js';
 import { sameIds, withMembers, withWanted } from './group-records.js';
 import { MAX_BOUNDARY, MAX_FORGOTTEN, MAX_GROUPS, MAX_HOSTS, MAX_SHARDS, MAX_ZONE } from './limits.js';
 import { amended } from './map-edits.js';
@@ -54,20 +54,20 @@ export function changeMap(map: ShardMap, change: MapChange): ChangedMap {
   }
   const { type } = change.type === 'withStores' ? change.change : change;
   if (map.epoch === 0 && type !== 'found') throw new AppError(BUSY, 'the map of shards is not founded yet');
-  const made = make(map, change);
-  const next = made === map ? map : { ...made, epoch: map.epoch + 1 };
+  const changed = applyChange(map, change);
+  const next = changed === map ? map : { ...changed, epoch: map.epoch + 1 };
   const move = change.type === 'move' ? next.moves.find(({ range }) => sameRange(range, change.range)) : undefined;
   return { map: next, result: { epoch: next.epoch, ...(move === undefined ? undefined : { move: move.id }) } };
 }
 
-function make(map: ShardMap, change: Exclude<MapChange, { type: 'recover' | 'amend' }>): ShardMap {
+function applyChange(map: ShardMap, change: Exclude<MapChange, { type: 'recover' | 'amend' }>): ShardMap {
   switch (change.type) {
     case 'found':
-      return found(map, change);
+      return bootstrap(map, change);
     case 'host':
       return withHost(map, change);
     case 'withStores':
-      return Object.entries(change.stores).reduce(withStore, make(map, change.change));
+      return Object.entries(change.stores).reduce(withStore, applyChange(map, change.change));
     case 'drain':
       return drain(map, change);
     case 'forget':
@@ -112,17 +112,17 @@ function checkReplicas(replicas: number): void {
 
 // ---- hosts ----
 
-function found(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): ShardMap {
+function bootstrap(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): ShardMap {
   const { group, directory, hosts, replicas, cuts = [] } = change;
   // All initial hosts propose the same change, and the first one wins.
   if (map.epoch > 0) return map;
   checked(() => groupId(group));
   if (isLaterGroup(group)) refuse(`${group} is a name for later groups: choose another one for the first`);
   checkReplicas(replicas);
-  checkCuts(cuts);
-  const begun = { ...map, first: group, shards: [{ from: '', group }], replicas };
-  const all = hosts.reduce(withHost, cuts.length === 0 ? begun : { ...begun, cuts });
-  const ids = checkPlaces(
+  checkSplitKeys(cuts);
+  const initial = { ...map, first: group, shards: [{ from: '', group }], replicas };
+  const all = hosts.reduce(withHost, cuts.length === 0 ? initial : { ...initial, cuts });
+  const ids = checkHosts(
     all,
     hosts.map(({ id }) => id),
   );
@@ -134,7 +134,7 @@ function found(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): Sh
 }
 
 /** Each split key adds a group, in addition to the first group and the directory. */
-function checkCuts(cuts: readonly Key[]): void {
+function checkSplitKeys(cuts: readonly Key[]): void {
   if (cuts.length + 2 > MAX_GROUPS) refuse(`there can be ${MAX_GROUPS - 1} shards at the beginning`);
   cuts.forEach((key, i) => {
     if (key.length > MAX_BOUNDARY) refuse(`a shard begins at a key of at most ${MAX_BOUNDARY} characters`);
@@ -142,7 +142,7 @@ function checkCuts(cuts: readonly Key[]): void {
   });
 }
 
-function withHost(map: ShardMap, { id, address, zone }: HostPlace): ShardMap {
+function withHost(map: ShardMap, { id, address, zone }: HostLocation): ShardMap {
   checked(() => nodeId(id));
   if (address.length === 0) refuse(`host ${id} has no address`);
   if (zone !== undefined && (zone.length === 0 || zone.length > MAX_ZONE))
@@ -178,10 +178,10 @@ function drain(map: ShardMap, { id, isLeaving }: Extract<MapChange, { type: 'dra
   return { ...map, hosts: { ...map.hosts, [id]: { ...record, isLeaving } } };
 }
 
-function checkPlaces({ hosts }: ShardMap, places: readonly string[], left: readonly string[] = []): string[] {
-  const ids = [...new Set(places)].sort();
+function checkHosts({ hosts }: ShardMap, hostIds: readonly string[], left: readonly string[] = []): string[] {
+  const ids = [...new Set(hostIds)].sort();
   if (ids.length === 0) refuse('a group needs a host');
-  if (ids.length < places.length) refuse('a group has one replica on a host');
+  if (ids.length < hostIds.length) refuse('a group has one replica on a host');
   for (const id of ids) {
     if (!Object.hasOwn(hosts, id)) refuse(`there is no host ${id}`);
     if (left.includes(id)) refuse(`the group has left host ${id}, and a group never comes back to a host`);
@@ -206,9 +206,9 @@ function groupIn(map: ShardMap, id: string): ShardGroup {
   return groupOf(map, id) ?? refuse(`there is no group ${id}`);
 }
 
-function place(map: ShardMap, id: string, places: readonly string[]): ShardMap {
+function place(map: ShardMap, id: string, hostIds: readonly string[]): ShardMap {
   const group = groupIn(map, id);
-  const wanted = checkPlaces(map, places, map.id === undefined ? group.left : []);
+  const wanted = checkHosts(map, hostIds, map.id === undefined ? group.left : []);
   if (sameIds(group.wanted ?? group.hosts, wanted)) return map;
   if (map.id !== undefined)
     return { ...map, groups: { ...map.groups, [id]: withWanted(group, wanted, map.epoch + 1) } };
@@ -224,7 +224,7 @@ function recordMembers(map: ShardMap, { group: id, members }: Extract<MapChange,
     .map((member) => ({ id: hostOfReplica(member.id), address: member.address }))
     .filter((host) => group.hosts.includes(host.id) && !Object.hasOwn(map.hosts, host.id));
   const all = unknown.reduce(withHost, map);
-  checkPlaces(all, group.hosts);
+  checkHosts(all, group.hosts);
   return { ...all, groups: { ...map.groups, [id]: group } };
 }
 
@@ -260,10 +260,10 @@ function beginMove(map: ShardMap, range: KeyRange, to: string | readonly string[
   if (isEmptyRange(range)) refuse(`there is no key from ${describeRange(range)}`);
   for (const key of [range.from, range.to ?? ''])
     if (key.length > MAX_BOUNDARY) refuse(`a shard begins at a key of at most ${MAX_BOUNDARY} characters`);
-  const under = map.moves.find(
+  const existing = map.moves.find(
     (move) => sameRange(move.range, range) && (move.target === to || typeof to !== 'string'),
   );
-  if (under !== undefined) return map;
+  if (existing !== undefined) return map;
   const parts = shardsOf(map, range);
   const sources = new Set(parts.map(({ group }) => group));
   if (sources.size > 1)
@@ -277,7 +277,7 @@ function beginMove(map: ShardMap, range: KeyRange, to: string | readonly string[
   if (typeof to === 'string') groupIn(map, to);
   else {
     if (Object.keys(groups).length >= MAX_GROUPS) refuse(`there are ${MAX_GROUPS} groups already`);
-    const hosts = checkPlaces(map, to);
+    const hosts = checkHosts(map, to);
     groups = { ...groups, [target]: newGroup(map, hosts) };
   }
   for (const { source: from, target: into } of map.moves)
@@ -291,7 +291,7 @@ function beginMove(map: ShardMap, range: KeyRange, to: string | readonly string[
   return { ...map, groups, moves: [...map.moves, move], ...(cuts === undefined ? undefined : { cuts }) };
 }
 
-const BEFORE: Readonly<Record<'switch' | 'cancel' | 'clean', Move['phase']>> = {
+const PREVIOUS_PHASE: Readonly<Record<'switch' | 'cancel' | 'clean', Move['phase']>> = {
   switch: 'copy',
   cancel: 'copy',
   clean: 'switch',
@@ -305,7 +305,7 @@ function stepMove(map: ShardMap, id: number, phase: Extract<StepChange, { type: 
     return isOver ? withAutomaticSplits({ ...map, moves: map.moves.filter((each) => each !== move) }) : map;
   }
   // The switch is the commit point: after it a move is never cancelled, and before it the source releases nothing.
-  if (move.phase !== BEFORE[phase]) return map;
+  if (move.phase !== PREVIOUS_PHASE[phase]) return map;
   return {
     ...map,
     moves: map.moves.map((each) => (each === move ? { ...move, phase } : each)),

@@ -15,9 +15,9 @@ export type MapChange =
   /** The host is gone for good. No group is on it. */
   | { readonly type: 'forget'; readonly id: string }
   /** A range goes to another group: to the one that is named, or to a new one on these hosts. */
-  | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & Expecting)
+  | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & ExpectedEpoch)
   /** A group is to have these members. If the map has an id, this replaces a placement that is under way. */
-  | ({ readonly type: 'place'; readonly group: string; readonly hosts: readonly string[] } & Expecting)
+  | ({ readonly type: 'place'; readonly group: string; readonly hosts: readonly string[] } & ExpectedEpoch)
   | StepChange
   | ReconcilerChange;
 
@@ -45,7 +45,7 @@ export type ReconcilerChange =
   /** An automatic split at this key counts as a manual one from now on, so the service does not undo it. */
   | { readonly type: 'keepSplit'; readonly at: Key }
   /** Replaces the map of a recovered directory. Its epoch may jump. */
-  | ({ readonly type: 'recover'; readonly map: ShardMap } & Expecting)
+  | ({ readonly type: 'recover'; readonly map: ShardMap } & ExpectedEpoch)
   /** Corrects the map after a recovery of shards. It has only edits, because the full map may not fit in an entry. */
   | {
       readonly type: 'amend';
@@ -80,13 +80,13 @@ export type HostsChange =
       readonly type: 'found';
       readonly group: string;
       readonly directory?: string | undefined;
-      readonly hosts: readonly HostPlace[];
+      readonly hosts: readonly HostLocation[];
       readonly replicas: number;
       /** The initial split keys, in order. */
       readonly cuts?: readonly Key[] | undefined;
     }
   /** Registers a host, or updates its address or zone. */
-  | ({ readonly type: 'host' } & HostPlace);
+  | ({ readonly type: 'host' } & HostLocation);
 
 /** Progress of a change that is already in the map. Only the code that carries it out sends these. */
 export type StepChange =
@@ -96,13 +96,13 @@ export type StepChange =
   /** Removes a group that has no keys. */
   | { readonly type: 'remove'; readonly group: string };
 
-export interface HostPlace {
+export interface HostLocation {
   readonly id: string;
   readonly address: string;
   readonly zone?: string | undefined;
 }
 
-export interface Expecting {
+export interface ExpectedEpoch {
   /** Reject the change unless the map still has this epoch. */
   readonly expected?: number | undefined;
 }

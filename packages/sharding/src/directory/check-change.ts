@@ -10,9 +10,9 @@ export const MAP_ID_SINCE = 5;
 type Check = (value: unknown) => boolean;
 type Fields = Readonly<Record<string, Check>>;
 
-const isText: Check = (value) => typeof value === 'string';
-const isWhole: Check = (value) => Number.isSafeInteger(value);
-const isFlag: Check = (value) => typeof value === 'boolean';
+const isString: Check = (value) => typeof value === 'string';
+const isInteger: Check = (value) => Number.isSafeInteger(value);
+const isBoolean: Check = (value) => typeof value === 'boolean';
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -28,75 +28,77 @@ function objectOf(fields: Fields): Check {
   return (value) => isObject(value) && Object.entries(fields).every(([name, check]) => check(value[name]));
 }
 
-const isTexts = listOf(isText);
-const isRange = objectOf({ from: isText, to: optional(isText) });
-const HOST: Fields = { id: isText, address: isText, zone: optional(isText) };
-const FOUND: Fields = {
-  group: isText,
-  directory: optional(isText),
+const isStrings = listOf(isString);
+const isRange = objectOf({ from: isString, to: optional(isString) });
+const HOST: Fields = { id: isString, address: isString, zone: optional(isString) };
+const BOOTSTRAP: Fields = {
+  group: isString,
+  directory: optional(isString),
   hosts: listOf(objectOf(HOST)),
-  replicas: isWhole,
-  cuts: optional(isTexts),
+  replicas: isInteger,
+  cuts: optional(isStrings),
 };
 const recordOf =
   (check: Check): Check =>
   (value) =>
     isObject(value) && Object.values(value).every(check);
-const isHostRecord = objectOf({ address: isText });
-const isGroup = objectOf({ founders: listOf(objectOf(HOST)), hosts: isTexts, left: isTexts });
-const isMoves = listOf(objectOf({ id: isWhole, range: isRange, source: isText, target: isText, phase: isText }));
+const isHostRecord = objectOf({ address: isString });
+const isGroup = objectOf({ founders: listOf(objectOf(HOST)), hosts: isStrings, left: isStrings });
+const isMoves = listOf(
+  objectOf({ id: isInteger, range: isRange, source: isString, target: isString, phase: isString }),
+);
 const isMap = objectOf({
-  epoch: isWhole,
-  first: isText,
-  replicas: isWhole,
+  epoch: isInteger,
+  first: isString,
+  replicas: isInteger,
   hosts: recordOf(isHostRecord),
   groups: recordOf(isGroup),
-  shards: listOf(objectOf({ from: isText, group: isText })),
+  shards: listOf(objectOf({ from: isString, group: isString })),
   moves: isMoves,
-  generation: optional(isWhole),
+  generation: optional(isInteger),
 });
-const ROWS: Fields = { hosts: isHostRecord, groups: isGroup, lostMembers: isTexts, shards: isText };
+const ROWS: Fields = { hosts: isHostRecord, groups: isGroup, lostMembers: isStrings, shards: isString };
 const isEdit: Check = (edit) =>
   Object.entries(ROWS).some(([name, isRow]) =>
-    objectOf({ table: (table) => table === name, key: isText, value: optional(isRow) })(edit),
+    objectOf({ table: (table) => table === name, key: isString, value: optional(isRow) })(edit),
   );
-const expected = optional(isWhole);
+const expected = optional(isInteger);
 
 const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
-  found: FOUND,
+  found: BOOTSTRAP,
   host: HOST,
   withStores: {
     change: (value) =>
-      objectOf({ type: (type) => type === 'found', ...FOUND })(value) ||
+      objectOf({ type: (type) => type === 'found', ...BOOTSTRAP })(value) ||
       objectOf({ type: (type) => type === 'host', ...HOST })(value),
-    stores: (value) => isObject(value) && Object.values(value).every(isText),
+    stores: (value) => isObject(value) && Object.values(value).every(isString),
   },
-  drain: { id: isText, isLeaving: isFlag },
-  forget: { id: isText },
-  move: { range: isRange, to: (value) => isText(value) || isTexts(value), expected },
-  place: { group: isText, hosts: isTexts, expected },
-  step: { move: isWhole, phase: (value) => ['switch', 'clean', 'cancel', 'done'].includes(value as string) },
-  placed: { group: isText, hosts: isTexts },
-  remove: { group: isText },
-  identify: { id: isText },
-  configure: { policy: isObject, replicas: optional(isWhole), unlessSet: optional(isFlag) },
-  members: { group: isText, members: listOf(objectOf({ ...HOST, isVoter: isFlag })), expected: isWhole },
-  tombstone: { group: isText, host: isText, expected: isWhole },
-  keepSplit: { at: isText },
+  drain: { id: isString, isLeaving: isBoolean },
+  forget: { id: isString },
+  move: { range: isRange, to: (value) => isString(value) || isStrings(value), expected },
+  place: { group: isString, hosts: isStrings, expected },
+  step: { move: isInteger, phase: (value) => ['switch', 'clean', 'cancel', 'done'].includes(value as string) },
+  placed: { group: isString, hosts: isStrings },
+  remove: { group: isString },
+  identify: { id: isString },
+  configure: { policy: isObject, replicas: optional(isInteger), unlessSet: optional(isBoolean) },
+  members: { group: isString, members: listOf(objectOf({ ...HOST, isVoter: isBoolean })), expected: isInteger },
+  tombstone: { group: isString, host: isString, expected: isInteger },
+  keepSplit: { at: isString },
   recover: { map: isMap, expected },
   amend: {
-    expected: isWhole,
-    epoch: isWhole,
+    expected: isInteger,
+    epoch: isInteger,
     edits: listOf(isEdit),
     fields: objectOf({
-      id: optional(isText),
-      first: isText,
-      directory: optional(isText),
-      replicas: isWhole,
+      id: optional(isString),
+      first: isString,
+      directory: optional(isString),
+      replicas: isInteger,
       moves: isMoves,
     }),
   },
-  split: { range: isRange, to: isTexts, expected: isWhole },
+  split: { range: isRange, to: isStrings, expected: isInteger },
 };
 
 const SINCE: Partial<Readonly<Record<MapChange['type'], readonly [version: number, what: string]>>> = {

@@ -16,12 +16,12 @@ export const directoryCodec = jsonCodec<MapChange, MapChanged, MapQuery, ShardMa
 
 /**
  * The state machine of the directory, whose state is the shard map.
- * @param beginning The map of a new directory. It must be the same on each replica.
+ * @param initialMap The map of a new directory. It must be the same on each replica.
  */
 export function directoryApp(
-  beginning: ShardMap = EMPTY_MAP,
+  initialMap: ShardMap = EMPTY_MAP,
 ): CodedApp<MapChange, MapChanged, MapQuery, ShardMap | undefined> {
-  let map = beginning;
+  let map = initialMap;
   return typedApp(
     {
       apply: (change: MapChange) => {
@@ -31,7 +31,7 @@ export function directoryApp(
       },
       query: ({ unless }: MapQuery) => (unless === map.epoch ? undefined : map),
       install: async (snapshot) => {
-        map = snapshot === undefined ? beginning : await readMap(snapshot);
+        map = snapshot === undefined ? initialMap : await readMap(snapshot);
       },
       snapshot: () => {
         const view = map;

@@ -14,7 +14,7 @@ const ACCEPTS_INFERRED = Uint8Array.of(1);
 const SPLIT_KEY_TIMEOUT = 120_000;
 
 /** The groups that a host currently leads. */
-export interface Leads {
+export interface LedGroups {
   readonly groups: readonly string[];
   /** The subset whose leader is determined by member priorities. */
   readonly prioritized: readonly string[];
@@ -28,20 +28,20 @@ export interface Survey {
   readonly reports: Reports;
 }
 
-export interface MapServiceSite {
+export interface MapServiceDeps {
   /** The newest map that the host has seen. */
   known(): Promise<ShardMap>;
   /** As `known`, or an inferred map if that is newer. */
   routes(): Promise<ShardMap>;
   /** Only for directory leaders that run an older build. */
-  leads(): Leads;
+  leads(): LedGroups;
   report(): Promise<HostReport>;
   survey(): Promise<Survey>;
   splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined>;
 }
 
-export function mapService(site: MapServiceSite): MountedService {
-  const reading = (respond: (request: Uint8Array) => unknown): UnaryMethod => ({
+export function mapService(deps: MapServiceDeps): MountedService {
+  const readMethod = (respond: (request: Uint8Array) => unknown): UnaryMethod => ({
     kind: 'unary',
     role: 'read',
     handle: async (request) => encode(await respond(request)),
@@ -49,16 +49,16 @@ export function mapService(site: MapServiceSite): MountedService {
   return {
     name: MAP_SERVICE,
     methods: {
-      Known: reading((request) => (request.length > 0 ? site.routes() : site.known())),
-      Leads: reading(() => site.leads()),
-      Report: reading(() => site.report()),
-      Survey: reading(() => site.survey()),
+      Known: readMethod((request) => (request.length > 0 ? deps.routes() : deps.known())),
+      Leads: readMethod(() => deps.leads()),
+      Report: readMethod(() => deps.report()),
+      Survey: readMethod(() => deps.survey()),
       SplitKey: {
         kind: 'unary',
         role: 'admin',
         async handle(request, { signal }) {
           const [by, group = ''] = new TextDecoder().decode(request).split(' ');
-          return encode({ key: await site.splitKey(group, by === 'calls' ? by : 'size', signal) });
+          return encode({ key: await deps.splitKey(group, by === 'calls' ? by : 'size', signal) });
         },
       },
     },
@@ -70,48 +70,48 @@ export function mapService(site: MapServiceSite): MountedService {
  * @param address The host. Default: any that the client knows.
  * @throws {MethodNotFoundError} if the host is not part of a sharded service.
  */
-export function askForMap(client: Pick<RaftClient, 'call'>, address?: string): Promise<ShardMap> {
-  return ask<ShardMap>(client, 'Known', address);
+export function fetchMap(client: Pick<RaftClient, 'call'>, address?: string): Promise<ShardMap> {
+  return callHost<ShardMap>(client, 'Known', address);
 }
 
-/** As `askForMap`, but the map may be inferred. */
-export function askForRoutes(client: Caller, address: string, timeout?: number): Promise<ShardMap> {
-  return ask<ShardMap>(client, 'Known', address, timeout === undefined ? {} : { timeout }, ACCEPTS_INFERRED);
+/** As `fetchMap`, but the map may be inferred. */
+export function fetchRoutes(client: Caller, address: string, timeout?: number): Promise<ShardMap> {
+  return callHost<ShardMap>(client, 'Known', address, timeout === undefined ? {} : { timeout }, ACCEPTS_INFERRED);
 }
 
 /** @throws {MethodNotFoundError} if the host takes no part in a sharded service, or is of an older build. */
-export function askForReport(client: Caller, address: string, timeout: number): Promise<HostReport> {
-  return ask<HostReport>(client, 'Report', address, { timeout });
+export function fetchReport(client: Caller, address: string, timeout: number): Promise<HostReport> {
+  return callHost<HostReport>(client, 'Report', address, { timeout });
 }
 
-/** Has one host survey all others, which the caller may be unable to reach. @throws as `askForReport` */
-export function askForSurvey(client: Caller, address: string): Promise<Survey> {
-  return ask<Survey>(client, 'Survey', address);
+/** Has one host survey all others, which the caller may be unable to reach. @throws as `fetchReport` */
+export function fetchSurvey(client: Caller, address: string): Promise<Survey> {
+  return callHost<Survey>(client, 'Survey', address);
 }
 
-export async function askForSplitKey(
+export async function fetchSplitKey(
   client: Caller,
   address: string,
   group: string,
   by: SplitBy,
 ): Promise<Key | undefined> {
   const request = new TextEncoder().encode(`${by} ${group}`);
-  return (await ask<{ key?: Key }>(client, 'SplitKey', address, { timeout: SPLIT_KEY_TIMEOUT }, request)).key;
+  return (await callHost<{ key?: Key }>(client, 'SplitKey', address, { timeout: SPLIT_KEY_TIMEOUT }, request)).key;
 }
 
 type Caller = Pick<RaftClient, 'call'>;
 
-async function ask<T>(
+async function callHost<T>(
   client: Caller,
   method: string,
   address: string | undefined,
   options: { readonly timeout?: number } = {},
   request: Uint8Array = NOTHING,
 ): Promise<T> {
-  const where = address === undefined ? { leader: false } : { node: address };
-  const answer = await client.call(MAP_SERVICE, method, request, { ...where, ...options, idempotent: true });
+  const target = address === undefined ? { leader: false } : { node: address };
+  const response = await client.call(MAP_SERVICE, method, request, { ...target, ...options, idempotent: true });
   try {
-    return JSON.parse(new TextDecoder().decode(answer)) as T;
+    return JSON.parse(new TextDecoder().decode(response)) as T;
   } catch {
     throw new ProtocolError('the map service of a host has responded with invalid JSON');
   }

@@ -159,11 +159,11 @@ function lastFrom(shards: readonly Shard[], key: Key): number {
 
 /** The shards after the range has gone to a group; neighbours that are in one group are one shard. */
 export function withRangeIn(shards: readonly Shard[], range: KeyRange, group: string): Shard[] {
-  const behind = range.to === undefined ? [] : shardsOf({ shards }, { from: range.to });
+  const after = range.to === undefined ? [] : shardsOf({ shards }, { from: range.to });
   const all = [
     ...shards.filter(({ from }) => from < range.from),
     { from: range.from, group },
-    ...behind.map(({ from, group: other }) => ({ from, group: other })),
+    ...after.map(({ from, group: other }) => ({ from, group: other })),
   ];
   return all.filter((shard, i) => shard.group !== all[i - 1]?.group);
 }

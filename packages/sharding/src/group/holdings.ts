@@ -11,25 +11,25 @@ import {
 } from '../keys/key-range.js';
 import { KeySet, type KeySetLimits } from '../keys/key-set.js';
 import { type FragmentOrder, type Fragments, joinFragments, withFragment } from './fragments.js';
-import type { ImportContext, Parts } from './parted-app.js';
+import type { ImportContext, KeyTransfer } from './parted-app.js';
 import {
   type CopiedPiece,
   type CopiedRange,
   decodeOrder,
   type Order,
-  type Standing,
+  type MoveStatus,
   type RecoveryRecord,
 } from './orders.js';
-import { type Serving, type Stay, withArrival, withDeparture, withoutOld } from './stays.js';
+import { type Serving, type OwnershipPeriod, withArrival, withDeparture, withoutOld } from './stays.js';
 
 /**
  * Limits of the set of keys that are written during a copy. Beyond them, ranges are merged and more is copied again.
  */
-const TOUCHED: KeySetLimits = { maxRanges: 8_192, maxCharacters: 1024 * 1024 };
+const TOUCHED_LIMITS: KeySetLimits = { maxRanges: 8_192, maxCharacters: 1024 * 1024 };
 /** About how many bytes one order deletes. It blocks the commands after it. */
 const SWEEP_BYTES = 256 * 1024;
 
-interface Leaving {
+interface OutgoingMove {
   readonly range: KeyRange;
   readonly round: number;
   /** What this round copies. */
@@ -37,7 +37,7 @@ interface Leaving {
   readonly isReleased: boolean;
 }
 
-interface Coming {
+interface IncomingMove {
   readonly range: KeyRange;
   readonly round: number;
   /** Where the next piece begins; undefined if the round is complete. */
@@ -46,15 +46,15 @@ interface Coming {
   readonly fragments?: Fragments | undefined;
 }
 
-/** The JSON form of `Holdings`. */
-export interface StoredHoldings {
+/** The JSON form of `RangeOwnership`. */
+export interface StoredOwnership {
   readonly held: readonly KeyRange[];
   readonly last: number;
-  readonly leaving?: (Leaving & { readonly touched: readonly KeyRange[] }) | undefined;
-  readonly coming?: Coming | undefined;
+  readonly leaving?: (OutgoingMove & { readonly touched: readonly KeyRange[] }) | undefined;
+  readonly coming?: IncomingMove | undefined;
   readonly unswept?: KeyRange | undefined;
   /** See `Serving`. Absent: none. */
-  readonly stays?: readonly Stay[] | undefined;
+  readonly stays?: readonly OwnershipPeriod[] | undefined;
   readonly isHalted?: true | undefined;
   /** See the order `halt`. */
   readonly isForced?: true | undefined;
@@ -68,34 +68,34 @@ export type OrderContext = Omit<ImportContext, 'exportTime'>;
  * The keys that a group serves, and its state in the current move. Both are a function of its log.
  *
  * The directory ensures that a group is in one move at a time. So the id of the last move is enough to ignore late
- * orders of earlier moves (`#isDue`).
+ * orders of earlier moves (`#isApplicable`).
  */
-export class Holdings {
+export class RangeOwnership {
   readonly #held: KeySet;
   #last: number;
-  #leaving: Leaving | undefined;
+  #leaving: OutgoingMove | undefined;
   #touched: KeySet;
-  #coming: Coming | undefined;
+  #coming: IncomingMove | undefined;
   #unswept: KeyRange | undefined;
-  #stays: readonly Stay[];
+  #stays: readonly OwnershipPeriod[];
   #isHalted: boolean;
   #isForced: boolean;
   #recovery: RecoveryRecord | undefined;
 
-  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted, isForced, recovery }: StoredHoldings) {
+  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted, isForced, recovery }: StoredOwnership) {
     this.#recovery = recovery;
     this.#isForced = isForced === true;
     this.#isHalted = isHalted === true;
     this.#held = new KeySet(held);
     this.#last = last;
     this.#leaving = leaving;
-    this.#touched = new KeySet(leaving?.touched, TOUCHED);
+    this.#touched = new KeySet(leaving?.touched, TOUCHED_LIMITS);
     this.#coming = coming;
     this.#unswept = unswept;
     this.#stays = stays;
   }
 
-  freeze(): StoredHoldings {
+  freeze(): StoredOwnership {
     return {
       held: this.#held.ranges,
       last: this.#last,
@@ -117,7 +117,7 @@ export class Holdings {
     };
   }
 
-  standing(): Standing {
+  standing(): MoveStatus {
     const leaving = this.#leaving;
     const coming = this.#coming;
     return {
@@ -150,17 +150,17 @@ export class Holdings {
   }
 
   /** Applies an order, unless it is stale or out of sequence. */
-  obey(order: Order, bytes: Uint8Array, parts: Parts, context: OrderContext): void {
-    if (!this.#isDue(order)) return;
+  obey(order: Order, bytes: Uint8Array, app: KeyTransfer, context: OrderContext): void {
+    if (!this.#isApplicable(order)) return;
     switch (order.type) {
       case 'leave':
         if (!this.#held.covers(order.range)) return;
         this.#last = order.move;
         this.#leaving = { range: order.range, round: 0, copied: [order.range], isReleased: false };
-        this.#touched = new KeySet([], TOUCHED);
+        this.#touched = new KeySet([], TOUCHED_LIMITS);
         return;
       case 'round':
-        this.#beginRound(order, parts);
+        this.#beginRound(order, app);
         return;
       case 'keep':
         this.#last = order.move;
@@ -171,19 +171,19 @@ export class Holdings {
         this.#coming = { range: order.range, round: 0, next: order.range.from };
         return;
       case 'put':
-        this.#put(order, bytes, parts, context);
+        this.#put(order, bytes, app, context);
         return;
       case 'fragment':
-        this.#addFragment(order, bytes, parts, context);
+        this.#addFragment(order, bytes, app, context);
         return;
       case 'take':
         if (this.#coming?.round !== order.round || this.#coming.next !== undefined) return;
-        this.#take(this.#coming.range, order.move, parts);
+        this.#take(this.#coming.range, order.move, app);
         this.#coming = undefined;
         return;
       case 'sweep':
         this.#last = order.move;
-        this.#sweep(parts, context);
+        this.#sweep(app, context);
         return;
       case 'halt':
         this.#isHalted = true;
@@ -192,20 +192,20 @@ export class Holdings {
         for (const range of order.drop) this.#held.delete(range);
         return;
       case 'settle':
-        this.#settle(order, parts, context);
+        this.#settle(order, app, context);
         return;
     }
   }
 
-  #settle({ move, held }: Extract<Order, { type: 'settle' }>, parts: Parts, context: OrderContext): void {
+  #settle({ move, held }: Extract<Order, { type: 'settle' }>, app: KeyTransfer, context: OrderContext): void {
     const others = new KeySet([ALL_KEYS]);
     for (const range of held) {
       others.delete(range);
-      if (!this.#held.covers(range)) this.#take(range, move, parts);
+      if (!this.#held.covers(range)) this.#take(range, move, app);
     }
     for (const range of others.ranges) {
       this.#held.delete(range);
-      parts.importKeys(range, undefined, { ...context, exportTime: context.time });
+      app.importKeys(range, undefined, { ...context, exportTime: context.time });
     }
     this.#last = move;
     this.#isHalted = false;
@@ -217,42 +217,40 @@ export class Holdings {
    * Whether the order belongs to the current move, or begins the next one. An order that ends a move is accepted even
    * if the move never began here, so that a delayed order to begin it has no effect.
    */
-  #isDue({ type, move }: Order): boolean {
+  #isApplicable({ type, move }: Order): boolean {
     if (type === 'halt') return move > this.#last;
     if (this.#isHalted || type === 'settle') return this.#isHalted && type === 'settle' && move > this.#last;
     if (move === this.#last) return type !== 'leave' && type !== 'come';
-    const isAtRest = this.#leaving === undefined && this.#coming === undefined && this.#unswept === undefined;
-    return (
-      move > this.#last && isAtRest && (type === 'leave' || type === 'come' || type === 'keep' || type === 'sweep')
-    );
+    const isIdle = this.#leaving === undefined && this.#coming === undefined && this.#unswept === undefined;
+    return move > this.#last && isIdle && (type === 'leave' || type === 'come' || type === 'keep' || type === 'sweep');
   }
 
   /**
    * Starts only the round with the next number. Its sender has seen that the target has all of the previous round,
    * whose ranges are forgotten here.
    */
-  #beginRound({ move, round, isLast, to }: Extract<Order, { type: 'round' }>, parts: Parts): void {
+  #beginRound({ move, round, isLast, to }: Extract<Order, { type: 'round' }>, app: KeyTransfer): void {
     const leaving = this.#leaving;
     if (leaving?.isReleased !== false || round !== leaving.round + 1) return;
     // Force one more export: the app may need to transfer state that belongs to no single key, such as a counter.
     if (isLast) this.#touched.add(rangeOf(leaving.range.from));
     this.#leaving = { range: leaving.range, round, copied: this.#touched.ranges, isReleased: isLast };
-    this.#touched = new KeySet([], TOUCHED);
+    this.#touched = new KeySet([], TOUCHED_LIMITS);
     if (isLast) this.#held.delete(leaving.range);
-    const marks = isLast ? parts.marks?.() : undefined;
+    const marks = isLast ? app.marks?.() : undefined;
     // Orders from older builds lack `to`, so watches cannot be redirected.
     if (marks !== undefined)
       this.#stays = withDeparture(this.#stays, leaving.range, { at: marks.now, move, group: to ?? '' });
   }
 
-  #take(range: KeyRange, move: number, parts: Parts): void {
+  #take(range: KeyRange, move: number, app: KeyTransfer): void {
     this.#held.add(range);
-    const marks = parts.marks?.();
+    const marks = app.marks?.();
     if (marks !== undefined) this.#stays = withArrival(withoutOld(this.#stays, marks.oldest), range, move, marks.now);
   }
 
   /** Concurrent coordinators are safe: of two pieces that begin at the same key, the second has no effect. */
-  #put(piece: Extract<Order, { type: 'put' }>, bytes: Uint8Array, parts: Parts, context: OrderContext): void {
+  #put(piece: Extract<Order, { type: 'put' }>, bytes: Uint8Array, app: KeyTransfer, context: OrderContext): void {
     const coming = this.#coming;
     if (coming === undefined) return;
     const isNext =
@@ -263,20 +261,20 @@ export class Holdings {
     let at = 0;
     for (const { length, ...range } of piece.ranges) {
       const content = bytes.subarray(at, at + length);
-      if (isEmptyRange(range)) parts.importCommon?.(content);
-      else parts.importKeys(range, content, { ...context, exportTime: piece.time });
+      if (isEmptyRange(range)) app.importCommon?.(content);
+      else app.importKeys(range, content, { ...context, exportTime: piece.time });
       at += length;
     }
     this.#coming = { range: coming.range, round: piece.round, next: piece.next };
   }
 
-  #addFragment(order: FragmentOrder, bytes: Uint8Array, parts: Parts, context: OrderContext): void {
+  #addFragment(order: FragmentOrder, bytes: Uint8Array, app: KeyTransfer, context: OrderContext): void {
     const coming = this.#coming;
     const fragments = withFragment(coming?.fragments, order, bytes);
     if (coming === undefined || fragments === undefined) return;
     this.#coming = { ...coming, fragments: order.isLast ? undefined : fragments };
     const joined = order.isLast ? decodeOrder(joinFragments(fragments)) : undefined;
-    if (joined?.order.type === 'put') this.obey(joined.order, joined.bytes, parts, context);
+    if (joined?.order.type === 'put') this.obey(joined.order, joined.bytes, app, context);
   }
 
   /**
@@ -290,7 +288,7 @@ export class Holdings {
     return joinFragments(fragments);
   }
 
-  #sweep(parts: Parts, context: OrderContext): void {
+  #sweep(app: KeyTransfer, context: OrderContext): void {
     if (this.#leaving?.isReleased === true) {
       this.#unswept = this.#leaving.range;
       this.#leaving = undefined;
@@ -300,8 +298,8 @@ export class Holdings {
     }
     if (this.#unswept === undefined) return;
     const { from, to } = this.#unswept;
-    const { next } = parts.exportKeys(this.#unswept, SWEEP_BYTES);
-    parts.importKeys({ from, to: next ?? to }, undefined, { ...context, exportTime: context.time });
+    const { next } = app.exportKeys(this.#unswept, SWEEP_BYTES);
+    app.importKeys({ from, to: next ?? to }, undefined, { ...context, exportTime: context.time });
     this.#unswept = next === undefined ? undefined : { from: next, to };
   }
 
@@ -311,31 +309,31 @@ export class Holdings {
    */
   copy(
     { move, round, from, maxBytes }: { move: number; round: number; from: Key; maxBytes: number },
-    parts: Parts,
+    app: KeyTransfer,
     time: number,
   ): { readonly piece: CopiedPiece; readonly bytes: readonly Uint8Array[] } | undefined {
     const leaving = this.#leaving;
     if (move !== this.#last || leaving?.round !== round) return undefined;
     const ranges: CopiedRange[] = [];
     const bytes: Uint8Array[] = [];
-    let room = maxBytes;
-    const isBehindKeys = parts.exportCommon !== undefined && from.startsWith(COMMON);
-    for (const range of isBehindKeys ? [] : leaving.copied) {
+    let budget = maxBytes;
+    const isPastKeys = app.exportCommon !== undefined && from.startsWith(COMMON);
+    for (const range of isPastKeys ? [] : leaving.copied) {
       const rest = { from: from > range.from ? from : range.from, to: range.to };
       if (isEmptyRange(rest)) continue;
-      if (room <= 0) return { piece: { ranges, next: rest.from, time }, bytes };
-      const exported = parts.exportKeys(rest, room);
+      if (budget <= 0) return { piece: { ranges, next: rest.from, time }, bytes };
+      const exported = app.exportKeys(rest, budget);
       const copied = { from: rest.from, to: exported.next ?? rest.to, length: exported.bytes.length };
       ranges.push(copied);
       bytes.push(exported.bytes);
       // The order has both ends of the range as JSON, in which one character may take six bytes.
-      room -= copied.length + Buffer.byteLength(JSON.stringify(copied));
+      budget -= copied.length + Buffer.byteLength(JSON.stringify(copied));
       if (exported.next !== undefined) return { piece: { ranges, next: exported.next, time }, bytes };
     }
-    if (!leaving.isReleased || parts.exportCommon === undefined) return { piece: { ranges, time }, bytes };
+    if (!leaving.isReleased || app.exportCommon === undefined) return { piece: { ranges, time }, bytes };
     // The range is released, so the common state can no longer change in a way that affects its keys.
-    if (room <= 0) return { piece: { ranges, next: COMMON, time }, bytes };
-    const common = parts.exportCommon(isBehindKeys ? from.slice(COMMON.length) : '', room);
+    if (budget <= 0) return { piece: { ranges, next: COMMON, time }, bytes };
+    const common = app.exportCommon(isPastKeys ? from.slice(COMMON.length) : '', budget);
     if (common.bytes.length > 0) {
       ranges.push({ from: COMMON, to: COMMON, length: common.bytes.length });
       bytes.push(common.bytes);

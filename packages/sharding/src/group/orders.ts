@@ -87,7 +87,7 @@ export interface RecoveryRecord {
 export const RECOVERY_SINCE = 5;
 
 /** Queries that the sharding layer handles itself, without the app. */
-export type Question =
+export type ShardQuery =
   | { readonly type: 'standing' }
   /** To the source: the piece of this round that begins at `from`. */
   | {
@@ -99,11 +99,11 @@ export type Question =
     };
 
 /** A group's progress in its last move. It is the response to each order, and to the status query. */
-export interface Standing {
+export interface MoveStatus {
   /** The id of the last move that the group has seen, or 0. */
   readonly last: number;
-  readonly leaving?: LeavingStanding | undefined;
-  readonly coming?: ComingStanding | undefined;
+  readonly leaving?: OutgoingStatus | undefined;
+  readonly coming?: IncomingStatus | undefined;
   /** Whether a copy is left that has to be swept. */
   readonly isUnswept: boolean;
   /** What it serves, unless `halted.isForced`: then it only claims these ranges. */
@@ -114,14 +114,14 @@ export interface Standing {
   readonly recovery?: RecoveryRecord | undefined;
 }
 
-export interface LeavingStanding {
+export interface OutgoingStatus {
   readonly round: number;
   readonly isReleased: boolean;
   /** The number of ranges that were written to in this round. A single key counts as one. */
   readonly touched: number;
 }
 
-export interface ComingStanding {
+export interface IncomingStatus {
   readonly round: number;
   /** Where the next piece begins. Absent: the round is complete. */
   readonly next?: Key | undefined;
@@ -131,10 +131,10 @@ const ORDERS: ReadonlySet<unknown> = new Set<Order['type']>([
   ...(['leave', 'round', 'keep', 'come', 'put', 'fragment', 'take', 'sweep', 'halt', 'settle'] as const),
 ]);
 
-const QUESTIONS: ReadonlySet<unknown> = new Set<Question['type']>(['standing', 'copy']);
+const QUERIES: ReadonlySet<unknown> = new Set<ShardQuery['type']>(['standing', 'copy']);
 
 export const encodeOrder = encodeFrame as (order: Order, bytes?: Uint8Array) => Uint8Array;
-export const encodeQuestion = encodeFrame as (question: Question) => Uint8Array;
+export const encodeShardQuery = encodeFrame as (query: ShardQuery) => Uint8Array;
 
 /** Undefined for a command of the app. @throws {ProtocolError} */
 export function decodeOrder(payload: Uint8Array): { readonly order: Order; readonly bytes: Uint8Array } | undefined {
@@ -150,17 +150,17 @@ export function decodeOrder(payload: Uint8Array): { readonly order: Order; reado
 }
 
 /** Undefined for a query of the app. @throws {ProtocolError} */
-export function decodeQuestion(payload: Uint8Array): Question | undefined {
+export function decodeShardQuery(payload: Uint8Array): ShardQuery | undefined {
   const frame = decodeFrame(payload);
   if (frame === undefined) return undefined;
-  const question = frame.value as Question;
-  if (!QUESTIONS.has(question.type)) throw new ProtocolError('this build does not know this question to a shard');
-  return question;
+  const query = frame.value as ShardQuery;
+  if (!QUERIES.has(query.type)) throw new ProtocolError('this build does not know this question to a shard');
+  return query;
 }
 
 /** @throws {ProtocolError} if the response does not come from a `ShardApp`. */
-export function decodeAnswer<T>(answer: Uint8Array): { readonly value: T; readonly bytes: Uint8Array } {
-  const frame = decodeFrame(answer);
+export function decodeShardResponse<T>(response: Uint8Array): { readonly value: T; readonly bytes: Uint8Array } {
+  const frame = decodeFrame(response);
   if (frame === undefined)
     throw new ProtocolError('a group answered an order as if it were a command of its app: its app is not sharded');
   return { value: frame.value as T, bytes: frame.bytes };

@@ -27,7 +27,7 @@ export interface ExportedKeys {
 }
 
 /** The methods that an app needs so that its keys can move between groups. */
-export interface Parts {
+export interface KeyTransfer {
   /**
    * Exports all state of the first keys of a range, and of at least one. Stop once the size exceeds `maxBytes`. The
    * result must depend only on the state.
@@ -73,7 +73,7 @@ export interface Marks {
  * An app whose state can be split by keys. A command or query must access only the state of its own keys: other keys
  * may be in another group, or be an incomplete copy.
  */
-export interface PartedApp extends RaftApp, Parts {
+export interface ShardableApp extends RaftApp, KeyTransfer {
   /**
    * The keys that a command touches. Must depend only on the command. Throw to reject a command before it is appended,
    * but never for one that may be in the log.
@@ -83,7 +83,7 @@ export interface PartedApp extends RaftApp, Parts {
   keysOfQuery(payload: Uint8Array): Keys;
 }
 
-export interface TypedPartedApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>, Parts {
+export interface TypedShardableApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>, KeyTransfer {
   /** A thrown error reaches the writer as an `AppError`, and the shard continues. Changes before the throw stay. */
   apply(command: C, context: CommandContext): R;
   keysOfCommand(command: C): Keys;
@@ -92,10 +92,10 @@ export interface TypedPartedApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>
 
 /** As `typedApp`, for an app whose state can be split. @throws {InvalidArgumentError} */
 export function partedApp<C, R, Q, A>(
-  app: TypedPartedApp<C, R, Q, A>,
+  app: TypedShardableApp<C, R, Q, A>,
   codec: AppCodec<C, R, Q, A>,
   options?: AppLogOptions,
-): PartedApp {
+): ShardableApp {
   checkAppMethods(app);
   const warn = warnings(options);
   const apply = (command: C, context: CommandContext): R => {
@@ -108,10 +108,10 @@ export function partedApp<C, R, Q, A>(
       throw applyError(error, context.index, 'unknown', warn);
     }
   };
-  const validate: NonNullable<TypedApp<C, R>['validate']> = (command, terms) => {
+  const validate: NonNullable<TypedApp<C, R>['validate']> = (command, info) => {
     const keys = app.keysOfCommand(command);
     if (!isKeys(keys)) throw notKeys(keys);
-    app.validate?.(command, terms);
+    app.validate?.(command, info);
   };
   return {
     ...typedApp(overriding<TypedApp<C, R, Q, A>>(app, { apply, validate }), codec),

@@ -4,7 +4,7 @@ import {
   type AppComparison,
   type AppHost,
   type AppliedCommand,
-  type CommandTerms,
+  type ValidationInfo,
   encodeError,
   InvalidArgumentError,
   type RaftApp,
@@ -18,9 +18,9 @@ import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.js';
 import { CallSample } from './call-sample.js';
 import { FRAGMENTS_SINCE } from './fragments.js';
-import { Holdings, type StoredHoldings } from './holdings.js';
-import { decodeOrder, decodeQuestion, type Question, RECOVERY_SINCE } from './orders.js';
-import type { PartedApp, Parts } from './parted-app.js';
+import { RangeOwnership, type StoredOwnership } from './holdings.js';
+import { decodeOrder, decodeShardQuery, type ShardQuery, RECOVERY_SINCE } from './orders.js';
+import type { ShardableApp, KeyTransfer } from './parted-app.js';
 import { shardComparison } from './shard-comparison.js';
 import { openShardSnapshot, shardSnapshot } from './shard-snapshot.js';
 import { NOT_HERE } from './not-here.js';
@@ -40,9 +40,9 @@ type Run<T> = Generator<readonly AppliedCommand[], T, readonly Uint8Array[]>;
 export class ShardApp implements RaftApp {
   /** @internal The calls that this replica has served. It is no part of the replicated state. */
   readonly calls = new CallSample();
-  readonly #app: PartedApp;
-  readonly #beginning: StoredHoldings;
-  #holdings: Holdings;
+  readonly #app: ShardableApp;
+  readonly #initialOwnership: StoredOwnership;
+  #ownership: RangeOwnership;
   /** Log time of the last entry. */
   #time = 0;
   // These exist only if the app has them, because the node detects features by their presence.
@@ -57,10 +57,10 @@ export class ShardApp implements RaftApp {
   readonly comparison?: AppComparison;
 
   /** @throws {InvalidArgumentError} on an app that makes snapshots only by `fold`. */
-  constructor(app: PartedApp, { begins }: ShardAppOptions) {
+  constructor(app: ShardableApp, { begins }: ShardAppOptions) {
     this.#app = app;
-    this.#beginning = { held: begins === 'with everything' ? [ALL_KEYS] : [], last: 0 };
-    this.#holdings = new Holdings(this.#beginning);
+    this.#initialOwnership = { held: begins === 'with everything' ? [ALL_KEYS] : [], last: 0 };
+    this.#ownership = new RangeOwnership(this.#initialOwnership);
     if (app.snapshot === undefined && app.fold !== undefined)
       throw new InvalidArgumentError('the app of a shard needs snapshot(): fold() does not see what is moved');
     const applyInSteps = app.applyInSteps?.bind(app);
@@ -70,11 +70,11 @@ export class ShardApp implements RaftApp {
       this.applyInSteps = (commands) => inSteps(this.#run(commands), (run) => applyInSteps(run));
     if (queryInSteps !== undefined)
       this.queryInSteps = (request) => {
-        const answer = this.#answer(request);
-        return answer === undefined ? queryInSteps(request) : ended(answer);
+        const response = this.#handleQuery(request);
+        return response === undefined ? queryInSteps(request) : ended(response);
       };
     if (snapshot !== undefined)
-      this.snapshot = () => shardSnapshot({ version: 1, holdings: this.#holdings.freeze() }, snapshot());
+      this.snapshot = () => shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, snapshot());
     if (app.prepareHandover !== undefined) this.prepareHandover = app.prepareHandover.bind(app);
     const prepare = app.prepareEntry?.bind(app);
     if (prepare !== undefined)
@@ -82,46 +82,46 @@ export class ShardApp implements RaftApp {
     if (app.attachToHost !== undefined) this.attachToHost = app.attachToHost.bind(app);
     if (app.commandAfterRestore !== undefined) this.commandAfterRestore = app.commandAfterRestore.bind(app);
     if (app.describeCode !== undefined) this.describeCode = app.describeCode.bind(app);
-    if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#holdings.freeze());
+    if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#ownership.freeze());
   }
 
   /** A read-only view of the served ranges, as of the last batch. */
-  get holdings(): Pick<Holdings, 'serves' | 'standing'> {
-    return this.#holdings;
+  get holdings(): Pick<RangeOwnership, 'serves' | 'standing'> {
+    return this.#ownership;
   }
 
   /** @internal For reports. */
-  get parts(): Pick<Parts, 'exportKeys' | 'sizeInBytes'> {
+  get parts(): Pick<KeyTransfer, 'exportKeys' | 'sizeInBytes'> {
     return this.#app;
   }
 
   apply(commands: readonly AppliedCommand[]): readonly Uint8Array[] | Promise<readonly Uint8Array[]> {
-    return atOnce(this.#run(commands), (run) => this.#app.apply(run));
+    return drive(this.#run(commands), (run) => this.#app.apply(run));
   }
 
   query(request: Uint8Array): Uint8Array | Promise<Uint8Array> {
-    return this.#answer(request) ?? this.#app.query(request);
+    return this.#handleQuery(request) ?? this.#app.query(request);
   }
 
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     const opened = snapshot === undefined ? undefined : await openShardSnapshot(snapshot);
     await this.#app.install(opened?.app);
-    this.#holdings = new Holdings(opened?.shard?.holdings ?? this.#beginning);
+    this.#ownership = new RangeOwnership(opened?.shard?.holdings ?? this.#initialOwnership);
     this.#time = snapshot?.time ?? 0;
-    this.#app.onServing?.(this.#holdings.serving());
+    this.#app.onServing?.(this.#ownership.serving());
   }
 
   wantsSnapshot(): boolean {
     return this.#app.wantsSnapshot?.() ?? false;
   }
 
-  validate(payload: Uint8Array, terms: CommandTerms): void {
+  validate(payload: Uint8Array, info: ValidationInfo): void {
     const type = decodeOrder(payload)?.order.type;
-    if (type === 'fragment') requireClusterVersion(FRAGMENTS_SINCE, terms.clusterVersion, 'to move so large a key');
-    if (type === 'halt' || type === 'settle') requireClusterVersion(RECOVERY_SINCE, terms.clusterVersion, 'a recovery');
+    if (type === 'fragment') requireClusterVersion(FRAGMENTS_SINCE, info.clusterVersion, 'to move so large a key');
+    if (type === 'halt' || type === 'settle') requireClusterVersion(RECOVERY_SINCE, info.clusterVersion, 'a recovery');
     if (type !== undefined) return;
     this.#app.keysOfCommand(payload);
-    this.#app.validate?.(payload, terms);
+    this.#app.validate?.(payload, info);
   }
 
   /** Orders move and overwrite keys, so they need the admin role. */
@@ -129,15 +129,15 @@ export class ShardApp implements RaftApp {
     return beginsFrame(payload) ? 'admin' : (this.#app.roleOfCommand?.(payload) ?? 'write');
   }
 
-  /** Lets the app refuse the keys that an order brings: see `Parts.checkImport`. */
+  /** Lets the app refuse the keys that an order brings: see `KeyTransfer.checkImport`. */
   #checkOrder(payload: Uint8Array): Uint8Array {
-    const ordered = this.#app.checkImport === undefined ? undefined : decodeOrder(payload);
-    if (ordered?.order.type === 'fragment' && ordered.order.isLast)
-      this.#checkOrder(this.#holdings.joinedWith(ordered.order, ordered.bytes));
+    const decoded = this.#app.checkImport === undefined ? undefined : decodeOrder(payload);
+    if (decoded?.order.type === 'fragment' && decoded.order.isLast)
+      this.#checkOrder(this.#ownership.joinedWith(decoded.order, decoded.bytes));
     let at = 0;
-    if (ordered?.order.type === 'put')
-      for (const { length } of ordered.order.ranges) {
-        this.#app.checkImport?.(ordered.bytes.subarray(at, at + length));
+    if (decoded?.order.type === 'put')
+      for (const { length } of decoded.order.ranges) {
+        this.#app.checkImport?.(decoded.bytes.subarray(at, at + length));
         at += length;
       }
     return payload;
@@ -145,53 +145,53 @@ export class ShardApp implements RaftApp {
 
   /** Applies orders itself, and yields the app's commands between two orders as one batch. */
   *#run(commands: readonly AppliedCommand[]): Run<readonly Uint8Array[]> {
-    const answers: Uint8Array[] = [];
+    const responses: Uint8Array[] = [];
     let run: AppliedCommand[] = [];
-    let places: number[] = [];
+    let slots: number[] = [];
     for (const command of commands) {
       const { payload, index, time } = command;
-      const ordered = decodeOrder(payload);
-      if (ordered === undefined) {
+      const decoded = decodeOrder(payload);
+      if (decoded === undefined) {
         const keys = this.#app.keysOfCommand(payload);
-        if (this.#holdings.serves(keys)) {
-          this.#holdings.touch(keys);
+        if (this.#ownership.serves(keys)) {
+          this.#ownership.touch(keys);
           this.calls.add(keys);
-          places.push(answers.length);
+          slots.push(responses.length);
           run.push(command);
-          answers.push(NOTHING);
-        } else answers.push(encodeError(notHere(keys)));
+          responses.push(NOTHING);
+        } else responses.push(encodeError(notHere(keys)));
         continue;
       }
-      if (run.length > 0) place(yield run, places, answers);
-      [run, places] = [[], []];
+      if (run.length > 0) fillSlots(yield run, slots, responses);
+      [run, slots] = [[], []];
       // The app skips the numbers that a lost group may have given out for the keys that it takes over.
-      if (ordered.order.type === 'settle' && ordered.bytes.length > 0) yield [{ ...command, payload: ordered.bytes }];
-      this.#holdings.obey(ordered.order, ordered.bytes, this.#app, { index, time });
-      if (ordered.order.type !== 'put') this.#app.onServing?.(this.#holdings.serving());
-      answers.push(encodeFrame(this.#holdings.standing()));
+      if (decoded.order.type === 'settle' && decoded.bytes.length > 0) yield [{ ...command, payload: decoded.bytes }];
+      this.#ownership.obey(decoded.order, decoded.bytes, this.#app, { index, time });
+      if (decoded.order.type !== 'put') this.#app.onServing?.(this.#ownership.serving());
+      responses.push(encodeFrame(this.#ownership.standing()));
     }
-    if (run.length > 0) place(yield run, places, answers);
+    if (run.length > 0) fillSlots(yield run, slots, responses);
     this.#time = commands.at(-1)?.time ?? this.#time;
-    return answers;
+    return responses;
   }
 
   /**
    * Handles a query of the sharding layer. Returns undefined for a query of the app.
    * @throws {AppError} if the group does not serve the keys.
    */
-  #answer(request: Uint8Array): Uint8Array | undefined {
-    const question = decodeQuestion(request);
-    if (question !== undefined) return this.#tell(question);
+  #handleQuery(request: Uint8Array): Uint8Array | undefined {
+    const query = decodeShardQuery(request);
+    if (query !== undefined) return this.#respond(query);
     const keys = this.#app.keysOfQuery(request);
-    if (!this.#holdings.serves(keys)) throw notHere(keys);
+    if (!this.#ownership.serves(keys)) throw notHere(keys);
     this.calls.add(keys);
     return undefined;
   }
 
-  #tell(question: Question): Uint8Array {
-    if (question.type === 'standing') return encodeFrame(this.#holdings.standing());
-    const copied = this.#holdings.copy(question, this.#app, this.#time);
-    return copied === undefined ? encodeFrame(null) : encodeFrame(copied.piece, joined(copied.bytes));
+  #respond(query: ShardQuery): Uint8Array {
+    if (query.type === 'standing') return encodeFrame(this.#ownership.standing());
+    const copied = this.#ownership.copy(query, this.#app, this.#time);
+    return copied === undefined ? encodeFrame(null) : encodeFrame(copied.piece, concat(copied.bytes));
   }
 }
 
@@ -202,25 +202,29 @@ function notHere(keys: Keys): AppError {
   return new AppError(NOT_HERE, `this group does not serve the keys from ${what}: look at the map of shards`);
 }
 
-function place(given: readonly Uint8Array[], places: readonly number[], answers: Uint8Array[]): void {
-  if (given.length !== places.length)
-    throw new InvalidArgumentError(`apply returned ${given.length} responses for ${places.length} commands`);
-  places.forEach((at, i) => {
-    answers[at] = given[i] ?? NOTHING;
+function fillSlots(results: readonly Uint8Array[], slots: readonly number[], responses: Uint8Array[]): void {
+  if (results.length !== slots.length)
+    throw new InvalidArgumentError(`apply returned ${results.length} responses for ${slots.length} commands`);
+  slots.forEach((at, i) => {
+    responses[at] = results[i] ?? NOTHING;
   });
 }
 
 /** Drives a run. It stays synchronous as long as the app is. */
-function atOnce<T>(run: Run<T>, apply: PartedApp['apply']): T | Promise<T> {
+function drive<T>(run: Run<T>, apply: ShardableApp['apply']): T | Promise<T> {
   for (let next = run.next(); ; ) {
     if (next.done === true) return next.value;
-    const answers = apply(next.value);
-    if (answers instanceof Promise) return later(run, answers, apply);
-    next = run.next(answers);
+    const responses = apply(next.value);
+    if (responses instanceof Promise) return driveAsync(run, responses, apply);
+    next = run.next(responses);
   }
 }
 
-async function later<T>(run: Run<T>, first: Promise<readonly Uint8Array[]>, apply: PartedApp['apply']): Promise<T> {
+async function driveAsync<T>(
+  run: Run<T>,
+  first: Promise<readonly Uint8Array[]>,
+  apply: ShardableApp['apply'],
+): Promise<T> {
   for (let next = run.next(await first); ; next = run.next(await apply(next.value)))
     if (next.done === true) return next.value;
 }
@@ -240,7 +244,7 @@ function* ended<T>(value: T): Generator<undefined, T, undefined> {
   return value;
 }
 
-function joined(pieces: readonly Uint8Array[]): Uint8Array {
+function concat(pieces: readonly Uint8Array[]): Uint8Array {
   const all = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const piece of pieces) {

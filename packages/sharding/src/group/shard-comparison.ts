@@ -1,8 +1,8 @@
 import type { AppComparison, SnapshotSource } from '@lolraft/raft-core';
-import type { StoredHoldings } from './holdings.js';
+import type { StoredOwnership } from './holdings.js';
 
 /** The comparison of a shard: that of its app, with the key ranges that the shard holds as part of the state. */
-export function shardComparison(app: AppComparison, holdings: () => StoredHoldings): AppComparison {
+export function shardComparison(app: AppComparison, ownership: () => StoredOwnership): AppComparison {
   const state = app.state?.bind(app);
   return {
     // The format differs from the app's, because a node that still runs without shards has only the app's state.
@@ -12,14 +12,14 @@ export function shardComparison(app: AppComparison, holdings: () => StoredHoldin
     ...(app.comparedPart !== undefined && { comparedPart: app.comparedPart }),
     ...(app.keyOrder !== undefined && { keyOrder: app.keyOrder }),
     ...(app.repair !== undefined && { repair: app.repair }),
-    ...(state !== undefined && { state: () => withHoldings(holdings(), state()) }),
+    ...(state !== undefined && { state: () => withOwnership(ownership(), state()) }),
   };
 }
 
-function withHoldings(holdings: StoredHoldings, app: SnapshotSource): SnapshotSource {
+function withOwnership(ownership: StoredOwnership, app: SnapshotSource): SnapshotSource {
   return {
     read: async function* () {
-      yield new TextEncoder().encode(JSON.stringify(holdings, sortedKeys));
+      yield new TextEncoder().encode(JSON.stringify(ownership, sortedKeys));
       yield* app.read();
     },
     release: () => app.release?.(),

@@ -1,11 +1,11 @@
 import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { beginsFrame, decodeFrame, encodeFrame, valueEnd } from '../frame.js';
-import type { StoredHoldings } from './holdings.js';
+import type { StoredOwnership } from './holdings.js';
 
 /** The sharding layer's state in a group's snapshot. */
 export interface StoredShard {
   readonly version: 1;
-  readonly holdings: StoredHoldings;
+  readonly holdings: StoredOwnership;
 }
 
 /** The sharding layer's state, followed by the app's snapshot. */
@@ -47,19 +47,19 @@ export interface OpenedState {
 
 /** @throws {CorruptionError} */
 export async function openShardState(pieces: AsyncIterable<Uint8Array>): Promise<OpenedState> {
-  const rest = passedOn(pieces);
+  const rest = asGenerator(pieces);
   const close = async (): Promise<void> => {
     await rest.return();
   };
   try {
     const head = await readHead(rest);
-    if (!beginsFrame(head)) return { shard: undefined, app: following(head, rest), close };
+    if (!beginsFrame(head)) return { shard: undefined, app: prepend(head, rest), close };
     const end = valueEnd(head) ?? Infinity;
     if (head.length < end) throw new CorruptionError('the snapshot of a shard is cut short');
     const shard = decodeFrame(head.subarray(0, end))?.value as StoredShard;
     if ((shard.version as number) !== 1)
       throw new CorruptionError(`the snapshot of a shard has version ${shard.version}, which this build does not know`);
-    return { shard, app: following(head.subarray(end), rest), close };
+    return { shard, app: prepend(head.subarray(end), rest), close };
   } catch (error) {
     await close();
     throw error;
@@ -68,23 +68,23 @@ export async function openShardState(pieces: AsyncIterable<Uint8Array>): Promise
 
 /** Reads until the header frame is complete, or until it is clear that there is none. */
 async function readHead(pieces: AsyncIterator<Uint8Array, void>): Promise<Uint8Array> {
-  let held = new Uint8Array();
+  let head = new Uint8Array();
   for (let next = await pieces.next(); next.done !== true; next = await pieces.next()) {
-    const longer = new Uint8Array(held.length + next.value.length);
-    longer.set(held);
-    longer.set(next.value, held.length);
-    held = longer;
-    const end = valueEnd(held);
-    if (end !== undefined && (!beginsFrame(held) || held.length >= end)) break;
+    const longer = new Uint8Array(head.length + next.value.length);
+    longer.set(head);
+    longer.set(next.value, head.length);
+    head = longer;
+    const end = valueEnd(head);
+    if (end !== undefined && (!beginsFrame(head) || head.length >= end)) break;
   }
-  return held;
+  return head;
 }
 
-async function* passedOn(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+async function* asGenerator(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   yield* pieces;
 }
 
-async function* following(
+async function* prepend(
   first: Uint8Array,
   rest: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array, void, undefined> {

@@ -10,7 +10,7 @@ export interface Departure {
 }
 
 /** A period in which a group serves, or served, a key range. */
-export interface Stay extends KeyRange {
+export interface OwnershipPeriod extends KeyRange {
   /** The move that brought the keys. 0 if the group had them from the start, or the move is forgotten. */
   readonly move: number;
   /** The app's mark when the group began serving the keys. */
@@ -23,7 +23,7 @@ export interface Stay extends KeyRange {
 export interface Serving {
   readonly held: readonly KeyRange[];
   /** Ordered by their start, except for keys that the group had from the start. */
-  readonly stays: readonly Stay[];
+  readonly stays: readonly OwnershipPeriod[];
   /** All moves up to this one that bring keys here have done so, or never will. */
   readonly settled: number;
 }
@@ -32,38 +32,43 @@ export interface Serving {
 const MAX_DEPARTURES = 1_024;
 
 /** The periods after a range has arrived. */
-export function withArrival(stays: readonly Stay[], { from, to }: KeyRange, move: number, since: number): Stay[] {
+export function withArrival(
+  stays: readonly OwnershipPeriod[],
+  { from, to }: KeyRange,
+  move: number,
+  since: number,
+): OwnershipPeriod[] {
   return [...stays, { from, to, move, since }];
 }
 
 /** The periods after a range has left. */
-export function withDeparture(stays: readonly Stay[], range: KeyRange, left: Departure): Stay[] {
+export function withDeparture(stays: readonly OwnershipPeriod[], range: KeyRange, left: Departure): OwnershipPeriod[] {
   const old = new KeySet([range]);
-  const next: Stay[] = [];
-  const gone: Stay[] = [];
-  for (const stay of stays) {
-    const part = stay.left === undefined ? commonRange(stay, range) : undefined;
+  const next: OwnershipPeriod[] = [];
+  const gone: OwnershipPeriod[] = [];
+  for (const period of stays) {
+    const part = period.left === undefined ? commonRange(period, range) : undefined;
     if (part === undefined) {
-      next.push(stay);
+      next.push(period);
       continue;
     }
     old.delete(part);
-    gone.push({ ...stay, ...part, left });
+    gone.push({ ...period, ...part, left });
     for (const rest of [
-      { from: stay.from, to: earlierEnd(stay.to, part.from) },
-      ...(part.to === undefined ? [] : [{ from: part.to, to: stay.to }]),
+      { from: period.from, to: earlierEnd(period.to, part.from) },
+      ...(part.to === undefined ? [] : [{ from: part.to, to: period.to }]),
     ])
-      if (!isEmptyRange(rest)) next.push({ ...stay, ...rest });
+      if (!isEmptyRange(rest)) next.push({ ...period, ...rest });
   }
   next.push(...old.ranges.map((part) => ({ ...part, move: 0, since: 0, left })), ...gone);
-  const excess = next.filter((stay) => stay.left !== undefined).length - MAX_DEPARTURES;
+  const excess = next.filter((period) => period.left !== undefined).length - MAX_DEPARTURES;
   if (excess <= 0) return next;
-  const forgotten = new Set(next.filter((stay) => stay.left !== undefined).slice(0, excess));
-  return next.filter((stay) => !forgotten.has(stay));
+  const forgotten = new Set(next.filter((period) => period.left !== undefined).slice(0, excess));
+  return next.filter((period) => !forgotten.has(period));
 }
 
 /** Drops open periods that began before the app's history. Their keys count as owned from the start. */
-export function withoutOld(stays: readonly Stay[], oldest: number): Stay[] {
+export function withoutOld(stays: readonly OwnershipPeriod[], oldest: number): OwnershipPeriod[] {
   return stays.filter(({ left, since }) => left !== undefined || since >= oldest);
 }
 
@@ -71,7 +76,7 @@ export function withoutOld(stays: readonly Stay[], oldest: number): Stay[] {
 export type Position = { readonly mark: number } | { readonly move: number };
 
 /** Whether a group can serve a watch of some keys from a position. */
-export type Sight =
+export type WatchCoverage =
   /** It has all changes after `after`: including future ones or, if keys have left, up to their departure. */
   | { readonly type: 'here'; readonly after: number; readonly gone?: (KeyRange & Departure) | undefined }
   /** This replica has not reached the position yet. */
@@ -80,28 +85,33 @@ export type Sight =
   | { readonly type: 'lost' };
 
 /** @param now The app's current mark. */
-export function sightOf({ held, stays, settled }: Serving, keys: KeyRange, position: Position, now: number): Sight {
+export function watchCoverageOf(
+  { held, stays, settled }: Serving,
+  keys: KeyRange,
+  position: Position,
+  now: number,
+): WatchCoverage {
   const after = 'mark' in position ? position.mark : stays.find(({ move }) => move === position.move)?.since;
   if (after === undefined) return { type: 'move' in position && position.move > settled ? 'later' : 'lost' };
   const missing = new KeySet([keys].filter((range) => !isEmptyRange(range)));
   let gone: (KeyRange & Departure) | undefined;
   // Newest first: if keys returned at the same mark at which they left, nothing changed in between.
   for (const { from, to, move, since, left } of stays.toReversed()) {
-    const isMeant = 'mark' in position ? since <= after && after <= (left?.at ?? Infinity) : move === position.move;
-    if (!isMeant) continue;
+    const matches = 'mark' in position ? since <= after && after <= (left?.at ?? Infinity) : move === position.move;
+    if (!matches) continue;
     for (const part of missing.within({ from, to })) {
       missing.delete(part);
       if (left !== undefined && left.at <= (gone?.at ?? Infinity)) gone = { ...part, ...left };
     }
   }
-  if ('mark' in position) for (const range of fromBeginning(held, stays)) missing.delete(range);
+  if ('mark' in position) for (const range of ownedFromStart(held, stays)) missing.delete(range);
   if (missing.size > 0) return { type: 'mark' in position && after >= now ? 'later' : 'lost' };
   return { type: 'here', after, gone };
 }
 
 /** The held ranges that have no open period. */
-function fromBeginning(held: readonly KeyRange[], stays: readonly Stay[]): readonly KeyRange[] {
+function ownedFromStart(held: readonly KeyRange[], stays: readonly OwnershipPeriod[]): readonly KeyRange[] {
   const old = new KeySet(held);
-  for (const stay of stays) if (stay.left === undefined) old.delete(stay);
+  for (const period of stays) if (period.left === undefined) old.delete(period);
   return old.ranges;
 }

@@ -12,9 +12,9 @@ import {
   waitFor,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '../directory/directory-app.js';
-import { askForMap } from '../directory/map-service.js';
+import { fetchMap } from '../directory/map-service.js';
 import { isLaterGroup } from '../directory/shard-map.js';
-import { decodeAnswer, encodeQuestion, type Standing } from '../group/orders.js';
+import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { HostNote } from './host-note.js';
 import { createReplica, hasShardedGroups } from './initial-groups.js';
 
@@ -102,9 +102,9 @@ export class Conversion {
       ...others.map((address) => isOutsideShardedService(clients, address)),
     ]);
     if (areReady.includes(false)) return;
-    const { value } = await clients.first.read(encodeQuestion({ type: 'standing' }));
+    const { value } = await clients.first.read(encodeShardQuery({ type: 'standing' }));
     // A group that has taken part in a move has a directory, even if no host of it responds.
-    if (decodeAnswer<Standing>(value).value.last > 0) return;
+    if (decodeShardResponse<MoveStatus>(value).value.last > 0) return;
     if (this.#isNeeded() && this.#settledMembership()?.index === membership.index)
       await createReplica(host, DIRECTORY, groupOptions(DIRECTORY), voters);
   }
@@ -178,7 +178,7 @@ async function isOutsideShardedService(clients: Clients, address: string): Promi
  * @throws {MethodNotFoundError} if the host runs without shards.
  */
 async function hasDirectory({ first, directory }: Clients, address: string): Promise<boolean> {
-  if ((await askForMap(first, address)).epoch > 0) return true;
+  if ((await fetchMap(first, address)).epoch > 0) return true;
   try {
     const { term, membership } = await directory.status(address);
     return term > 0 || membership.members.some(({ store }) => store !== undefined);

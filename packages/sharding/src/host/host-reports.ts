@@ -2,7 +2,7 @@ import { type Clock, ClosedError, groupId, GroupNotFoundError, type RaftHost, wa
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
-import type { Leads, MapServiceSite, Survey } from '../directory/map-service.js';
+import type { LedGroups, MapServiceDeps, Survey } from '../directory/map-service.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { Key } from '../keys/key-range.js';
@@ -14,7 +14,7 @@ import type { ShardSizes } from '../survey/shard-sizes.js';
 import { type SplitBy, splitKey } from '../survey/split-key.js';
 import { survey } from '../survey/survey.js';
 import type { HostNote } from './host-note.js';
-import type { Steward } from './steward.js';
+import type { HostAgent } from './steward.js';
 
 /** Milliseconds for which a survey waits for the directory, before it takes the map that the host has. */
 const MAP_WAIT = 2_000;
@@ -23,7 +23,7 @@ interface RunningHost {
   readonly host: RaftHost;
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
-  readonly steward: Pick<Steward, 'problem' | 'confirmedAt'>;
+  readonly agent: Pick<HostAgent, 'problem' | 'confirmedAt'>;
   readonly note: HostNote;
   readonly clock: Clock;
   readonly sizes: ShardSizes;
@@ -40,7 +40,7 @@ export interface HostReportsOptions {
 }
 
 /** Serves a host's map, the report on its replicas, and surveys of the other hosts. */
-export class HostReports implements MapServiceSite {
+export class HostReports implements MapServiceDeps {
   readonly #options: HostReportsOptions;
   /** Concurrent callers share one survey. */
   #survey: Promise<Survey> | undefined;
@@ -50,7 +50,7 @@ export class HostReports implements MapServiceSite {
   }
 
   report(): Promise<HostReport> {
-    const { host, clock, sizes, steward, note } = this.#options.begun();
+    const { host, clock, sizes, agent, note } = this.#options.begun();
     const { appOf, quota } = this.#options;
     return hostReport({
       host,
@@ -58,19 +58,19 @@ export class HostReports implements MapServiceSite {
       appOf,
       sizes,
       quota: quota?.(),
-      problem: steward.problem,
+      problem: agent.problem,
       mapId: note.mapId,
       isExcluded: note.isExcluded,
     });
   }
 
   survey(): Promise<Survey> {
-    this.#survey ??= this.#askHosts().finally(() => (this.#survey = undefined));
+    this.#survey ??= this.#surveyHosts().finally(() => (this.#survey = undefined));
     return this.#survey;
   }
 
   /** Also works while the directory is unavailable, when it is needed most. */
-  async #askHosts(): Promise<Survey> {
+  async #surveyHosts(): Promise<Survey> {
     const { directory, groups, clock, note } = this.#options.begun();
     const wait = new AbortController();
     // A failure of the directory is no error here: the reports show it.
@@ -90,8 +90,8 @@ export class HostReports implements MapServiceSite {
   }
 
   get #isUnconfirmed(): boolean {
-    const { steward, clock, note } = this.#options.begun();
-    return note.hasSeenMap && clock.now() - steward.confirmedAt >= MAP_WAIT;
+    const { agent, clock, note } = this.#options.begun();
+    return note.hasSeenMap && clock.now() - agent.confirmedAt >= MAP_WAIT;
   }
 
   /** A survey waits for dead hosts, so it runs in the background. The caller's next request gets its result. */
@@ -127,7 +127,7 @@ export class HostReports implements MapServiceSite {
     return splitKey(app, by, sizes.of(app, host.group(group).status().appliedIndex) ?? Infinity, { clock, signal });
   }
 
-  leads(): Leads {
+  leads(): LedGroups {
     const host = this.#options.running()?.host;
     const led = [...(host?.groups.values() ?? [])].filter(({ consensusState }) => consensusState.role === 'leader');
     const prioritized = led.filter(({ consensusState: { configuration } }) =>

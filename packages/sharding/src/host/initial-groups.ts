@@ -147,9 +147,9 @@ export async function createReplica(
   replica = 0,
 ): Promise<void> {
   try {
-    const beginning =
+    const startOptions =
       members === undefined ? ({ initial: 'existing', replica } as const) : ({ initial: 'new', members } as const);
-    await host.createGroup(id, { ...options, ...beginning }, { whileListening: true });
+    await host.createGroup(id, { ...options, ...startOptions }, { whileListening: true });
   } catch (error) {
     if (!(error instanceof RaftError) || !['GROUP_REMOVED', 'GROUP_EXISTS'].includes(error.code)) throw error;
   }

@@ -20,13 +20,13 @@ import {
   type ShardMap,
   shardsOf,
 } from '../directory/shard-map.js';
-import type { Standing } from '../group/orders.js';
+import type { MoveStatus } from '../group/orders.js';
 import { KeySet } from '../keys/key-set.js';
 import { isBlank } from '../survey/blank-replica.js';
 import { createReplica } from './initial-groups.js';
 
 /** Groups that are changed at a time. One that waits for its leader must not hold up all others. */
-const AT_ONCE = 16;
+const MAX_CONCURRENT = 16;
 
 export interface LocalReplicasOptions {
   readonly host: Pick<
@@ -35,9 +35,9 @@ export interface LocalReplicasOptions {
   >;
   readonly groupOptions: (group: string) => GroupOptions;
   /** What the replica on this host has applied. */
-  readonly ownStanding: (group: string) => Standing | undefined;
+  readonly ownStanding: (group: string) => MoveStatus | undefined;
   /** These query the leader of a group. The first two are linearizable. */
-  readonly standing: (map: ShardMap, group: string) => Promise<Standing>;
+  readonly standing: (map: ShardMap, group: string) => Promise<MoveStatus>;
   readonly members: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
   readonly recentMembers: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
   readonly onTrouble?: ((what: string, error: unknown) => void) | undefined;
@@ -79,7 +79,7 @@ export class LocalReplicas {
 
   #beginNext(): void {
     for (const [id, change] of this.#waiting) {
-      if (this.#isClosed || this.#running.size >= AT_ONCE) return;
+      if (this.#isClosed || this.#running.size >= MAX_CONCURRENT) return;
       this.#waiting.delete(id);
       const report = (error: unknown): void => {
         if (!this.#isClosed) this.#options.onTrouble?.(`group ${id} of this host`, error);
@@ -129,7 +129,7 @@ export class LocalReplicas {
   }
 
   /** Whether other groups serve all of a replica's keys. It may have been down while its group handed them over. */
-  async #haveMoved({ held, last }: Standing, map: ShardMap): Promise<boolean> {
+  async #haveMoved({ held, last }: MoveStatus, map: ShardMap): Promise<boolean> {
     for (const part of held.flatMap((range) => shardsOf(map, range))) {
       const owner = await this.#options.standing(map, part.group);
       if (owner.last < last || !new KeySet(owner.held).covers(part)) return false;

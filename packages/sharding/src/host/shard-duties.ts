@@ -15,12 +15,12 @@ import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
 import { mapService } from '../directory/map-service.js';
 import { checkPolicy } from '../directory/policy.js';
 import { isLaterGroup } from '../directory/shard-map.js';
-import type { Standing } from '../group/orders.js';
+import type { MoveStatus } from '../group/orders.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
-import { Conductor, CONDUCTOR_TIMES } from '../moves/conductor.js';
+import { MoveCoordinator, COORDINATOR_TIMES } from '../moves/conductor.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { compareMaps } from '../recovery/compare-maps.js';
 import { recoveryService } from '../recovery/recovery-service.js';
@@ -37,8 +37,8 @@ import { HostNote } from './host-note.js';
 import { HostReports } from './host-reports.js';
 import { InitialGroups } from './initial-groups.js';
 import { LocalReplicas } from './local-replicas.js';
-import type { HostCallOptions, ShardDutyOptions } from './shard-duty-options.js';
-import { Steward } from './steward.js';
+import type { HostCallOptions, ShardRuntimeOptions } from './shard-duty-options.js';
+import { HostAgent } from './steward.js';
 
 /** Timeout in milliseconds for checking whether a leader would refuse a replica on this host. */
 const STATUS_TIMEOUT = 1_000;
@@ -49,8 +49,8 @@ interface Running {
   readonly caller: RelayCaller;
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
-  readonly conductor: Conductor;
-  readonly steward: Steward;
+  readonly coordinator: MoveCoordinator;
+  readonly agent: HostAgent;
   readonly note: HostNote;
   readonly clock: Clock;
   readonly sizes: ShardSizes;
@@ -66,11 +66,11 @@ interface Running {
  * and `services`. Then `begin` runs the groups that the shard map places on it, and coordinates moves while the host
  * leads the directory.
  */
-export class ShardDuties implements AsyncDisposable {
+export class ShardRuntime implements AsyncDisposable {
   /** The options with which each group of the service starts. */
   readonly storedGroups: (group: string) => GroupOptions;
   readonly services: readonly MountedService[];
-  readonly #options: ShardDutyOptions;
+  readonly #options: ShardRuntimeOptions;
   readonly #reports: HostReports;
   readonly #apps = new Map<string, ShardApp>();
   #directoryApp: ReturnType<typeof directoryApp> | undefined;
@@ -78,7 +78,7 @@ export class ShardDuties implements AsyncDisposable {
   #monitor: SurveyMonitor | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(options: ShardDutyOptions) {
+  constructor(options: ShardRuntimeOptions) {
     this.#options = options;
     checkPolicy(options.policy ?? {});
     this.storedGroups = (group) => {
@@ -91,7 +91,7 @@ export class ShardDuties implements AsyncDisposable {
     };
     this.#reports = new HostReports({
       running: () => this.#running,
-      begun: () => this.#begun,
+      begun: () => this.#started,
       appOf: (group) => this.#apps.get(group),
       quota: options.quota,
       onTrouble: options.onTrouble,
@@ -99,17 +99,17 @@ export class ShardDuties implements AsyncDisposable {
     this.services = [
       mapService(this.#reports),
       recoveryService({
-        running: () => this.#begun,
+        running: () => this.#started,
         groupOptions: this.storedGroups,
         zone: options.zone,
         shardApp: (group) => this.#apps.get(group),
         directoryApp: () => this.#directoryApp,
-        onClaim: (claim) => this.#begun.onClaim(claim),
+        onClaim: (claim) => this.#started.onClaim(claim),
       }),
       relayService({
         map: () => this.#reports.routes(),
-        caller: () => this.#begun.caller,
-        roleOf: (request) => relayedRole(request, this.#begun.host.services, this.#apps.values()),
+        caller: () => this.#started.caller,
+        roleOf: (request) => relayedRole(request, this.#started.host.services, this.#apps.values()),
       }),
       ...(options.app.services ?? []),
     ];
@@ -117,7 +117,7 @@ export class ShardDuties implements AsyncDisposable {
 
   /** @internal A readable reason why this host does not follow the map, if it does not. */
   get problem(): string | undefined {
-    return this.#running?.steward.problem;
+    return this.#running?.agent.problem;
   }
 
   /** @internal Addresses by which clients in this process reach the service. Empty until `begin`. */
@@ -139,8 +139,8 @@ export class ShardDuties implements AsyncDisposable {
   /** The metrics of the service, and what this host needs to be ready. The first call begins surveys of all hosts. */
   monitor(): ShardMonitor {
     const { clock = systemClock(), times, onTrouble } = this.#options;
-    const intervalPerHost = 2 * (times?.interval ?? CONDUCTOR_TIMES.interval);
-    const refusal = (): string | undefined => this.#running?.steward.refusal;
+    const intervalPerHost = 2 * (times?.interval ?? COORDINATOR_TIMES.interval);
+    const refusal = (): string | undefined => this.#running?.agent.refusal;
     const sources = { health: () => this.health(), ownGroups: () => this.#ownGroups(), refusal };
     this.#monitor ??= new SurveyMonitor({ ...sources, clock, intervalPerHost, onTrouble });
     if (this.#running !== undefined && this.#closing === undefined) this.#monitor.start();
@@ -149,14 +149,14 @@ export class ShardDuties implements AsyncDisposable {
 
   #ownGroups(): readonly string[] | undefined {
     if (this.#running === undefined) return undefined;
-    const { host, directory, steward, note } = this.#running;
+    const { host, directory, agent, note } = this.#running;
     // A host that does not follow the map, or has only an inferred one, goes on with the groups that it has.
-    if (steward.problem !== undefined || (note.hasSeenMap && directory.recent.isInferred === true))
+    if (agent.problem !== undefined || (note.hasSeenMap && directory.recent.isInferred === true))
       return [...host.groups.keys()];
     return settledGroups(directory.committed, host.id) ?? groupsBeforeMap(host, this.#options.first ?? 'main');
   }
 
-  get #begun(): Running {
+  get #started(): Running {
     if (this.#running === undefined) throw new UnavailableError('the host is starting', 'not_applied');
     return this.#running;
   }
@@ -173,7 +173,7 @@ export class ShardDuties implements AsyncDisposable {
     const {
       first = 'main',
       replicas = 3,
-      endpoints: given = members.map(({ address }) => address),
+      endpoints: configuredEndpoints = members.map(({ address }) => address),
       policy,
     } = this.#options;
     const warn = warnings(this.#options);
@@ -183,8 +183,17 @@ export class ShardDuties implements AsyncDisposable {
         `${host.id} has no snapshot store, so ITS LOGS GROW UNTIL THE DISK IS FULL. ` +
           'Give the host the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
       );
-    const beginning = { host, initial, members, first, restore, groupOptions: this.storedGroups, warn, onTrouble };
-    const initialGroups = new InitialGroups(beginning);
+    const bootstrapOptions = {
+      host,
+      initial,
+      members,
+      first,
+      restore,
+      groupOptions: this.storedGroups,
+      warn,
+      onTrouble,
+    };
+    const initialGroups = new InitialGroups(bootstrapOptions);
     const stopJoining = await initialGroups.create();
     const stopForgetting = host.events.on('groupChanged', ({ group, change }) => {
       if (change === 'removed') this.#apps.delete(group);
@@ -197,20 +206,20 @@ export class ShardDuties implements AsyncDisposable {
       stopForgetting();
     };
     const note = new HostNote(host);
-    const endpoints = [...new Set([...given, ...note.addresses, host.address])];
+    const endpoints = [...new Set([...configuredEndpoints, ...note.addresses, host.address])];
     const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
     const directory = new DirectoryClient({ ...caller, endpoints });
     directory.isReplaced = (map) => map.id === note.mapId && (map.generation ?? 0) < note.generation;
-    const interval = times.interval ?? CONDUCTOR_TIMES.interval;
+    const interval = times.interval ?? COORDINATOR_TIMES.interval;
     const conversion = new Conversion({
-      ...beginning,
-      caller: { ...caller, endpoints: given },
+      ...bootstrapOptions,
+      caller: { ...caller, endpoints: configuredEndpoints },
       knowsMap: () => directory.known.epoch > 0,
       interval,
     });
     const groups = new GroupClients(caller);
     const common = { directory, clock, times, ...(onTrouble === undefined ? undefined : { onTrouble }) };
-    const conductor = new Conductor({
+    const coordinator = new MoveCoordinator({
       ...common,
       groups,
       isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
@@ -227,17 +236,17 @@ export class ShardDuties implements AsyncDisposable {
         (await groups.call(group, map, (client) => client.status(undefined, { timeout: STATUS_TIMEOUT }))).membership
           .members,
     });
-    const steward = new Steward({
+    const agent = new HostAgent({
       ...common,
       host,
       note,
       policy,
       replicas: localReplicas,
       onMap: (map) => groups.retain(map),
-      askRegistered: (map) => surveyHost(host.id, map, groups),
-      askCluster: async (map) => (await groups.call(DIRECTORY, map, (client) => client.status())).clusterId,
+      fetchRegistered: (map) => surveyHost(host.id, map, groups),
+      fetchClusterId: async (map) => (await groups.call(DIRECTORY, map, (client) => client.status())).clusterId,
       warn,
-      founding: {
+      bootstrap: {
         group: first,
         directory: DIRECTORY,
         replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
@@ -245,21 +254,21 @@ export class ShardDuties implements AsyncDisposable {
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    const parts = { directory, groups, conductor, steward, note, conversion, sizes };
+    const parts = { directory, groups, conductor: coordinator, steward: agent, note, conversion, sizes };
     const onClaim = async (claim: MapClaim): Promise<void> => {
       await refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
-      if (claim.map !== undefined && claim.map === note.mapId) await steward.stopIfExcluded(claim.generation);
+      if (claim.map !== undefined && claim.map === note.mapId) await agent.stopIfExcluded(claim.generation);
     };
     this.#running = { ...parts, host, caller, clock, endpoints, onClaim, stopListening };
-    await steward.stopIfExcluded();
+    await agent.stopIfExcluded();
     conversion.start();
-    conductor.start();
-    steward.start();
+    coordinator.start();
+    agent.start();
     this.#monitor?.start();
-    compareMaps({ host, note, steward, directory, caller, interval, warn, signal: end.signal }).catch(
-      (error: unknown) => onTrouble?.('the comparison of maps with other hosts', error),
+    compareMaps({ host, note, agent, directory, caller, interval, warn, signal: end.signal }).catch((error: unknown) =>
+      onTrouble?.('the comparison of maps with other hosts', error),
     );
-    const standings = (): Standing[] => [...this.#apps.values()].map(({ holdings }) => holdings.standing());
+    const standings = (): MoveStatus[] => [...this.#apps.values()].map(({ holdings }) => holdings.standing());
     settleFork({ host, directory, standings, caller, interval, onTrouble, signal: end.signal }).catch(
       (error: unknown) => onTrouble?.('the recovery of the shards', error),
     );
@@ -274,10 +283,10 @@ export class ShardDuties implements AsyncDisposable {
 
   async #close(): Promise<void> {
     if (this.#running === undefined) return;
-    const { directory, groups, conductor, steward, conversion, stopListening } = this.#running;
+    const { directory, groups, coordinator, agent, conversion, stopListening } = this.#running;
     stopListening();
     // Calls that are under way end with the clients.
-    const ends = [conductor.close(), steward.close(), conversion.close()];
+    const ends = [coordinator.close(), agent.close(), conversion.close()];
     if (this.#monitor !== undefined) ends.push(this.#monitor.close());
     await Promise.all([groups.close(), directory.close()]);
     await Promise.all(ends);

@@ -8,12 +8,12 @@ import type {
   RestoreSource,
 } from '@lolraft/raft-core';
 import type { ShardPolicy } from '../directory/policy.js';
-import type { PartedApp } from '../group/parted-app.js';
+import type { ShardableApp } from '../group/parted-app.js';
 import type { Key } from '../keys/key-range.js';
-import type { ConductorTimes } from '../moves/conductor.js';
+import type { CoordinatorTimes } from '../moves/conductor.js';
 import type { HostQuota } from '../survey/reports.js';
 
-export interface ShardDutyOptions {
+export interface ShardRuntimeOptions {
   /** As in `RaftHost`: whether this host bootstraps the service. */
   readonly initial: 'new' | 'existing';
   /**
@@ -25,7 +25,7 @@ export interface ShardDutyOptions {
   /** Addresses of any hosts of the service, by which this one finds the directory. Default: those of `members`. */
   readonly endpoints?: readonly string[];
   /** Makes the app of each group that runs here. The host mounts its `services`, if it has any. */
-  readonly app: ((group: string) => PartedApp) & { readonly services?: readonly MountedService[] };
+  readonly app: ((group: string) => ShardableApp) & { readonly services?: readonly MountedService[] };
   /** The failure domain of this host, such as a rack. By default each host is its own. */
   readonly zone?: string;
   /** Replicas per group. Default: 3. Read at bootstrap, once the first group runs here. */
@@ -43,7 +43,7 @@ export interface ShardDutyOptions {
   readonly cuts?: (host: RaftHost) => MaybePromise<readonly Key[]>;
   /** A backup that a new service begins with, such as `() => createReadStream(file)`. The first group gets all keys. */
   readonly restore?: RestoreSource | undefined;
-  readonly times?: Partial<ConductorTimes>;
+  readonly times?: Partial<CoordinatorTimes>;
   readonly clock?: Clock;
   /** Called when a background task fails. The task is retried. */
   readonly onTrouble?: (what: string, error: unknown) => void;

@@ -2,13 +2,13 @@ import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
-import { ShardDuties } from './shard-duties.js';
-import type { HostCallOptions, ShardDutyOptions } from './shard-duty-options.js';
+import { ShardRuntime } from './shard-duties.js';
+import type { HostCallOptions, ShardRuntimeOptions } from './shard-duty-options.js';
 
 /** The options of `RaftHost`, without groups: the shard map decides which groups run here. */
 export interface ShardHostOptions
   extends Omit<MountingHostOptions, 'groups' | 'storedGroups' | 'members' | 'initial' | 'clock'>,
-    ShardDutyOptions,
+    ShardRuntimeOptions,
     HostCallOptions {}
 
 /**
@@ -18,13 +18,13 @@ export interface ShardHostOptions
 export class ShardHost implements AsyncDisposable {
   readonly host: RaftHost;
   readonly directory: DirectoryClient;
-  readonly #duties: ShardDuties;
+  readonly #runtime: ShardRuntime;
   #closing: Promise<void> | undefined;
 
-  private constructor(host: RaftHost, duties: ShardDuties, directory: DirectoryClient) {
+  private constructor(host: RaftHost, runtime: ShardRuntime, directory: DirectoryClient) {
     this.host = host;
     this.directory = directory;
-    this.#duties = duties;
+    this.#runtime = runtime;
   }
 
   /**
@@ -32,21 +32,21 @@ export class ShardHost implements AsyncDisposable {
    * @throws {RaftError} as `RaftHost.start`.
    */
   static async start({ log, ...options }: ShardHostOptions): Promise<ShardHost> {
-    const duties = new ShardDuties({ ...options, log });
+    const runtime = new ShardRuntime({ ...options, log });
     const { services = [] } = options;
     const host = await RaftHost.start({
       ...options,
       groups: {},
-      ...(await restoreOptions({ ...options, log }, duties.storedGroups)),
-      storedGroups: duties.storedGroups,
+      ...(await restoreOptions({ ...options, log }, runtime.storedGroups)),
+      storedGroups: runtime.storedGroups,
       services: (owner) => {
         // A group may stop before `start` resolves.
         logGroupFailures(owner, log);
-        return [...(typeof services === 'function' ? services(owner) : services), ...duties.services];
+        return [...(typeof services === 'function' ? services(owner) : services), ...runtime.services];
       },
     });
     try {
-      return new ShardHost(host, duties, await duties.begin(host, options));
+      return new ShardHost(host, runtime, await runtime.begin(host, options));
     } catch (error) {
       await host.close();
       throw error;
@@ -57,14 +57,14 @@ export class ShardHost implements AsyncDisposable {
     return this.host.id;
   }
 
-  /** As `ShardDuties.monitor`. */
+  /** As `ShardRuntime.monitor`. */
   monitor(): ShardMonitor {
-    return this.#duties.monitor();
+    return this.#runtime.monitor();
   }
 
   /** Transfers the host's leaderships, and shuts it down. Idempotent. */
   close(): Promise<void> {
-    this.#closing ??= this.#duties.close().then(() => this.host.shutdown());
+    this.#closing ??= this.#runtime.close().then(() => this.host.shutdown());
     return this.#closing;
   }
 
@@ -74,7 +74,7 @@ export class ShardHost implements AsyncDisposable {
 }
 
 /** A host keeps running if one of its groups stops or diverges, so only the log shows that. */
-function logGroupFailures({ events }: RaftHost, log: ShardDutyOptions['log'] = (line) => console.warn(line)): void {
+function logGroupFailures({ events }: RaftHost, log: ShardRuntimeOptions['log'] = (line) => console.warn(line)): void {
   events.on('diverged', ({ message }) => log(`lol sharding: ${message}`));
   events.on('repaired', ({ message }) => log(`lol sharding: ${message}`));
   events.on('bootstrapBlocked', ({ group, peer }) =>

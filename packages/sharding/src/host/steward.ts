@@ -18,13 +18,13 @@ import type { ShardPolicy } from '../directory/policy.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
-import { CONDUCTOR_TIMES, type ConductorTimes } from '../moves/conductor.js';
+import { COORDINATOR_TIMES, type CoordinatorTimes } from '../moves/conductor.js';
 import type { Reports } from '../survey/reports.js';
 import { raiseGroupVersions } from './group-versions.js';
 import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
 
-export interface StewardOptions {
+export interface HostAgentOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup'>;
   readonly directory: DirectoryClient;
   readonly note: HostNote;
@@ -32,12 +32,12 @@ export interface StewardOptions {
   /** Gets each map of this service that the host reads. */
   readonly onMap: (map: ShardMap) => void;
   /** Fetches the report of the process at the address that the map has for this host. */
-  readonly askRegistered: (map: ShardMap) => Promise<Reports[string]>;
+  readonly fetchRegistered: (map: ShardMap) => Promise<Reports[string]>;
   /** Asks the directory for its cluster id. */
-  readonly askCluster: (map: ShardMap) => Promise<string>;
+  readonly fetchClusterId: (map: ShardMap) => Promise<string>;
   readonly warn: Warn;
   /** The initial contents of the map. */
-  readonly founding: {
+  readonly bootstrap: {
     readonly group: string;
     readonly directory: string;
     readonly replicas: () => MaybePromise<number>;
@@ -48,13 +48,13 @@ export interface StewardOptions {
   readonly policy?: Partial<ShardPolicy> | undefined;
   readonly zone?: string;
   readonly clock: Clock;
-  readonly times: Partial<ConductorTimes>;
+  readonly times: Partial<CoordinatorTimes>;
   readonly onTrouble?: (what: string, error: unknown) => void;
 }
 
 /** Polls the map for a host, keeps the host's record in it current, and bootstraps the map of a new service. */
-export class Steward {
-  readonly #options: StewardOptions;
+export class HostAgent {
+  readonly #options: HostAgentOptions;
   readonly #end = new AbortController();
   #conflict: string | undefined;
   #removal: string | undefined;
@@ -64,7 +64,7 @@ export class Steward {
   #running: Promise<void> | undefined;
   #confirmedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(options: StewardOptions) {
+  constructor(options: HostAgentOptions) {
     this.#options = options;
   }
 
@@ -89,14 +89,14 @@ export class Steward {
 
   async #run(): Promise<void> {
     const { clock, directory, times, onTrouble } = this.#options;
-    while (!this.#isOver()) {
+    while (!this.#isClosed()) {
       try {
         await this.#resumeGeneration();
-        await this.#look(await directory.read().catch(otherMap));
+        await this.#followMap(await directory.read().catch(otherMap));
       } catch (error) {
-        if (!this.#isOver()) onTrouble?.('the groups of this host', error);
+        if (!this.#isClosed()) onTrouble?.('the groups of this host', error);
       }
-      await waitFor(clock, times.interval ?? CONDUCTOR_TIMES.interval, this.#end.signal);
+      await waitFor(clock, times.interval ?? COORDINATOR_TIMES.interval, this.#end.signal);
     }
   }
 
@@ -110,7 +110,7 @@ export class Steward {
     await this.stopIfExcluded(directoryCodec.answer.decode(value)?.generation);
   }
 
-  async #look(map: ShardMap): Promise<void> {
+  async #followMap(map: ShardMap): Promise<void> {
     const { host, note, replicas } = this.#options;
     this.#conflict = note.conflictWith(map);
     if (this.#conflict !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#conflict);
@@ -170,8 +170,8 @@ export class Steward {
    * @throws {RaftError} if the service has another cluster id than this host.
    */
   async #refuseOtherCluster(map: ShardMap): Promise<void> {
-    const { host, askCluster, warn } = this.#options;
-    const cluster = await askCluster(map);
+    const { host, fetchClusterId, warn } = this.#options;
+    const cluster = await fetchClusterId(map);
     this.#otherCluster =
       cluster === host.clusterId
         ? undefined
@@ -192,11 +192,11 @@ export class Steward {
   }
 
   async #findOriginal(map: ShardMap): Promise<string | undefined> {
-    const { host, askRegistered } = this.#options;
+    const { host, fetchRegistered } = this.#options;
     const known = Object.hasOwn(map.hosts, host.id) ? map.hosts[host.id] : undefined;
     if (known === undefined) return undefined;
     if ((known.store ?? host.storeId) === host.storeId && known.address === host.address) return undefined;
-    const report = await askRegistered(map);
+    const report = await fetchRegistered(map);
     if ('failure' in report || report.store !== (known.store ?? report.store)) return undefined;
     // The former address may still lead to this process. A copy of the data directory has the same store.
     if (report.store === host.storeId && (report.address ?? host.address) === host.address) return undefined;
@@ -221,8 +221,8 @@ export class Steward {
   }
 
   get #ownDirectory(): RaftGroup | undefined {
-    const { host, founding } = this.#options;
-    return host.groups.get(groupId(founding.directory));
+    const { host, bootstrap } = this.#options;
+    return host.groups.get(groupId(bootstrap.directory));
   }
 
   /** The configuration of the directory, if this host leads it. */
@@ -247,17 +247,17 @@ export class Steward {
 
   /** The leader of the directory creates the map, from its members and the stores that they are bound to. */
   async #createMap(): Promise<void> {
-    const { directory, founding } = this.#options;
+    const { directory, bootstrap } = this.#options;
     const configuration = this.#ledDirectory;
     if (configuration === undefined) return;
     const { voters, clusterVersion } = configuration;
     const hosts = voters.map(({ id, address }) => ({ id, address }));
     const change: HostsChange = {
       type: 'found',
-      ...founding,
+      ...bootstrap,
       hosts,
-      replicas: await founding.replicas(),
-      cuts: await founding.cuts?.(),
+      replicas: await bootstrap.replicas(),
+      cuts: await bootstrap.cuts?.(),
     };
     const stores = Object.fromEntries(voters.flatMap(({ id, store }) => (store === undefined ? [] : [[id, store]])));
     await directory.change(clusterVersion >= STORES_SINCE ? { type: 'withStores', change, stores } : change);
@@ -278,7 +278,7 @@ export class Steward {
     return version >= STORES_SINCE || Object.values(hosts).some(({ store }) => store !== undefined);
   }
 
-  #isOver(): boolean {
+  #isClosed(): boolean {
     return this.#end.signal.aborted;
   }
 

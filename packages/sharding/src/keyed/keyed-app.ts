@@ -8,7 +8,7 @@ import {
 } from '@lolraft/raft-core';
 import btree from 'sorted-btree';
 import { applyError } from '../group/apply-errors.js';
-import { partedApp, type PartedApp } from '../group/parted-app.js';
+import { partedApp, type ShardableApp } from '../group/parted-app.js';
 import { type AppLogOptions, type Warn, warnings } from '../group/warnings.js';
 import { holdsKey, type Key, type KeyRange } from '../keys/key-range.js';
 import { describeProblem, jsonProblem } from './json-problem.js';
@@ -58,7 +58,7 @@ type Tree<V> = btree.default<Key, V>;
 const newTree = <V>(): Tree<V> => new btree.default<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
 /** Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys. */
-export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): PartedApp {
+export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): ShardableApp {
   const warn = warnings(options);
   let values = newTree<V>();
   const entriesFrom = function* (tree: Tree<V>, range: KeyRange): Generator<[Key, V], void, undefined> {
@@ -115,7 +115,7 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOption
       },
       importKeys: (range, bytes) => {
         for (const [key] of [...entriesFrom(values, range)]) values.delete(key);
-        if (bytes !== undefined) adopt(values, decoder.decode(bytes));
+        if (bytes !== undefined) addLines(values, decoder.decode(bytes));
       },
     },
     keyedCodec<C, V, R>(),
@@ -139,11 +139,11 @@ function applyChecked<C, V, R>(
   const before = typeof old === 'object' ? new UndoLog(old) : undefined;
   try {
     const { value, answer } = app.apply(old, command, context);
-    for (const [what, given] of [
+    for (const [what, checked] of [
       ['the value', value],
       ['the answer', answer],
     ] as const) {
-      const problem = jsonProblem(given);
+      const problem = jsonProblem(checked);
       if (problem === undefined) continue;
       if (isStrict) throw new AppError('NOT_JSON', describeProblem(what, problem));
       warn(what, `DATA WILL BE LOST: at index ${index}, ${describeProblem(what, problem)}`);
@@ -180,7 +180,7 @@ function* pieces(
   if (lines !== '') yield encoder.encode(lines);
 }
 
-function adopt<V>(tree: Tree<V>, lines: string): void {
+function addLines<V>(tree: Tree<V>, lines: string): void {
   for (const line of lines.split('\n')) {
     if (line === '') continue;
     const [key, value] = JSON.parse(line) as [Key, V];
@@ -196,10 +196,10 @@ async function readTree<V>(snapshot: StoredSnapshot): Promise<Tree<V>> {
     for await (const piece of snapshot.read()) {
       rest += text.decode(piece, { stream: true });
       const end = rest.lastIndexOf('\n') + 1;
-      adopt(tree, rest.slice(0, end));
+      addLines(tree, rest.slice(0, end));
       rest = rest.slice(end);
     }
-    adopt(tree, rest + text.decode());
+    addLines(tree, rest + text.decode());
   } catch (error) {
     if (error instanceof TypeError || error instanceof SyntaxError)
       throw new CorruptionError('the snapshot of a keyed app is damaged', error);

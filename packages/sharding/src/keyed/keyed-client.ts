@@ -57,10 +57,10 @@ export class KeyedClient<C, V, R> implements AsyncDisposable {
     options?: ShardReadOptions,
   ): AsyncGenerator<readonly [Key, V], void, undefined> {
     for (let from: Key | undefined = range.from; from !== undefined; ) {
-      const asked: KeyRange = { from, to: range.to };
+      const remaining: KeyRange = { from, to: range.to };
       from = undefined;
       const queryOf = (part: KeyRange): Uint8Array => this.#codec.query.encode({ range: part, limit: PAGE });
-      for await (const { value } of this.shards.readRange(asked, queryOf, options)) {
+      for await (const { value } of this.shards.readRange(remaining, queryOf, options)) {
         const entries = this.#codec.answer.decode(value);
         yield* entries;
         const last = entries[PAGE - 1];

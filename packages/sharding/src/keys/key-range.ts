@@ -40,12 +40,12 @@ export function rangesOf(keys: Keys): readonly KeyRange[] {
 }
 
 /** Whether the range end `a` is after `b`. Undefined means unbounded. */
-export function endsBehind(a: Key | undefined, b: Key | undefined): boolean {
+export function endsAfter(a: Key | undefined, b: Key | undefined): boolean {
   return b !== undefined && (a === undefined || a > b);
 }
 
 export function earlierEnd(a: Key | undefined, b: Key | undefined): Key | undefined {
-  return endsBehind(a, b) ? b : a;
+  return endsAfter(a, b) ? b : a;
 }
 
 export function isEmptyRange({ from, to }: KeyRange): boolean {

@@ -1,4 +1,4 @@
-import { commonRange, earlierEnd, endsBehind, isEmptyRange, type KeyRange } from './key-range.js';
+import { commonRange, earlierEnd, endsAfter, isEmptyRange, type KeyRange } from './key-range.js';
 
 export interface KeySetLimits {
   /** The maximum number of ranges. */
@@ -42,7 +42,7 @@ export class KeySet {
     let last = first;
     for (let each = this.#ranges[last]; each !== undefined && (to === undefined || each.from <= to); ) {
       if (each.from < from) from = each.from;
-      if (endsBehind(each.to, to)) to = each.to;
+      if (endsAfter(each.to, to)) to = each.to;
       this.#characters -= each.from.length;
       each = this.#ranges[++last];
     }
@@ -59,8 +59,8 @@ export class KeySet {
     this.#ranges = this.#ranges.flatMap((each) => {
       if (commonRange(each, range) === undefined) return [each];
       const before = { from: each.from, to: earlierEnd(each.to, range.from) };
-      const behind = range.to === undefined ? [] : [{ from: range.to, to: each.to }];
-      return [before, ...behind].filter((part) => !isEmptyRange(part));
+      const after = range.to === undefined ? [] : [{ from: range.to, to: each.to }];
+      return [before, ...after].filter((part) => !isEmptyRange(part));
     });
     this.#count();
   }
@@ -68,7 +68,7 @@ export class KeySet {
   /** Whether all keys of the range are in the set. */
   covers(range: KeyRange): boolean {
     const each = this.#ranges[this.#firstEndingFrom(range.from)];
-    return each !== undefined && each.from <= range.from && !endsBehind(range.to, each.to);
+    return each !== undefined && each.from <= range.from && !endsAfter(range.to, each.to);
   }
 
   /** The part of the set that lies in the range. */

@@ -55,21 +55,21 @@ export class SurveyMonitor implements ShardMonitor {
 
   async #run(): Promise<void> {
     const { health, clock, intervalPerHost, onTrouble } = this.#deps;
-    while (!this.#isOver()) {
+    while (!this.#isClosed()) {
       try {
         const found = await health();
         this.#latest = found.map.epoch === 0 ? undefined : found;
       } catch (error) {
         // Old figures would hide that this host knows nothing.
         this.#latest = undefined;
-        if (!this.#isOver()) onTrouble?.('the health of the shards', error);
+        if (!this.#isClosed()) onTrouble?.('the health of the shards', error);
       }
       await waitFor(clock, intervalPerHost * (this.#latest?.hosts.length ?? 1), this.#end.signal);
     }
     this.#latest = undefined;
   }
 
-  #isOver(): boolean {
+  #isClosed(): boolean {
     return this.#end.signal.aborted;
   }
 

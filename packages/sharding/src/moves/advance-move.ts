@@ -3,10 +3,10 @@ import { copyPiece } from '../client/copy-piece.js';
 import type { GroupOrders } from '../client/group-orders.js';
 import type { MapChange } from '../directory/changes.js';
 import type { Move } from '../directory/shard-map.js';
-import type { Standing } from '../group/orders.js';
+import type { MoveStatus } from '../group/orders.js';
 import { nextStep } from './next-step.js';
 
-export interface MoveSite {
+export interface MoveDeps {
   readonly orders: Pick<GroupOrders, 'give' | 'standing' | 'copy'>;
   /** Submits a change to the directory. */
   readonly change: (change: MapChange) => Promise<unknown>;
@@ -18,10 +18,10 @@ export interface MoveSite {
  * @param move As read from the directory. The groups are queried afterwards, so they are not behind its phase.
  * @throws {RaftError} Progress is kept, so call it again.
  */
-export async function advanceMove(move: Move, { orders, change, signal }: MoveSite): Promise<void> {
+export async function advanceMove(move: Move, { orders, change, signal }: MoveDeps): Promise<void> {
   const { id, range, source: from, target: to } = move;
-  let source = await standingFor(id, from, orders, signal);
-  let target = await standingFor(id, to, orders, signal);
+  let source = await statusAfterSweep(id, from, orders, signal);
+  let target = await statusAfterSweep(id, to, orders, signal);
   let previous: string | undefined;
   while (!signal.aborted) {
     const step = nextStep(move, source, target);
@@ -70,17 +70,17 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveSi
 
 /**
  * Ends a cancelled move by its source alone, because its target may never respond again. The target deletes its copy
- * later: see `standingFor`. Hosts with an older build would not do that, so the map must have an id.
+ * later: see `statusAfterSweep`. Hosts with an older build would not do that, so the map must have an id.
  */
-export async function endCancelledMove({ id, source }: Move, { orders, change, signal }: MoveSite): Promise<void> {
-  await standingFor(id, source, orders, signal);
+export async function endCancelledMove({ id, source }: Move, { orders, change, signal }: MoveDeps): Promise<void> {
+  await statusAfterSweep(id, source, orders, signal);
   if (signal.aborted) return;
   await orders.give(source, { type: 'keep', move: id });
   await change({ type: 'step', move: id, phase: 'done' });
 }
 
 /** Whether the group has an incoming or unswept copy. */
-export function hasCopy({ coming, isUnswept }: Standing): boolean {
+export function hasCopy({ coming, isUnswept }: MoveStatus): boolean {
   return coming !== undefined || isUnswept;
 }
 
@@ -88,18 +88,18 @@ export function hasCopy({ coming, isUnswept }: Standing): boolean {
  * Sweeps the leftovers of a cancelled move from a group, and returns its move status.
  * @param move All earlier moves of the group must have ended in the map.
  */
-export async function standingFor(
+export async function statusAfterSweep(
   move: number,
   group: string,
-  orders: MoveSite['orders'],
+  orders: MoveDeps['orders'],
   signal: AbortSignal,
-): Promise<Standing> {
-  let standing = await orders.standing(group);
-  while (standing.last < move && standing.leaving === undefined && hasCopy(standing) && !signal.aborted) {
-    if (standing.halted !== undefined) break;
-    standing = await orders.give(group, { type: 'sweep', move: standing.last });
+): Promise<MoveStatus> {
+  let status = await orders.standing(group);
+  while (status.last < move && status.leaving === undefined && hasCopy(status) && !signal.aborted) {
+    if (status.halted !== undefined) break;
+    status = await orders.give(group, { type: 'sweep', move: status.last });
   }
-  if (standing.halted !== undefined)
+  if (status.halted !== undefined)
     throw new UnavailableError(`group ${group} waits for the end of "raftctl recover": run it again`, 'not_applied');
-  return standing;
+  return status;
 }

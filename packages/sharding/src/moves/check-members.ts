@@ -1,6 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { MethodNotFoundError, RaftError, UnavailableError } from '@lolraft/raft-core';
-import { askForMap } from '../directory/map-service.js';
+import { fetchMap } from '../directory/map-service.js';
 
 /**
  * Checks that no member of the first group still runs without shards: it would stop at the first order. The leader of
@@ -12,7 +12,7 @@ export async function checkMembersHaveShards(client: Pick<RaftClient, 'status' |
   await Promise.all(
     membership.members.map(async ({ id, address }) => {
       try {
-        await askForMap(client, address);
+        await fetchMap(client, address);
       } catch (error) {
         if (error instanceof MethodNotFoundError)
           throw new UnavailableError(`${id} still runs without shards: restart it with them`, 'not_applied', error);

@@ -15,12 +15,12 @@ import type { Reports } from '../survey/reports.js';
 import { healthOf } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
-import { advanceMove, endCancelledMove, hasCopy, standingFor } from './advance-move.js';
+import { advanceMove, endCancelledMove, hasCopy, statusAfterSweep } from './advance-move.js';
 import { checkMembersHaveShards } from './check-members.js';
-import { nextCut } from './next-cut.js';
+import { nextInitialSplit } from './next-cut.js';
 
 /** Milliseconds. */
-export interface ConductorTimes {
+export interface CoordinatorTimes {
   /** The interval at which the map is polled while nothing is in progress. Default: 500. */
   readonly interval: number;
   /**
@@ -32,10 +32,10 @@ export interface ConductorTimes {
   readonly spreadLeaders: number;
 }
 
-export const CONDUCTOR_TIMES: ConductorTimes = { interval: 500, removeAfter: 60_000, spreadLeaders: 10_000 };
+export const COORDINATOR_TIMES: CoordinatorTimes = { interval: 500, removeAfter: 60_000, spreadLeaders: 10_000 };
 
 /** The minimum pause between reads of the map. */
-const LEAST_PAUSE = 5;
+const MIN_PAUSE_MS = 5;
 /**
  * Milliseconds between two surveys of the hosts. It grows with the groups, so that a survey's share of time does not.
  */
@@ -43,11 +43,11 @@ const SURVEY_INTERVAL = { least: 100, perGroup: 5 };
 /** Intervals after which a shard that could not be split is tried again. */
 const SPLIT_RETRY = 120;
 
-export interface ConductorOptions {
+export interface MoveCoordinatorOptions {
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
   readonly clock: Clock;
-  readonly times?: Partial<ConductorTimes>;
+  readonly times?: Partial<CoordinatorTimes>;
   /** Whether this coordinator should work now. Two active ones are safe, but duplicate the work. */
   readonly isActive: () => boolean;
   /** Called when a task fails. The task is retried. */
@@ -58,9 +58,9 @@ export interface ConductorOptions {
  * The reconciling loop. It compares the map with the hosts' reports, and takes the next step for each move and group.
  * Each step depends only on the map and the groups, so another coordinator can take over at any moment.
  */
-export class Conductor {
-  readonly #options: ConductorOptions;
-  readonly #times: ConductorTimes;
+export class MoveCoordinator {
+  readonly #options: MoveCoordinatorOptions;
+  readonly #times: CoordinatorTimes;
   readonly #end = new AbortController();
   readonly #tasks: Tasks;
   readonly #groups: GroupReconciler;
@@ -78,9 +78,9 @@ export class Conductor {
   #wake: () => void = () => undefined;
   #running: Promise<void> | undefined;
 
-  constructor(options: ConductorOptions) {
+  constructor(options: MoveCoordinatorOptions) {
     this.#options = options;
-    this.#times = { ...CONDUCTOR_TIMES, ...options.times };
+    this.#times = { ...COORDINATOR_TIMES, ...options.times };
     this.#spreadAt = options.clock.now();
     this.#tasks = new Tasks({ onDone: () => this.#wake(), onFailure: (name, error) => this.#failed(name, error) });
     this.#groups = new GroupReconciler(options, this.#tasks);
@@ -92,20 +92,20 @@ export class Conductor {
 
   async #run(): Promise<void> {
     const { clock, directory, isActive } = this.#options;
-    while (!this.#isOver()) {
+    while (!this.#isClosed()) {
       const pause = new AbortController();
       this.#wake = () => {
         pause.abort();
       };
       if (isActive()) {
         try {
-          this.#begin(await directory.read());
+          this.#reconcile(await directory.read());
         } catch (error) {
           this.#failed('the directory', error);
         }
       } else this.#standBy();
-      await waitFor(clock, LEAST_PAUSE, this.#end.signal);
-      if (!this.#isOver()) await waitFor(clock, this.#times.interval, pause.signal);
+      await waitFor(clock, MIN_PAUSE_MS, this.#end.signal);
+      if (!this.#isClosed()) await waitFor(clock, this.#times.interval, pause.signal);
     }
     this.#tasks.abortAll();
     await this.#tasks.ended();
@@ -120,19 +120,19 @@ export class Conductor {
   }
 
   #failed(what: string, error: unknown): void {
-    if (!this.#isOver()) this.#options.onTrouble?.(what, error);
+    if (!this.#isClosed()) this.#options.onTrouble?.(what, error);
   }
 
-  #begin(map: ShardMap): void {
+  #reconcile(map: ShardMap): void {
     const { groups, clock } = this.#options;
     if (map.epoch === 0) return;
     groups.retain(map);
     const view = new ServiceView(map, this.#reports);
     this.#advanceMoves(view);
     this.#groups.run(view);
-    const range = nextCut(map);
+    const range = nextInitialSplit(map);
     if (range !== undefined && this.#conditions !== undefined)
-      this.#tasks.run('shards to begin with', () => this.#cut(map, range));
+      this.#tasks.run('shards to begin with', () => this.#startInitialSplit(map, range));
     this.#removeEmpty(view);
     const now = clock.now();
     const scaled = SURVEY_INTERVAL.perGroup * Object.keys(map.groups).length;
@@ -154,10 +154,10 @@ export class Conductor {
     }
     const moving = new Set(map.moves.flatMap(({ source, target }) => [source, target]));
     for (const id of Object.keys(map.groups)) {
-      const standing = view.leader(id)?.standing;
-      if (standing === undefined || !hasCopy(standing) || moving.has(id)) continue;
+      const status = view.leader(id)?.standing;
+      if (status === undefined || !hasCopy(status) || moving.has(id)) continue;
       this.#tasks.run(`the copy in group ${id}`, (signal) =>
-        standingFor(map.epoch + 1, id, orders, signal).then(() => false),
+        statusAfterSweep(map.epoch + 1, id, orders, signal).then(() => false),
       );
     }
   }
@@ -196,7 +196,7 @@ export class Conductor {
    * Starts an initial split. The first group may predate sharding, and a member that still runs without shards would
    * stop at the first order. So this fails, and is retried, until there is no such member.
    */
-  async #cut(map: ShardMap, range: KeyRange): Promise<void> {
+  async #startInitialSplit(map: ShardMap, range: KeyRange): Promise<void> {
     const group = shardsOf(map, range)[0]?.group ?? '';
     if (group === map.first) await this.#options.groups.call(group, map, checkMembersHaveShards);
     const to = placeNewWith(map, this.#conditions ?? NOTHING_KNOWN, 0);
@@ -225,7 +225,7 @@ export class Conductor {
         this.#tasks.run(`the removal of group ${id}`, () => directory.change({ type: 'remove', group: id }));
   }
 
-  #isOver(): boolean {
+  #isClosed(): boolean {
     return this.#end.signal.aborted;
   }
 

@@ -5,7 +5,7 @@ import { ALL_KEYS, holdsKey, type KeyRange } from '../keys/key-range.js';
  * The next range to split off for the initial split keys, or undefined if none can start now. It halves the idle shard
  * with the most pending split keys, so that many groups can soon split in parallel.
  */
-export function nextCut(map: ShardMap): KeyRange | undefined {
+export function nextInitialSplit(map: ShardMap): KeyRange | undefined {
   const { cuts = [], moves } = map;
   const busy = new Set(moves.flatMap(({ source, target }) => [source, target]));
   let next: KeyRange | undefined;

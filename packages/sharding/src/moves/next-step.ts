@@ -1,9 +1,9 @@
 import type { Move, MovePhase } from '../directory/shard-map.js';
-import type { Standing } from '../group/orders.js';
+import type { MoveStatus } from '../group/orders.js';
 import type { Key } from '../keys/key-range.js';
 
 /** How many written ranges may be left for the last round, during which writes wait. */
-const FEW = 256;
+const MAX_LAST_ROUND_RANGES = 256;
 /** After this many rounds the move switches anyway: if writes outpace the copy, more rounds do not help. */
 const MAX_ROUNDS = 12;
 
@@ -38,8 +38,8 @@ export type MoveStep =
  */
 export function nextStep(
   { id, range, phase }: Pick<Move, 'id' | 'range' | 'phase'>,
-  source: Standing,
-  target: Standing,
+  source: MoveStatus,
+  target: MoveStatus,
 ): MoveStep {
   const { leaving } = source;
   const { coming } = target;
@@ -54,10 +54,10 @@ export function nextStep(
       if (leaving === undefined || coming === undefined) return { type: 'look' };
       const { round, touched } = leaving;
       // The first round takes longest, and most is written meanwhile.
-      const isNear = round > 0 && (touched <= FEW || round >= MAX_ROUNDS);
+      const canSwitch = round > 0 && (touched <= MAX_LAST_ROUND_RANGES || round >= MAX_ROUNDS);
       return (
         copyStep(range.from, round, coming) ??
-        (isNear ? { type: 'phase', phase: 'switch' } : { type: 'round', round: round + 1, isLast: false })
+        (canSwitch ? { type: 'phase', phase: 'switch' } : { type: 'round', round: round + 1, isLast: false })
       );
     }
     case 'switch': {

@@ -2,7 +2,7 @@ import { hostsOf } from '../directory/shard-map.js';
 import type { ServiceView } from '../survey/service-view.js';
 
 /** A host gets replicas up to this fraction of its quota. The remainder is for growth of its existing replicas. */
-const FILL = 0.9;
+const MAX_FILL = 0.9;
 
 /** The observed state of hosts and groups, which the map does not have. */
 export interface Conditions {
@@ -42,7 +42,7 @@ export function conditionsOf(view: ServiceView): Conditions {
   for (const id of Object.keys(hosts)) {
     const { quota, isDiskFull = false } = view.host(id) ?? {};
     if (isDiskFull) free.set(id, -1);
-    else if (quota !== undefined) free.set(id, quota.limit * FILL - quota.used);
+    else if (quota !== undefined) free.set(id, quota.limit * MAX_FILL - quota.used);
   }
   // Reserve space for data in transit, which the host's report does not include yet.
   const reserve = (host: string, group: string, size: number): void => {

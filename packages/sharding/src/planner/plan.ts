@@ -27,18 +27,18 @@ export function plan(map: ShardMap, weights: GroupWeights = new Map()): PlannedC
 
 /** As `plan`. Nothing goes to a host that is down or full, and groups without a majority stay as they are. */
 export function planWith(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): PlannedChange[] {
-  return carryOut(new Placement(map, weights, conditions), map.replicas);
+  return planChanges(new Placement(map, weights, conditions), map.replicas);
 }
 
 /** Like `planWith`, but limits the changes for load, since finding each one scans all groups. */
 export function planAhead(map: ShardMap, conditions: Conditions, maxForLoad: number): PlannedChange[] {
-  return carryOut(new Placement(map, new Map(), conditions), map.replicas, maxForLoad);
+  return planChanges(new Placement(map, new Map(), conditions), map.replicas, maxForLoad);
 }
 
 /** Describes what is still wrong after the plan. Empty if the plan reaches its goal. */
 export function obstaclesOf(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): string[] {
   const placement = new Placement(map, weights, conditions);
-  carryOut(placement, map.replicas, 0);
+  planChanges(placement, map.replicas, 0);
   const wanted = replicasWanted(map, placement.hosts.filter(({ isUsable }) => isUsable).length);
   return placement.groups.flatMap((group) => {
     const { id, hosts, failed } = group;
@@ -69,9 +69,9 @@ function whyNoHost(placement: Placement, group: Group): string {
   return reasons.length === 0 ? 'there is no other host: add one, or lower the number of replicas' : reasons.join(', ');
 }
 
-function carryOut(placement: Placement, replicas: number, maxForLoad = Infinity): PlannedChange[] {
+function planChanges(placement: Placement, replicas: number, maxForLoad = Infinity): PlannedChange[] {
   const changes: PlannedChange[] = [];
-  const make = (
+  const addChange = (
     group: Group,
     from: string | undefined,
     to: string | undefined,
@@ -80,11 +80,11 @@ function carryOut(placement: Placement, replicas: number, maxForLoad = Infinity)
     placement.change(group, from, to);
     changes.push({ group: group.id, from, to, hosts: group.hosts, reason });
   };
-  for (const group of placement.groups) if (group.isAvailable) repair(placement, group, replicas, make);
+  for (const group of placement.groups) if (group.isAvailable) repair(placement, group, replicas, addChange);
   for (let count = 0; count < maxForLoad; count++) {
-    const next = lighten(placement);
+    const next = nextLoadMove(placement);
     if (next === undefined) break;
-    make(next.group, next.from, next.to, 'load');
+    addChange(next.group, next.from, next.to, 'load');
   }
   return changes;
 }
@@ -121,28 +121,34 @@ export function placeNewWith(
   return group.hosts.length < wanted ? [] : group.hosts.sort();
 }
 
-type Make = (group: Group, from: string | undefined, to: string | undefined, reason: PlannedChange['reason']) => void;
+type AddChange = (
+  group: Group,
+  from: string | undefined,
+  to: string | undefined,
+  reason: PlannedChange['reason'],
+) => void;
 
-function repair(placement: Placement, group: Group, replicas: number, make: Make): void {
+function repair(placement: Placement, group: Group, replicas: number, addChange: AddChange): void {
   const isLeaving = (id: string): boolean => placement.host(id)?.isUsable !== true || group.lost.includes(id);
   const bestOf = (hosts: readonly string[]) => placement.best(hosts, placement.candidates(group));
   const hasFailed = (id: string): number => Number(group.failed.includes(id));
   for (const from of group.hosts.filter(isLeaving).sort((a, b) => hasFailed(b) - hasFailed(a))) {
     const to = bestOf(group.hosts.filter((id) => id !== from));
     // A replica without a possible target stays, unless the group has enough others.
-    if (group.hosts.length > replicas) make(group, from, undefined, 'host leaves');
-    else if (to !== undefined) make(group, from, to.id, 'host leaves');
+    if (group.hosts.length > replicas) addChange(group, from, undefined, 'host leaves');
+    else if (to !== undefined) addChange(group, from, to.id, 'host leaves');
   }
   for (let to = bestOf(group.hosts); group.hosts.length < replicas && to !== undefined; to = bestOf(group.hosts))
-    make(group, undefined, to.id, 'replica is missing');
-  while (group.hosts.length > replicas) make(group, mostSpare(placement, group), undefined, 'replica is too many');
+    addChange(group, undefined, to.id, 'replica is missing');
+  while (group.hosts.length > replicas)
+    addChange(group, leastNeeded(placement, group), undefined, 'replica is too many');
   while (isComplete(group)) {
-    const from = mostSpare(placement, group);
+    const from = leastNeeded(placement, group);
     const rest = group.hosts.filter((id) => id !== from);
     const to = bestOf(rest);
     if (to === undefined || to.isAvoided || placement.zonesOf([...rest, to.id]) <= placement.zonesOf(group.hosts))
       return;
-    make(group, from, to.id, 'zones');
+    addChange(group, from, to.id, 'zones');
   }
 }
 
@@ -152,18 +158,18 @@ function isComplete({ hosts, failed, isAvailable }: Group): boolean {
 }
 
 /** The replica that a group needs least: one that has failed, then one that shares its zone, then by load. */
-function mostSpare(placement: Placement, { hosts, failed }: Group): string | undefined {
+function leastNeeded(placement: Placement, { hosts, failed }: Group): string | undefined {
   const zones = placement.zonesOf(hosts);
-  const isDouble = (id: string): boolean => placement.zonesOf(hosts.filter((other) => other !== id)) === zones;
+  const sharesZone = (id: string): boolean => placement.zonesOf(hosts.filter((other) => other !== id)) === zones;
   const loadOf = (id: string): number => placement.host(id)?.load ?? 0;
   const hasFailed = (id: string): number => Number(failed.includes(id));
   return [...hosts].sort(
-    (a, b) => hasFailed(b) - hasFailed(a) || Number(isDouble(b)) - Number(isDouble(a)) || loadOf(b) - loadOf(a),
+    (a, b) => hasFailed(b) - hasFailed(a) || Number(sharesZone(b)) - Number(sharesZone(a)) || loadOf(b) - loadOf(a),
   )[0];
 }
 
 /** The move that best evens out the load: from the most loaded possible source to the least loaded possible target. */
-function lighten(
+function nextLoadMove(
   placement: Placement,
 ): { readonly group: Group; readonly from: string; readonly to: string } | undefined {
   const byLoad = placement.hosts.filter(({ isUsable }) => isUsable).sort((a, b) => b.load - a.load);
@@ -173,20 +179,20 @@ function lighten(
   );
   for (const from of byLoad)
     for (const to of [...byLoad].reverse()) {
-      const room = from.load - to.load;
-      if (room <= lightest) break;
+      const gap = from.load - to.load;
+      if (gap <= lightest) break;
       if (to.isAvoided || !to.isUp) continue;
       // Choose the group whose weight is closest to half the difference.
       const [group] = placement.groups
 
         .filter((each) => {
           const { weight, hosts } = each;
-          if (weight <= 0 || weight >= room || !hosts.includes(from.id)) return false;
+          if (weight <= 0 || weight >= gap || !hosts.includes(from.id)) return false;
           if (!placement.canTake(to, each) || !isComplete(each)) return false;
           const moved = [...hosts.filter((id) => id !== from.id), to.id];
           return placement.zonesOf(moved) >= placement.zonesOf(hosts);
         })
-        .sort((a, b) => Math.abs(a.weight - room / 2) - Math.abs(b.weight - room / 2));
+        .sort((a, b) => Math.abs(a.weight - gap / 2) - Math.abs(b.weight - gap / 2));
       if (group !== undefined) return { group, from: from.id, to: to.id };
     }
   return undefined;

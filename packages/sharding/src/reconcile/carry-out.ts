@@ -2,7 +2,7 @@ import { AppError } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { STALE } from '../directory/change-map.js';
 import type { MapChange } from '../directory/changes.js';
-import { askForSplitKey } from '../directory/map-service.js';
+import { fetchSplitKey } from '../directory/map-service.js';
 import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { Conditions } from '../planner/conditions.js';
@@ -38,7 +38,7 @@ export async function beginSplit(
   const bytes = view.bytes(group) / 2;
   const address = view.map.hosts[hostOfReplica(view.leader(group)?.id ?? '')]?.address;
   if (address === undefined || placeNewWith(view.map, conditions, bytes).length === 0) return false;
-  const key = await groups.call(group, view.map, (client) => askForSplitKey(client, address, group, by));
+  const key = await groups.call(group, view.map, (client) => fetchSplitKey(client, address, group, by));
   if (key === undefined) return false;
   const map = await directory.read();
   const [part] = shardsOf(map, { from: key });

@@ -1,13 +1,13 @@
 /** Tracks how long conditions have held continuously. It forgets a condition that a round does not check. */
 export class Durations {
   #since = new Map<string, number>();
-  #asked = new Map<string, number>();
+  #checked = new Map<string, number>();
   #now = 0;
 
   /** Begins a round. @param now Monotonic milliseconds. */
   advance(now: number): void {
-    this.#since = this.#asked;
-    this.#asked = new Map();
+    this.#since = this.#checked;
+    this.#checked = new Map();
     this.#now = now;
   }
 
@@ -15,7 +15,7 @@ export class Durations {
   hasHeld(name: string, holds: boolean, duration: number): boolean {
     if (!holds) return false;
     const since = this.#since.get(name) ?? this.#now;
-    this.#asked.set(name, since);
+    this.#checked.set(name, since);
     return this.#now - since >= duration;
   }
 }

@@ -10,7 +10,7 @@ import type { Tasks } from './tasks.js';
 
 /** A placement is cancelled after this many attempts that were rejected, or whose new replica did not catch up. */
 const MAX_ATTEMPTS = 3;
-const HOPELESS: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'INVALID_ARGUMENT']);
+const PLACEMENT_ERRORS: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'INVALID_ARGUMENT']);
 
 /** Begins the next step for each group whose members are not those of the map. */
 export class GroupReconciler {
@@ -56,7 +56,7 @@ export class GroupReconciler {
     } catch (error) {
       if (error instanceof AppError && error.appCode === STALE) return true;
       if (wanted === undefined || view.map.id === undefined) throw error;
-      if (!(error instanceof RaftError) || !HOPELESS.has(error.code)) throw error;
+      if (!(error instanceof RaftError) || !PLACEMENT_ERRORS.has(error.code)) throw error;
       const failures = (this.#failures.get(id) ?? 0) + 1;
       this.#failures.set(id, failures);
       if (failures >= MAX_ATTEMPTS) await this.#cancel(id, wanted);

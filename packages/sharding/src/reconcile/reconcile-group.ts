@@ -4,7 +4,7 @@ import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
-import { encodeQuestion } from '../group/orders.js';
+import { encodeShardQuery } from '../group/orders.js';
 import type { GroupState } from '../survey/reports.js';
 import type { ServiceView } from '../survey/service-view.js';
 import { nextGroupStep } from './group-step.js';
@@ -27,7 +27,7 @@ export async function readGroupState(
   group: string,
 ): Promise<GroupState> {
   const query =
-    group === directory ? directoryCodec.query.encode({ unless: epoch }) : encodeQuestion({ type: 'standing' });
+    group === directory ? directoryCodec.query.encode({ unless: epoch }) : encodeShardQuery({ type: 'standing' });
   // A deposed leader still responds to `status`, but it lacks what a linearizable read has seen.
   const { index } = await client.read(query);
   const { membership, clusterVersion, commitIndex } = await client.status();

@@ -58,9 +58,9 @@ export class Scheduler {
     const placements = this.#plan(view, conditions, policy).filter(({ group }) => busy.take(group));
     const changes: MapChange[] = placements.map(({ group, hosts }) => ({ type: 'place', group, hosts }));
     // A merge has few bytes to move, and frees a group, so it comes before splits.
-    const isCut = (map.cuts ?? []).length === 0;
-    if (isCut) changes.push(...this.#merges(view, conditions, policy, busy));
-    const splits = isCut ? this.#splits(view, conditions, policy, busy) : [];
+    const areInitialSplitsDone = (map.cuts ?? []).length === 0;
+    if (areInitialSplitsDone) changes.push(...this.#merges(view, conditions, policy, busy));
+    const splits = areInitialSplitsDone ? this.#splits(view, conditions, policy, busy) : [];
     return { changes, splits, conditions };
   }
 

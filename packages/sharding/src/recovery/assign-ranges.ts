@@ -1,5 +1,5 @@
 import { type Move, type Shard, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
-import type { Standing } from '../group/orders.js';
+import type { MoveStatus } from '../group/orders.js';
 import type { KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 
@@ -19,11 +19,15 @@ export interface Assignment {
  * A recovered group may claim a range that it had given away. The move that took it is at least as late as the last
  * one that this group knows, and no later than the last one of the new owner. So the claim with the later move wins.
  * Within one move the target wins once it has taken the range. Until then the source has the only complete copy.
- * @param standings Of the groups with a majority. Those in a move must be halted.
+ * @param statuses Of the groups with a majority. Those in a move must be halted.
  * @param allowEmpty Whether a missing range is served again.
  */
-export function assignRanges(map: ShardMap, standings: ReadonlyMap<string, Standing>, allowEmpty: boolean): Assignment {
-  const claims = [...standings]
+export function assignRanges(
+  map: ShardMap,
+  statuses: ReadonlyMap<string, MoveStatus>,
+  allowEmpty: boolean,
+): Assignment {
+  const claims = [...statuses]
     .map(([group, { last, leaving, coming, held, halted }]) => {
       const moved = new KeySet(halted?.range === undefined ? [] : [halted.range]);
       const keys = new KeySet(held);
@@ -38,7 +42,7 @@ export function assignRanges(map: ShardMap, standings: ReadonlyMap<string, Stand
       };
     })
     .sort((a, b) => b.last - a.last || Number(a.isSource) - Number(b.isSource));
-  const moves = map.moves.filter(({ source, target }) => !standings.has(source) || !standings.has(target));
+  const moves = map.moves.filter(({ source, target }) => !statuses.has(source) || !statuses.has(target));
   const waiting = new Set(moves.flatMap(({ source, target }) => [source, target]));
   const ranges = [...claims.flatMap(({ keys, part }) => [...keys.ranges, ...(part?.ranges ?? [])]), ...map.shards];
   const ends = ranges.flatMap((range) =>
@@ -47,14 +51,14 @@ export function assignRanges(map: ShardMap, standings: ReadonlyMap<string, Stand
   const bounds = [...new Set(['', ...ends])].sort();
   const shards: Shard[] = [];
   const missing: ShardRange[] = [];
-  const held = new Map([...standings.keys()].map((group) => [group, new KeySet([])]));
+  const held = new Map([...statuses.keys()].map((group) => [group, new KeySet([])]));
   for (const [i, from] of bounds.entries()) {
     const range = { from, to: bounds[i + 1] };
     const recorded = shardsOf(map, range)[0]?.group;
     const claimants = claims.filter(({ keys }) => keys.covers(range));
     const [claim] = claimants;
     // A group without a majority may have newer data than one that is halted, so nothing is decided or deleted yet.
-    const isUndecided = recorded !== undefined && !standings.has(recorded) && claim?.isHalted !== false;
+    const isUndecided = recorded !== undefined && !statuses.has(recorded) && claim?.isHalted !== false;
     if (isUndecided) for (const { group } of claimants) waiting.add(group);
     const partial = claims.find(({ part }) => part?.covers(range))?.group;
     const fallback = recorded ?? partial ?? shards.at(-1)?.group ?? claims[0]?.group ?? map.first;

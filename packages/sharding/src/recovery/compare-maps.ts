@@ -5,8 +5,8 @@ import { DIRECTORY } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { HostNote } from '../host/host-note.js';
-import type { Steward } from '../host/steward.js';
-import { askHost } from './recovery-service.js';
+import type { HostAgent } from '../host/steward.js';
+import { callRecovery } from './recovery-service.js';
 
 /** Intervals between two requests while the directory confirms the map: 10 s by default. */
 const ROTATION_INTERVALS = 20;
@@ -21,7 +21,7 @@ const BACKOFF = { max: 250 };
 export interface CompareMapsOptions {
   readonly host: Pick<RaftHost, 'id' | 'clusterId' | 'address' | 'groups' | 'stopGroup'>;
   readonly note: Pick<HostNote, 'mapId' | 'generation' | 'hasSeenMap' | 'addresses'>;
-  readonly steward: Pick<Steward, 'confirmedAt' | 'stopIfExcluded'>;
+  readonly agent: Pick<HostAgent, 'confirmedAt' | 'stopIfExcluded'>;
   readonly directory: Pick<DirectoryClient, 'known'>;
   readonly caller: Omit<RaftClientOptions, 'endpoints'> & { readonly clock: Clock };
   /** Milliseconds between two reads of the map. */
@@ -45,17 +45,17 @@ export async function compareMaps(options: CompareMapsOptions): Promise<void> {
   const { host, caller, interval, signal } = options;
   const { clock } = caller;
   const repeats = (index: number): boolean => index < FIRST_HOSTS && isUnconfirmed(options);
-  await askAll(otherHosts(options), options, repeats);
-  let askedAt = clock.now();
+  await pollAll(otherHosts(options), options, repeats);
+  let polledAt = clock.now();
   for (let round = 0; !signal.aborted; ) {
     await waitFor(clock, interval, signal);
-    if (isUnconfirmed(options)) await askAll(otherHosts(options).slice(0, FIRST_HOSTS), options, repeats);
-    else if (clock.now() - askedAt >= ROTATION_INTERVALS * interval) {
+    if (isUnconfirmed(options)) await pollAll(otherHosts(options).slice(0, FIRST_HOSTS), options, repeats);
+    else if (clock.now() - polledAt >= ROTATION_INTERVALS * interval) {
       const others = otherHosts(options);
       const next = round++ % others.length;
       const isLeader = host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader';
-      await askAll(isLeader ? others : others.slice(next, next + 1), options, () => false);
-      askedAt = clock.now();
+      await pollAll(isLeader ? others : others.slice(next, next + 1), options, () => false);
+      polledAt = clock.now();
     }
   }
 }
@@ -64,12 +64,12 @@ function otherHosts({ host, note }: CompareMapsOptions): string[] {
   return note.hasSeenMap ? note.addresses.filter((address) => address !== host.address) : [];
 }
 
-function isUnconfirmed({ steward, caller, interval }: CompareMapsOptions): boolean {
-  return caller.clock.now() - steward.confirmedAt > UNCONFIRMED_INTERVALS * interval;
+function isUnconfirmed({ agent, caller, interval }: CompareMapsOptions): boolean {
+  return caller.clock.now() - agent.confirmedAt > UNCONFIRMED_INTERVALS * interval;
 }
 
 /** Polls each host once, and again after each interval while `repeats` holds. A dead host delays no other. */
-async function askAll(
+async function pollAll(
   addresses: readonly string[],
   options: CompareMapsOptions,
   repeats: (index: number) => boolean,
@@ -79,35 +79,35 @@ async function askAll(
   const client = new RaftClient({ ...caller, endpoints: addresses, maxDials: addresses.length, backoff: BACKOFF });
   const abort = (): void => void client.close();
   signal.addEventListener('abort', abort);
-  const keepAsking = async (address: string, index: number): Promise<void> => {
-    await ask(client, address, options);
+  const keepPolling = async (address: string, index: number): Promise<void> => {
+    await compareWith(client, address, options);
     while (repeats(index) && !signal.aborted) {
       await waitFor(caller.clock, interval, signal);
-      await ask(client, address, options);
+      await compareWith(client, address, options);
     }
   };
   try {
-    await Promise.all(addresses.map(keepAsking));
+    await Promise.all(addresses.map(keepPolling));
   } finally {
     signal.removeEventListener('abort', abort);
     await client.close();
   }
 }
 
-async function ask(client: RaftClient, address: string, options: CompareMapsOptions): Promise<void> {
-  const { host, note, steward, directory } = options;
+async function compareWith(client: RaftClient, address: string, options: CompareMapsOptions): Promise<void> {
+  const { host, note, agent, directory } = options;
   // A host of a second map must not stop the older one.
   if ([...host.groups.values()].some(({ consensusState }) => consensusState.refusal === 'secondCluster')) return;
   const claim = { host: host.id, cluster: host.clusterId, map: note.mapId, generation: note.generation };
   try {
-    const other = await askHost(client, address, 'CompareMaps', claim, TIMEOUT);
+    const other = await callRecovery(client, address, 'CompareMaps', claim, TIMEOUT);
     if (other.id !== undefined && other.id === note.mapId) {
-      await steward.stopIfExcluded(other.generation);
+      await agent.stopIfExcluded(other.generation);
       // A later generation may have been recovered from a member that an earlier one declared lost.
       if ((other.generation ?? 0) >= note.generation) await stopLost(other.lostMembers, options);
       // The other host may know only former hosts of the directory, and would then report the directory as lost.
       const map = directory.known;
-      if (map.id === other.id && map.epoch > other.epoch) await askHost(client, address, 'Learn', map, TIMEOUT);
+      if (map.id === other.id && map.epoch > other.epoch) await callRecovery(client, address, 'Learn', map, TIMEOUT);
     }
   } catch (error) {
     // That host is down or has an older build, or this one closes.

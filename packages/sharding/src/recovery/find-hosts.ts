@@ -2,7 +2,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import { MethodNotFoundError, UnavailableError } from '@lolraft/raft-core';
 import { isRemoteFailure } from '../client/remote-failure.js';
 import { refuse } from './losses.js';
-import { askHost, type HostState } from './recovery-service.js';
+import { callRecovery, type HostState } from './recovery-service.js';
 
 /** Milliseconds in which a host must respond. */
 const TIMEOUT = 3_000;
@@ -16,19 +16,19 @@ export async function findHosts(
   endpoints: readonly string[],
   silent: Set<string>,
 ): Promise<HostState[]> {
-  const asked = new Set(silent);
+  const visited = new Set(silent);
   const found = new Map<string, HostState>();
-  const ask = async (address: string): Promise<void> => {
-    if (asked.has(address)) return;
-    asked.add(address);
+  const visit = async (address: string): Promise<void> => {
+    if (visited.has(address)) return;
+    visited.add(address);
     const host = await stateAt(client, address);
     if (host === undefined) return void silent.add(address);
     if ((found.get(host.id)?.store ?? host.store) !== host.store) refuse(`two processes run as ${host.id}: stop one`);
     found.set(host.id, host);
     const ofMaps = host.maps.flatMap(({ hosts }) => Object.values(hosts).map((each) => each.address));
-    await Promise.all([...host.addresses, ...ofMaps].map(ask));
+    await Promise.all([...host.addresses, ...ofMaps].map(visit));
   };
-  await Promise.all(endpoints.map(ask));
+  await Promise.all(endpoints.map(visit));
   if (found.size === 0)
     throw new UnavailableError(`no host of a sharded service responds at ${endpoints.join(', ')}`, 'not_applied');
   return [...found.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
@@ -36,7 +36,7 @@ export async function findHosts(
 
 async function stateAt(client: Pick<RaftClient, 'call'>, address: string): Promise<HostState | undefined> {
   try {
-    return await askHost(client, address, 'Inspect', null, TIMEOUT);
+    return await callRecovery(client, address, 'Inspect', null, TIMEOUT);
   } catch (error) {
     if (error instanceof MethodNotFoundError)
       refuse(`the node at ${address} has no shards, or an older build: upgrade it, or recover from a data directory`);

@@ -16,7 +16,7 @@ import { GroupOrders } from '../client/group-orders.js';
 import { STALE } from '../directory/change-map.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { epochOfGroup, groupOf, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
-import { encodeOrder, RECOVERY_SINCE, type RecoveryRecord, type Standing } from '../group/orders.js';
+import { encodeOrder, RECOVERY_SINCE, type RecoveryRecord, type MoveStatus } from '../group/orders.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { amendMap } from './amend-map.js';
@@ -26,7 +26,7 @@ import { nextGeneration } from './generations.js';
 import { assessLosses, type GroupLoss, type Losses, refuse, startingGroups } from './losses.js';
 import { recordOf, withLostMembers, withoutLostHosts, withRealMembers } from './rebuild-map.js';
 import { lastRecoveryText, type RecoveredGroup, recoveredGroups, unfinishedRecovery } from './recovered-groups.js';
-import { askHost, type HostState } from './recovery-service.js';
+import { callRecovery, type HostState } from './recovery-service.js';
 
 /** A recovered directory skips this many epochs: clients and lost hosts may have seen later ones than any survivor. */
 export const EPOCH_GAP = 1_000_000;
@@ -90,7 +90,7 @@ interface RunOptions extends RecoveryOptions {
   readonly onlySettles?: true;
 }
 
-interface Site {
+interface Deps {
   readonly client: RaftClient;
   readonly groups: GroupClients;
   readonly endpoints: readonly string[];
@@ -109,13 +109,13 @@ interface Site {
  * 4. Each halted group receives its ranges. Only this step deletes keys.
  */
 class Recovery {
-  readonly #site: Site;
+  readonly #deps: Deps;
   readonly #options: RunOptions;
   /** See `RecoveryRecord.id`. Undefined until this run forces a group, or finds one that an earlier run has forced. */
   #id: number | undefined;
 
-  constructor(site: Site, options: RunOptions) {
-    this.#site = site;
+  constructor(deps: Deps, options: RunOptions) {
+    this.#deps = deps;
     this.#options = options;
   }
 
@@ -131,13 +131,13 @@ class Recovery {
 
   async #recoverShards(isFirstAttempt: boolean): Promise<void> {
     const losses = await this.#assess();
-    const standings = await this.#standings(losses);
-    this.#id ??= unfinishedRecovery(standings);
+    const statuses = await this.#readStatuses(losses);
+    this.#id ??= unfinishedRecovery(statuses);
     const due = losses.groups.filter((loss) => this.#isDue(losses, loss));
-    if (isFirstAttempt) this.#checkNeed(losses, due, standings);
+    if (isFirstAttempt) this.#checkNeed(losses, due, statuses);
     this.#checkGroup(losses);
     const shards = due.filter(({ id }) => id !== DIRECTORY);
-    if (shards.length > 0) await this.#haltMoves(losses, standings, shards);
+    if (shards.length > 0) await this.#haltMoves(losses, statuses, shards);
     for (const loss of shards) {
       // A survivor keeps all its claims for `assignRanges`. An empty replica of the first group would claim all keys.
       const drop = loss.newest === undefined ? [ALL_KEYS] : [];
@@ -152,7 +152,7 @@ class Recovery {
    * Otherwise a group that was created or moved meanwhile would seem to have no survivor.
    */
   async #assess(): Promise<Losses> {
-    const { client, groups, endpoints, timeout, clock } = this.#site;
+    const { client, groups, endpoints, timeout, clock } = this.#deps;
     const query = directoryCodec.query.encode({});
     const silent = new Set<string>();
     // Only this inspection waits for dead hosts, so the states of the later ones are of about one moment.
@@ -202,13 +202,13 @@ class Recovery {
       );
   }
 
-  #checkNeed({ groups, hosts, lost, map }: Losses, due: readonly GroupLoss[], standings: Map<string, Standing>): void {
+  #checkNeed({ groups, hosts, lost, map }: Losses, due: readonly GroupLoss[], statuses: Map<string, MoveStatus>): void {
     const { group } = this.#options;
     if (group !== undefined && !groups.some(({ id }) => id === group))
       throw new InvalidArgumentError(`there is no group ${group}`);
-    const isUnfinished = [...standings.values()].some(({ halted }) => halted !== undefined);
+    const isUnfinished = [...statuses.values()].some(({ halted }) => halted !== undefined);
     // After a recovery from a data directory, the map may be older or newer than the groups.
-    const { missing, shards } = assignRanges(map, standings, false);
+    const { missing, shards } = assignRanges(map, statuses, false);
     // No group serves a range during its switch.
     const moving = new KeySet(map.moves.filter(({ phase }) => phase !== 'clean').map(({ range }) => range));
     const isMapWrong =
@@ -224,41 +224,41 @@ class Recovery {
     ].join('');
     refuse(
       `${cause}${group === undefined ? 'each group' : `group ${group}`} has a majority: there is nothing to recover` +
-        lastRecoveryText(standings, map),
+        lastRecoveryText(statuses, map),
     );
   }
 
   /** The move status of each shard with a majority, read from its leader. */
-  async #standings(losses: Losses): Promise<Map<string, Standing>> {
-    const orders = new GroupOrders(this.#site.groups, this.#routes(losses));
+  async #readStatuses(losses: Losses): Promise<Map<string, MoveStatus>> {
+    const orders = new GroupOrders(this.#deps.groups, this.#routes(losses));
     const ids = losses.groups.filter(({ id, hasMajority }) => hasMajority && id !== DIRECTORY).map(({ id }) => id);
     return new Map(await Promise.all(ids.map(async (id) => [id, await orders.standing(id)] as const)));
   }
 
-  /** Halts the groups in a move, except those whose partner stays lost, and updates `standings`. */
-  async #haltMoves(losses: Losses, standings: Map<string, Standing>, due: readonly GroupLoss[]): Promise<void> {
-    const willRun = (id: string): boolean => standings.has(id) || due.some((loss) => loss.id === id);
-    for (const [id, { leaving, coming, halted }] of standings) {
+  /** Halts the groups in a move, except those whose partner stays lost, and updates `statuses`. */
+  async #haltMoves(losses: Losses, statuses: Map<string, MoveStatus>, due: readonly GroupLoss[]): Promise<void> {
+    const willRun = (id: string): boolean => statuses.has(id) || due.some((loss) => loss.id === id);
+    for (const [id, { leaving, coming, halted }] of statuses) {
       const move = losses.map.moves.find(({ source, target }) => source === id || target === id);
       const isMoving =
         move === undefined ? (leaving ?? coming) !== undefined : willRun(move.source) && willRun(move.target);
-      if (isMoving && halted === undefined) standings.set(id, await this.#halt(losses, id));
+      if (isMoving && halted === undefined) statuses.set(id, await this.#halt(losses, id));
     }
   }
 
-  async #halt(losses: Losses, id: string): Promise<Standing> {
+  async #halt(losses: Losses, id: string): Promise<MoveStatus> {
     await this.#raiseVersion(losses, id);
-    const orders = new GroupOrders(this.#site.groups, this.#routes(losses));
-    const standing = await orders.give(id, { type: 'halt', move: highestEpoch(losses) + 1, drop: [] });
-    if (standing.halted === undefined) throw new AppError(STALE, `group ${id} has begun another move: try again`);
-    return standing;
+    const orders = new GroupOrders(this.#deps.groups, this.#routes(losses));
+    const status = await orders.give(id, { type: 'halt', move: highestEpoch(losses) + 1, drop: [] });
+    if (status.halted === undefined) throw new AppError(STALE, `group ${id} has begun another move: try again`);
+    return status;
   }
 
   /** The version goes up only while all members are connected, so the lost ones are removed first. */
   #raiseVersion(losses: Losses, id: string): Promise<void> {
     const isGone = (host: string, store: string | undefined): boolean =>
       losses.lost.includes(host) && !losses.hosts.some((each) => each.id === host && each.store === store);
-    return this.#site.groups.call(id, this.#routes(losses), async (client) => {
+    return this.#deps.groups.call(id, this.#routes(losses), async (client) => {
       const { clusterVersion, membership } = await client.status();
       if (clusterVersion >= RECOVERY_SINCE) return;
       const gone = membership.members.filter((member) => isGone(hostOfReplica(member.id), member.store));
@@ -286,7 +286,7 @@ class Recovery {
     );
     const request = { group, from, removed, command, term: terms.reduce((a, b) => Math.max(a, b), 0) };
     try {
-      await askHost(this.#site.client, host.address, 'Force', request, this.#site.timeout);
+      await callRecovery(this.#deps.client, host.address, 'Force', request, this.#deps.timeout);
     } catch (error) {
       // A former leader may still append, and then the newest log has to be chosen again.
       if (error instanceof UnavailableError && error.outcome === 'not_applied')
@@ -303,10 +303,10 @@ class Recovery {
     const unavailable = losses.groups
       .filter((loss) => !loss.hasMajority && (loss !== directory || !this.#isDue(losses, loss)))
       .map(({ id, newest }) => ({ group: id, hasSurvivor: newest !== undefined }));
-    const standings = await this.#standings(losses);
-    const forced = [...standings].filter(([, { halted }]) => halted?.isForced === true).map(([id]) => id);
+    const statuses = await this.#readStatuses(losses);
+    const forced = [...statuses].filter(([, { halted }]) => halted?.isForced === true).map(([id]) => id);
     const excluded = losses.excluded.map(({ id }) => id);
-    const recoveredBy = (map: ShardMap): RecoveredGroup[] => recoveredGroups(this.#id, standings, map);
+    const recoveredBy = (map: ShardMap): RecoveredGroup[] => recoveredGroups(this.#id, statuses, map);
     if (unavailable.some(({ group }) => group === DIRECTORY))
       return {
         recovered: recoveredBy(losses.map),
@@ -316,16 +316,16 @@ class Recovery {
         excluded,
         map: undefined,
       };
-    await this.#haltMoves(losses, standings, []);
-    const assignment = assignRanges(losses.map, standings, this.#options.allowEmpty === true);
-    const map = await this.#writeMap(losses, standings, assignment);
-    const { client, timeout } = this.#site;
+    await this.#haltMoves(losses, statuses, []);
+    const assignment = assignRanges(losses.map, statuses, this.#options.allowEmpty === true);
+    const map = await this.#writeMap(losses, statuses, assignment);
+    const { client, timeout } = this.#deps;
     const sendMap = (hosts: readonly HostState[]): Promise<unknown> =>
-      Promise.all(hosts.map(({ address }) => askHost(client, address, 'Learn', map, timeout)));
+      Promise.all(hosts.map(({ address }) => callRecovery(client, address, 'Learn', map, timeout)));
     await sendMap(losses.hosts);
     // Forced groups come last: as long as one is halted, a repeated run knows which recovery it continues.
     const inOrder = [...assignment.held].sort(([a], [b]) => Number(forced.includes(a)) - Number(forced.includes(b)));
-    for (const [id, held] of inOrder) await this.#settle(losses, id, standings.get(id), held, map.epoch);
+    for (const [id, held] of inOrder) await this.#settle(losses, id, statuses.get(id), held, map.epoch);
     await sendMap(losses.excluded.filter(({ generations }) => !generations.isExcluded));
     const left = unavailable.filter(({ group }) => Object.hasOwn(map.groups, group));
     const waiting = forced.filter((id) => !assignment.held.has(id));
@@ -339,9 +339,9 @@ class Recovery {
     };
   }
 
-  async #writeMap(losses: Losses, standings: Map<string, Standing>, { shards, moves }: Assignment): Promise<ShardMap> {
+  async #writeMap(losses: Losses, statuses: Map<string, MoveStatus>, { shards, moves }: Assignment): Promise<ShardMap> {
     const directory = directoryOf(losses);
-    const isStale = (id: string): boolean => !directory.hasMajority || standings.get(id)?.halted !== undefined;
+    const isStale = (id: string): boolean => !directory.hasMajority || statuses.get(id)?.halted !== undefined;
     const real = withRealMembers(losses, isStale);
     // A stale map may have a group that has given its keys away since.
     const unused = (id: string): boolean =>
@@ -355,7 +355,7 @@ class Recovery {
       // Later replicas get epochs as their numbers, which must be above that of an empty replica.
       map = completed({ ...map, epoch: highestEpoch(losses) + 1 });
       await this.#raiseVersion(losses, DIRECTORY);
-      return this.#site.groups.call(DIRECTORY, this.#routes(losses), (client) => amendMap(client, losses.map, map));
+      return this.#deps.groups.call(DIRECTORY, this.#routes(losses), (client) => amendMap(client, losses.map, map));
     }
     const generation = await this.#beginGeneration(losses);
     await this.#force(losses, directory, (member, recovery) => {
@@ -369,28 +369,30 @@ class Recovery {
 
   /** Each survivor stores the generation before any map has it, so that only absent hosts are excluded by it. */
   async #beginGeneration({ hosts }: Losses): Promise<number> {
-    const { client, timeout } = this.#site;
+    const { client, timeout } = this.#deps;
     const generation = nextGeneration(hosts.map(({ generations }) => generations));
-    await Promise.all(hosts.map(({ address }) => askHost(client, address, 'EnterGeneration', generation, timeout)));
+    await Promise.all(
+      hosts.map(({ address }) => callRecovery(client, address, 'EnterGeneration', generation, timeout)),
+    );
     return generation;
   }
 
   async #settle(
     losses: Losses,
     id: string,
-    standing: Standing | undefined,
+    status: MoveStatus | undefined,
     held: readonly KeyRange[],
     move: number,
   ): Promise<void> {
-    const { client, groups, timeout } = this.#site;
-    const before = new KeySet(standing?.held ?? []);
+    const { client, groups, timeout } = this.#deps;
+    const before = new KeySet(status?.held ?? []);
     const isGaining = held.some((range) => !before.covers(range));
-    if (standing?.halted === undefined) {
+    if (status?.halted === undefined) {
       if (!isGaining && before.ranges.every((range) => new KeySet(held).covers(range))) return;
       await this.#halt(losses, id);
     }
     const address = losses.groups.find((loss) => loss.id === id)?.newest?.host.address ?? '';
-    const command = isGaining ? await askHost(client, address, 'RestoreCommand', id, timeout) : '';
+    const command = isGaining ? await callRecovery(client, address, 'RestoreCommand', id, timeout) : '';
     const orders = new GroupOrders(groups, this.#routes(losses));
     const { halted } = await orders.give(id, { type: 'settle', move, held }, Buffer.from(command, 'base64'));
     if (halted !== undefined) throw new AppError(STALE, `group ${id} knows of a later map: try again`);

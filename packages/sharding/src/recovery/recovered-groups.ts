@@ -1,6 +1,6 @@
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
-import type { RecoveryRecord, Standing } from '../group/orders.js';
+import type { RecoveryRecord, MoveStatus } from '../group/orders.js';
 
 export interface RecoveredGroup {
   readonly group: string;
@@ -10,31 +10,31 @@ export interface RecoveredGroup {
   readonly lastIndex: number;
 }
 
-type Standings = ReadonlyMap<string, Standing>;
+type MoveStatuses = ReadonlyMap<string, MoveStatus>;
 
 /** The id of the recovery that an earlier run has begun and not ended. */
-export function unfinishedRecovery(standings: Standings): number | undefined {
-  return [...standings.values()].find(({ halted }) => halted?.isForced === true)?.recovery?.id;
+export function unfinishedRecovery(statuses: MoveStatuses): number | undefined {
+  return [...statuses.values()].find(({ halted }) => halted?.isForced === true)?.recovery?.id;
 }
 
 /** The groups that any run of this recovery has restarted from one replica. */
-export function recoveredGroups(id: number | undefined, standings: Standings, map: ShardMap): RecoveredGroup[] {
-  return recordsOf(standings, map).flatMap(([group, { id: own, host, lastIndex }]) =>
+export function recoveredGroups(id: number | undefined, statuses: MoveStatuses, map: ShardMap): RecoveredGroup[] {
+  return recordsOf(statuses, map).flatMap(([group, { id: own, host, lastIndex }]) =>
     own === id ? [{ group, host, lastIndex }] : [],
   );
 }
 
 /** For a run that finds nothing to do, because the run before it was interrupted after its last step. */
-export function lastRecoveryText(standings: Standings, map: ShardMap): string {
-  const id = recordsOf(standings, map).reduce((highest, [, record]) => Math.max(highest, record.id), 0);
-  const losses = recoveredGroups(id, standings, map).map(({ group, lastIndex }) =>
+export function lastRecoveryText(statuses: MoveStatuses, map: ShardMap): string {
+  const id = recordsOf(statuses, map).reduce((highest, [, record]) => Math.max(highest, record.id), 0);
+  const losses = recoveredGroups(id, statuses, map).map(({ group, lastIndex }) =>
     lastIndex === 0 ? `all writes of ${group}` : `writes of ${group} after entry ${lastIndex}`,
   );
   return losses.length === 0 ? '' : `. The last recovery has ended, and may have lost ${losses.join(', ')}`;
 }
 
-function recordsOf(standings: Standings, map: ShardMap): [string, RecoveryRecord][] {
-  return [...standings, [DIRECTORY, map] as const].flatMap(([group, { recovery }]): [string, RecoveryRecord][] =>
+function recordsOf(statuses: MoveStatuses, map: ShardMap): [string, RecoveryRecord][] {
+  return [...statuses, [DIRECTORY, map] as const].flatMap(([group, { recovery }]): [string, RecoveryRecord][] =>
     recovery === undefined ? [] : [[group, recovery]],
   );
 }

@@ -18,7 +18,7 @@ import type { ShardMap } from '../directory/shard-map.js';
 import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { HostNote } from '../host/host-note.js';
-import type { Steward } from '../host/steward.js';
+import type { HostAgent } from '../host/steward.js';
 import { isBlank } from '../survey/blank-replica.js';
 import type { HostGenerations } from './generations.js';
 import type { MapClaim } from './second-map.js';
@@ -81,13 +81,13 @@ interface Methods {
   RestoreCommand(group: string): string;
 }
 
-export interface RecoverySite {
+export interface RecoveryDeps {
   /** @throws {UnavailableError} while the host starts. */
   readonly running: () => {
     readonly host: RaftHost;
     readonly directory: DirectoryClient;
     readonly note: HostNote;
-    readonly steward: Pick<Steward, 'stopIfExcluded'>;
+    readonly agent: Pick<HostAgent, 'stopIfExcluded'>;
   };
   readonly onClaim: (claim: MapClaim) => Promise<void>;
   readonly groupOptions: (group: string) => GroupOptions;
@@ -100,7 +100,7 @@ const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.str
 const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes));
 
 /** The host side of a recovery, which `recover` drives. */
-export function recoveryService(site: RecoverySite): MountedService {
+export function recoveryService(deps: RecoveryDeps): MountedService {
   const method = <T>(respond: (request: T) => unknown): UnaryMethod => ({
     kind: 'unary',
     role: 'admin',
@@ -109,19 +109,19 @@ export function recoveryService(site: RecoverySite): MountedService {
   return {
     name: SERVICE,
     methods: {
-      Inspect: method(() => inspect(site)),
-      Force: method((request: ForceRequest) => force(site, request)),
-      EnterGeneration: method((generation: number) => site.running().note.enterGeneration(generation)),
+      Inspect: method(() => inspect(deps)),
+      Force: method((request: ForceRequest) => force(deps, request)),
+      EnterGeneration: method((generation: number) => deps.running().note.enterGeneration(generation)),
       Learn: method(async (map: ShardMap) => {
-        const { directory, steward, note } = site.running();
-        await steward.stopIfExcluded(map.generation);
+        const { directory, agent, note } = deps.running();
+        await agent.stopIfExcluded(map.generation);
         directory.learn(map);
         // The recovery may have put a replica on a new host. Without a note, no later one would exclude that host.
         if (!note.hasSeenMap && note.generations.inspectedFor.length > 0) await note.record(map);
       }),
       CompareMaps: method(async (claim: MapClaim) => {
-        await site.onClaim(claim);
-        const { note, directory } = site.running();
+        await deps.onClaim(claim);
+        const { note, directory } = deps.running();
         // A host that has restarted has only its note, until it reaches the directory.
         const { id = note.mapId, epoch, lostMembers } = directory.known;
         // A later generation may have been recovered from a member that an earlier one declared lost.
@@ -129,13 +129,13 @@ export function recoveryService(site: RecoverySite): MountedService {
         return { id, epoch, lostMembers: isCurrent ? lostMembers : undefined, generation: note.generation };
       }),
       RestoreCommand: method((group: string) =>
-        Buffer.from(site.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
+        Buffer.from(deps.shardApp(group)?.commandAfterRestore?.().payload ?? []).toString('base64'),
       ),
     },
   };
 }
 
-export async function askHost<M extends keyof Methods>(
+export async function callRecovery<M extends keyof Methods>(
   client: Pick<RaftClient, 'call'>,
   address: string,
   method: M,
@@ -146,7 +146,7 @@ export async function askHost<M extends keyof Methods>(
   return decode(await client.call(SERVICE, method, encode(request), options)) as ReturnType<Methods[M]>;
 }
 
-async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite): Promise<HostState> {
+async function inspect({ running, zone, shardApp, directoryApp }: RecoveryDeps): Promise<HostState> {
   const { host, directory, note } = running();
   const response = await directoryApp()?.query(directoryCodec.query.encode({}));
   const applied = response === undefined ? undefined : directoryCodec.answer.decode(response);
@@ -168,19 +168,19 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoverySite):
   return { id, address, store, zone, ...noted, maps, peers: [...new Set(peers)], replicas, stopped };
 }
 
-async function force(site: RecoverySite, { group, from, term, removed, command }: ForceRequest): Promise<void> {
-  const { host } = site.running();
-  const end = 'replica' in from ? await createEmpty(site, group, from.replica) : from;
+async function force(deps: RecoveryDeps, { group, from, term, removed, command }: ForceRequest): Promise<void> {
+  const { host } = deps.running();
+  const end = 'replica' in from ? await createEmpty(deps, group, from.replica) : from;
   const commands = [Buffer.from(command, 'base64')];
   const recovery = { ...end, term, removed, commands, clusterVersion: RECOVERY_SINCE };
-  await host.recoverGroup(group, recovery, () => site.groupOptions(group));
+  await host.recoverGroup(group, recovery, () => deps.groupOptions(group));
 }
 
 /** The replica gets a member id that the lost group has never had. */
 async function createEmpty(
-  { running, groupOptions }: RecoverySite,
+  { running, groupOptions }: RecoveryDeps,
   group: string,
-  least: number,
+  minReplica: number,
 ): Promise<Pick<ReplicaState, 'lastTerm' | 'lastIndex'>> {
   const { host } = running();
   if (host.listGroups().some(({ id }) => id === group)) {
@@ -193,7 +193,7 @@ async function createEmpty(
     await host.removeGroup(group);
   }
   // The store does not say which number it has had last, and that may be far ahead.
-  for (let replica = least, step = 1; ; replica += step, step *= 2)
+  for (let replica = minReplica, step = 1; ; replica += step, step *= 2)
     try {
       await host.createGroup(group, { ...groupOptions(group), initial: 'existing', replica });
       return { lastTerm: 0, lastIndex: 0 };

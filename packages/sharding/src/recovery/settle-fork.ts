@@ -2,14 +2,14 @@ import { type Clock, type Configuration, groupId, type Member, type RaftHost, wa
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { DirectoryClient, DirectoryClientOptions } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
-import type { Standing } from '../group/orders.js';
+import type { MoveStatus } from '../group/orders.js';
 import { recover } from './recover.js';
 
 export interface SettleForkOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'groups'>;
   readonly directory: Pick<DirectoryClient, 'known'>;
   /** The move status of each shard on this host. */
-  readonly standings: () => readonly Standing[];
+  readonly standings: () => readonly MoveStatus[];
   readonly caller: Omit<DirectoryClientOptions, 'endpoints'> & { readonly clock: Clock };
   /** Milliseconds between two attempts. */
   readonly interval: number;

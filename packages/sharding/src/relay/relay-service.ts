@@ -17,7 +17,7 @@ import {
   type StreamItem,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { Slots } from '@lolraft/raft-core/internal';
+import { Semaphore } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '../directory/shard-map.js';
 import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE, type RelayedRequest } from './messages.js';
 
@@ -44,7 +44,7 @@ export interface RelayOptions {
 
 interface Upstream {
   readonly connection: ClientConnection;
-  readonly queries: Slots;
+  readonly queries: Semaphore;
 }
 
 /**
@@ -120,7 +120,7 @@ class Relay {
     let connection: ClientConnection | undefined;
     try {
       connection = await this.#dial(new TextDecoder().decode(request), signal);
-      this.#upstreams.set(id, { connection, queries: new Slots(MAX_QUERIES) });
+      this.#upstreams.set(id, { connection, queries: new Semaphore(MAX_QUERIES) });
       yield new TextEncoder().encode(String(id));
       if (!signal.aborted)
         await Promise.race([connection.closed, new Promise((end) => signal.addEventListener('abort', end))]);
@@ -151,7 +151,7 @@ class Relay {
         // The transport never resumes a call that has ended.
         context.signal.addEventListener('abort', release);
         if (context.signal.aborted) throw new AbortedError('not_applied', context.signal.reason);
-        for (let room = context.room?.(); room !== undefined; room = context.room?.()) await room;
+        for (let drained = context.room?.(); drained !== undefined; drained = context.room?.()) await drained;
       }
       return encodeResponse(await connection.call(request, this.#callOptions(context, credential)));
     } catch (error) {

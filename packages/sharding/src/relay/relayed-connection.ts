@@ -74,7 +74,7 @@ export class RelayedConnection implements ClientConnection {
   async *#duplex(duplex: Duplex, ...[request, messages, options]: Parameters<Duplex>): AsyncGenerator<InvokeItem> {
     const method = new TextDecoder().decode(await this.#invoke('DuplexMethod', request, options));
     const { service, payload } = this.#wrap(method, request, options);
-    for await (const wrapped of duplex({ type: 'invokeDuplex', service, method }, after(payload, messages), options))
+    for await (const wrapped of duplex({ type: 'invokeDuplex', service, method }, prepend(payload, messages), options))
       yield { type: 'invokeItem', bytes: bytesOf(decodeItem(wrapped.bytes)) };
   }
 
@@ -104,7 +104,7 @@ function bytesOf(item: StreamItem): Uint8Array {
 }
 
 /** Not a generator, whose `return` would wait for the next message. */
-function after(first: Uint8Array, messages: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+function prepend(first: Uint8Array, messages: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   return {
     [Symbol.asyncIterator]() {
       const rest = messages[Symbol.asyncIterator]();

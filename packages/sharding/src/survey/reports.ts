@@ -1,5 +1,5 @@
 import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
-import type { Standing } from '../group/orders.js';
+import type { MoveStatus } from '../group/orders.js';
 
 /** The memory that the shards of a host may take together, in bytes. */
 export interface HostQuota {
@@ -45,7 +45,7 @@ export interface ReplicaReport {
   /** Commands and queries that it has served since its start. */
   readonly calls: number;
   /** Undefined for the directory, and on a host with an older build. */
-  readonly standing?: Standing | undefined;
+  readonly standing?: MoveStatus | undefined;
   /** Only at a leader. */
   readonly leadership?: GroupState | undefined;
 }

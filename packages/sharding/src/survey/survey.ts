@@ -1,7 +1,7 @@
 import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
 import { isRemoteFailure } from '../client/remote-failure.js';
 import type { GroupClients } from '../client/group-clients.js';
-import { askForReport } from '../directory/map-service.js';
+import { fetchReport } from '../directory/map-service.js';
 import { hostsOf, type ShardMap } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE } from '../group/not-here.js';
 import { type HostReport, replicaReport, type Reports } from './reports.js';
@@ -11,8 +11,8 @@ const TIMEOUT = 3_000;
 
 /** Fetches the reports of all hosts in parallel. @throws {RaftError} only if the caller is not authorized. */
 export async function survey(map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<Reports> {
-  const ask = async (id: string): Promise<[string, Reports[string]]> => [id, await surveyHost(id, map, groups)];
-  return Object.fromEntries(await Promise.all(Object.keys(map.hosts).map(ask)));
+  const entryOf = async (id: string): Promise<[string, Reports[string]]> => [id, await surveyHost(id, map, groups)];
+  return Object.fromEntries(await Promise.all(Object.keys(map.hosts).map(entryOf)));
 }
 
 /** Fetches one host's report, from its address in the map. @throws as `survey` */
@@ -36,7 +36,7 @@ async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'c
   const address = map.hosts[id]?.address ?? '';
   const [anyGroup = ''] = map.directory === undefined ? Object.keys(map.groups) : [map.directory];
   try {
-    return await groups.call(anyGroup, map, (client) => askForReport(client, address, TIMEOUT));
+    return await groups.call(anyGroup, map, (client) => fetchReport(client, address, TIMEOUT));
   } catch (error) {
     if (!(error instanceof MethodNotFoundError)) throw error;
   }

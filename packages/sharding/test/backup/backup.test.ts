@@ -9,7 +9,7 @@ import { joinShards } from '../../src/backup/join-shards.js';
 import { hostShardedApp } from '../../src/declared/index.js';
 import {
   type KeyRange,
-  type PartedApp,
+  type ShardableApp,
   saveBackup,
   ShardAdmin,
   type ShardClient,
@@ -258,7 +258,7 @@ describe('the backup of a sharded service', function () {
 
     it('gives the app the log time of each shard, and all pieces of the common state', async () => {
       const calls: unknown[] = [];
-      const app = (): PartedApp => ({
+      const app = (): ShardableApp => ({
         ...mapApp(),
         importKeys: ({ from }, _, { time, exportTime }) => calls.push([from, time, exportTime]),
         exportCommon: (from) => ({ bytes: Buffer.from(`from "${from}"`), next: from === '' ? 'b' : undefined }),

@@ -2,7 +2,7 @@ import { EntryTooLargeError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { copyPiece } from '../../src/client/copy-piece.js';
-import { ALL_KEYS, encodeOrder, type GroupOrders, Holdings, type Order, ShardApp } from '../../src/index.js';
+import { ALL_KEYS, encodeOrder, type GroupOrders, RangeOwnership, type Order, ShardApp } from '../../src/index.js';
 import { Hosts } from '../support/hosts.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 
@@ -14,8 +14,8 @@ const context = { index: 1, time: 0 };
 class Move {
   readonly from = mapApp();
   readonly to = mapApp();
-  readonly source = new Holdings({ held: [ALL_KEYS], last: 0 });
-  target = new Holdings({ held: [], last: 0 });
+  readonly source = new RangeOwnership({ held: [ALL_KEYS], last: 0 });
+  target = new RangeOwnership({ held: [], last: 0 });
   readonly given: (readonly [Order, Uint8Array])[] = [];
   refusals = 0;
   readonly #orders: Pick<GroupOrders, 'give' | 'copy'>;
@@ -43,7 +43,7 @@ class Move {
 
   give(order: Order, bytes: Uint8Array = new Uint8Array()): void {
     this.target.obey(order, bytes, this.to, context);
-    this.target = new Holdings(JSON.parse(JSON.stringify(this.target.freeze())));
+    this.target = new RangeOwnership(JSON.parse(JSON.stringify(this.target.freeze())));
   }
 
   put(key: string, value: string | null): void {

@@ -2,7 +2,7 @@ import { RaftClient } from '@lolraft/raft-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { HostMaps } from '../../src/client/host-maps.js';
-import { askForMap } from '../../src/directory/map-service.js';
+import { fetchMap } from '../../src/directory/map-service.js';
 import { DirectoryClient, ShardAdmin, ShardClient, type ShardMap } from '../../src/index.js';
 import { Hosts, until } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
@@ -17,7 +17,7 @@ async function knows(hosts: Hosts, id: string, { epoch }: ShardMap): Promise<voi
     known = map.epoch;
   });
   await until(`${id} knows the map`, async () => {
-    await maps.ask({ ...(await hosts.admin.map()), hosts: {} });
+    await maps.poll({ ...(await hosts.admin.map()), hosts: {} });
     return known >= epoch;
   });
 }
@@ -58,7 +58,7 @@ describe('the route of a client to the shards', function () {
       expect((await admin.health()).unserved.map(({ from, to }) => [from, to])).to.deep.equal([['', 'm']]);
       // A released build would delete the groups that an inferred map lacks.
       await using released = new RaftClient(options);
-      expect(await askForMap(released, 'mem:h4')).not.to.have.property('isInferred');
+      expect(await fetchMap(released, 'mem:h4')).not.to.have.property('isInferred');
 
       await hosts.start(['h2', 'h3']);
       expect(await get(client, 'a')).to.equal('a');
@@ -103,9 +103,9 @@ describe('the route of a client to the shards', function () {
     await knows(hosts, 'h1', map);
     const given: ShardMap[] = [];
     const maps = new HostMaps({ transport: hosts.network.client(), endpoints: ['mem:gone'] }, (one) => given.push(one));
-    await maps.ask({ ...map, hosts: { h1: { address: 'mem:h1', store: 'another' } } });
+    await maps.poll({ ...map, hosts: { h1: { address: 'mem:h1', store: 'another' } } });
     expect(given).to.have.length(0);
-    await maps.ask(map);
+    await maps.poll(map);
     expect(given).to.have.length(1);
   });
 });

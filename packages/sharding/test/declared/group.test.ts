@@ -1,6 +1,6 @@
 import { type DeclaredApp, defineApp, Table } from '@lolraft/app';
 import { Caller, decodeResult, Replica, ShardReplica, Workers } from '@lolraft/app/internal';
-import { type AppHost, type RaftApp, readAnswer, systemClock } from '@lolraft/raft-core';
+import { type AppHost, type RaftApp, unwrapResponse, systemClock } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { shardApp, type ShardedAppClient } from '../../src/declared/index.js';
@@ -35,7 +35,7 @@ class Group {
 
   append(payload: Uint8Array, app: RaftApp = this.shard.app): unknown {
     const [response] = app.apply([{ index: ++this.#index, term: 1, time: 0, payload }]) as Uint8Array[];
-    return decodeResult(readAnswer(response!));
+    return decodeResult(unwrapResponse(response!));
   }
 
   call<I extends { owner: string }>(name: string, input: I): unknown {

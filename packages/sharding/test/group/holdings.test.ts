@@ -1,16 +1,16 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ALL_KEYS, Holdings, type Order, rangeOf } from '../../src/index.js';
+import { ALL_KEYS, RangeOwnership, type Order, rangeOf } from '../../src/index.js';
 import { mapApp, mapCodec, type MapApp } from '../support/map-app.js';
 
 /** A group without a log: its app, and what it serves. */
 class Group {
   readonly app: MapApp = mapApp();
-  holdings: Holdings;
+  holdings: RangeOwnership;
   #index = 0;
 
   constructor(isFirst: boolean) {
-    this.holdings = new Holdings({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
+    this.holdings = new RangeOwnership({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
   }
 
   put(key: string, value: string): boolean {
@@ -28,7 +28,7 @@ class Group {
 
   /** Restarts from the stored state. */
   restart(): void {
-    this.holdings = new Holdings(JSON.parse(JSON.stringify(this.holdings.freeze())));
+    this.holdings = new RangeOwnership(JSON.parse(JSON.stringify(this.holdings.freeze())));
   }
 }
 

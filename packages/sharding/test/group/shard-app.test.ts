@@ -2,20 +2,20 @@ import {
   AppError,
   type AppliedCommand,
   ProtocolError,
-  readAnswer,
+  unwrapResponse,
   type SnapshotSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import {
-  decodeAnswer,
+  decodeShardResponse,
   encodeOrder,
-  encodeQuestion,
+  encodeShardQuery,
   NOT_HERE,
-  type PartedApp,
+  type ShardableApp,
   ShardApp,
-  type Standing,
+  type MoveStatus,
 } from '../../src/index.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 
@@ -24,7 +24,7 @@ const entries = (...payloads: Uint8Array[]): AppliedCommand[] =>
   payloads.map((payload, i) => ({ index: i + 1, term: 1, time: i, payload }));
 const codeOf = (answer: Uint8Array): string => {
   try {
-    readAnswer(answer);
+    unwrapResponse(answer);
     return 'none';
   } catch (error) {
     return error instanceof AppError ? error.appCode : String(error);
@@ -53,17 +53,21 @@ describe('the app of a shard', () => {
     const answers = app.apply(entries(put('z'), LEAVE, put('z'), LAST_ROUND, put('z'), put('a'))) as Uint8Array[];
     expect([0, 2, 4, 5].map((i) => codeOf(answers[i]!))).to.deep.equal(['none', 'none', NOT_HERE, 'none']);
     expect(mapCodec.response.decode(answers[2]!)).to.equal('z');
-    expect(decodeAnswer<Standing>(answers[3]!).value.leaving).to.deep.equal({ round: 1, isReleased: true, touched: 0 });
+    expect(decodeShardResponse<MoveStatus>(answers[3]!).value.leaving).to.deep.equal({
+      round: 1,
+      isReleased: true,
+      touched: 0,
+    });
   });
 
   it('gives the same responses if the app is asynchronous or works in steps', async () => {
     const log = (): AppliedCommand[] => entries(put('z'), LEAVE, put('z', 'new'), LAST_ROUND, put('z'), put('a'));
     const plain = new ShardApp(mapApp(), { begins: 'with everything' }).apply(log());
     const inner = mapApp();
-    const slow: PartedApp = { ...inner, apply: async (commands) => inner.apply(commands) };
+    const slow: ShardableApp = { ...inner, apply: async (commands) => inner.apply(commands) };
     expect(await new ShardApp(slow, { begins: 'with everything' }).apply(log())).to.deep.equal(plain);
     const other = mapApp();
-    const stepwise: PartedApp = {
+    const stepwise: ShardableApp = {
       ...other,
       applyInSteps: function* (commands) {
         const answers: Uint8Array[] = [];
@@ -129,7 +133,7 @@ describe('the app of a shard', () => {
     const terms = { clusterVersion: 1 };
     expect(() => app.validate(unknown, terms)).to.throw(ProtocolError);
     expect(() => app.validate(LEAVE.subarray(0, 20), terms)).to.throw(ProtocolError);
-    expect(() => app.query(encodeQuestion({ type: 'why' } as never))).to.throw(ProtocolError);
+    expect(() => app.query(encodeShardQuery({ type: 'why' } as never))).to.throw(ProtocolError);
     app.validate(LEAVE, terms);
     app.validate(put('a'), terms);
   });

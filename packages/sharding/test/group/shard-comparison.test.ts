@@ -1,10 +1,10 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { StoredHoldings } from '../../src/group/holdings.js';
+import type { StoredOwnership } from '../../src/group/holdings.js';
 import { shardComparison } from '../../src/group/shard-comparison.js';
 import { withArrival, withDeparture } from '../../src/group/stays.js';
 
-async function stateOf(holdings: StoredHoldings, app = 'state'): Promise<string> {
+async function stateOf(holdings: StoredOwnership, app = 'state'): Promise<string> {
   const comparison = shardComparison({ state: () => ({ read: () => [Buffer.from(app)] }) }, () => holdings);
   let text = '';
   for await (const piece of comparison.state?.().read() ?? []) text += Buffer.from(piece).toString();
@@ -21,7 +21,7 @@ describe('the compared state of a shard', () => {
   it('is the same on a replica that was restored between two moves', async () => {
     const arrived = withArrival([], { from: 'a', to: undefined }, 1, 5);
     const restored = JSON.parse(JSON.stringify(arrived)) as typeof arrived;
-    const moved = (stays: typeof arrived): StoredHoldings => ({
+    const moved = (stays: typeof arrived): StoredOwnership => ({
       held: [],
       last: 2,
       stays: withDeparture(stays, { from: 'a', to: 'c' }, { at: 9, move: 2, group: 'g' }),

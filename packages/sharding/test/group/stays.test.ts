@@ -1,11 +1,18 @@
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { ALL_KEYS, Holdings, type KeyRange, type Order, type Position, sightOf } from '../../src/index.js';
+import {
+  ALL_KEYS,
+  RangeOwnership,
+  type KeyRange,
+  type Order,
+  type Position,
+  watchCoverageOf,
+} from '../../src/index.js';
 
 /** A group whose app only counts and records its changes. */
 class Group {
-  holdings: Holdings;
+  holdings: RangeOwnership;
   now = 0;
   oldest = 0;
   /** Key and mark of each change. */
@@ -13,7 +20,7 @@ class Group {
   #index = 0;
 
   constructor(isFirst: boolean) {
-    this.holdings = new Holdings({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
+    this.holdings = new RangeOwnership({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
   }
 
   change(key: string): boolean {
@@ -29,11 +36,11 @@ class Group {
       marks: () => ({ now: this.now, oldest: this.oldest }),
     };
     this.holdings.obey(order, new Uint8Array(), parts, { index: ++this.#index, time: 0 });
-    this.holdings = new Holdings(JSON.parse(JSON.stringify(this.holdings.freeze())));
+    this.holdings = new RangeOwnership(JSON.parse(JSON.stringify(this.holdings.freeze())));
   }
 
   sight(keys: KeyRange, position: Position) {
-    return sightOf(this.holdings.serving(), keys, position, this.now);
+    return watchCoverageOf(this.holdings.serving(), keys, position, this.now);
   }
 }
 

@@ -27,7 +27,7 @@ async function restart(hosts: Hosts, ids: readonly string[], options: StartOptio
 }
 
 /** Collects what the hosts wait for. */
-function troubles(): { onTrouble: (what: string, error: unknown) => void; has: (text: string) => boolean } {
+function errorLog(): { onTrouble: (what: string, error: unknown) => void; has: (text: string) => boolean } {
   const lines = new Set<string>();
   return {
     onTrouble: (_, error) => void lines.add(String(error)),
@@ -39,7 +39,7 @@ describe('the conversion of a service without shards', function () {
   this.timeout(120_000);
 
   it('waits for the last voter, and begins the directory and the map from the present voters', async () => {
-    const { onTrouble, has } = troubles();
+    const { onTrouble, has } = errorLog();
     await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble });
     await grow(hosts, THREE, [add('h2'), add('h3')]);
     await restart(hosts, ['h1', 'h2']);
@@ -55,7 +55,7 @@ describe('the conversion of a service without shards', function () {
   });
 
   it('needs no initial member, and does not split while a learner runs without shards', async () => {
-    const { onTrouble, has } = troubles();
+    const { onTrouble, has } = errorLog();
     await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble, endpoints: ['mem:h1'] });
     const removal = { type: 'remove', id: nodeId('h1') } as const;
     await grow(hosts, [...THREE, 'h4'], [add('h2'), add('h3'), add('h4', 'learner'), removal]);

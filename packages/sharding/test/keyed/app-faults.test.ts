@@ -3,7 +3,7 @@ import { MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ShardDuties, ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, partedApp, ShardHost } from '../../src/index.js';
+import { ShardRuntime, ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, partedApp, ShardHost } from '../../src/index.js';
 import { keyedCodec } from '../../src/keyed/keyed-app.js';
 import { MapService } from '../support/service.js';
 
@@ -227,7 +227,7 @@ describe('a host without a snapshot store', () => {
     const network = new MemoryNetwork();
     const lines: string[] = [];
     const first = { initial: 'new', members: [{ id: 'h1', address: 'mem:h1' }] } as const;
-    const duties = new ShardDuties({ ...first, app: () => replica().app, log: (line) => lines.push(line) });
+    const duties = new ShardRuntime({ ...first, app: () => replica().app, log: (line) => lines.push(line) });
     await using host = await RaftHost.start({
       ...{ ...first, id: 'h1', cluster: { name: 'bare', token: '' } },
       ...{ transport: network.transport('mem:h1'), storage: new MemoryStorage() },

@@ -1,10 +1,15 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { type MovePhase, nextStep, type Standing } from '../../src/index.js';
+import { type MovePhase, nextStep, type MoveStatus } from '../../src/index.js';
 
 const id = 5;
-const standing = (change: Partial<Standing> = {}): Standing => ({ last: id, isUnswept: false, held: [], ...change });
-const step = (phase: MovePhase, source: Partial<Standing>, target: Partial<Standing>) =>
+const standing = (change: Partial<MoveStatus> = {}): MoveStatus => ({
+  last: id,
+  isUnswept: false,
+  held: [],
+  ...change,
+});
+const step = (phase: MovePhase, source: Partial<MoveStatus>, target: Partial<MoveStatus>) =>
   nextStep({ id, range: { from: 'm' }, phase }, standing(source), standing(target));
 
 describe('the next step of a move', () => {

@@ -2,7 +2,7 @@ import { RaftClient } from '@lolraft/raft-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardAdmin } from '../../src/index.js';
-import { askHost } from '../../src/recovery/recovery-service.js';
+import { callRecovery } from '../../src/recovery/recovery-service.js';
 import { type Hosts, until } from '../support/hosts.js';
 import { refusalOf, started, THREE, untilExcluded } from '../support/recovery.js';
 
@@ -64,7 +64,7 @@ describe('a host that is down during a recovery of the directory', function () {
     await hosts.stop('h1', 'h2');
     await hosts.start(['h3']);
     await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h3'] });
-    await askHost(client, 'mem:h3', 'EnterGeneration', generation + 1, 10_000);
+    await callRecovery(client, 'mem:h3', 'EnterGeneration', generation + 1, 10_000);
     await hosts.start(['h2']);
     await untilExcluded(hosts, 'h3');
   });

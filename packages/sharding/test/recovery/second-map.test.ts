@@ -1,7 +1,7 @@
 import { RaftClient } from '@lolraft/raft-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { askHost } from '../../src/recovery/recovery-service.js';
+import { callRecovery } from '../../src/recovery/recovery-service.js';
 import { type Hosts, until } from '../support/hosts.js';
 import { started, THREE } from '../support/recovery.js';
 
@@ -84,10 +84,10 @@ describe('a host that receives a map claim', function () {
     const claim = { host: 'h9', cluster: hosts.host('h1')?.clusterId ?? '', map: 'f'.repeat(32) };
     const { id } = await hosts.admin.map();
     for (const change of [{ map: id }, { map: undefined }, { cluster: '0'.repeat(32) }, { host: 'h2' }]) {
-      await askHost(client, 'mem:h1', 'CompareMaps', { ...claim, ...change }, 30_000);
+      await callRecovery(client, 'mem:h1', 'CompareMaps', { ...claim, ...change }, 30_000);
       expect(hosts.warnings, JSON.stringify(change)).to.deep.equal([]);
     }
-    await askHost(client, 'mem:h1', 'CompareMaps', claim, 30_000);
+    await callRecovery(client, 'mem:h1', 'CompareMaps', claim, 30_000);
     await untilStopped(hosts, ['h1']);
   });
 
@@ -98,7 +98,7 @@ describe('a host that receives a map claim', function () {
     await hosts.admin.recover({ hosts: ['h2', 'h3'] });
     await using client = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'] });
     const claim = { host: 'h9', cluster: hosts.host('h1')?.clusterId ?? '', map: 'f'.repeat(32) };
-    await askHost(client, 'mem:h1', 'CompareMaps', claim, 30_000);
+    await callRecovery(client, 'mem:h1', 'CompareMaps', claim, 30_000);
     expect(hosts.warnings.join('\n')).not.to.include('second map');
     expect(await hosts.get('a')).to.equal('first');
   });

@@ -1,5 +1,5 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { readAnswer, UnavailableError } from '@lolraft/raft-core';
+import { unwrapResponse, UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NOT_HERE } from '../../src/index.js';
@@ -50,7 +50,7 @@ describe('ShardAdmin.recover with stale survivors', function () {
     expect(await refusalOf(hosts.admin.recover(LOST))).to.include('response is lost');
     await using stale = new RaftClient({ transport: hosts.network.client(), endpoints: ['mem:h1'], group: source });
     const { value } = await stale.write(mapCodec.command.encode({ op: 'put', key: 'y', value: 'lost' }));
-    expect(() => readAnswer(value))
+    expect(() => unwrapResponse(value))
       .to.throw()
       .with.property('appCode', NOT_HERE);
     expect((await hosts.admin.recover(LOST)).waiting).to.deep.equal([]);

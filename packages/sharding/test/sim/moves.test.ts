@@ -1,11 +1,11 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { type Scenario, type Seen, ShardWorld } from './support/world.js';
+import { type Scenario, type RunStats, ShardWorld } from './support/world.js';
 
 const SEEDS = Number(process.env['LOL_SHARD_SEEDS'] ?? 12);
 const FIRST = Number(process.env['FIRST'] ?? 1);
 
-async function run(seed: number, change: Partial<Scenario> = {}): Promise<Seen> {
+async function run(seed: number, change: Partial<Scenario> = {}): Promise<RunStats> {
   try {
     return await new ShardWorld(seed, change).run();
   } catch (error) {

@@ -6,15 +6,15 @@ import {
   RaftHost,
   type VersionRange,
 } from '@lolraft/raft-core';
-import { MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } from '@lolraft/raft-testkit';
+import { MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import {
   type DirectoryClient,
   type ServiceHealth,
   ShardAdmin,
   ShardClient,
-  ShardDuties,
-  type ShardDutyOptions,
+  ShardRuntime,
+  type ShardRuntimeOptions,
   type ShardMap,
 } from '../../src/index.js';
 import { type MapAnswer, mapApp, mapCodec } from './map-app.js';
@@ -28,7 +28,7 @@ class KeptStorage extends MemoryStorage {
   }
 }
 
-export interface StartOptions extends Partial<ShardDutyOptions> {
+export interface StartOptions extends Partial<ShardRuntimeOptions> {
   readonly build?: VersionRange;
   /** Milliseconds for which an empty host listens for an older service. */
   readonly redialTime?: number;
@@ -43,7 +43,7 @@ export interface StartOptions extends Partial<ShardDutyOptions> {
   readonly prepare?: (host: RaftHost) => void;
 }
 
-/** Hosts of a sharded map, each a `RaftHost` with `ShardDuties`, whose directories can be lost. */
+/** Hosts of a sharded map, each a `RaftHost` with `ShardRuntime`, whose directories can be lost. */
 export class Hosts implements AsyncDisposable {
   readonly network = new MemoryNetwork();
   readonly warnings: string[] = [];
@@ -52,9 +52,9 @@ export class Hosts implements AsyncDisposable {
   readonly #client: ShardClient;
   readonly #members: readonly MemberOption[];
   readonly #endpoints = ['h1', 'h2', 'h3', 'h4', 'h5'].map((id) => `mem:${id}`);
-  readonly #running = new Map<string, { readonly host: RaftHost; readonly duties: ShardDuties }>();
+  readonly #running = new Map<string, { readonly host: RaftHost; readonly duties: ShardRuntime }>();
   readonly #storages = new Map<string, MemoryStorage>();
-  readonly #snapshots = new MemorySnapshotPlace();
+  readonly #snapshots = new MemorySnapshotBucket();
   readonly #defaults: StartOptions;
 
   constructor(members: readonly string[], defaults: StartOptions = {}) {
@@ -73,7 +73,7 @@ export class Hosts implements AsyncDisposable {
   async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...options }: StartOptions): Promise<void> {
     const { withoutShards = false, withoutRecovery = false, maxEntryBytes, id: hostId = id, ...given } = options;
     const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
-    const duties = new ShardDuties({
+    const duties = new ShardRuntime({
       ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
       ...(initial === 'existing' && { endpoints: this.#endpoints }),
       onTrouble: (what, error) => this.#troubles.push(`${id}: ${what}: ${String(error)}`),
@@ -189,7 +189,7 @@ export class Hosts implements AsyncDisposable {
     return this.#running.get(id)?.host;
   }
 
-  duties(id: string): ShardDuties | undefined {
+  duties(id: string): ShardRuntime | undefined {
     return this.#running.get(id)?.duties;
   }
 

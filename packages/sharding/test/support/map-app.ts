@@ -1,5 +1,5 @@
 import { jsonCodec, type StoredSnapshot } from '@lolraft/raft-core';
-import { holdsKey, type KeyRange, partedApp, type PartedApp } from '../../src/index.js';
+import { holdsKey, type KeyRange, partedApp, type ShardableApp } from '../../src/index.js';
 
 export type MapCommand =
   | { readonly op: 'put'; readonly key: string; readonly value: string | null }
@@ -15,7 +15,7 @@ export const mapCodec = jsonCodec<MapCommand, MapAnswer, MapQuery, MapAnswer>();
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
 const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes));
 
-export interface MapApp extends PartedApp {
+export interface MapApp extends ShardableApp {
   readonly state: ReadonlyMap<string, string>;
 }
 

@@ -1,5 +1,5 @@
 import { type Answer } from '@lolraft/raft-client';
-import { MemoryNetwork, MemorySnapshotPlace, MemorySnapshots } from '@lolraft/raft-testkit';
+import { MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { ShardClient, ShardHost, type ShardHostOptions, type ShardMap } from '../../src/index.js';
 import { type MapAnswer, mapApp, mapCodec, type MapCommand } from './map-app.js';
@@ -17,12 +17,12 @@ export class MapService implements AsyncDisposable {
   readonly hosts = new Map<string, ShardHost>();
   readonly troubles: string[] = [];
   readonly client: ShardClient;
-  readonly #founders: readonly string[];
+  readonly #initialMembers: readonly string[];
   readonly #storages = new Map<string, MemoryStorage>();
-  readonly #snapshots = new MemorySnapshotPlace();
+  readonly #snapshots = new MemorySnapshotBucket();
 
   constructor(founders: readonly string[] = ['h1', 'h2', 'h3']) {
-    this.#founders = founders;
+    this.#initialMembers = founders;
     this.client = new ShardClient({
       transport: this.network.client(),
       endpoints: founders.map((id) => `mem:${id}`),
@@ -31,7 +31,7 @@ export class MapService implements AsyncDisposable {
   }
 
   /** @param ids Default: all initial members. */
-  async start(ids: readonly string[] = this.#founders, change: Partial<ShardHostOptions> = {}): Promise<this> {
+  async start(ids: readonly string[] = this.#initialMembers, change: Partial<ShardHostOptions> = {}): Promise<this> {
     await Promise.all(ids.map((id) => this.#start(id, change)));
     return this;
   }
@@ -40,8 +40,8 @@ export class MapService implements AsyncDisposable {
     const host = await ShardHost.start({
       id,
       cluster: { name: 'map', token: '' },
-      initial: this.#founders.includes(id) ? 'new' : 'existing',
-      members: this.#founders.map((each) => ({ id: each, address: `mem:${each}` })),
+      initial: this.#initialMembers.includes(id) ? 'new' : 'existing',
+      members: this.#initialMembers.map((each) => ({ id: each, address: `mem:${each}` })),
       transport: this.network.transport(`mem:${id}`),
       storage: this.#storageOf(id),
       snapshots: new MemorySnapshots({ place: this.#snapshots }),

@@ -2,7 +2,7 @@
 import { writeSync } from 'node:fs';
 import { nodeFileSystem } from '../../src/file-system.js';
 import { watched } from '../support/faults.js';
-import { storeOf, story } from '../support/story.js';
+import { storeOf, runScenario } from '../support/story.js';
 
 const [folder = '', killBefore = ''] = process.argv.slice(2);
 let calls = 0;
@@ -10,5 +10,5 @@ const fs = watched(nodeFileSystem, () => {
   if (++calls === Number(killBefore)) process.kill(process.pid, 'SIGKILL');
 });
 const store = storeOf(folder, fs);
-await story(store, (said) => void writeSync(1, `${said}\n`));
+await runScenario(store, (said) => void writeSync(1, `${said}\n`));
 await store.close();

@@ -46,7 +46,7 @@ export function watched(base: FileSystem, before: (call: SystemCall) => void | P
 }
 
 /** A file system that simulates a crash: `die` lets the current call finish, and blocks all later ones. */
-export function ghostable(base: FileSystem): { readonly fs: FileSystem; readonly die: () => Promise<void> } {
+export function crashable(base: FileSystem): { readonly fs: FileSystem; readonly die: () => Promise<void> } {
   let isDead = false;
   const open = new Set<File>();
   const fs = watched(

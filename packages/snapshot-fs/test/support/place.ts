@@ -1,8 +1,8 @@
 import type { SnapshotStore } from '@lolraft/raft-core';
-import type { SnapshotPlace } from '@lolraft/raft-testkit';
+import type { SnapshotFixture } from '@lolraft/raft-testkit';
 import { nodeFileSystem, type FileSystem } from '../../src/file-system.js';
 import { FsSnapshots } from '../../src/fs-snapshots.js';
-import { ghostable } from './faults.js';
+import { crashable } from './faults.js';
 import { temporaryFolder } from './folder.js';
 
 interface PlaceOptions {
@@ -12,7 +12,7 @@ interface PlaceOptions {
 }
 
 /** A folder with stores on it. A crashed store loses disk access at once, even within an operation. */
-export async function fsPlace({ shared, links = true }: PlaceOptions = {}): Promise<SnapshotPlace> {
+export async function fsPlace({ shared, links = true }: PlaceOptions = {}): Promise<SnapshotFixture> {
   const folder = await temporaryFolder();
   const base: FileSystem = links
     ? nodeFileSystem
@@ -23,7 +23,7 @@ export async function fsPlace({ shared, links = true }: PlaceOptions = {}): Prom
   const ends = new Map<SnapshotStore, () => Promise<void>>();
   return {
     async open() {
-      const { fs, die } = ghostable(base);
+      const { fs, die } = crashable(base);
       const options = { reserveBytes: 0, ...(shared === undefined ? {} : { shared }) };
       const store = new FsSnapshots(folder.path, options, fs);
       ends.set(store, die);

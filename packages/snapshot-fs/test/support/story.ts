@@ -28,20 +28,20 @@ export function storeOf(folder: string, fs: FileSystem): FsSnapshots {
  * Progress reported to the caller: a committed snapshot of SNAPSHOT_OWNER (`a`, `b`) or SNAPSHOT_PEER (`c`), or the
  * start of a deletion.
  */
-export type Said = 'a' | 'b' | 'c' | 'deleting a';
+export type Milestone = 'a' | 'b' | 'c' | 'deleting a';
 
 /** Makes every kind of call on a store. */
-export async function story(store: SnapshotStore, say: (said: Said) => void): Promise<void> {
+export async function runScenario(store: SnapshotStore, report: (reached: Milestone) => void): Promise<void> {
   const { tag } = await putSnapshot(store, SMALL, snapshotName(1));
-  say('a');
+  report('a');
   const first = await store.create(SNAPSHOT_OWNER, snapshotName(2));
   await first.write(LARGE.subarray(0, CHECKPOINT_BYTES + 1000));
   await first.suspend();
   await putSnapshot(store, LARGE, snapshotName(2));
-  say('b');
+  report('b');
   await store.adopt(SNAPSHOT_PEER, snapshotName(3), tag);
-  say('c');
-  say('deleting a');
+  report('c');
+  report('deleting a');
   await store.delete(SNAPSHOT_OWNER, tag);
   const aborted = await store.create(SNAPSHOT_OWNER, snapshotName(4));
   await aborted.write(SMALL);
@@ -52,7 +52,7 @@ export async function story(store: SnapshotStore, say: (said: Said) => void): Pr
  * Checks a folder after an interrupted scenario: acknowledged snapshots exist, no incomplete one appears as committed,
  * and all work can resume.
  */
-export async function expectSound(folder: string, said: ReadonlySet<Said>): Promise<void> {
+export async function expectConsistent(folder: string, reached: ReadonlySet<Milestone>): Promise<void> {
   const store = new FsSnapshots(folder, { reserveBytes: 0 });
   const resources = [
     { said: 'a', owner: SNAPSHOT_OWNER, name: snapshotName(1), bytes: SMALL },
@@ -64,8 +64,8 @@ export async function expectSound(folder: string, said: ReadonlySet<Said>): Prom
     for (const { said: expected, owner, name, bytes } of resources) {
       const tag = snapshotTag(owner, name);
       const listed = (await listSnapshots(store, owner)).find((each) => Buffer.from(each.tag).equals(tag));
-      const mayBeGone = expected === 'a' && said.has('deleting a');
-      if (expected !== undefined && said.has(expected) && !mayBeGone) {
+      const mayBeGone = expected === 'a' && reached.has('deleting a');
+      if (expected !== undefined && reached.has(expected) && !mayBeGone) {
         expect(listed, `${expected} was confirmed`).to.deep.include({ partial: false });
       }
       if (listed === undefined) continue;

@@ -1,7 +1,7 @@
 import { NodeHttpHandler } from '@smithy/node-http-handler';
 
 /** A request handler that simulates a crash. Sent requests still arrive, but nothing more is sent or received. */
-export function deadly(): { readonly handler: NodeHttpHandler; readonly die: () => void } {
+export function crashableHandler(): { readonly handler: NodeHttpHandler; readonly die: () => void } {
   let isDead = false;
   const check = (): void => {
     if (isDead) throw new Error('this process has ended');

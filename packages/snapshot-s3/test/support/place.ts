@@ -7,21 +7,21 @@ import {
   type S3Client,
 } from '@aws-sdk/client-s3';
 import type { SnapshotStore } from '@lolraft/raft-core';
-import type { SnapshotPlace } from '@lolraft/raft-testkit';
+import type { SnapshotFixture } from '@lolraft/raft-testkit';
 import { S3Snapshots } from '../../src/index.js';
-import { deadly } from './deadly.js';
+import { crashableHandler } from './deadly.js';
 import { clientConfig, newBucket, type TestServer } from './servers.js';
 
 const MIB = 1024 * 1024;
 export const PART_BYTES = 5 * MIB;
 
 /** A bucket with stores on it. A crashed store stops sending requests at once, even within an operation. */
-export async function s3Place(server: TestServer): Promise<SnapshotPlace> {
+export async function s3Place(server: TestServer): Promise<SnapshotFixture> {
   const { bucket, client } = await newBucket(server);
   const ends = new Map<SnapshotStore, () => void>();
   return {
     async open() {
-      const { handler, die } = deadly();
+      const { handler, die } = crashableHandler();
       const store = new S3Snapshots({
         bucket,
         prefix: 'some/prefix',

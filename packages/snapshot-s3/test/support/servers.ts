@@ -76,6 +76,6 @@ export async function newBucket(server: TestServer): Promise<{ readonly bucket: 
 }
 
 /** Defines a test only for servers that meet a condition. */
-export function itWhere(isSo: boolean, title: string, body: () => Promise<void>): void {
-  if (isSo) it(title, body);
+export function itIf(condition: boolean, title: string, body: () => Promise<void>): void {
+  if (condition) it(title, body);
 }

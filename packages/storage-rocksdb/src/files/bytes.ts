@@ -6,30 +6,30 @@ export class ByteWriter {
   #length = 0;
 
   u8(value: number): this {
-    const at = this.#reserve(1);
-    this.#buffer.writeUInt8(value, at);
+    const offset = this.#reserve(1);
+    this.#buffer.writeUInt8(value, offset);
     return this;
   }
 
   u32(value: number): this {
-    const at = this.#reserve(4);
-    this.#buffer.writeUInt32LE(value, at);
+    const offset = this.#reserve(4);
+    this.#buffer.writeUInt32LE(value, offset);
     return this;
   }
 
   /** A safe integer, in eight bytes. */
   u64(value: number): this {
-    const at = this.#reserve(8);
-    this.#buffer.writeUInt32LE(value >>> 0, at);
-    this.#buffer.writeUInt32LE(Math.floor(value / TWO_32), at + 4);
+    const offset = this.#reserve(8);
+    this.#buffer.writeUInt32LE(value >>> 0, offset);
+    this.#buffer.writeUInt32LE(Math.floor(value / TWO_32), offset + 4);
     return this;
   }
 
   /** Length-prefixed bytes. */
   bytes(value: Uint8Array): this {
     this.u32(value.length);
-    const at = this.#reserve(value.length);
-    this.#buffer.set(value, at);
+    const offset = this.#reserve(value.length);
+    this.#buffer.set(value, offset);
     return this;
   }
 
@@ -43,35 +43,35 @@ export class ByteWriter {
   }
 
   #reserve(bytes: number): number {
-    const at = this.#length;
+    const offset = this.#length;
     this.#length += bytes;
     if (this.#length > this.#buffer.length) {
       const larger = Buffer.alloc(Math.max(this.#length, this.#buffer.length * 2));
-      larger.set(this.#buffer.subarray(0, at));
+      larger.set(this.#buffer.subarray(0, offset));
       this.#buffer = larger;
     }
-    return at;
+    return offset;
   }
 }
 
 /** Reads the output of `ByteWriter`. Throws a `RangeError` past the end, or if a number is not a safe integer. */
 export class ByteReader {
   readonly #buffer: Buffer;
-  #at = 0;
+  #offset = 0;
 
   constructor(bytes: Uint8Array) {
     this.#buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
   u8(): number {
-    const value = this.#buffer.readUInt8(this.#at);
-    this.#at += 1;
+    const value = this.#buffer.readUInt8(this.#offset);
+    this.#offset += 1;
     return value;
   }
 
   u32(): number {
-    const value = this.#buffer.readUInt32LE(this.#at);
-    this.#at += 4;
+    const value = this.#buffer.readUInt32LE(this.#offset);
+    this.#offset += 4;
     return value;
   }
 
@@ -84,9 +84,9 @@ export class ByteReader {
   /** Returns a view, not a copy. */
   bytes(): Uint8Array {
     const length = this.u32();
-    if (length > this.#buffer.length - this.#at) throw new RangeError('a length is beyond the end');
-    const value = new Uint8Array(this.#buffer.buffer, this.#buffer.byteOffset + this.#at, length);
-    this.#at += length;
+    if (length > this.#buffer.length - this.#offset) throw new RangeError('a length is beyond the end');
+    const value = new Uint8Array(this.#buffer.buffer, this.#buffer.byteOffset + this.#offset, length);
+    this.#offset += length;
     return value;
   }
 
@@ -95,6 +95,6 @@ export class ByteReader {
   }
 
   end(): void {
-    if (this.#at !== this.#buffer.length) throw new RangeError('there is more than the format has');
+    if (this.#offset !== this.#buffer.length) throw new RangeError('there is more than the format has');
   }
 }

@@ -5,7 +5,7 @@ import { damage } from '../damage.js';
 import { errorCode, syncDirectory } from './durable.js';
 import { NOTES_FILE } from './notes-file.js';
 
-const OWNER_ALONE = 0o700;
+const OWNER_ONLY = 0o700;
 const OTHERS = 0o077;
 const STORE_FILE = 'STORE';
 const HARD_STATE_FILE = 'hardstate';
@@ -17,7 +17,7 @@ const CONVERSION = 'conversion';
 /**
  * Names that an empty data directory may contain: a file system's `lost+found`, snapshots, notes and temporary files.
  */
-const HARMLESS = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, `${STORE_FILE}.new`]);
+const ALLOWED_IN_EMPTY = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, `${STORE_FILE}.new`]);
 
 export type DirectoryState = 'fresh' | 'unfinished' | 'formatted';
 
@@ -42,9 +42,9 @@ export class DataDirectory {
   static async at(directory: string): Promise<DataDirectory> {
     const absolute = path.resolve(directory);
     try {
-      const made = await mkdir(absolute, { recursive: true, mode: OWNER_ALONE });
+      const created = await mkdir(absolute, { recursive: true, mode: OWNER_ONLY });
       // Sync the parent of each new directory.
-      for (let at = absolute; made !== undefined && at !== path.dirname(made); at = path.dirname(at)) {
+      for (let at = absolute; created !== undefined && at !== path.dirname(created); at = path.dirname(at)) {
         await syncDirectory(path.dirname(at));
       }
       return new DataDirectory(await realpath(absolute));
@@ -89,7 +89,7 @@ export class DataDirectory {
       );
     if (names.has(MARKER)) return 'unfinished';
     if (has.hardState || has.database) throw this.#missing(STORE_FILE, 'the name of the store and its owner');
-    const foreign = [...names].filter((name) => !HARMLESS.has(name));
+    const foreign = [...names].filter((name) => !ALLOWED_IN_EMPTY.has(name));
     if (foreign.length > 0) {
       throw new StorageFormatError(
         `${this.root} is not empty and holds no store of lol (found ${foreign.slice(0, 3).join(', ')}). ` +
@@ -107,7 +107,7 @@ export class DataDirectory {
     const { uid, mode } = await stat(this.root);
     if (uid !== process.getuid?.() || (mode & OTHERS) === 0) return;
     try {
-      await chmod(this.root, OWNER_ALONE);
+      await chmod(this.root, OWNER_ONLY);
     } catch (error) {
       // File systems without permissions of their own.
       if (!['EPERM', 'ENOTSUP', 'ENOSYS'].includes(errorCode(error) ?? '')) throw explain(this.root, error);
@@ -136,8 +136,8 @@ export class DataDirectory {
     await syncDirectory(this.root);
   }
 
-  #missing(name: string, holding: string): CorruptionError {
-    return damage(`${this.root} has no ${name}, which held ${holding}`);
+  #missing(name: string, contents: string): CorruptionError {
+    return damage(`${this.root} has no ${name}, which held ${contents}`);
   }
 }
 

@@ -15,15 +15,15 @@ export async function syncDirectory(directory: string): Promise<void> {
 
 /** Replaces a small file atomically: a crash leaves the old or the new content. Durable once it resolves. */
 export async function replaceFile(file: string, content: Uint8Array): Promise<void> {
-  const draft = `${file}.new`;
-  const handle = await open(draft, 'w');
+  const tempFile = `${file}.new`;
+  const handle = await open(tempFile, 'w');
   try {
     await handle.writeFile(content);
     await handle.sync();
   } finally {
     await handle.close();
   }
-  await rename(draft, file);
+  await rename(tempFile, file);
   await syncDirectory(path.dirname(file));
 }
 

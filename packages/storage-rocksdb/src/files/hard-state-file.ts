@@ -2,7 +2,7 @@ import { open, type FileHandle } from 'node:fs/promises';
 import { crc32c, invariant, StorageFormatError, type GroupId, type HardState, type StoreId } from '@lolraft/raft-core';
 import type { LogPosition } from '../log/group-log.js';
 import { damage, mixed } from '../damage.js';
-import { countOpening, encodeOpenings, HEADER_PAGES, OPENINGS_AT, PAGE_BYTES } from './openings.js';
+import { countOpening, encodeOpenings, HEADER_PAGES, OPEN_COUNT_OFFSET, PAGE_BYTES } from './openings.js';
 import { readUpTo, writeFully } from './positioned.js';
 import { decodeSlot, encodeSlot, type Slot, type SlotState } from './slot.js';
 import { SLOT_BYTES } from './slot-notes.js';
@@ -38,15 +38,15 @@ export class HardStateFile {
   readonly #path: string;
   /** Indexed by slot number. Undefined means free. */
   readonly #slots: (Slot | undefined)[];
-  readonly #places = new Map<GroupId, number>();
+  readonly #slotNumbers = new Map<GroupId, number>();
   #queue: Promise<void> = Promise.resolve();
 
   private constructor(path: string, handle: FileHandle, slots: (Slot | undefined)[]) {
     this.#path = path;
     this.#handle = handle;
     this.#slots = slots;
-    for (const [place, slot] of slots.entries()) {
-      if (slot !== undefined && slot.state !== 'free') this.#places.set(slot.group, place);
+    for (const [slotNumber, slot] of slots.entries()) {
+      if (slot !== undefined && slot.state !== 'free') this.#slotNumbers.set(slot.group, slotNumber);
     }
   }
 
@@ -62,7 +62,7 @@ export class HardStateFile {
       const openings = encodeOpenings(opened);
       for (let page = 0; page < HEADER_PAGES; page++) {
         pages.set(header, page * PAGE_BYTES);
-        pages.set(openings, page * PAGE_BYTES + OPENINGS_AT);
+        pages.set(openings, page * PAGE_BYTES + OPEN_COUNT_OFFSET);
       }
       await writeFully(handle, pages, 0);
       await handle.datasync();
@@ -81,10 +81,10 @@ export class HardStateFile {
       const slots: (Slot | undefined)[] = [];
       const unequal: number[] = [];
       await checkHeader(path, handle, store);
-      await readPairs(handle, (place, first, second) => {
-        const slot = choose(path, place, decodeSlot(place, first), decodeSlot(place, second));
+      await readPairs(handle, (slotNumber, first, second) => {
+        const slot = chooseCopy(path, slotNumber, decodeSlot(slotNumber, first), decodeSlot(slotNumber, second));
         slots.push(slot);
-        if (!first.equals(second)) unequal.push(place);
+        if (!first.equals(second)) unequal.push(slotNumber);
       });
       const file = new HardStateFile(path, handle, slots);
       // Sync even if nothing differs: the writes of a crashed process may be readable but not yet on disk.
@@ -98,12 +98,12 @@ export class HardStateFile {
 
   /** Every slot in use. */
   slots(): Slot[] {
-    return [...this.#places.values()].map((place) => this.#at(place));
+    return [...this.#slotNumbers.values()].map((slotNumber) => this.#slotAt(slotNumber));
   }
 
   get(group: GroupId): Slot | undefined {
-    const place = this.#places.get(group);
-    return place === undefined ? undefined : this.#at(place);
+    const slotNumber = this.#slotNumbers.get(group);
+    return slotNumber === undefined ? undefined : this.#slotAt(slotNumber);
   }
 
   /**
@@ -138,62 +138,64 @@ export class HardStateFile {
 
   async #commit(changes: readonly SlotChange[]): Promise<void> {
     if (changes.length === 0) return;
-    const places: number[] = [];
+    const slotNumbers: number[] = [];
     for (const change of changes) {
-      const place = this.#places.get(change.group) ?? (await this.#allocate());
+      const slotNumber = this.#slotNumbers.get(change.group) ?? (await this.#allocate());
       const { group } = change;
       // A new group inherits nothing from an earlier group with the same name.
-      const before = this.#places.has(group) && change.state !== 'creating' ? this.#at(place) : undefined;
-      const sequence = (this.#slots[place]?.sequence ?? 0) + 1;
+      const before = this.#slotNumbers.has(group) && change.state !== 'creating' ? this.#slotAt(slotNumber) : undefined;
+      const sequence = (this.#slots[slotNumber]?.sequence ?? 0) + 1;
       const { state, hardState, bound, commitIndex = 0, notes } = { ...before, ...change };
       invariant(state !== undefined && hardState !== undefined && bound !== undefined, `a new slot for ${group}`);
       const hard = { ...hardState };
-      this.#slots[place] = { state, sequence, group, hardState: hard, bound: { ...bound }, commitIndex, notes };
-      if (state === 'free') this.#places.delete(group);
-      else this.#places.set(group, place);
-      places.push(place);
+      this.#slots[slotNumber] = { state, sequence, group, hardState: hard, bound: { ...bound }, commitIndex, notes };
+      if (state === 'free') this.#slotNumbers.delete(group);
+      else this.#slotNumbers.set(group, slotNumber);
+      slotNumbers.push(slotNumber);
     }
-    await this.#write(places);
+    await this.#write(slotNumbers);
   }
 
-  async #write(places: readonly number[]): Promise<void> {
+  async #write(slotNumbers: readonly number[]): Promise<void> {
     for (const copy of [0, 1]) {
-      for (let at = 0; at < places.length; at += PARALLEL_WRITES) {
-        await Promise.all(places.slice(at, at + PARALLEL_WRITES).map((place) => this.#writeCopy(place, copy)));
+      for (let at = 0; at < slotNumbers.length; at += PARALLEL_WRITES) {
+        await Promise.all(
+          slotNumbers.slice(at, at + PARALLEL_WRITES).map((slotNumber) => this.#writeCopy(slotNumber, copy)),
+        );
       }
       await this.#handle.datasync();
     }
   }
 
-  async #writeCopy(place: number, copy: number): Promise<void> {
-    const slot = this.#slots[place];
-    const bytes = slot === undefined ? Buffer.alloc(SLOT_BYTES) : encodeSlot(place, slot);
-    await writeFully(this.#handle, bytes, (HEADER_PAGES + 2 * place + copy) * PAGE_BYTES);
+  async #writeCopy(slotNumber: number, copy: number): Promise<void> {
+    const slot = this.#slots[slotNumber];
+    const bytes = slot === undefined ? Buffer.alloc(SLOT_BYTES) : encodeSlot(slotNumber, slot);
+    await writeFully(this.#handle, bytes, (HEADER_PAGES + 2 * slotNumber + copy) * PAGE_BYTES);
   }
 
   async #allocate(): Promise<number> {
     const free = this.#slots.findIndex((slot) => slot === undefined || slot.state === 'free');
     if (free !== -1) return free;
-    const place = this.#slots.length;
-    const growth = Math.min(Math.max(place, FIRST_CAPACITY), MAX_GROWTH);
+    const slotNumber = this.#slots.length;
+    const growth = Math.min(Math.max(slotNumber, FIRST_CAPACITY), MAX_GROWTH);
     // Real zeros, not a hole: a later write must need no space.
-    await writeFully(this.#handle, Buffer.alloc(2 * growth * PAGE_BYTES), (HEADER_PAGES + 2 * place) * PAGE_BYTES);
+    await writeFully(this.#handle, Buffer.alloc(2 * growth * PAGE_BYTES), (HEADER_PAGES + 2 * slotNumber) * PAGE_BYTES);
     await this.#handle.datasync();
     for (let i = 0; i < growth; i++) this.#slots.push(undefined);
-    return place;
+    return slotNumber;
   }
 
-  #at(place: number): Slot {
-    const slot = this.#slots[place];
-    invariant(slot !== undefined, `slot ${place} of ${this.#path}`);
+  #slotAt(slotNumber: number): Slot {
+    const slot = this.#slots[slotNumber];
+    invariant(slot !== undefined, `slot ${slotNumber} of ${this.#path}`);
     return slot;
   }
 }
 
 /** Picks the valid copy. The first is written first, so after a crash it may be ahead of the second, or torn. */
-function choose(
+function chooseCopy(
   path: string,
-  place: number,
+  slotNumber: number,
   first: ReturnType<typeof decodeSlot>,
   second: typeof first,
 ): Slot | undefined {
@@ -204,7 +206,7 @@ function choose(
   // The slot was never used, or a crash tore its first write, before its group was acknowledged. If it held more, the
   // database has a group without a slot, and opening fails for that reason.
   if (first === 'blank' || second === 'blank') return undefined;
-  throw damage(`both copies of slot ${place} in ${path} are damaged: a term and a vote may be lost`);
+  throw damage(`both copies of slot ${slotNumber} in ${path} are damaged: a term and a vote may be lost`);
 }
 
 function encodeHeader(store: StoreId): Buffer {
@@ -234,13 +236,13 @@ async function checkHeader(path: string, handle: FileHandle, store: StoreId): Pr
 
 async function readPairs(
   handle: FileHandle,
-  each: (place: number, first: Buffer, second: Buffer) => void,
+  visit: (slotNumber: number, first: Buffer, second: Buffer) => void,
 ): Promise<void> {
   let place = 0;
   for (;;) {
     const pages = await readUpTo(handle, READ_PAGES * PAGE_BYTES, (HEADER_PAGES + 2 * place) * PAGE_BYTES);
     for (let at = 0; at < pages.length; at += 2 * PAGE_BYTES) {
-      each(place++, pages.subarray(at, at + PAGE_BYTES), pages.subarray(at + PAGE_BYTES, at + 2 * PAGE_BYTES));
+      visit(place++, pages.subarray(at, at + PAGE_BYTES), pages.subarray(at + PAGE_BYTES, at + 2 * PAGE_BYTES));
     }
     if (pages.length < READ_PAGES * PAGE_BYTES) return;
   }

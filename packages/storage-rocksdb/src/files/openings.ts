@@ -7,19 +7,19 @@ export const PAGE_BYTES = 4096;
 /** Each header page of the hard state file holds the header, then the open count and the boot id. */
 export const HEADER_PAGES = 2;
 /** Offset of the open count. */
-export const OPENINGS_AT = 64;
+export const OPEN_COUNT_OFFSET = 64;
 /** Offset of the system's boot id at the last open. */
-const BOOT_AT = 72;
+const BOOT_ID_OFFSET = 72;
 const BOOT_BYTES = 16;
 const CHECKSUM_BYTES = 4;
 
 /** Durably increments the open count and records the current boot id. Returns the new count. */
 export async function countOpening(hardStates: FileHandle): Promise<number> {
-  const counts = (await readCopies(hardStates, OPENINGS_AT, 4)).map((bytes) => bytes.readUInt32LE(0));
+  const counts = (await readCopies(hardStates, OPEN_COUNT_OFFSET, 4)).map((bytes) => bytes.readUInt32LE(0));
   const opened = Math.max(0, ...counts) + 1;
   const fields = encodeOpenings(opened, await currentBoot());
   for (let page = 0; page < HEADER_PAGES; page++) {
-    await writeFully(hardStates, fields, page * PAGE_BYTES + OPENINGS_AT);
+    await writeFully(hardStates, fields, page * PAGE_BYTES + OPEN_COUNT_OFFSET);
     await hardStates.datasync();
   }
   return opened;
@@ -29,7 +29,7 @@ export async function countOpening(hardStates: FileHandle): Promise<number> {
 export function encodeOpenings(opened: number, boot: Buffer = Buffer.alloc(BOOT_BYTES)): Buffer {
   const count = Buffer.alloc(4);
   count.writeUInt32LE(opened);
-  return Buffer.concat([sealed(count), sealed(boot)]);
+  return Buffer.concat([withChecksum(count), withChecksum(boot)]);
 }
 
 /**
@@ -48,7 +48,7 @@ export async function isSameBoot(file: string): Promise<boolean> {
     return false; // `HardStateFile.open` reports the error later.
   }
   try {
-    const copies = await readCopies(handle, BOOT_AT, BOOT_BYTES);
+    const copies = await readCopies(handle, BOOT_ID_OFFSET, BOOT_BYTES);
     return copies.length > 0 && copies.every((copy) => copy.equals(boot));
   } finally {
     await handle.close();
@@ -63,17 +63,17 @@ async function currentBoot(): Promise<Buffer | undefined> {
 }
 
 /** The copies of a field that have a valid checksum. */
-async function readCopies(handle: FileHandle, at: number, length: number): Promise<Buffer[]> {
+async function readCopies(handle: FileHandle, offset: number, length: number): Promise<Buffer[]> {
   const copies: Buffer[] = [];
   for (let page = 0; page < HEADER_PAGES; page++) {
-    const bytes = await readUpTo(handle, CHECKSUM_BYTES + length, page * PAGE_BYTES + at);
+    const bytes = await readUpTo(handle, CHECKSUM_BYTES + length, page * PAGE_BYTES + offset);
     if (bytes.length < CHECKSUM_BYTES + length || bytes.readUInt32LE(0) !== crc32c(bytes, CHECKSUM_BYTES)) continue;
     copies.push(bytes.subarray(CHECKSUM_BYTES));
   }
   return copies;
 }
 
-function sealed(value: Buffer): Buffer {
+function withChecksum(value: Buffer): Buffer {
   const bytes = Buffer.concat([Buffer.alloc(CHECKSUM_BYTES), value]);
   bytes.writeUInt32LE(crc32c(bytes, CHECKSUM_BYTES), 0);
   return bytes;

@@ -29,11 +29,11 @@ export interface Slot {
 
 const VERSION = 1;
 
-/** `place` is encoded too, so that a slot at the wrong position in the file is detected. */
-export function encodeSlot(place: number, slot: Slot): Buffer {
+/** `slotNumber` is encoded too, so that a slot at the wrong position in the file is detected. */
+export function encodeSlot(slotNumber: number, slot: Slot): Buffer {
   const body = new ByteWriter()
     .u8(VERSION)
-    .u32(place)
+    .u32(slotNumber)
     .u8(SLOT_STATES.indexOf(slot.state))
     .u64(slot.sequence)
     .u64(slot.hardState.term)
@@ -54,7 +54,7 @@ export function encodeSlot(place: number, slot: Slot): Buffer {
  * @returns `'blank'` for a slot that was never written, `'damaged'` for one that fails validation.
  * @throws {StorageFormatError} for a slot of a newer build.
  */
-export function decodeSlot(place: number, page: Buffer): Slot | 'blank' | 'damaged' {
+export function decodeSlot(slotNumber: number, page: Buffer): Slot | 'blank' | 'damaged' {
   if (page.length < SLOT_BYTES) return 'damaged';
   const bytes = page.subarray(0, SLOT_BYTES);
   if (bytes.every((byte) => byte === 0)) return 'blank';
@@ -63,9 +63,9 @@ export function decodeSlot(place: number, page: Buffer): Slot | 'blank' | 'damag
     throw new StorageFormatError(`the hard state file has slots of format ${String(bytes[4])}: run a newer build`);
   }
   const reader = new ByteReader(bytes.subarray(5));
-  const at = reader.u32();
+  const storedNumber = reader.u32();
   const state = SLOT_STATES[reader.u8()];
-  if (at !== place || state === undefined) return 'damaged';
+  if (storedNumber !== slotNumber || state === undefined) return 'damaged';
   const sequence = reader.u64();
   const term = reader.u64();
   const votedFor = reader.text();

@@ -17,8 +17,8 @@ export class SpaceGuard {
   readonly #reserve: number;
   #free = 0;
   #spent = 0;
-  #askedAt = Number.NEGATIVE_INFINITY;
-  #asking: Promise<void> | undefined;
+  #refreshedAt = Number.NEGATIVE_INFINITY;
+  #refreshing: Promise<void> | undefined;
   #isShort = false;
 
   constructor(path: string, reserve: number) {
@@ -38,8 +38,8 @@ export class SpaceGuard {
    */
   admit(bytes: number): Promise<void> | undefined {
     const cost = bytes * AMPLIFICATION;
-    if (performance.now() - this.#askedAt > REFRESH_MS) this.#ask().catch(() => undefined);
-    if (this.#hasRoom(cost)) {
+    if (performance.now() - this.#refreshedAt > REFRESH_MS) this.#refreshOnce().catch(() => undefined);
+    if (this.#hasSpace(cost)) {
       this.#spent += cost;
       return undefined;
     }
@@ -47,8 +47,8 @@ export class SpaceGuard {
   }
 
   async #admitSlowly(cost: number): Promise<void> {
-    await this.#ask();
-    this.#isShort = !this.#hasRoom(cost);
+    await this.#refreshOnce();
+    this.#isShort = !this.#hasSpace(cost);
     if (this.#isShort) {
       throw new StorageFullError(
         `${inMiB(this.#free)} are free on the disk of ${this.#path}, and ${inMiB(this.#reserve)} are kept in reserve: ` +
@@ -58,19 +58,19 @@ export class SpaceGuard {
     this.#spent += cost;
   }
 
-  #hasRoom(cost: number): boolean {
+  #hasSpace(cost: number): boolean {
     return this.#free - this.#spent - cost >= this.#reserve;
   }
 
-  #ask(): Promise<void> {
-    this.#asking ??= this.#refresh().finally(() => {
-      this.#asking = undefined;
+  #refreshOnce(): Promise<void> {
+    this.#refreshing ??= this.#refresh().finally(() => {
+      this.#refreshing = undefined;
     });
-    return this.#asking;
+    return this.#refreshing;
   }
 
   async #refresh(): Promise<void> {
-    this.#askedAt = performance.now();
+    this.#refreshedAt = performance.now();
     const stats: StatsFs & { readonly frsize?: number } = await statfs(this.#path);
     // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
     this.#free = stats.bavail * (stats.frsize ?? stats.bsize);

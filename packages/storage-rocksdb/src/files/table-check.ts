@@ -94,14 +94,14 @@ function dataBlocks(index: Buffer): Extent[] {
   while (!entries.isAtEnd) {
     const shared = entries.next();
     entries.skip(entries.next());
-    const before = blocks.at(-1);
-    if (shared === 0 || before === undefined) {
+    const previous = blocks.at(-1);
+    if (shared === 0 || previous === undefined) {
       blocks.push(entries.extent());
     } else {
       // The size is a zigzag-encoded delta from the previous block's: the lowest bit is the sign.
       const coded = entries.next();
       const difference = coded % 2 === 0 ? coded / 2 : -(coded + 1) / 2;
-      blocks.push({ offset: before.offset + before.size + TRAILER_BYTES, size: before.size + difference });
+      blocks.push({ offset: previous.offset + previous.size + TRAILER_BYTES, size: previous.size + difference });
     }
   }
   return blocks;
@@ -109,20 +109,20 @@ function dataBlocks(index: Buffer): Extent[] {
 
 class Varints {
   readonly bytes: Buffer;
-  #at = 0;
+  #offset = 0;
 
   constructor(bytes: Buffer) {
     this.bytes = bytes;
   }
 
   get isAtEnd(): boolean {
-    return this.#at >= this.bytes.length;
+    return this.#offset >= this.bytes.length;
   }
 
   next(): number {
     let value = 0;
     for (let scale = 1; ; scale *= 128) {
-      const byte = this.bytes.readUInt8(this.#at++);
+      const byte = this.bytes.readUInt8(this.#offset++);
       value += (byte % 128) * scale;
       if (byte < 128) return value;
     }
@@ -133,7 +133,7 @@ class Varints {
   }
 
   skip(bytes: number): void {
-    this.#at += bytes;
+    this.#offset += bytes;
   }
 }
 

@@ -2,7 +2,7 @@ import { open, readdir, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { damage } from '../damage.js';
 import { errorCode } from './durable.js';
-import { BLOCK_BYTES, Scan } from './wal-scan.js';
+import { BLOCK_BYTES, WalScan } from './wal-scan.js';
 
 const READ_BLOCKS = 32;
 
@@ -34,20 +34,20 @@ export async function checkWriteAheadLogs(database: string, isSameBoot: boolean)
     const file = path.join(database, name);
     const scan = await readLog(file);
     if (scan === undefined) continue;
-    if (torn !== undefined && scan.hasOperations) throw acknowledged(torn);
-    if (scan.damage !== undefined && (scan.isDamagedBeforeEnd || (isSameBoot && !scan.isStoppedWrite)))
-      throw acknowledged({ file, offset: scan.damage });
+    if (torn !== undefined && scan.hasOperations) throw lostWriteError(torn);
+    if (scan.damage !== undefined && (scan.isDamagedBeforeEnd || (isSameBoot && !scan.isInterruptedWrite)))
+      throw lostWriteError({ file, offset: scan.damage });
     if (scan.torn !== undefined) torn = { file, offset: scan.torn };
   }
   return torn;
 }
 
-function acknowledged({ file, offset }: TornEnd): Error {
+function lostWriteError({ file, offset }: TornEnd): Error {
   return damage(`${file} is damaged at byte ${offset}, and what it held there was acknowledged`);
 }
 
 /** Scans a log, stopping at damage that is followed by a record. Undefined if the file no longer exists. */
-async function readLog(file: string): Promise<Scan | undefined> {
+async function readLog(file: string): Promise<WalScan | undefined> {
   let handle: FileHandle;
   try {
     handle = await open(file, 'r');
@@ -57,7 +57,7 @@ async function readLog(file: string): Promise<Scan | undefined> {
     throw error;
   }
   try {
-    const scan = new Scan();
+    const scan = new WalScan();
     const buffer = Buffer.alloc(READ_BLOCKS * BLOCK_BYTES);
     for (let position = 0; ; ) {
       const { bytesRead } = await handle.read(buffer, 0, buffer.length, position);

@@ -16,7 +16,7 @@ const PAGE_BYTES = 4096;
  * record has one fragment per block that it spans: masked CRC-32C of type and payload (4 bytes), payload length (2),
  * type (1), payload. A record starts with its sequence number (8 bytes) and its operation count (4).
  */
-export class Scan {
+export class WalScan {
   /** Offset of the first damage, or of the zeros after the end. */
   damage: number | undefined;
   /** Offset of the first bytes that are neither zeros nor a valid fragment. */
@@ -26,7 +26,7 @@ export class Scan {
   /** Whether there is a record that changes anything: RocksDB writes an empty one when it opens. */
   hasOperations = false;
   /** Whether the damage looks like an interrupted write. */
-  isStoppedWrite = false;
+  isInterruptedWrite = false;
   /** The lowest sequence number that the next record can have. */
   #nextSequence = 0;
 
@@ -37,7 +37,7 @@ export class Scan {
       if (length === undefined) {
         if (this.damage === undefined) {
           this.damage = offset + at;
-          this.isStoppedWrite = isStopped(block, at);
+          this.isInterruptedWrite = isInterrupted(block, at);
         }
         if (isZero(block, at)) return;
         this.torn ??= offset + at;
@@ -54,7 +54,7 @@ export class Scan {
     // A full block may end with padding too short for a header. In any other block, such bytes are a torn header.
     if (block.length === BLOCK_BYTES || at >= block.length || this.damage !== undefined) return;
     this.damage = offset + at;
-    this.isStoppedWrite = isStopped(block, at);
+    this.isInterruptedWrite = isInterrupted(block, at);
     if (!isZero(block, at)) this.torn = offset + at;
   }
 
@@ -96,14 +96,14 @@ function fragmentAt(block: Buffer, at: number): number | undefined {
  * must extend past the end of the file. That end must be at a page boundary, or between the header and the payload,
  * which RocksDB may write separately.
  */
-function isStopped(block: Buffer, at: number): boolean {
-  const held = block.length - at;
-  if (held >= HEADER_BYTES) {
+function isInterrupted(block: Buffer, at: number): boolean {
+  const remaining = block.length - at;
+  if (remaining >= HEADER_BYTES) {
     const end = at + HEADER_BYTES + block.readUInt16LE(at + 4);
     const type = block[at + 6] ?? 0;
     if (type === 0 || type > LAST_TYPE || end <= block.length || end > BLOCK_BYTES) return false;
   }
-  return held === HEADER_BYTES || block.length % PAGE_BYTES === 0;
+  return remaining === HEADER_BYTES || block.length % PAGE_BYTES === 0;
 }
 
 function sequenceAt(block: Buffer, at: number): number {

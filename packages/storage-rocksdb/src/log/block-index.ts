@@ -65,7 +65,7 @@ export class BlockIndex {
   }
 
   push(block: Block): void {
-    if (this.#end * FIELDS === this.#cells.length) this.#makeRoom();
+    if (this.#end * FIELDS === this.#cells.length) this.#ensureCapacity();
     this.#cells.set([block.last, block.lastTerm, block.bytes, block.epoch], this.#end * FIELDS);
     this.#end++;
   }
@@ -94,13 +94,13 @@ export class BlockIndex {
   }
 
   /** Moves the blocks to the front if half of the array is free. Otherwise doubles the array. */
-  #makeRoom(): void {
-    const held = this.#cells.subarray(this.#start * FIELDS, this.#end * FIELDS);
-    if (held.length * 2 <= this.#cells.length) {
+  #ensureCapacity(): void {
+    const used = this.#cells.subarray(this.#start * FIELDS, this.#end * FIELDS);
+    if (used.length * 2 <= this.#cells.length) {
       this.#cells.copyWithin(0, this.#start * FIELDS, this.#end * FIELDS);
     } else {
       const larger = new Float64Array(this.#cells.length * 2);
-      larger.set(held);
+      larger.set(used);
       this.#cells = larger;
     }
     this.#end -= this.#start;

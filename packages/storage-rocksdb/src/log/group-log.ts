@@ -164,8 +164,8 @@ export class GroupLog {
   }
 }
 
-export function positionOf(place: LogPosition): LogPosition {
-  return { index: place.index, term: place.term };
+export function positionOf(position: LogPosition): LogPosition {
+  return { index: position.index, term: position.term };
 }
 
 function sameHardState(a: StoredGroup['hardState'], b: StoredGroup['hardState']): boolean {

@@ -42,14 +42,14 @@ export function recordKey(prefix: Buffer): Buffer {
 }
 
 export function blockKey(prefix: Buffer, last: number, epoch: number): Buffer {
-  const at = prefix.length;
-  const key = Buffer.allocUnsafe(at + BLOCK_SUFFIX_BYTES);
+  const offset = prefix.length;
+  const key = Buffer.allocUnsafe(offset + BLOCK_SUFFIX_BYTES);
   prefix.copy(key);
-  key[at] = BLOCK;
+  key[offset] = BLOCK;
   // Two halves: indexes are safe integers, so the upper one has at most 21 bits.
-  key.writeUInt32BE(Math.floor(last / 0x1_0000_0000), at + 1);
-  key.writeUInt32BE(last >>> 0, at + 5);
-  key.writeUInt32BE(epoch, at + 9);
+  key.writeUInt32BE(Math.floor(last / 0x1_0000_0000), offset + 1);
+  key.writeUInt32BE(last >>> 0, offset + 5);
+  key.writeUInt32BE(epoch, offset + 9);
   return key;
 }
 
@@ -58,13 +58,13 @@ export function parseKey(key: Buffer): ParsedKey | undefined {
   if (key.length === 1 && key[0] === STORE) return { kind: 'store' };
   const length = key[1];
   if (key[0] !== GROUP || length === undefined) return undefined;
-  const at = 2 + length;
-  const group = parseGroup(key.toString('latin1', 2, at));
+  const offset = 2 + length;
+  const group = parseGroup(key.toString('latin1', 2, offset));
   if (group === undefined) return undefined;
-  if (key.length === at + 1 && key[at] === RECORD) return { kind: 'record', group };
-  if (key.length !== at + BLOCK_SUFFIX_BYTES || key[at] !== BLOCK) return undefined;
-  const last = key.readUInt32BE(at + 1) * 0x1_0000_0000 + key.readUInt32BE(at + 5);
-  return { kind: 'block', group, last, epoch: key.readUInt32BE(at + 9) };
+  if (key.length === offset + 1 && key[offset] === RECORD) return { kind: 'record', group };
+  if (key.length !== offset + BLOCK_SUFFIX_BYTES || key[offset] !== BLOCK) return undefined;
+  const last = key.readUInt32BE(offset + 1) * 0x1_0000_0000 + key.readUInt32BE(offset + 5);
+  return { kind: 'block', group, last, epoch: key.readUInt32BE(offset + 9) };
 }
 
 function parseGroup(name: string): GroupId | undefined {

@@ -10,23 +10,26 @@ export const BLOCK_BYTES = 256 * 1024;
 export function packBlocks(batches: readonly EntryBatch[]): EntryBatch[] {
   const blocks: EntryBatch[] = [];
   let pieces: EntryBatch[] = [];
-  let room = BLOCK_BYTES;
+  let freeBytes = BLOCK_BYTES;
   const flush = (): void => {
     if (pieces.length > 0) blocks.push(EntryBatch.concat(pieces));
     pieces = [];
-    room = BLOCK_BYTES;
+    freeBytes = BLOCK_BYTES;
   };
   for (const batch of batches) {
-    for (let rest = batch; rest.count > 0; ) {
-      const piece = rest.byteLength <= room ? rest : rest.take(rest.firstIndex, rest.lastIndex, room);
-      if (piece.byteLength > room && pieces.length > 0) {
+    for (let remaining = batch; remaining.count > 0; ) {
+      const piece =
+        remaining.byteLength <= freeBytes
+          ? remaining
+          : remaining.take(remaining.firstIndex, remaining.lastIndex, freeBytes);
+      if (piece.byteLength > freeBytes && pieces.length > 0) {
         flush();
         continue;
       }
       pieces.push(piece);
-      room -= piece.byteLength;
-      rest = rest.slice(piece.lastIndex + 1);
-      if (rest.count > 0) flush();
+      freeBytes -= piece.byteLength;
+      remaining = remaining.slice(piece.lastIndex + 1);
+      if (remaining.count > 0) flush();
     }
   }
   flush();

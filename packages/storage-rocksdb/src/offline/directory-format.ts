@@ -16,21 +16,21 @@ export const rocksdbFormat: DirectoryFormat = {
   async succeed(directory, origin) {
     await closeStore(await openStore(directory, WRITE_BUFFER_BYTES, true, origin));
   },
-  inspect: (directory, workplace) =>
-    workplace === undefined ? StoreInspector.open(directory) : inspectCopy(directory, workplace),
+  inspect: (directory, scratchDirectory) =>
+    scratchDirectory === undefined ? StoreInspector.open(directory) : inspectCopy(directory, scratchDirectory),
   replaceEntry,
 };
 
 /** Inspects a copy, because opening RocksDB deletes an unreadable log record and everything after it. */
-async function inspectCopy(directory: string, workplace: string): Promise<StoreInspection> {
-  const remove = (): Promise<void> => rm(workplace, { recursive: true, force: true });
+async function inspectCopy(directory: string, scratchDirectory: string): Promise<StoreInspection> {
+  const remove = (): Promise<void> => rm(scratchDirectory, { recursive: true, force: true });
   try {
     // Throws if the directory is in use or holds no store.
     await (await StoreInspector.open(directory).catch(unlessDamaged))?.close();
     // The copy of a symbolic link would lead RocksDB to the original.
     const filter = (from: string): boolean => from === directory || !/^(snapshots$|LOCK-)/.test(path.basename(from));
-    await cp(directory, workplace, { recursive: true, dereference: true, filter });
-    const copy = await StoreInspector.open(workplace, { isCopy: true });
+    await cp(directory, scratchDirectory, { recursive: true, dereference: true, filter });
+    const copy = await StoreInspector.open(scratchDirectory, { isCopy: true });
     const close = async (): Promise<void> => {
       await copy.close();
       await remove();

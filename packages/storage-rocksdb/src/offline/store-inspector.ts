@@ -19,7 +19,7 @@ import { isSameBoot } from '../files/openings.js';
 import { checkWriteAheadLogs } from '../files/wal-check.js';
 import { Database } from '../native/database.js';
 import { claim, release } from '../open-here.js';
-import { checkStoreRecord, existing, forItsNode, translate } from '../open-store.js';
+import { checkStoreRecord, existingDirectory, withNodeId, translate } from '../open-store.js';
 import { LogWalk, requireRecord } from './walk-log.js';
 
 export interface InspectorOptions {
@@ -47,7 +47,7 @@ export class StoreInspector implements StoreInspection {
   readonly #database: Database;
   readonly #records: ReadonlyMap<GroupId, GroupRecord>;
 
-  private constructor(directory: DataDirectory, file: StoreFile, database: Database, found: Found) {
+  private constructor(directory: DataDirectory, file: StoreFile, database: Database, found: Findings) {
     this.path = directory.root;
     this.store = file.store;
     this.identity = file.identity;
@@ -64,25 +64,25 @@ export class StoreInspector implements StoreInspection {
    * @throws {CorruptionError} if nothing is readable, or opening the store would destroy the remaining data.
    */
   static async open(path: string, { isCopy = false }: InspectorOptions = {}): Promise<StoreInspector> {
-    const directory = await existing(path);
+    const directory = await existingDirectory(path);
     claim(directory.root);
     try {
       const file = await readStoreFile(directory.storeFile);
       const problems = new Problems(isCopy);
-      await problems.before(async () => {
+      await problems.attemptCritical(async () => {
         await checkWriteAheadLogs(directory.database, await isSameBoot(directory.hardStateFile));
       });
       const options = { createIfMissing: false, writeBufferBytes: WRITE_BUFFER_BYTES };
       const database = await Database.open(directory.database, options);
       try {
-        return new StoreInspector(directory, file, database, await look(directory, file, database, problems));
+        return new StoreInspector(directory, file, database, await scanStore(directory, file, database, problems));
       } catch (error) {
         await database.close();
         throw error;
       }
     } catch (error) {
       release(directory.root);
-      throw await forItsNode(directory, translate(directory.root, error));
+      throw await withNodeId(directory, translate(directory.root, error));
     }
   }
 
@@ -124,7 +124,7 @@ export class StoreInspector implements StoreInspection {
   }
 }
 
-interface Found {
+interface Findings {
   readonly records: ReadonlyMap<GroupId, GroupRecord>;
   readonly slots: ReadonlyMap<GroupId, Slot>;
   readonly problems: readonly string[];
@@ -151,18 +151,18 @@ class Problems {
     this.#isCopy = isCopy;
   }
 
-  note(error: unknown): void {
+  add(error: unknown): void {
     if (!(error instanceof RaftError)) throw error;
     this.found.push(error instanceof DamagedDirectoryError ? error.what : error.message);
   }
 
   /** @throws the error of `part`, unless this is a copy: continuing could destroy the remaining data. */
-  async before(part: () => Promise<void>): Promise<void> {
+  async attemptCritical(part: () => Promise<void>): Promise<void> {
     try {
       await part();
     } catch (error) {
       if (!this.#isCopy) throw error;
-      this.note(error);
+      this.add(error);
     }
   }
 
@@ -170,13 +170,18 @@ class Problems {
     try {
       return await part();
     } catch (error) {
-      this.note(error);
+      this.add(error);
       return undefined;
     }
   }
 }
 
-async function look(directory: DataDirectory, file: StoreFile, database: Database, found: Problems): Promise<Found> {
+async function scanStore(
+  directory: DataDirectory,
+  file: StoreFile,
+  database: Database,
+  found: Problems,
+): Promise<Findings> {
   const problems = found.found;
   const attempt = found.attempt.bind(found);
   await attempt(() => checkStoreRecord(directory, database, file.store));
@@ -184,7 +189,7 @@ async function look(directory: DataDirectory, file: StoreFile, database: Databas
   const slots = (await attempt(() => readSlots(directory, file))) ?? [];
   const records = new Map<GroupId, GroupRecord>();
   const groups = new Set<GroupId>();
-  await found.before(async () => {
+  await found.attemptCritical(async () => {
     for await (const page of database.scan(ALL_KEYS.gte, ALL_KEYS.lt)) {
       for (const { key, value } of page) {
         const parsed = parseKey(key);

@@ -32,15 +32,15 @@ export class LogWalk {
     const entries = cutEntries(value);
     const first = last - entries.length + 1;
     yield* this.#entries.missing(first);
-    const comesBack =
+    const hasReappeared =
       (last > record.lastIndex ? epoch !== record.epoch : epoch > record.epoch) ||
       (this.#last !== undefined && (first <= this.#last || epoch < this.#epoch));
     this.#epoch = epoch;
     this.#last = last;
     for (const [i, bytes] of entries.entries()) {
       const entry = this.#entries.judge(first + i, bytes);
-      const returned = comesBack ? 'it was deleted, and is there again' : undefined;
-      if (entry.index >= this.#from) yield { ...entry, problem: entry.problem ?? returned };
+      const blockProblem = hasReappeared ? 'it was deleted, and is there again' : undefined;
+      if (entry.index >= this.#from) yield { ...entry, problem: entry.problem ?? blockProblem };
     }
   }
 
@@ -50,8 +50,8 @@ export class LogWalk {
   }
 
   /** Reports that the database cannot be read any further. */
-  unreadable(why: string): InspectedEntry {
-    return this.#entries.unreadable(why);
+  unreadable(reason: string): InspectedEntry {
+    return this.#entries.unreadable(reason);
   }
 }
 

@@ -1,7 +1,7 @@
 // Makes writes of several kinds, and marks on standard output where each begins and where it was acknowledged.
 import { writeSync } from 'node:fs';
 import { RocksStorage } from '../../src/index.js';
-import { A, AB, entries, founding, N1, N2, snapshotAt } from '../support/sample.js';
+import { A, AB, entries, bootstrapWrite, N1, N2, snapshotAt } from '../support/sample.js';
 
 const mark = (text: string): void => void writeSync(1, `MARK ${text}\n`);
 
@@ -17,7 +17,7 @@ mark('end open');
 if (process.argv[3] === 'write') {
   const cluster = 'ab'.repeat(16) as never;
   await step('bind', () => storage.bind({ cluster, node: N1 }));
-  await step('found', () => storage.write([founding(A), founding(AB)]));
+  await step('found', () => storage.write([bootstrapWrite(A), bootstrapWrite(AB)]));
   for (let i = 1; i <= 5; i++) await step('append', () => storage.write([{ group: A, entries: [entries(i, 1)] }]));
   await step('append to two', () =>
     storage.write([A, AB].map((group) => ({ group, entries: [entries(group === A ? 6 : 1, 20)] }))),

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { RaftError } from '@lolraft/raft-core';
 import { RocksStorage, type RocksStorageOptions } from '../../src/index.js';
 import { copyFolder, temporaryFolder } from './folder.js';
-import { A, AB, dump, entries, founding, N1, N2, snapshotAt } from './sample.js';
+import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './sample.js';
 
 /** Bounds are raised only on open and close, so that tests control the timing. */
 export const QUIET: RocksStorageOptions = {
@@ -33,7 +33,7 @@ export class DamagedStore {
     const live = path.join(folder.path, 'live');
     let storage = await RocksStorage.open(live, QUIET);
     await storage.bind({ cluster: 'ab'.repeat(16) as never, node: N1 });
-    await storage.write([founding(A), founding(AB)]);
+    await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     for (let i = 0; i < 300; i++) {
       await storage.write([A, AB].map((group) => ({ group, entries: [entries(i * 2 + 1, 2, 1, 100)] })));
     }

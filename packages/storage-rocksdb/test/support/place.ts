@@ -1,12 +1,12 @@
 import path from 'node:path';
-import type { StoragePlace } from '@lolraft/raft-testkit';
+import type { StorageFixture } from '@lolraft/raft-testkit';
 import { RocksStorage, type RocksStorageOptions } from '../../src/index.js';
 import { copyFolder, temporaryFolder } from './folder.js';
 
 /** Bounds are raised constantly, so that they race with every kind of write. */
 const OPTIONS: RocksStorageOptions = { reserveBytes: 0, writeBufferBytes: 1024 * 1024, boundIntervalMs: 1 };
 
-export async function rocksPlace(options: RocksStorageOptions = OPTIONS): Promise<StoragePlace> {
+export async function rocksPlace(options: RocksStorageOptions = OPTIONS): Promise<StorageFixture> {
   const folder = await temporaryFolder();
   let life = 0;
   let open: RocksStorage | undefined;

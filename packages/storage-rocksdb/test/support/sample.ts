@@ -24,7 +24,7 @@ export function entries(first: number, count: number, term = 1, bytes = 30): Ent
   return EntryBatch.pack(first, term, 0, proposals);
 }
 
-export function founding(group: GroupId, term = 1): GroupWrite {
+export function bootstrapWrite(group: GroupId, term = 1): GroupWrite {
   return {
     group,
     hardState: { term, votedFor: undefined },
@@ -48,7 +48,7 @@ export function founding(group: GroupId, term = 1): GroupWrite {
 }
 
 export function snapshotAt(group: GroupId, index: number, term: number, compactTo: number): GroupWrite {
-  const { snapshot } = founding(group);
+  const { snapshot } = bootstrapWrite(group);
   if (snapshot === undefined) throw new Error('a founding write has a record');
   return { group, compactTo, snapshot: { ...snapshot, index, term, tag: new Uint8Array([1, 2, 3]) } };
 }

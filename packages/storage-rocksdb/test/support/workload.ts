@@ -1,5 +1,5 @@
 import { groupId, type GroupId, type GroupWrite, type NodeId, type RaftStorage } from '@lolraft/raft-core';
-import { A, AB, entries, founding, N1, N2, snapshotAt } from './sample.js';
+import { A, AB, entries, bootstrapWrite, N1, N2, snapshotAt } from './sample.js';
 
 interface GroupState {
   term: number;
@@ -54,7 +54,7 @@ export class Workload {
       for (const group of [A, AB]) {
         this.#groups.set(group, { term: 1, votedFor: undefined, firstIndex: 1, snapshot: 0, terms: [] });
       }
-      return [founding(A), founding(AB)];
+      return [bootstrapWrite(A), bootstrapWrite(AB)];
     }
     return [...this.#groups].filter(() => this.#between(0, 3) > 0).map(([group, state]) => this.#change(group, state));
   }
@@ -65,7 +65,7 @@ export class Workload {
     if (this.#groups.size === 1) {
       const group = groupId(`g${this.#removed.length}`);
       this.#groups.set(group, { term: 1, votedFor: undefined, firstIndex: 1, snapshot: 0, terms: [] });
-      return { writes: [founding(group)] };
+      return { writes: [bootstrapWrite(group)] };
     }
     if (last === undefined || this.#between(0, 7) > 0) return { writes: this.next() };
     this.#groups.delete(last);

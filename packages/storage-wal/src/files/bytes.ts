@@ -18,29 +18,29 @@ export class ByteWriter {
   }
 
   u8(value: number): this {
-    const at = this.skip(1);
-    this.#buffer[at] = value;
+    const offset = this.skip(1);
+    this.#buffer[offset] = value;
     return this;
   }
 
   u32(value: number): this {
-    const at = this.skip(4);
-    this.#buffer.writeUInt32LE(value, at);
+    const offset = this.skip(4);
+    this.#buffer.writeUInt32LE(value, offset);
     return this;
   }
 
   /** A safe integer, in eight bytes. */
   u64(value: number): this {
-    const at = this.skip(8);
-    this.#buffer.writeUInt32LE(value >>> 0, at);
-    this.#buffer.writeUInt32LE(Math.floor(value / TWO_32), at + 4);
+    const offset = this.skip(8);
+    this.#buffer.writeUInt32LE(value >>> 0, offset);
+    this.#buffer.writeUInt32LE(Math.floor(value / TWO_32), offset + 4);
     return this;
   }
 
   /** Bytes without a length prefix. */
   raw(value: Uint8Array): this {
-    const at = this.skip(value.length);
-    this.#buffer.set(value, at);
+    const offset = this.skip(value.length);
+    this.#buffer.set(value, offset);
     return this;
   }
 
@@ -52,21 +52,21 @@ export class ByteWriter {
   /** A length-prefixed string of at most 255 ASCII characters. */
   name(value: string): this {
     this.u8(value.length);
-    const at = this.skip(value.length);
-    this.#buffer.write(value, at, 'latin1');
+    const offset = this.skip(value.length);
+    this.#buffer.write(value, offset, 'latin1');
     return this;
   }
 
   /** Reserves uninitialized bytes, and returns their offset. */
   skip(bytes: number): number {
-    const at = this.#length;
+    const offset = this.#length;
     this.#length += bytes;
     if (this.#length > this.#buffer.length) {
       const larger = Buffer.allocUnsafeSlow(Math.max(this.#length, this.#buffer.length * 2));
-      larger.set(this.#buffer.subarray(0, at));
+      larger.set(this.#buffer.subarray(0, offset));
       this.#buffer = larger;
     }
-    return at;
+    return offset;
   }
 
   /** A view of the bytes written, valid until the next write. */
@@ -83,16 +83,16 @@ export class ByteWriter {
 export class ByteReader {
   readonly #buffer: Buffer;
   readonly #end: number;
-  at: number;
+  offset: number;
 
   constructor(buffer: Buffer, from: number, to: number) {
     this.#buffer = buffer;
-    this.at = from;
+    this.offset = from;
     this.#end = to;
   }
 
   get isAtEnd(): boolean {
-    return this.at === this.#end;
+    return this.offset === this.#end;
   }
 
   u8(): number {
@@ -112,21 +112,21 @@ export class ByteReader {
   /** Returns a view, not a copy. */
   bytes(): Buffer {
     const length = this.u32();
-    const at = this.skip(length);
-    return this.#buffer.subarray(at, at + length);
+    const offset = this.skip(length);
+    return this.#buffer.subarray(offset, offset + length);
   }
 
   name(): string {
     const length = this.u8();
-    const at = this.skip(length);
-    return this.#buffer.toString('latin1', at, at + length);
+    const offset = this.skip(length);
+    return this.#buffer.toString('latin1', offset, offset + length);
   }
 
   /** Skips bytes, and returns their offset. */
   skip(bytes: number): number {
-    const at = this.at;
-    if (bytes > this.#end - at) throw new RangeError('a field reaches beyond the end');
-    this.at += bytes;
-    return at;
+    const offset = this.offset;
+    if (bytes > this.#end - offset) throw new RangeError('a field reaches beyond the end');
+    this.offset += bytes;
+    return offset;
   }
 }

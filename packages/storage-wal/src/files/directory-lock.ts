@@ -39,8 +39,8 @@ const MAX_SOCKET_PATH = 100;
 /**
  * How long to wait for another process to report its claim. A silent process may be paused, and counts as the holder.
  */
-const ANSWER_MS = 2000;
-const AGAIN_MS = 10;
+const PROBE_TIMEOUT_MS = 2000;
+const RETRY_MS = 10;
 /** How long a holder keeps writing after it last saw its socket. A process takes longer than this to start. */
 const VERIFIED_MS = 50;
 /** Makes `open` take an exclusive `flock` on macOS. Node has no name for it. */
@@ -88,9 +88,9 @@ export class DirectoryLock {
    * @throws {StorageLockedError} if this or another process holds the lock, or may hold it.
    */
   static async acquire(folder: string, holdsStore: boolean): Promise<DirectoryLock> {
-    const made = await mkdir(folder, { recursive: true });
+    const created = await mkdir(folder, { recursive: true });
     // If the folder was removed under a holder, the holder must notice that first.
-    if (made !== undefined && holdsStore) await setTimeout(2 * VERIFIED_MS);
+    if (created !== undefined && holdsStore) await setTimeout(2 * VERIFIED_MS);
     const mount = await mountOf(folder);
     let claim: Claim = 'wanted';
     const server = createServer((socket) => socket.on('error', () => undefined).end(claim));
@@ -100,13 +100,13 @@ export class DirectoryLock {
     try {
       if (process.platform === 'darwin') lock.#flock = await flock(path.dirname(folder));
       await lock.#listen();
-      await lock.#outlast();
+      await lock.#waitForContenders();
       claim = 'held';
       return lock;
     } catch (error) {
       await lock.release();
       // Restore the directory, so that another storage can use it.
-      if (made !== undefined && error instanceof NoSocketsError) await rmdir(folder).catch(ignoreMissing);
+      if (created !== undefined && error instanceof NoSocketsError) await rmdir(folder).catch(ignoreMissing);
       throw error;
     }
   }
@@ -138,11 +138,11 @@ export class DirectoryLock {
   }
 
   #refresh(): Promise<void> {
-    const begun = performance.now();
+    const startedAt = performance.now();
     this.#verifying ??= this.#hasSocket()
       .then((hasSocket) => {
         if (!hasSocket) throw new LockRemovedError(this.#folder);
-        this.#verifiedAt = begun;
+        this.#verifiedAt = startedAt;
       })
       .finally(() => {
         this.#verifying = undefined;
@@ -168,9 +168,9 @@ export class DirectoryLock {
 
   /** Renames the socket only once it listens, so that it is never mistaken for the stale socket of a dead process. */
   async #listen(): Promise<void> {
-    const draft = `${randomBytes(8).toString('hex')}.new`;
+    const tempName = `${randomBytes(8).toString('hex')}.new`;
     await new Promise<void>((resolve, reject) => {
-      this.#server.once('error', reject).listen({ path: this.#socket(draft), exclusive: true }, resolve);
+      this.#server.once('error', reject).listen({ path: this.#socket(tempName), exclusive: true }, resolve);
     }).catch((error: unknown) => {
       if (!NO_SOCKETS.has(errorCode(error) ?? '')) throw error;
       throw new NoSocketsError(
@@ -178,31 +178,31 @@ export class DirectoryLock {
         error,
       );
     });
-    await rename(path.join(this.#folder, draft), path.join(this.#folder, this.#name));
+    await rename(path.join(this.#folder, tempName), path.join(this.#folder, this.#name));
   }
 
   /** Waits until every other contender is gone, and removes stale sockets. Throws if another process wins. */
-  async #outlast(): Promise<void> {
+  async #waitForContenders(): Promise<void> {
     const names = (await readdir(this.#folder)).filter((name) => name !== this.#name && !name.endsWith('.new'));
     for (const name of names) {
       for (;;) {
-        const claim = await this.#ask(name);
+        const claim = await this.#probe(name);
         if (claim === 'gone') break;
         if (claim === 'unreachable') throw lockedElsewhere(this.#folder, name);
         if (claim === 'held' || (claim === 'wanted' && name < this.#name)) {
           throw inUse(path.dirname(this.#folder));
         }
-        await setTimeout(AGAIN_MS);
+        await setTimeout(RETRY_MS);
       }
       await unlink(path.join(this.#folder, name)).catch(ignoreMissing);
     }
   }
 
-  async #ask(name: string): Promise<Claim> {
+  async #probe(name: string): Promise<Claim> {
     const socket = createConnection({ path: this.#socket(name) });
     try {
       return await new Promise<Claim>((resolve, reject) => {
-        socket.setTimeout(ANSWER_MS, () => {
+        socket.setTimeout(PROBE_TIMEOUT_MS, () => {
           resolve('held');
         });
         socket.once('data', (data) => {
@@ -277,10 +277,10 @@ export async function shorten(folder: string, platform: string = process.platfor
     const handle = await open(folder, 'r');
     return { path: `/proc/self/fd/${handle.fd}`, remove: () => handle.close() };
   }
-  const place = await mkdtemp(path.join(tmpdir(), 'lol-'));
-  const link = path.join(place, 'l');
+  const tempDirectory = await mkdtemp(path.join(tmpdir(), 'lol-'));
+  const link = path.join(tempDirectory, 'l');
   await symlink(folder, link);
-  return { path: link, remove: () => rm(place, { recursive: true, force: true }) };
+  return { path: link, remove: () => rm(tempDirectory, { recursive: true, force: true }) };
 }
 
 function ignoreMissing(error: unknown): void {

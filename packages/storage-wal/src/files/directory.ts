@@ -5,7 +5,7 @@ import { damage } from '../damage.js';
 import { errorCode, syncDirectory } from './durable.js';
 import { NOTES_FILE } from './notes-file.js';
 
-const OWNER_ALONE = 0o700;
+const OWNER_ONLY = 0o700;
 const OTHERS = 0o077;
 const IDENTITY = 'identity';
 const LOG = 'log';
@@ -17,7 +17,7 @@ const CONVERSION = 'conversion';
  * Names that an empty data directory may contain: a file system's `lost+found`, snapshots, notes and leftovers of a
  * crash.
  */
-const HARMLESS = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, LOCK, `${IDENTITY}.new`]);
+const ALLOWED_IN_EMPTY = new Set(['lost+found', 'snapshots', NOTES_FILE, `${NOTES_FILE}.new`, LOCK, `${IDENTITY}.new`]);
 
 /** The data directory: its files and its permissions. */
 export class DataDirectory {
@@ -43,9 +43,9 @@ export class DataDirectory {
   static async at(directory: string, create: boolean): Promise<DataDirectory> {
     const absolute = path.resolve(directory);
     try {
-      const made = create ? await mkdir(absolute, { recursive: true, mode: OWNER_ALONE }) : undefined;
+      const created = create ? await mkdir(absolute, { recursive: true, mode: OWNER_ONLY }) : undefined;
       // Sync the parent of each new directory.
-      for (let at = absolute; made !== undefined && at !== path.dirname(made); at = path.dirname(at)) {
+      for (let at = absolute; created !== undefined && at !== path.dirname(created); at = path.dirname(at)) {
         await syncDirectory(path.dirname(at));
       }
       return new DataDirectory(await realpath(absolute));
@@ -79,7 +79,7 @@ export class DataDirectory {
       );
     if (names.has(LOG) && names.has(MARK))
       throw damage(`${this.root} has no ${IDENTITY}, which held the name of the store and its owner`);
-    const foreign = [...names].filter((name) => !HARMLESS.has(name));
+    const foreign = [...names].filter((name) => !ALLOWED_IN_EMPTY.has(name));
     if (foreign.length > 0) {
       throw new StorageFormatError(
         `${this.root} is not empty and holds no store of @lolraft/storage-wal (found ${foreign.slice(0, 3).join(', ')}). ` +
@@ -97,7 +97,7 @@ export class DataDirectory {
     const { uid, mode } = await stat(this.root);
     if (uid !== process.getuid?.() || (mode & OTHERS) === 0) return;
     try {
-      await chmod(this.root, OWNER_ALONE);
+      await chmod(this.root, OWNER_ONLY);
     } catch (error) {
       // File systems without permissions of their own.
       if (!['EPERM', 'ENOTSUP', 'ENOSYS'].includes(errorCode(error) ?? '')) throw explain(this.root, error);

@@ -24,7 +24,7 @@ export class MarkFile {
   readonly #file: SyncedFile;
   readonly #seed: number;
   #mark: Mark;
-  #turn = 0;
+  #lastCopy = 0;
 
   private constructor(file: SyncedFile, store: StoreId, mark: Mark) {
     this.#file = file;
@@ -51,7 +51,9 @@ export class MarkFile {
       if (errorCode(error) === 'ENOENT') throw damage(`${path} is missing, which says how far the log reaches`);
       throw error;
     });
-    const marks = [0, PAGE_BYTES].flatMap((at) => decode(bytes.subarray(at, at + MARK_BYTES), crc32(store)));
+    const marks = [0, PAGE_BYTES].flatMap((offset) =>
+      decode(bytes.subarray(offset, offset + MARK_BYTES), crc32(store)),
+    );
     const [first, second = first] = marks;
     if (first === undefined || second === undefined)
       throw damage(`${path}, which says how far the log reaches, is damaged or of another store`);
@@ -72,8 +74,8 @@ export class MarkFile {
   /** Records that the log contains this write. */
   async advance({ write, checksum }: Acknowledged): Promise<void> {
     this.#mark = { write, checksum, opened: this.#mark.opened };
-    this.#turn = 1 - this.#turn;
-    await this.#writeCopy(this.#turn);
+    this.#lastCopy = 1 - this.#lastCopy;
+    await this.#writeCopy(this.#lastCopy);
   }
 
   close(): Promise<void> {
@@ -94,6 +96,6 @@ export class MarkFile {
 
 function decode(bytes: Buffer, seed: number): Mark[] {
   if (bytes.length < MARK_BYTES || bytes.readUInt32LE(0) !== crc32(bytes.subarray(4), seed)) return [];
-  const number = (at: number): number => Number(bytes.readBigUInt64LE(at));
+  const number = (offset: number): number => Number(bytes.readBigUInt64LE(offset));
   return [{ write: number(4), checksum: bytes.readUInt32LE(12), opened: number(16) }];
 }

@@ -51,12 +51,12 @@ export class SegmentFolder {
     }
   }
 
-  /** @param room A buffer to reuse if it is large enough. */
-  async read(segment: number, room: Buffer): Promise<Buffer> {
+  /** @param scratch A buffer to reuse if it is large enough. */
+  async read(segment: number, scratch: Buffer): Promise<Buffer> {
     const handle = await open(this.file(segment), 'r');
     try {
       const { size } = await handle.stat();
-      const bytes = size <= room.length ? room : Buffer.allocUnsafeSlow(size);
+      const bytes = size <= scratch.length ? scratch : Buffer.allocUnsafeSlow(size);
       let read = 0;
       while (read < size) {
         const { bytesRead } = await handle.read(bytes, read, Math.min(size - read, MAX_READ_BYTES), read);

@@ -15,8 +15,8 @@ export class SpaceGuard {
   readonly #reserve: number;
   #free = 0;
   #spent = 0;
-  #askedAt = Number.NEGATIVE_INFINITY;
-  #asking: Promise<void> | undefined;
+  #refreshedAt = Number.NEGATIVE_INFINITY;
+  #refreshing: Promise<void> | undefined;
 
   constructor(path: string, reserve: number) {
     this.#path = path;
@@ -24,17 +24,17 @@ export class SpaceGuard {
   }
 
   /** Counts the bytes as used if they fit in the last known free space. Never waits for the file system. */
-  takes(bytes: number): boolean {
-    if (performance.now() - this.#askedAt > REFRESH_MS) this.#ask().catch(() => undefined);
+  tryAdmit(bytes: number): boolean {
+    if (performance.now() - this.#refreshedAt > REFRESH_MS) this.#refreshOnce().catch(() => undefined);
     const fits = this.#free - this.#spent - bytes >= this.#reserve;
     if (fits) this.#spent += bytes;
     return fits;
   }
 
-  /** Like `takes`, but queries the file system first. */
-  async takesNow(bytes: number): Promise<boolean> {
-    await this.#ask();
-    return this.takes(bytes);
+  /** Like `tryAdmit`, but queries the file system first. */
+  async refreshAndTryAdmit(bytes: number): Promise<boolean> {
+    await this.#refreshOnce();
+    return this.tryAdmit(bytes);
   }
 
   /** Free bytes of the disk, the reserve included. */
@@ -49,15 +49,15 @@ export class SpaceGuard {
     );
   }
 
-  #ask(): Promise<void> {
-    this.#asking ??= this.#refresh().finally(() => {
-      this.#asking = undefined;
+  #refreshOnce(): Promise<void> {
+    this.#refreshing ??= this.#refresh().finally(() => {
+      this.#refreshing = undefined;
     });
-    return this.#asking;
+    return this.#refreshing;
   }
 
   async #refresh(): Promise<void> {
-    this.#askedAt = performance.now();
+    this.#refreshedAt = performance.now();
     const stats: StatsFs & { readonly frsize?: number } = await statfs(this.#path);
     // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
     this.#free = stats.bavail * (stats.frsize ?? stats.bsize);

@@ -7,11 +7,11 @@ import { retryOpen } from './descriptors.js';
  * disk's cache, so a sync follows each write.
  */
 const SYNCED_WRITES = process.platform === 'linux' ? constants.O_DSYNC : 0;
-const OWNER_ALONE = 0o600;
+const OWNER_ONLY = 0o600;
 
-const opening = promisify(open);
-const closing = promisify(close);
-const syncing = promisify(fdatasync);
+const openAsync = promisify(open);
+const closeAsync = promisify(close);
+const fdatasyncAsync = promisify(fdatasync);
 
 /** A file whose writes are durable once they resolve. */
 export class SyncedFile {
@@ -24,22 +24,22 @@ export class SyncedFile {
   /** @param mode `create` creates or truncates the file. The caller must sync the directory. */
   static async open(path: string, mode: 'create' | 'change'): Promise<SyncedFile> {
     const flags = constants.O_RDWR | (mode === 'create' ? constants.O_CREAT | constants.O_TRUNC : 0);
-    return new SyncedFile(await retryOpen(() => opening(path, flags | SYNCED_WRITES, OWNER_ALONE)));
+    return new SyncedFile(await retryOpen(() => openAsync(path, flags | SYNCED_WRITES, OWNER_ONLY)));
   }
 
   async write(buffers: readonly Uint8Array[], position: number): Promise<void> {
-    let rest = buffers;
+    let remaining = buffers;
     for (;;) {
-      const written = await writeOnce(this.#descriptor, rest, position);
+      const written = await writeOnce(this.#descriptor, remaining, position);
       position += written;
-      rest = behind(rest, written);
-      if (rest.length === 0) break;
+      remaining = skipBytes(remaining, written);
+      if (remaining.length === 0) break;
     }
-    if (SYNCED_WRITES === 0) await syncing(this.#descriptor);
+    if (SYNCED_WRITES === 0) await fdatasyncAsync(this.#descriptor);
   }
 
   close(): Promise<void> {
-    return closing(this.#descriptor);
+    return closeAsync(this.#descriptor);
   }
 }
 
@@ -53,7 +53,7 @@ function writeOnce(descriptor: number, buffers: readonly Uint8Array[], position:
 }
 
 /** The buffers without their first `bytes` bytes, to continue after a short write. */
-function behind(buffers: readonly Uint8Array[], bytes: number): readonly Uint8Array[] {
+function skipBytes(buffers: readonly Uint8Array[], bytes: number): readonly Uint8Array[] {
   let at = 0;
   for (; at < buffers.length; at++) {
     const buffer = buffers[at] as Uint8Array;

@@ -2,7 +2,7 @@ import { InternalError, invariant } from '@lolraft/raft-core';
 import type { SegmentUsage } from './segment-usage.js';
 
 /** A byte range of a segment that covers one or more complete records. */
-export interface Place {
+export interface Extent {
   readonly segment: number;
   readonly offset: number;
   readonly length: number;
@@ -52,7 +52,7 @@ export class BlockIndex {
     return this.#cell(position, BYTES);
   }
 
-  place(position: number): Place {
+  place(position: number): Extent {
     return {
       segment: this.#cell(position, SEGMENT),
       offset: this.#cell(position, OFFSET),
@@ -72,13 +72,13 @@ export class BlockIndex {
     return low;
   }
 
-  append(first: number, last: number, bytes: number, { segment, offset, length }: Place): void {
+  append(first: number, last: number, bytes: number, { segment, offset, length }: Extent): void {
     const cells = this.#cells;
     const at = (this.#end - 1) * FIELDS;
-    const reach = offset + length - (cells[at + OFFSET] as number);
-    if (this.#isOpen && this.length > 0 && cells[at + SEGMENT] === segment && reach <= BLOCK_BYTES) {
+    const joinedLength = offset + length - (cells[at + OFFSET] as number);
+    if (this.#isOpen && this.length > 0 && cells[at + SEGMENT] === segment && joinedLength <= BLOCK_BYTES) {
       cells[at + LAST] = last;
-      cells[at + LENGTH] = reach;
+      cells[at + LENGTH] = joinedLength;
       cells[at + BYTES] = (cells[at + BYTES] as number) + bytes;
       this.#usage.add(segment, bytes);
       return;
@@ -88,7 +88,7 @@ export class BlockIndex {
   }
 
   /** Relocates a block. Inserts it instead if replay has not seen its old location. */
-  move(first: number, last: number, bytes: number, { segment, offset, length }: Place): void {
+  move(first: number, last: number, bytes: number, { segment, offset, length }: Extent): void {
     const position = this.find(first);
     const cells = [first, last, segment, offset, length, bytes];
     const isKnown = position < this.length && this.first(position) <= last;
@@ -133,7 +133,7 @@ export class BlockIndex {
   }
 
   #insert(position: number, cells: readonly number[]): void {
-    if (this.#end * FIELDS === this.#cells.length) this.#makeRoom();
+    if (this.#end * FIELDS === this.#cells.length) this.#ensureCapacity();
     const at = (this.#start + position) * FIELDS;
     if (position < this.length) this.#cells.copyWithin(at + FIELDS, at, this.#end * FIELDS);
     this.#cells.set(cells, at);
@@ -142,13 +142,13 @@ export class BlockIndex {
   }
 
   /** Moves the blocks to the front if half of the array is free. Otherwise doubles the array. */
-  #makeRoom(): void {
-    const held = this.#cells.subarray(this.#start * FIELDS, this.#end * FIELDS);
-    if (held.length * 2 <= this.#cells.length) {
+  #ensureCapacity(): void {
+    const used = this.#cells.subarray(this.#start * FIELDS, this.#end * FIELDS);
+    if (used.length * 2 <= this.#cells.length) {
       this.#cells.copyWithin(0, this.#start * FIELDS, this.#end * FIELDS);
     } else {
       const larger = new Float64Array(this.#cells.length * 2);
-      larger.set(held);
+      larger.set(used);
       this.#cells = larger;
     }
     this.#end -= this.#start;

@@ -14,23 +14,26 @@ export interface PackedRun {
 export function packRuns(batches: readonly EntryBatch[], isMoved = false): PackedRun[] {
   const runs: PackedRun[] = [];
   let pieces: EntryBatch[] = [];
-  let room = RUN_BYTES;
+  let freeBytes = RUN_BYTES;
   const flush = (): void => {
     if (pieces.length > 0) runs.push(joinRun(pieces, isMoved));
     pieces = [];
-    room = RUN_BYTES;
+    freeBytes = RUN_BYTES;
   };
   for (const batch of batches) {
-    for (let rest = batch; rest.count > 0; ) {
-      const piece = rest.byteLength <= room ? rest : rest.take(rest.firstIndex, rest.lastIndex, room);
-      if (piece.byteLength > room && pieces.length > 0) {
+    for (let remaining = batch; remaining.count > 0; ) {
+      const piece =
+        remaining.byteLength <= freeBytes
+          ? remaining
+          : remaining.take(remaining.firstIndex, remaining.lastIndex, freeBytes);
+      if (piece.byteLength > freeBytes && pieces.length > 0) {
         flush();
         continue;
       }
       pieces.push(piece);
-      room -= piece.byteLength;
-      rest = rest.slice(piece.lastIndex + 1);
-      if (rest.count > 0) flush();
+      freeBytes -= piece.byteLength;
+      remaining = remaining.slice(piece.lastIndex + 1);
+      if (remaining.count > 0) flush();
     }
   }
   flush();

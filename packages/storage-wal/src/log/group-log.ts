@@ -13,10 +13,10 @@ import {
   type SnapshotRecord,
   type StoredGroup,
 } from '@lolraft/raft-core';
-import { BlockIndex, type Place } from './block-index.js';
+import { BlockIndex, type Extent } from './block-index.js';
 import { packRuns } from './entry-runs.js';
 import type { GroupChange } from './group-change.js';
-import { Recent } from './recent.js';
+import { InternCache } from './recent.js';
 import type { SegmentUsage } from './segment-usage.js';
 import { Terms } from './terms.js';
 
@@ -31,8 +31,8 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 const NO_BYTES: readonly Uint8Array[] = [];
 const NO_SNAPSHOT = new Uint8Array(0);
 
-const RECORDS = new Recent(decodeSnapshotRecord);
-const NOTES = new Recent(() => undefined);
+const RECORDS = new InternCache(decodeSnapshotRecord);
+const NOTES = new InternCache(() => undefined);
 
 /**
  * The in-memory state of one group, and the locations of its entries. Only `apply` changes it, with exactly the
@@ -74,7 +74,7 @@ export class GroupLog {
     if (changes.length === 0) changes.push(first);
     const last = changes.at(-1) ?? first;
     if (state === undefined) {
-      changes.unshift({ change: this.#founding(next, snapshot), bytes: NO_BYTES });
+      changes.unshift({ change: this.#initialChange(next, snapshot), bytes: NO_BYTES });
     } else {
       if (!isSameHardState(state.hardState, next.hardState)) first.change.hardState = next.hardState;
       if (truncateFrom !== undefined && truncateFrom <= state.lastIndex) first.change.cut = truncateFrom - 1;
@@ -87,10 +87,10 @@ export class GroupLog {
     return changes.filter(({ change }) => Object.keys(change).length > 1);
   }
 
-  /** @param place The location of the record that holds the change. */
-  apply(change: GroupChange, place: Place): void {
+  /** @param extent The location of the record that holds the change. */
+  apply(change: GroupChange, extent: Extent): void {
     const { snapshot, bounds, hardState, cut, entries, firstIndex, notes, commitIndex } = change;
-    const record = snapshot === undefined ? undefined : RECORDS.of(snapshot);
+    const record = snapshot === undefined ? undefined : RECORDS.intern(snapshot);
     if (record !== undefined) this.#snapshotBytes = record.bytes;
     if (bounds !== undefined) {
       invariant(hardState !== undefined && record !== undefined, `group ${this.group} begins with a part of a state`);
@@ -104,15 +104,15 @@ export class GroupLog {
     if (cut !== undefined) {
       state.lastIndex = cut;
       this.blocks.cut(cut);
-      this.#terms.cut(cut);
+      this.#terms.truncateAfter(cut);
     }
     if (entries !== undefined) {
       const { firstIndex: first, lastIndex: last, byteLength, terms, isMoved } = entries;
       if (isMoved) {
-        this.blocks.move(first, last, byteLength, place);
+        this.blocks.move(first, last, byteLength, extent);
       } else {
         invariant(first === state.lastIndex + 1, `group ${this.group}: entry ${first} after ${state.lastIndex}`);
-        this.blocks.append(first, last, byteLength, place);
+        this.blocks.append(first, last, byteLength, extent);
         this.#terms.append(terms);
         state.lastIndex = last;
       }
@@ -125,7 +125,7 @@ export class GroupLog {
       this.blocks.dropBefore(firstIndex);
       this.#terms.dropBefore(firstIndex);
     }
-    if (notes !== undefined) state.notes = NOTES.of(notes).bytes;
+    if (notes !== undefined) state.notes = NOTES.intern(notes).bytes;
     if (commitIndex !== undefined) state.commitIndex = commitIndex;
   }
 
@@ -174,7 +174,7 @@ export class GroupLog {
   }
 
   /** The state of a new group, before the entries of its first write. */
-  #founding({ snapshot: { index }, hardState }: StoredGroup, snapshot: Uint8Array | undefined): GroupChange {
+  #initialChange({ snapshot: { index }, hardState }: StoredGroup, snapshot: Uint8Array | undefined): GroupChange {
     invariant(snapshot !== undefined, `group ${this.group} begins without a record`);
     return { group: this.group, snapshot, bounds: { firstIndex: index + 1, lastIndex: index, terms: [] }, hardState };
   }
@@ -189,7 +189,7 @@ function encodeSnapshot({ group, snapshot }: GroupWrite): Uint8Array {
   const bytes = encodeSnapshotRecord(record);
   try {
     // Never write a record that cannot be read back.
-    if (RECORDS.of(bytes).value.version === record.version) return bytes;
+    if (RECORDS.intern(bytes).value.version === record.version) return bytes;
   } catch (error) {
     if (!(error instanceof CorruptionError)) throw error;
   }

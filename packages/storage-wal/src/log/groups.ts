@@ -1,5 +1,5 @@
 import type { GroupId } from '@lolraft/raft-core';
-import type { Place } from './block-index.js';
+import type { Extent } from './block-index.js';
 import type { GroupChange } from './group-change.js';
 import { GroupLog } from './group-log.js';
 import { SegmentUsage } from './segment-usage.js';
@@ -23,8 +23,8 @@ export class Groups {
     return this.#removed;
   }
 
-  /** Applies a change that is durable. @param place The location of its record. */
-  apply(change: GroupChange, place: Place): void {
+  /** Applies a change that is durable. @param extent The location of its record. */
+  apply(change: GroupChange, extent: Extent): void {
     const { group } = change;
     let log = this.#logs.get(group);
     if (change.isRemoved === true) {
@@ -35,11 +35,11 @@ export class Groups {
     }
     if (log === undefined) {
       log = new GroupLog(group, this.usage);
-      log.apply(change, place);
+      log.apply(change, extent);
       this.#logs.set(group, log);
       this.#removed.delete(group);
     } else {
-      log.apply(change, place);
+      log.apply(change, extent);
     }
   }
 }

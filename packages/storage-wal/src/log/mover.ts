@@ -38,15 +38,15 @@ export class Mover {
     while (this.#log !== undefined && bytes > 0) {
       const log = this.#log;
       const { blocks } = log;
-      let at = blocks.find(this.#next);
-      while (at < blocks.length && blocks.place(at).segment !== this.segment) at++;
-      if (at === blocks.length) {
+      let position = blocks.find(this.#next);
+      while (position < blocks.length && blocks.place(position).segment !== this.segment) position++;
+      if (position === blocks.length) {
         this.#advance();
         continue;
       }
-      const last = blocks.last(at);
+      const last = blocks.last(position);
       this.#next = last + 1;
-      for (const { run, bytes: pieces } of packRuns([await this.#read(log, blocks.first(at), last)], true)) {
+      for (const { run, bytes: pieces } of packRuns([await this.#read(log, blocks.first(position), last)], true)) {
         changes.push({ change: { group: log.group, entries: run }, bytes: pieces });
         bytes -= run.byteLength;
       }

@@ -5,14 +5,14 @@ import {
   type GroupId,
   InvalidArgumentError,
 } from '@lolraft/raft-core';
-import type { Place } from './block-index.js';
+import type { Extent } from './block-index.js';
 import type { GroupLog } from './group-log.js';
-import { HEADER_BYTES, isBodySound, readHeader } from './record.js';
+import { HEADER_BYTES, isBodyValid, readHeader } from './record.js';
 import { readChanges } from './record-reader.js';
 
 /** The file access that a read needs: the bytes of an extent, and the checksum seed of a segment. */
-export interface PlaceReader {
-  read(place: Place): Promise<Buffer>;
+export interface ExtentReader {
+  read(extent: Extent): Promise<Buffer>;
   seedOf(segment: number): number;
 }
 
@@ -26,7 +26,7 @@ const MAX_READ = 1024 * 1024;
  * @throws {CorruptionError} if an entry is damaged or missing.
  */
 export async function readEntries(
-  files: PlaceReader,
+  files: ExtentReader,
   log: GroupLog,
   from: number,
   to: number,
@@ -38,29 +38,29 @@ export async function readEntries(
     throw new CorruptionError(`group ${log.group} holds entries ${firstIndex}..${lastIndex}, not ${from}`);
   }
   const last = Math.min(to, lastIndex);
-  const pieces = new Pieces(log.group, from);
-  for (const { place, blocks } of stretches(log, from, last, maxBytes)) {
-    const bytes = await files.read(place);
-    const seed = files.seedOf(place.segment);
+  const collector = new EntryCollector(log.group, from);
+  for (const { extent, blocks } of planReads(log, from, last, maxBytes)) {
+    const bytes = await files.read(extent);
+    const seed = files.seedOf(extent.segment);
     // Take each block separately, because the gap between two may hold truncated entries.
-    for (const block of blocks) pieces.take(bytes, place.offset, seed, block, Math.min(block.last, last));
+    for (const block of blocks) collector.take(bytes, extent.offset, seed, block, Math.min(block.last, last));
   }
-  return EntryBatch.decode(from, pieces.join()).take(from, last, maxBytes);
+  return EntryBatch.decode(from, collector.join()).take(from, last, maxBytes);
 }
 
 interface Block {
-  readonly place: Place;
+  readonly extent: Extent;
   readonly last: number;
 }
 
 /** Nearby blocks that are fetched with one read. */
-interface Stretch {
-  place: Place;
+interface ReadRange {
+  extent: Extent;
   readonly blocks: Block[];
 }
 
-function stretches({ blocks }: GroupLog, from: number, to: number, maxBytes: number): Stretch[] {
-  const found: Stretch[] = [];
+function planReads({ blocks }: GroupLog, from: number, to: number, maxBytes: number): ReadRange[] {
+  const found: ReadRange[] = [];
   const start = blocks.find(from);
   // The first block may have few entries at or after `from`, so its size is not counted. `take` applies the exact
   // limit.
@@ -69,15 +69,15 @@ function stretches({ blocks }: GroupLog, from: number, to: number, maxBytes: num
     at < blocks.length && blocks.first(at) <= to && (at === start || bytes < maxBytes);
     at++
   ) {
-    const place = blocks.place(at);
-    const block: Block = { place, last: blocks.last(at) };
-    const stretch = found.at(-1);
-    const joined = stretch === undefined ? undefined : join(stretch.place, place);
-    if (stretch === undefined || joined === undefined) {
-      found.push({ place, blocks: [block] });
+    const extent = blocks.place(at);
+    const block: Block = { extent, last: blocks.last(at) };
+    const range = found.at(-1);
+    const joined = range === undefined ? undefined : join(range.extent, extent);
+    if (range === undefined || joined === undefined) {
+      found.push({ extent, blocks: [block] });
     } else {
-      stretch.place = joined;
-      stretch.blocks.push(block);
+      range.extent = joined;
+      range.blocks.push(block);
     }
     if (at > start) bytes += blocks.bytes(at);
   }
@@ -85,14 +85,14 @@ function stretches({ blocks }: GroupLog, from: number, to: number, maxBytes: num
 }
 
 /** One extent that covers both, if the gap and the total length are small enough. */
-function join(a: Place, b: Place): Place | undefined {
+function join(a: Extent, b: Extent): Extent | undefined {
   const gap = b.offset - a.offset - a.length;
   const length = b.offset + b.length - a.offset;
   return a.segment === b.segment && gap >= 0 && gap <= MAX_GAP && length <= MAX_READ ? { ...a, length } : undefined;
 }
 
 /** Gathers the entries of one group from the records that hold them, in order. */
-class Pieces {
+class EntryCollector {
   readonly #group: GroupId;
   readonly #pieces: Buffer[] = [];
   #next: number;
@@ -107,20 +107,20 @@ class Pieces {
    * @param offset The offset of `bytes` in the segment.
    * @param until The last index to collect.
    */
-  take(bytes: Buffer, offset: number, seed: number, { place }: Block, until: number): void {
-    const end = place.offset - offset + place.length;
-    for (let at = place.offset - offset; at < end && this.#next <= until; ) {
+  take(bytes: Buffer, offset: number, seed: number, { extent }: Block, until: number): void {
+    const end = extent.offset - offset + extent.length;
+    for (let at = extent.offset - offset; at < end && this.#next <= until; ) {
       const header = readHeader(bytes, at, seed, offset + at);
-      if (header === undefined || !isBodySound(bytes, at, header))
+      if (header === undefined || !isBodyValid(bytes, at, header))
         throw new CorruptionError(
-          `group ${this.#group}: segment ${place.segment} of the log is damaged at byte ${offset + at}`,
+          `group ${this.#group}: segment ${extent.segment} of the log is damaged at byte ${offset + at}`,
         );
       readChanges(bytes, at, header, ({ group, entries }, from, to) => {
         if (group !== this.#group || entries === undefined) return;
         const { firstIndex, lastIndex } = entries;
         if (this.#next < firstIndex || this.#next > lastIndex || this.#next > until) return;
-        const start = behindEntries(bytes, from, this.#next - firstIndex);
-        const end = until >= lastIndex ? to : behindEntries(bytes, start, until - this.#next + 1);
+        const start = skipEntries(bytes, from, this.#next - firstIndex);
+        const end = until >= lastIndex ? to : skipEntries(bytes, start, until - this.#next + 1);
         this.#pieces.push(bytes.subarray(start, end));
         this.#next = Math.min(until, lastIndex) + 1;
       });
@@ -149,7 +149,7 @@ class Pieces {
 }
 
 /** The offset after the next `count` entries. */
-function behindEntries(bytes: Buffer, at: number, count: number): number {
+function skipEntries(bytes: Buffer, at: number, count: number): number {
   for (let i = 0; i < count; i++) at += Math.max(ENTRY_HEADER_BYTES, bytes.readUInt32LE(at));
   return at;
 }

@@ -1,26 +1,26 @@
 /** How many distinct values are cached. */
-const KEPT = 8;
+const CAPACITY = 8;
 
 /**
  * Interns byte strings that thousands of groups have in common, with their decoded values. Callers must not mutate
  * either.
  */
-export class Recent<T> {
-  readonly #read: (bytes: Uint8Array) => T;
+export class InternCache<T> {
+  readonly #decode: (bytes: Uint8Array) => T;
   /** Oldest first. */
-  #kept: { readonly bytes: Uint8Array; readonly value: T }[] = [];
+  #entries: { readonly bytes: Uint8Array; readonly value: T }[] = [];
 
-  constructor(read: (bytes: Uint8Array) => T) {
-    this.#read = read;
+  constructor(decode: (bytes: Uint8Array) => T) {
+    this.#decode = decode;
   }
 
   /** @param bytes Copied if they are not cached yet. */
-  of(bytes: Uint8Array): { readonly bytes: Uint8Array; readonly value: T } {
-    const known = this.#kept.findLast((each) => Buffer.compare(each.bytes, bytes) === 0);
+  intern(bytes: Uint8Array): { readonly bytes: Uint8Array; readonly value: T } {
+    const known = this.#entries.findLast((each) => Buffer.compare(each.bytes, bytes) === 0);
     if (known !== undefined) return known;
     const own = new Uint8Array(bytes);
-    const added = { bytes: own, value: this.#read(own) };
-    this.#kept = [...this.#kept.slice(1 - KEPT), added];
+    const added = { bytes: own, value: this.#decode(own) };
+    this.#entries = [...this.#entries.slice(1 - CAPACITY), added];
     return added;
   }
 }

@@ -3,14 +3,14 @@ import { decodeChange, type GroupChange } from './group-change.js';
 import { HEADER_BYTES, type RecordHeader } from './record.js';
 
 /**
- * Calls `each` for every change in a valid record, with the byte range of its entries. Throws a `RangeError` on
+ * Calls `visit` for every change in a valid record, with the byte range of its entries. Throws a `RangeError` on
  * malformed input.
  */
 export function readChanges(
   bytes: Buffer,
   at: number,
   { bodyLength }: RecordHeader,
-  each: (change: GroupChange, from: number, to: number) => void,
+  visit: (change: GroupChange, from: number, to: number) => void,
 ): void {
   const from = at + HEADER_BYTES;
   // Without the trailer.
@@ -19,6 +19,6 @@ export function readChanges(
     const change = decodeChange(reader);
     const length = change.entries?.byteLength ?? 0;
     const start = reader.skip(length);
-    each(change, start, start + length);
+    visit(change, start, start + length);
   }
 }

@@ -40,22 +40,22 @@ export function segmentSeed(store: StoreId, segment: number): number {
   return crc32(`${store}/${segment}`);
 }
 
-/** Writes the header to `room` and returns its checksum. @param offset The record's offset in its segment. */
+/** Writes the header to `target` and returns its checksum. @param offset The record's offset in its segment. */
 export function writeHeader(
-  room: Buffer,
+  target: Buffer,
   seed: number,
   offset: number,
   header: Omit<RecordHeader, 'checksum'>,
 ): number {
-  room.writeUInt32LE(MAGIC_NUMBER, 0);
-  room.writeUInt32LE(header.previous, 8);
-  room.writeUInt32LE(header.bodyChecksum, 12);
-  room.writeUInt32LE(header.bodyLength, 16);
-  room.writeUInt32LE(header.write >>> 0, 20);
-  room.writeUInt32LE(Math.floor(header.write / 0x1_0000_0000), 24);
-  room.writeUInt32LE((VERSION << 24) | (header.endsWrite ? ENDS_WRITE : 0), 28);
-  const checksum = headerChecksum(room, 0, seed, offset);
-  room.writeUInt32LE(checksum, 4);
+  target.writeUInt32LE(MAGIC_NUMBER, 0);
+  target.writeUInt32LE(header.previous, 8);
+  target.writeUInt32LE(header.bodyChecksum, 12);
+  target.writeUInt32LE(header.bodyLength, 16);
+  target.writeUInt32LE(header.write >>> 0, 20);
+  target.writeUInt32LE(Math.floor(header.write / 0x1_0000_0000), 24);
+  target.writeUInt32LE((VERSION << 24) | (header.endsWrite ? ENDS_WRITE : 0), 28);
+  const checksum = headerChecksum(target, 0, seed, offset);
+  target.writeUInt32LE(checksum, 4);
   return checksum;
 }
 
@@ -85,7 +85,7 @@ export function readHeader(bytes: Buffer, at: number, seed: number, offset = at)
 }
 
 /** Whether the record's body is complete and matches its checksum. */
-export function isBodySound(bytes: Buffer, at: number, { bodyLength, bodyChecksum }: RecordHeader): boolean {
+export function isBodyValid(bytes: Buffer, at: number, { bodyLength, bodyChecksum }: RecordHeader): boolean {
   const from = at + HEADER_BYTES;
   const to = from + bodyLength;
   return to <= bytes.length && crc32(bytes.subarray(from, to)) === bodyChecksum;

@@ -2,17 +2,17 @@ import { setImmediate } from 'node:timers/promises';
 import { DamagedDirectoryError, RaftError } from '@lolraft/raft-core';
 import { damage } from '../damage.js';
 import { PREAMBLE_BYTES, type SegmentFolder } from '../files/segment-folder.js';
-import type { Place } from './block-index.js';
+import type { Extent } from './block-index.js';
 import type { GroupChange } from './group-change.js';
 import { Groups } from './groups.js';
-import { HEADER_BYTES, isBodySound, readHeader, type RecordHeader, segmentSeed } from './record.js';
+import { HEADER_BYTES, isBodyValid, readHeader, type RecordHeader, segmentSeed } from './record.js';
 import { readChanges } from './record-reader.js';
-import { judgeTail, type Tail } from './tail.js';
+import { classifyTail, type Tail } from './tail.js';
 import type { LogEnd } from './write-draft.js';
 
 /** The longest that replay blocks the event loop, in milliseconds, provided that records are short. */
 const SLICE_MS = 5;
-const WRITES_PER_LOOK = 32;
+const WRITES_PER_CLOCK_CHECK = 32;
 
 /** A write that is known to be acknowledged: its number, and the checksum of its last record. */
 export interface Acknowledged {
@@ -49,23 +49,24 @@ export async function replay(folder: SegmentFolder, marked: Acknowledged): Promi
   const run = new Replay(folder, marked);
   const sizes = new Map<number, number>();
   let torn: TornEnd | undefined;
-  let before: number | undefined;
-  let room: Buffer = Buffer.alloc(0);
+  let previousSegment: number | undefined;
+  let scratch: Buffer = Buffer.alloc(0);
   for (const segment of segments) {
-    if (before !== undefined && segment !== before + 1) throw damage(`${folder.file(before + 1)} is missing`);
+    if (previousSegment !== undefined && segment !== previousSegment + 1)
+      throw damage(`${folder.file(previousSegment + 1)} is missing`);
     const isLast = segment === segments.at(-1);
-    const bytes = await folder.read(segment, room);
-    if (bytes.length > room.length) room = bytes;
-    const tail = await run.segment(segment, bytes, isLast && before !== undefined);
+    const bytes = await folder.read(segment, scratch);
+    if (bytes.length > scratch.length) scratch = bytes;
+    const tail = await run.segment(segment, bytes, isLast && previousSegment !== undefined);
     const file = folder.file(segment);
-    const verdict = isLast ? judgeTail(tail, marked.write) : 'clean';
-    if (verdict === 'damaged' || (tail.start === 0 && !(isLast && before !== undefined)))
+    const tailState = isLast ? classifyTail(tail, marked.write) : 'clean';
+    if (tailState === 'damaged' || (tail.start === 0 && !(isLast && previousSegment !== undefined)))
       throw damage(`${file} is damaged at byte ${tail.stop}: a write that was acknowledged is damaged or missing`);
-    if (verdict === 'torn') torn = { file, offset: tail.start };
+    if (tailState === 'torn') torn = { file, offset: tail.start };
     // The segment's creation was interrupted, so it holds nothing that earlier segments lack.
     if (tail.start === 0) await folder.remove(segment);
     else sizes.set(segment, tail.start);
-    before = segment;
+    previousSegment = segment;
   }
   return { ...run.finish(), sizes, torn };
 }
@@ -98,30 +99,30 @@ class Replay {
     let checksum = previous?.checksum;
     let write = previous === undefined ? undefined : previous.write + 1;
     let lastWrite: Buffer | undefined;
-    let changes: { change: GroupChange; place: Place }[] = [];
+    let changes: { change: GroupChange; extent: Extent }[] = [];
     for (;;) {
       const header = readHeader(bytes, at, seed);
-      if (header === undefined || !isBodySound(bytes, at, header)) break;
+      if (header === undefined || !isBodyValid(bytes, at, header)) break;
       write ??= header.write;
       if (header.write !== write || header.previous !== (checksum ?? header.previous))
         throw damage(
           `${file} does not go on at byte ${at} where the log before it ends: a part of the log is missing or another`,
         );
-      const place = { segment, offset: at, length: HEADER_BYTES + header.bodyLength };
-      this.#read(file, bytes, place, header, (change) => changes.push({ change, place }));
-      at += place.length;
+      const extent = { segment, offset: at, length: HEADER_BYTES + header.bodyLength };
+      this.#read(file, bytes, extent, header, (change) => changes.push({ change, extent }));
+      at += extent.length;
       checksum = header.checksum;
       if (!header.endsWrite) continue;
       if (start === 0) this.#folder.checkPreamble(segment, bytes, false);
       if (start === 0) this.#headBytes = at;
-      for (const { change, place } of changes) this.#apply(file, change, place);
+      for (const { change, extent: place } of changes) this.#apply(file, change, place);
       changes = [];
       this.#checkMark(file, write, checksum);
       lastWrite = bytes.subarray(start === 0 ? PREAMBLE_BYTES : start, at);
       start = at;
       this.#end = { segment, seed, offset: at, checksum, write };
       write++;
-      if (write % WRITES_PER_LOOK === 0 && performance.now() > this.#sliceEnd) await this.#pause();
+      if (write % WRITES_PER_CLOCK_CHECK === 0 && performance.now() > this.#sliceEnd) await this.#pause();
     }
     // A copy, since the next segment is read into the same memory.
     if (lastWrite !== undefined) this.#lastWrite = Buffer.from(lastWrite);
@@ -138,19 +139,19 @@ class Replay {
     return { groups: this.#groups, end, lastWrite: this.#lastWrite, headBytes: this.#headBytes };
   }
 
-  #read(file: string, bytes: Buffer, place: Place, header: RecordHeader, each: (change: GroupChange) => void): void {
+  #read(file: string, bytes: Buffer, extent: Extent, header: RecordHeader, visit: (change: GroupChange) => void): void {
     try {
-      readChanges(bytes, place.offset, header, each);
+      readChanges(bytes, extent.offset, header, visit);
     } catch (error) {
-      throw error instanceof RaftError ? error : damage(`${file} cannot be read at byte ${place.offset}`, error);
+      throw error instanceof RaftError ? error : damage(`${file} cannot be read at byte ${extent.offset}`, error);
     }
   }
 
-  #apply(file: string, change: GroupChange, place: Place): void {
+  #apply(file: string, change: GroupChange, extent: Extent): void {
     const { bounds } = change;
     const known = bounds === undefined ? undefined : this.#groups.get(change.group)?.state;
     if (bounds === undefined || known === undefined) {
-      this.#groups.apply(change, place);
+      this.#groups.apply(change, extent);
     } else if (bounds.firstIndex !== known.firstIndex || bounds.lastIndex !== known.lastIndex) {
       // A segment's head must repeat the state that the earlier segments produced.
       throw damage(`${file} and the log before it do not agree on group ${change.group}`);

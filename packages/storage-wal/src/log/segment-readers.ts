@@ -2,8 +2,8 @@ import { open, type FileHandle } from 'node:fs/promises';
 import { CorruptionError } from '@lolraft/raft-core';
 import { retryOpen } from '../files/descriptors.js';
 import type { SegmentFolder } from '../files/segment-folder.js';
-import type { Place } from './block-index.js';
-import type { PlaceReader } from './read-entries.js';
+import type { Extent } from './block-index.js';
+import type { ExtentReader } from './read-entries.js';
 import { segmentSeed } from './record.js';
 
 /** Segments that are held open for reading. */
@@ -17,7 +17,7 @@ interface Reader {
 }
 
 /** Reads from segments, and keeps the most recently used files open. */
-export class SegmentReaders implements PlaceReader {
+export class SegmentReaders implements ExtentReader {
   readonly #folder: SegmentFolder;
   /** Least recently used first. */
   readonly #readers = new Map<number, Reader>();
@@ -27,7 +27,7 @@ export class SegmentReaders implements PlaceReader {
   }
 
   /** The caller owns the returned bytes. @throws {CorruptionError} if the segment is too short. */
-  async read({ segment, offset, length }: Place): Promise<Buffer> {
+  async read({ segment, offset, length }: Extent): Promise<Buffer> {
     const reader = this.#readers.get(segment) ?? {
       handle: retryOpen(() => open(this.#folder.file(segment), 'r')),
       users: 0,

@@ -18,9 +18,9 @@ import { type LogEnd, WriteDraft } from './write-draft.js';
  * This many zeros are written ahead of the log, so that a write changes neither the file's size nor its allocation. A
  * sync then flushes only the write's own bytes.
  */
-const ROOM = Buffer.alloc(1024 * 1024);
+const ZEROS = Buffer.alloc(1024 * 1024);
 /** Minimum bytes of old entries that each write relocates while an old segment is being emptied. */
-const LEAST_MOVED_BYTES = 64 * 1024;
+const MIN_MOVED_BYTES = 64 * 1024;
 /**
  * Limits on the relocation that one refused write triggers, in bytes and milliseconds of reading. Votes wait for it.
  */
@@ -47,8 +47,8 @@ export class SegmentedLog {
   #file: SyncedFile;
   #end: LogEnd;
   /** The segment is written or zero-filled up to this offset. */
-  #prepared: number;
-  #preparing: Promise<void> | undefined;
+  #preallocatedTo: number;
+  #preallocating: Promise<void> | undefined;
   #removing: Promise<void> = Promise.resolve();
   #mover: Mover | undefined;
   /** Incremented by each write that relocates entries. */
@@ -57,7 +57,7 @@ export class SegmentedLog {
   #headBytes: number;
   /** `reclaim` has begun a segment, and no group has changed since. Another segment would free nothing. */
   #isReclaimed = false;
-  readonly #room: Buffer;
+  readonly #zeros: Buffer;
 
   private constructor(
     folder: SegmentFolder,
@@ -72,8 +72,8 @@ export class SegmentedLog {
     this.#sizes = replayed.sizes;
     this.#file = file;
     this.#end = replayed.end;
-    this.#room = roomFor(options);
-    this.#prepared = replayed.end.offset + this.#room.length;
+    this.#zeros = zerosFor(options);
+    this.#preallocatedTo = replayed.end.offset + this.#zeros.length;
     this.#headBytes = replayed.headBytes;
   }
 
@@ -104,7 +104,7 @@ export class SegmentedLog {
     await syncDirectory(folder.path);
     const file = await SyncedFile.open(path, 'change');
     try {
-      await file.write([lastWrite, roomFor(options)], end.offset - lastWrite.length);
+      await file.write([lastWrite, zerosFor(options)], end.offset - lastWrite.length);
     } catch (error) {
       await file.close();
       throw error;
@@ -143,11 +143,11 @@ export class SegmentedLog {
     await this.#append(buffers, length);
     this.#end = end;
     this.#sizes.set(end.segment, end.offset);
-    for (const { change, place } of placed) this.groups.apply(change, place);
+    for (const { change, extent } of placed) this.groups.apply(change, extent);
     if (moved.length > 0) this.moves++;
     this.#removeEmptySegments();
     if (this.#mover?.isDone === true) this.#chooseSegmentToEmpty(2 * this.#limit);
-    this.#prepareAhead();
+    this.#preallocate();
   }
 
   /**
@@ -167,15 +167,15 @@ export class SegmentedLog {
     // Repeat the removals, or they would be forgotten when the old segments are deleted.
     for (const group of this.groups.removed) draft.add({ change: { group, isRemoved: true }, bytes: [] });
     const { buffers, end } = draft.finish();
-    await this.#preparing;
+    await this.#preallocating;
     this.#options.failure.check();
-    const before = this.#file;
-    this.#file = await this.#folder.create(segment, [...buffers, this.#room]);
+    const previousFile = this.#file;
+    this.#file = await this.#folder.create(segment, [...buffers, this.#zeros]);
     this.#end = end;
-    this.#prepared = end.offset + this.#room.length;
+    this.#preallocatedTo = end.offset + this.#zeros.length;
     this.#headBytes = end.offset;
     this.#sizes.set(segment, end.offset);
-    await before.close();
+    await previousFile.close();
     this.#removeEmptySegments();
     this.#chooseSegmentToEmpty(2 * this.#limit);
   }
@@ -190,7 +190,7 @@ export class SegmentedLog {
    * @param free Free bytes of the disk. If they are too few to empty the oldest segment, nothing is written.
    */
   async reclaim(free: number): Promise<void> {
-    const newSegment = this.#headBytes + this.#room.length;
+    const newSegment = this.#headBytes + this.#zeros.length;
     if (free > newSegment + this.groups.usage.of(this.#oldest)) {
       const isFull = this.#end.offset >= this.#limit && this.#mover?.isDone === false;
       if (isFull || this.#isLastSegmentWorthDeleting(newSegment)) {
@@ -226,7 +226,7 @@ export class SegmentedLog {
   }
 
   async close(): Promise<void> {
-    await this.#preparing;
+    await this.#preallocating;
     await this.#removing;
     this.#readers.close();
     await this.#file.close();
@@ -235,27 +235,28 @@ export class SegmentedLog {
   async #append(buffers: readonly Uint8Array[], length: number): Promise<void> {
     const { offset } = this.#end;
     // A zero-fill in progress must not overwrite this write.
-    if (offset + length > this.#prepared) await this.#preparing;
+    if (offset + length > this.#preallocatedTo) await this.#preallocating;
     this.#options.failure.check();
     await this.#file.write(buffers, offset);
-    this.#prepared = Math.max(this.#prepared, offset + length);
+    this.#preallocatedTo = Math.max(this.#preallocatedTo, offset + length);
   }
 
-  #prepareAhead(): void {
-    const left = this.#prepared - this.#end.offset;
-    if (this.#preparing !== undefined || left > this.#room.length / 2 || this.#prepared >= this.#limit) return;
+  #preallocate(): void {
+    const left = this.#preallocatedTo - this.#end.offset;
+    if (this.#preallocating !== undefined || left > this.#zeros.length / 2 || this.#preallocatedTo >= this.#limit)
+      return;
     if (this.#options.failure.error !== undefined) return;
-    this.#preparing = this.#file
-      .write([this.#room], this.#prepared)
+    this.#preallocating = this.#file
+      .write([this.#zeros], this.#preallocatedTo)
       .then(() => {
-        this.#prepared += this.#room.length;
+        this.#preallocatedTo += this.#zeros.length;
       })
       .catch((error: unknown) => {
         // Without preallocation, writes are only slower, as long as the disk has space for them.
         if (!isDiskFull(error)) this.#options.failure.note(error);
       })
       .finally(() => {
-        this.#preparing = undefined;
+        this.#preallocating = undefined;
       });
   }
 
@@ -292,10 +293,10 @@ export class SegmentedLog {
   async #takeMoved(changes: readonly StoredChange[]): Promise<readonly StoredChange[]> {
     if (this.#mover === undefined || this.#mover.isDone) return [];
     const bytes = changes.reduce((sum, { change }) => sum + (change.entries?.byteLength ?? 0), 0);
-    return this.#mover.take(Math.max(bytes, LEAST_MOVED_BYTES));
+    return this.#mover.take(Math.max(bytes, MIN_MOVED_BYTES));
   }
 }
 
-function roomFor({ segmentBytes }: LogOptions): Buffer {
-  return ROOM.subarray(0, Math.min(ROOM.length, segmentBytes));
+function zerosFor({ segmentBytes }: LogOptions): Buffer {
+  return ZEROS.subarray(0, Math.min(ZEROS.length, segmentBytes));
 }

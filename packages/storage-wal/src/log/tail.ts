@@ -25,7 +25,7 @@ export interface Tail {
  *
  * @param marked The number of the last write that is known to be acknowledged.
  */
-export function judgeTail(tail: Tail, marked: number): 'clean' | 'torn' | 'damaged' {
+export function classifyTail(tail: Tail, marked: number): 'clean' | 'torn' | 'damaged' {
   const { bytes, seed, start, stop, write } = tail;
   if (marked >= write) return 'damaged';
   if (isZero(bytes, start, bytes.length)) return 'clean';

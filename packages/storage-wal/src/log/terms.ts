@@ -33,7 +33,7 @@ export class Terms {
   }
 
   /** Forgets the entries after `last`. */
-  cut(last: number): void {
+  truncateAfter(last: number): void {
     const pairs = this.#pairs;
     while (pairs.length > 0 && (pairs.at(-2) as number) > last) pairs.length -= 2;
   }
@@ -41,9 +41,9 @@ export class Terms {
   /** Forgets the entries before `first`. */
   dropBefore(first: number): void {
     const pairs = this.#pairs;
-    let gone = 0;
-    while (gone + 2 < pairs.length && (pairs[gone + 2] as number) <= first) gone += 2;
-    if (gone > 0) pairs.splice(0, gone);
+    let dropped = 0;
+    while (dropped + 2 < pairs.length && (pairs[dropped + 2] as number) <= first) dropped += 2;
+    if (dropped > 0) pairs.splice(0, dropped);
   }
 
   reset(list: TermList): void {

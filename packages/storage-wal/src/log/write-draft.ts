@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { ByteWriter } from '../files/bytes.js';
-import type { Place } from './block-index.js';
+import type { Extent } from './block-index.js';
 import { encodeChange, type GroupChange } from './group-change.js';
 import type { StoredChange } from './group-log.js';
 import { HEADER_BYTES, TRAILER, writeHeader } from './record.js';
@@ -29,7 +29,7 @@ export interface DraftedWrite {
   readonly length: number;
   readonly end: LogEnd;
   /** Each change, and the record that holds it. */
-  readonly placed: readonly { readonly change: GroupChange; readonly place: Place }[];
+  readonly placed: readonly { readonly change: GroupChange; readonly extent: Extent }[];
 }
 
 /** The record that is being built. */
@@ -39,7 +39,7 @@ interface OpenRecord {
   /** The number of insertions before the record. */
   readonly insertions: number;
   /** The length is filled in when the record ends. */
-  readonly place: { segment: number; offset: number; length: number };
+  readonly extent: { segment: number; offset: number; length: number };
 }
 
 /** Builds the records of one write at a time. The result of `finish` is valid until the next `begin`. */
@@ -48,7 +48,7 @@ export class WriteDraft {
   /** Buffers that are not copied, each with the offset in `#fields` at which it belongs. */
   #insertions: { readonly at: number; readonly bytes: Uint8Array }[] = [];
   #inserted = 0;
-  #placed: { readonly change: GroupChange; readonly place: Place }[] = [];
+  #placed: { readonly change: GroupChange; readonly extent: Extent }[] = [];
   #start: LogEnd = { segment: 0, seed: 0, offset: 0, checksum: 0, write: 0 };
   #checksum = 0;
   #record: OpenRecord | undefined;
@@ -65,8 +65,8 @@ export class WriteDraft {
   }
 
   add({ change, bytes }: StoredChange): void {
-    const more = change.entries?.byteLength ?? 0;
-    if (this.#record !== undefined && this.#length - this.#record.place.offset + more > RECORD_BYTES)
+    const entryBytes = change.entries?.byteLength ?? 0;
+    if (this.#record !== undefined && this.#length - this.#record.extent.offset + entryBytes > RECORD_BYTES)
       this.#endRecord(this.#record, false);
     const fields = this.#fields;
     const record = (this.#record ??= this.#beginRecord());
@@ -79,7 +79,7 @@ export class WriteDraft {
         this.#inserted += piece.length;
       }
     }
-    this.#placed.push({ change, place: record.place });
+    this.#placed.push({ change, extent: record.extent });
   }
 
   /** Ends the current record, so that later changes go in a new one. */
@@ -101,24 +101,24 @@ export class WriteDraft {
   }
 
   #beginRecord(): OpenRecord {
-    const place = { segment: this.#start.segment, offset: this.#length, length: 0 };
-    return { at: this.#fields.skip(HEADER_BYTES), insertions: this.#insertions.length, place };
+    const extent = { segment: this.#start.segment, offset: this.#length, length: 0 };
+    return { at: this.#fields.skip(HEADER_BYTES), insertions: this.#insertions.length, extent };
   }
 
-  #endRecord({ at, insertions, place }: OpenRecord, endsWrite: boolean): void {
+  #endRecord({ at, insertions, extent }: OpenRecord, endsWrite: boolean): void {
     this.#fields.u8(TRAILER);
-    place.length = this.#length - place.offset;
+    extent.length = this.#length - extent.offset;
     let bodyChecksum = 0;
     for (const piece of this.#pieces(at + HEADER_BYTES, insertions)) bodyChecksum = crc32(piece, bodyChecksum);
-    const room = this.#fields.view(at, at + HEADER_BYTES);
+    const headerBytes = this.#fields.view(at, at + HEADER_BYTES);
     const header = {
       previous: this.#checksum,
       bodyChecksum,
-      bodyLength: place.length - HEADER_BYTES,
+      bodyLength: extent.length - HEADER_BYTES,
       write: this.#start.write + 1,
       endsWrite,
     };
-    this.#checksum = writeHeader(room, this.#start.seed, place.offset, header);
+    this.#checksum = writeHeader(headerBytes, this.#start.seed, extent.offset, header);
     this.#record = undefined;
   }
 

@@ -18,8 +18,8 @@ export async function replaceEntry(
     }
     checkReplaceable(found, index);
     // A block has a single location, so rewrite all of it, as when an old segment is emptied.
-    const at = found.blocks.find(index);
-    const [first, last] = [found.blocks.first(at), found.blocks.last(at)];
+    const position = found.blocks.find(index);
+    const [first, last] = [found.blocks.first(position), found.blocks.last(position)];
     const block = await readAll(first, last, (from) => log.read(found, from, last, Infinity));
     const entry = block.entry(index);
     const put = EntryBatch.pack(index, entry.term, entry.time, [await replacement(entry)]);

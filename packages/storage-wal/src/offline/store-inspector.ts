@@ -21,7 +21,7 @@ import { findRecord, HEADER_BYTES, readHeader, segmentSeed } from '../log/record
 import { readChanges } from '../log/record-reader.js';
 import type { Acknowledged } from '../log/replay.js';
 import { withLocked } from '../open-store.js';
-import type { Stretch } from './entry-places.js';
+import type { EntrySpan } from './entry-places.js';
 import { type Surveyed, surveyLog } from './survey.js';
 
 /** Inspects the data directory of a stopped node, even one too damaged to start. Read-only. */
@@ -70,15 +70,15 @@ export class StoreInspector implements StoreInspection {
     if (found?.snapshot === undefined) throw damage(`the record of group ${group} is missing or damaged`);
     const start = Math.max(from, found.firstIndex);
     const walk = new StoredEntries(start);
-    for (const stretch of found.places.between(start, to)) {
-      for (const { index, bytes } of await this.#read(group, stretch)) {
+    for (const span of found.places.between(start, to)) {
+      for (const { index, bytes } of await this.#read(group, span)) {
         if (index < walk.next) continue;
         if (index > to) return;
         yield* walk.missing(index);
         const entry = walk.judge(index, bytes);
         const isRemoved = entry.header !== undefined && found.isRemoved(index, entry.header.term);
-        const returned = isRemoved ? 'a truncation had removed it, and cannot be read' : undefined;
-        yield { ...entry, problem: entry.problem ?? returned };
+        const truncationProblem = isRemoved ? 'a truncation had removed it, and cannot be read' : undefined;
+        yield { ...entry, problem: entry.problem ?? truncationProblem };
       }
     }
     yield* walk.missing(Math.min(found.reach, to) + 1);
@@ -99,7 +99,7 @@ export class StoreInspector implements StoreInspection {
   }
 
   /** The stored entries of a span, including damaged ones. */
-  async #read(group: GroupId, { segment, offset, length, first, last }: Stretch): Promise<StoredEntry[]> {
+  async #read(group: GroupId, { segment, offset, length, first, last }: EntrySpan): Promise<StoredEntry[]> {
     const bytes = await readUpTo(this.#folder.file(segment), offset, length);
     const seed = segmentSeed(this.#folder.store, segment);
     const found: StoredEntry[] = [];
@@ -109,7 +109,7 @@ export class StoreInspector implements StoreInspection {
         at = findRecord(bytes, at + 1, seed, offset);
         continue;
       }
-      readSound(bytes, at, header, ({ group: name, entries }, from, to) => {
+      readChangesLeniently(bytes, at, header, ({ group: name, entries }, from, to) => {
         if (name !== group || entries === undefined) return;
         for (const [i, piece] of cutEntries(copyBytes(bytes.subarray(from, to))).entries()) {
           const index = entries.firstIndex + i;
@@ -125,7 +125,7 @@ export class StoreInspector implements StoreInspection {
 /**
  * Skips the unreadable remainder of a record. It belongs to another group: the survey could read this group's entries.
  */
-function readSound(...args: Parameters<typeof readChanges>): void {
+function readChangesLeniently(...args: Parameters<typeof readChanges>): void {
   try {
     readChanges(...args);
   } catch (error) {

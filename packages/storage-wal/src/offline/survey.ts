@@ -8,12 +8,12 @@ import {
   StoredEntries,
 } from '@lolraft/raft-core';
 import { PREAMBLE_BYTES, type SegmentFolder } from '../files/segment-folder.js';
-import type { Place } from '../log/block-index.js';
+import type { Extent } from '../log/block-index.js';
 import type { EntryRun, GroupChange } from '../log/group-change.js';
-import { findRecord, HEADER_BYTES, isBodySound, readHeader, type RecordHeader, segmentSeed } from '../log/record.js';
+import { findRecord, HEADER_BYTES, isBodyValid, readHeader, type RecordHeader, segmentSeed } from '../log/record.js';
 import { readChanges } from '../log/record-reader.js';
 import type { Acknowledged } from '../log/replay.js';
-import { judgeTail } from '../log/tail.js';
+import { classifyTail } from '../log/tail.js';
 import { SurveyedGroup } from './surveyed-group.js';
 
 export interface Surveyed {
@@ -31,10 +31,10 @@ export interface Surveyed {
 export async function surveyLog(folder: SegmentFolder, marked: Acknowledged): Promise<Surveyed> {
   const survey = new Survey(folder, marked);
   const segments = await folder.list();
-  let room: Buffer = Buffer.alloc(0);
+  let scratch: Buffer = Buffer.alloc(0);
   for (const segment of segments) {
-    const bytes = await folder.read(segment, room);
-    if (bytes.length > room.length) room = bytes;
+    const bytes = await folder.read(segment, scratch);
+    if (bytes.length > scratch.length) scratch = bytes;
     survey.segment(segment, bytes, segment === segments.at(-1));
   }
   if (segments.length === 0) survey.problems.push(`${folder.path} has lost everything that was in it`);
@@ -43,7 +43,7 @@ export async function surveyLog(folder: SegmentFolder, marked: Acknowledged): Pr
 
 interface PlacedChange {
   readonly change: GroupChange;
-  readonly place: Place;
+  readonly extent: Extent;
 }
 
 class Survey implements Surveyed {
@@ -80,10 +80,10 @@ class Survey implements Surveyed {
     let start = 0;
     for (let at = PREAMBLE_BYTES; ; ) {
       const header = readHeader(bytes, at, seed);
-      const isSound = header !== undefined && isBodySound(bytes, at, header);
-      if (!isSound) {
+      const isValid = header !== undefined && isBodyValid(bytes, at, header);
+      if (!isValid) {
         const write = (this.#last?.write ?? 0) + (this.#last?.endsWrite === false ? 0 : 1);
-        const end = isLast ? judgeTail({ bytes, seed, start, stop: at, write }, this.#marked.write) : 'damaged';
+        const end = isLast ? classifyTail({ bytes, seed, start, stop: at, write }, this.#marked.write) : 'damaged';
         const next = header === undefined ? findRecord(bytes, at + 1, seed) : at;
         // For an older segment, the next segment reveals whether its end is missing.
         if (end !== 'damaged' || (next === bytes.length && !isLast)) {
@@ -100,11 +100,11 @@ class Survey implements Surveyed {
         }
       }
       this.#checkChain(file, at, header);
-      const place = { segment, offset: at, length: HEADER_BYTES + header.bodyLength };
-      if (isSound) this.#read(file, bytes, place, header);
-      else this.#salvage(bytes, place, header);
+      const extent = { segment, offset: at, length: HEADER_BYTES + header.bodyLength };
+      if (isValid) this.#read(file, bytes, extent, header);
+      else this.#salvage(bytes, extent, header);
       this.#last = header;
-      at += place.length;
+      at += extent.length;
       if (!header.endsWrite) continue;
       this.#applyAll();
       start = at;
@@ -125,12 +125,12 @@ class Survey implements Surveyed {
       this.problems.push(`${file} holds another log than the one that was written last`);
   }
 
-  #read(file: string, bytes: Buffer, place: Place, header: RecordHeader): void {
+  #read(file: string, bytes: Buffer, extent: Extent, header: RecordHeader): void {
     try {
-      readChanges(bytes, place.offset, header, (change) => this.#changes.push({ change, place }));
+      readChanges(bytes, extent.offset, header, (change) => this.#changes.push({ change, extent }));
     } catch (error) {
       if (!(error instanceof RaftError || error instanceof RangeError)) throw error;
-      this.problems.push(`${file} cannot be read at byte ${place.offset}: ${error.message}`);
+      this.problems.push(`${file} cannot be read at byte ${extent.offset}: ${error.message}`);
     }
   }
 
@@ -138,28 +138,28 @@ class Survey implements Surveyed {
    * Recovers the entries of known groups from a record with a damaged body, if an entry's own checksum locates the
    * damage. Nothing else in the record is trusted.
    */
-  #salvage(bytes: Buffer, place: Place, header: RecordHeader): void {
+  #salvage(bytes: Buffer, extent: Extent, header: RecordHeader): void {
     const found: { readonly group: SurveyedGroup; readonly entries: EntryRun }[] = [];
     const damaged: InspectedEntry[] = [];
     try {
-      readChanges(bytes, place.offset, header, ({ group: name, entries }, from, to) => {
+      readChanges(bytes, extent.offset, header, ({ group: name, entries }, from, to) => {
         const group = this.groups.get(name);
         if (group === undefined || entries === undefined) return;
-        const judge = new StoredEntries(entries.firstIndex);
+        const checker = new StoredEntries(entries.firstIndex);
         const pieces = cutEntries(bytes.subarray(from, to));
-        const judged = pieces.map((each) => judge.judge(judge.next, each));
-        damaged.push(...judged.filter(({ problem }) => problem !== undefined));
-        if (judged.some(carriesIndex)) found.push({ group, entries });
+        const checked = pieces.map((each) => checker.judge(checker.next, each));
+        damaged.push(...checked.filter(({ problem }) => problem !== undefined));
+        if (checked.some(carriesIndex)) found.push({ group, entries });
       });
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
       return;
     }
-    if (damaged.length > 0) for (const { group, entries } of found) group.hold(entries, place);
+    if (damaged.length > 0) for (const { group, entries } of found) group.hold(entries, extent);
   }
 
   #applyAll(): void {
-    for (const { change, place } of this.#changes) {
+    for (const { change, extent } of this.#changes) {
       const { group: name, isRemoved } = change;
       if (isRemoved === true) {
         this.groups.delete(name);
@@ -168,7 +168,7 @@ class Survey implements Surveyed {
       const group = this.groups.get(name) ?? new SurveyedGroup(name);
       this.groups.set(name, group);
       this.#attempt(() => {
-        group.apply(change, place);
+        group.apply(change, extent);
       });
     }
     this.#changes = [];

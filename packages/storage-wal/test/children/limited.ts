@@ -1,6 +1,6 @@
 // Appends until a write fails, and reports what was acknowledged and how every later call ends.
 import { WalStorage } from '../../src/index.js';
-import { A, entries, founding, N1 } from '../support/sample.js';
+import { A, entries, bootstrapWrite, N1 } from '../support/sample.js';
 
 const codeOf = (promise: Promise<unknown>): Promise<string> =>
   promise.then(
@@ -9,7 +9,7 @@ const codeOf = (promise: Promise<unknown>): Promise<string> =>
   );
 
 const storage = await WalStorage.open(process.argv[2] ?? '', { reserveBytes: 0 });
-await storage.write([founding(A)]);
+await storage.write([bootstrapWrite(A)]);
 let acknowledged = 0;
 let failure = 'done';
 while (failure === 'done') {

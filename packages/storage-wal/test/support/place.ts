@@ -1,12 +1,12 @@
 import path from 'node:path';
-import type { StoragePlace } from '@lolraft/raft-testkit';
+import type { StorageFixture } from '@lolraft/raft-testkit';
 import { WalStorage, type WalStorageOptions } from '../../src/index.js';
 import { copyStore, temporaryFolder } from './folder.js';
 
 /** Short segments and frequent marks, so that both coincide with every kind of write. */
 const OPTIONS: WalStorageOptions = { reserveBytes: 0, segmentBytes: 64 * 1024, markIntervalMs: 1 };
 
-export async function walPlace(options: WalStorageOptions = OPTIONS): Promise<StoragePlace> {
+export async function walPlace(options: WalStorageOptions = OPTIONS): Promise<StorageFixture> {
   const folder = await temporaryFolder();
   let life = 0;
   let open: WalStorage | undefined;

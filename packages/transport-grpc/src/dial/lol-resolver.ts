@@ -17,7 +17,7 @@ const SCHEME = 'lol';
 class LolResolver implements experimental.Resolver {
   readonly #listener: experimental.ResolverListener;
   readonly #route: Route | undefined;
-  #hasAnswered = false;
+  #hasResolved = false;
 
   constructor(_target: experimental.GrpcUri, listener: experimental.ResolverListener, options: ChannelOptions) {
     this.#listener = listener;
@@ -26,8 +26,8 @@ class LolResolver implements experimental.Resolver {
 
   /** grpc-js calls this after every failure. Resolving again would cause an endless loop of immediate retries. */
   updateResolution(): void {
-    if (this.#hasAnswered) return;
-    this.#hasAnswered = true;
+    if (this.#hasResolved) return;
+    this.#hasResolved = true;
     process.nextTick(() => {
       const route = this.#route;
       this.#listener(

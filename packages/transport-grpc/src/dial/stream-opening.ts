@@ -9,7 +9,7 @@ import {
 import type { DialTls, Opening, OpeningEvents } from '@lolraft/transport-kit';
 import type { Socket } from 'node:net';
 import { hostPort, type Destination } from '../address.js';
-import type { Language } from '../language.js';
+import type { StreamCodec } from '../language.js';
 import type { BytesMethod } from '../methods.js';
 import { StreamChannel } from '../stream-channel.js';
 import { ROUTE, targetOf, type Route } from './lol-resolver.js';
@@ -19,7 +19,7 @@ export interface StreamOpeningOptions {
   readonly destination: Destination;
   readonly tls: DialTls;
   readonly method: BytesMethod;
-  readonly language: Language;
+  readonly codec: StreamCodec;
   readonly channel: ChannelOptions;
   /** The time limit of a graceful close, in milliseconds. */
   readonly closeTimeout: number;
@@ -52,11 +52,11 @@ export class StreamOpening implements Opening {
   #channel: StreamChannel | undefined;
   #terminated = false;
   #isOver = false;
-  #cut: NodeJS.Timeout | undefined;
+  #destroyTimer: NodeJS.Timeout | undefined;
   #headers: Metadata | undefined;
 
   constructor(options: StreamOpeningOptions, events: OpeningEvents) {
-    const { destination, tls, method, language, channel } = options;
+    const { destination, tls, method, codec, channel } = options;
     this.#events = events;
     this.#closeTimeout = options.closeTimeout;
     this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
@@ -73,7 +73,7 @@ export class StreamOpening implements Opening {
     );
     this.#call.once('metadata', (headers) => {
       this.#headers = headers;
-      this.#onOpen(authority, language);
+      this.#onOpen(authority, codec);
     });
     this.#call.once('status', (end) => this.#onStatus(end));
     // The `status` event reports the same failure.
@@ -96,7 +96,7 @@ export class StreamOpening implements Opening {
     });
   }
 
-  #onOpen(remote: string, language: Language): void {
+  #onOpen(remote: string, codec: StreamCodec): void {
     if (this.#terminated || this.#isOver) return;
     const call = this.#call;
     this.#channel = new StreamChannel(
@@ -107,13 +107,13 @@ export class StreamOpening implements Opening {
         ended: this.ended,
         end: () => {
           // Without a goodbye message, `end` is only a half-close, so cancel the call too.
-          if (language.goodbye(0, '') === undefined) call.once('finish', () => call.cancel());
+          if (codec.goodbye(0, '') === undefined) call.once('finish', () => call.cancel());
           call.end();
         },
-        leave: () => call.end(),
+        acknowledgeClose: () => call.end(),
         terminate: () => this.terminate(),
       },
-      language,
+      codec,
     );
     this.#events.onOpen(this.#channel);
   }
@@ -121,18 +121,18 @@ export class StreamOpening implements Opening {
   #onStatus(end: StatusObject): void {
     this.#isOver = true;
     this.#client.close();
-    if (this.#channel !== undefined) this.#channel.over(end.code === status.OK ? '' : end.details);
+    if (this.#channel !== undefined) this.#channel.streamEnded(end.code === status.OK ? '' : end.details);
     else if (!this.#terminated) {
       const refused = new StreamRefused(end, this.#socketError);
       this.#events.onFailed(refused.message, refused);
     }
-    if (this.#sockets.size > 0) this.#cut = setTimeout(() => this.#destroy(), this.#closeTimeout);
+    if (this.#sockets.size > 0) this.#destroyTimer = setTimeout(() => this.#destroy(), this.#closeTimeout);
     this.#endIfOver();
   }
 
   #endIfOver(): void {
     if (!this.#isOver || this.#sockets.size > 0) return;
-    clearTimeout(this.#cut);
+    clearTimeout(this.#destroyTimer);
     this.#resolveEnded();
   }
 

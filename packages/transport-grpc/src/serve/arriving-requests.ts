@@ -9,12 +9,12 @@ import { MessageBoundaries, PREFIX_BYTES } from './message-boundaries.js';
 import { Mutex } from './mutex.js';
 
 /** The time limit for receiving a request, or one message of a stream. */
-const ARRIVAL_MS = 60_000;
+const ARRIVAL_TIMEOUT_MS = 60_000;
 /** The memory of a chunk in addition to its bytes. */
 const CHUNK_OVERHEAD_BYTES = 256;
-const NOTHING = Buffer.alloc(0);
+const EMPTY = Buffer.alloc(0);
 const NO_MEMORY = 'the node has no memory left for this request: send fewer at once, or try again later';
-const TOO_SLOW = `the request took more than ${String(ARRIVAL_MS)} ms to arrive: send it again`;
+const TOO_SLOW = `the request took more than ${String(ARRIVAL_TIMEOUT_MS)} ms to arrive: send it again`;
 
 type Account = ReturnType<ClientMemory['openAccount']>;
 
@@ -69,7 +69,7 @@ export class ArrivingRequests {
     const decompress = call.decompressMessage.bind(call);
     const inTurn = async (message: Buffer, encoding: string): Promise<Buffer> => {
       const bytes = await this.#decompressions.run(input, () => decompress(message, encoding));
-      return bytes !== undefined && input.resize(message.length - PREFIX_BYTES, bytes.length) ? bytes : NOTHING;
+      return bytes !== undefined && input.resize(message.length - PREFIX_BYTES, bytes.length) ? bytes : EMPTY;
     };
     call.decompressMessage = (message, encoding) => (encoding === 'identity' ? decompress : inTurn)(message, encoding);
   }
@@ -210,7 +210,7 @@ class CallInput {
 
   checkDeadline(now: number): void {
     if (!this.waitsForClient) this.#since = now;
-    else if (now - this.#since > ARRIVAL_MS) this.refuse(TOO_SLOW);
+    else if (now - this.#since > ARRIVAL_TIMEOUT_MS) this.refuse(TOO_SLOW);
   }
 
   /** Closes the stream too: after a status alone, grpc-js keeps the unfinished message as long as the client likes. */

@@ -12,7 +12,7 @@ import { creditFor, type CallMessage } from '@lolraft/raft-wire';
 import {
   costOf,
   describeFault,
-  duplexAnswers,
+  duplexResponses,
   Inbox,
   ServedCall,
   ServedDuplex,
@@ -23,14 +23,14 @@ import {
   type ServiceHandlers,
   type StreamSink,
 } from '@lolraft/transport-kit';
-import { plain, type MethodCodec } from '../methods.js';
+import { asUint8Array, type MethodCodec } from '../methods.js';
 import { failureOf } from '../status.js';
 import { callOf, type AnyCall } from './caller.js';
 import { UnreadResponses } from './unread-responses.js';
 
 type WritableCall = ServerWritableStream<Uint8Array, Uint8Array> | ServerDuplexStream<Uint8Array, Uint8Array>;
 
-const NOTHING = new Uint8Array();
+const EMPTY = new Uint8Array();
 
 /** The calls in flight on one connection, and their request bytes. */
 interface Load {
@@ -70,8 +70,8 @@ export class Calls {
     const served = new ServedCall(message, performance.now(), call.getPeer());
     const end = this.#begin(call, served);
     // The async wrapper turns a synchronous throw into a rejection.
-    const answer = (async () => this.#handlersOf(call.getPeer()).onCall(request, served))();
-    answer
+    const result = (async () => this.#handlersOf(call.getPeer()).onCall(request, served))();
+    result
       .then((response) => {
         if (call.cancelled) return;
         const bytes = codec.response(response);
@@ -121,12 +121,12 @@ export class Calls {
     const end = this.#begin(call, served);
     call.on('data', (bytes: Uint8Array) => {
       call.pause();
-      messages.push(plain(bytes), creditFor(bytes));
+      messages.push(asUint8Array(bytes), creditFor(bytes));
     });
     // Clients on node:http2 half-close before they cancel, so `end` may be the first sign of a cancellation.
     call.on('end', () => messages.finish());
     const sink = this.#sink(codec, call, end, (item) => (item.type === 'invokeItem' ? creditFor(item.bytes) : 1));
-    void served.run(() => duplexAnswers(this.#handlersOf(call.getPeer()), request, messages, served), sink);
+    void served.run(() => duplexResponses(this.#handlersOf(call.getPeer()), request, messages, served), sink);
   }
 
   /** @param creditOf The credit that an item returns to its stream once it has been written. */
@@ -163,7 +163,7 @@ export class Calls {
     fail: (error: RaftError) => void,
   ): CallMessage | undefined {
     try {
-      const message = callOf(call, codec.request(call.request ?? NOTHING));
+      const message = callOf(call, codec.request(call.request ?? EMPTY));
       const problem = this.#overload(call, message);
       if (problem === undefined) return message;
       fail(new OverloadedError(problem));

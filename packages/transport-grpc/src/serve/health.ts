@@ -18,17 +18,17 @@ import { RAFT } from '../methods.js';
 import { callOf } from './caller.js';
 
 type Serving = 'SERVING' | 'NOT_SERVING' | 'SERVICE_UNKNOWN';
-interface Question {
+interface HealthRequest {
   readonly service: string;
 }
-interface Answer {
+interface HealthResponse {
   readonly status: Serving;
 }
-type Check = ServerUnaryCall<Question, Answer>;
-type Watch = ServerWritableStream<Question, Answer>;
+type Check = ServerUnaryCall<HealthRequest, HealthResponse>;
+type Watch = ServerWritableStream<HealthRequest, HealthResponse>;
 
 /** The polling interval of a watch. */
-const INTERVAL = 1000;
+const POLL_MS = 1000;
 
 /** The target of a check: the node, one of its groups, or undefined for an unknown name. */
 type Subject = 'node' | { readonly group: GroupId } | undefined;
@@ -47,14 +47,14 @@ export class Health {
     this.#handlers = handlers;
   }
 
-  addTo(server: Server, greet: (peer: string) => void): void {
+  addTo(server: Server, admit: (peer: string) => void): void {
     server.addService(service, {
-      check: (call: Check, callback: sendUnaryData<Answer>) => {
-        greet(call.getPeer());
+      check: (call: Check, callback: sendUnaryData<HealthResponse>) => {
+        admit(call.getPeer());
         void this.#check(call, callback);
       },
       watch: (call: Watch) => {
-        greet(call.getPeer());
+        admit(call.getPeer());
         void this.#watch(call);
       },
     });
@@ -74,14 +74,14 @@ export class Health {
     this.#watches.clear();
   }
 
-  async #check(call: Check, callback: sendUnaryData<Answer>): Promise<void> {
-    const serving = await this.#look(call, this.#subject(call.request.service));
+  async #check(call: Check, callback: sendUnaryData<HealthResponse>): Promise<void> {
+    const serving = await this.#statusOf(call, this.#subject(call.request.service));
     if (serving === 'SERVICE_UNKNOWN')
       callback({ code: status.NOT_FOUND, details: `there is no ${call.request.service} here` });
     else callback(null, { status: serving });
   }
 
-  async #look(call: Check | Watch, subject: Subject): Promise<Serving> {
+  async #statusOf(call: Check | Watch, subject: Subject): Promise<Serving> {
     if (subject === undefined) return 'SERVICE_UNKNOWN';
     if (this.#closing) return 'NOT_SERVING';
     if (subject === 'node') return 'SERVING';
@@ -104,14 +104,14 @@ export class Health {
     });
     let last: Serving | undefined;
     for (;;) {
-      const serving = await this.#look(call, subject);
+      const serving = await this.#statusOf(call, subject);
       if (!this.#watches.has(call)) return;
       if (serving !== last) call.write({ status: serving });
       last = serving;
       await new Promise<void>((resolve) => {
         wake = resolve;
         // The watcher's connection already keeps the process alive.
-        setTimeout(resolve, INTERVAL).unref();
+        setTimeout(resolve, POLL_MS).unref();
       });
     }
   }

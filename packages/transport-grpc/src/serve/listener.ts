@@ -20,12 +20,12 @@ import {
   type ListenerContext,
   type ServiceHandlers,
   type TlsOptions,
-  type Visitor,
+  type ConnectionGuard,
 } from '@lolraft/transport-kit';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server as SocketServer, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls';
-import { LINK, SERVER, type Language } from '../language.js';
+import { LINK_CODEC, SERVER_CODEC, type StreamCodec } from '../language.js';
 import {
   appMethods,
   CONNECT,
@@ -45,8 +45,8 @@ import { nodeOptions, type GrpcSettings } from '../settings.js';
 
 type Bidi = ServerDuplexStream<Uint8Array, Uint8Array>;
 
-interface Visit {
-  readonly visitor: Visitor;
+interface GuardedConnection {
+  readonly visitor: ConnectionGuard;
   readonly handlers: ServiceHandlers;
 }
 
@@ -56,7 +56,7 @@ export class GrpcListener implements CarrierListener {
   readonly #settings: GrpcSettings;
   readonly #admission: Admission;
   readonly #sockets = new Map<string, Socket>();
-  readonly #visits = new WeakMap<Socket, Visit>();
+  readonly #guards = new WeakMap<Socket, GuardedConnection>();
   readonly #listener: SocketServer;
   readonly #tlsServer: TlsServer | undefined;
   readonly #server: Server;
@@ -65,7 +65,7 @@ export class GrpcListener implements CarrierListener {
   readonly #arriving: ArrivingRequests | undefined;
   readonly #health: Health;
   /** The streams that have not completed their handshake, with their deadlines. */
-  readonly #strangers = new Map<Channel, number>();
+  readonly #handshakeDeadlines = new Map<Channel, number>();
   #closing = false;
   #prepared: Promise<void> | undefined;
 
@@ -74,7 +74,7 @@ export class GrpcListener implements CarrierListener {
     this.#context = context;
     this.#settings = settings;
     this.#admission = new Admission({ ...limits, handshakeTimeout: timings.handshakeTimeout });
-    this.#calls = new Calls(context, (peer) => this.#visit(peer).handlers);
+    this.#calls = new Calls(context, (peer) => this.#guardOf(peer).handlers);
     this.#health = new Health(context.handlers);
     const { clientMemory: memory } = context;
     this.#arriving = memory && new ArrivingRequests({ memory, now: () => context.now() });
@@ -83,16 +83,16 @@ export class GrpcListener implements CarrierListener {
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
     if (tls === undefined) {
       this.#listener = createServer({ noDelay: true }, (socket) => {
-        this.#arrive(socket);
-        this.#take(socket);
+        this.#onConnection(socket);
+        this.#inject(socket);
       });
       this.#tlsServer = undefined;
     } else {
       const listener = createTlsServer(
         { ...serverTls(tls), noDelay: true, ALPNProtocols: ['h2'] },
-        (socket: TLSSocket) => this.#take(socket),
+        (socket: TLSSocket) => this.#inject(socket),
       );
-      listener.on('connection', (socket: Socket) => this.#arrive(socket));
+      listener.on('connection', (socket: Socket) => this.#onConnection(socket));
       listener.on('tlsClientError', (error: Error, socket: Socket) => {
         // Report malformed handshakes, but not port scans or reset connections.
         if (!('code' in error) || error.code !== 'ECONNRESET')
@@ -115,8 +115,8 @@ export class GrpcListener implements CarrierListener {
     try {
       await once(this.#listener.listen(port, host), 'listening');
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${why}`, 'not_applied', error);
+      const reason = error instanceof Error ? error.message : String(error);
+      throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
     // Such as EMFILE at accept: the connection is lost, the listener is not.
     this.#listener.on('error', (error) => this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'));
@@ -125,7 +125,7 @@ export class GrpcListener implements CarrierListener {
 
   #addServices(): void {
     const pipeline = (call: Bidi): unknown =>
-      this.#onStream(call, SERVER, (channel) => this.#context.onClient(channel));
+      this.#onStream(call, SERVER_CODEC, (channel) => this.#context.onClient(channel));
     const raft = METHODS.map(({ type, definition }) => ({ name: type, definition, codec: raftCodec(type) }));
     this.#addService(raft, { pipeline: PIPELINE }, { pipeline });
     for (const service of this.#context.handlers.services ?? []) this.#addService(appMethods(service));
@@ -133,13 +133,13 @@ export class GrpcListener implements CarrierListener {
       { connect: CONNECT },
       {
         connect: (call: Bidi) => {
-          const channel = this.#onStream(call, LINK, (opened) => this.#context.onOpen(opened));
+          const channel = this.#onStream(call, LINK_CODEC, (opened) => this.#context.onOpen(opened));
           // Safe after `onOpen`, because no channel is admitted synchronously.
-          this.#strangers.set(channel, this.#context.now() + this.#context.timings.handshakeTimeout);
+          this.#handshakeDeadlines.set(channel, this.#context.now() + this.#context.timings.handshakeTimeout);
         },
       },
     );
-    this.#health.addTo(this.#server, (peer) => this.#greet(peer));
+    this.#health.addTo(this.#server, (peer) => this.#admitClient(peer));
   }
 
   #addService(
@@ -151,17 +151,17 @@ export class GrpcListener implements CarrierListener {
       definitions[name] = definition;
       if (definition.requestStream)
         handlers[name] = (call: Bidi) => {
-          this.#greet(call.getPeer());
+          this.#admitClient(call.getPeer());
           this.#calls.duplex(codec, call);
         };
       else if (definition.responseStream)
         handlers[name] = (call: Parameters<Calls['stream']>[1]) => {
-          this.#greet(call.getPeer());
+          this.#admitClient(call.getPeer());
           this.#calls.stream(codec, call);
         };
       else
         handlers[name] = (call: Parameters<Calls['unary']>[1], callback: Parameters<Calls['unary']>[2]) => {
-          this.#greet(call.getPeer());
+          this.#admitClient(call.getPeer());
           this.#calls.unary(codec, call, callback);
         };
     }
@@ -170,7 +170,7 @@ export class GrpcListener implements CarrierListener {
 
   // Connections
 
-  #arrive(socket: Socket): void {
+  #onConnection(socket: Socket): void {
     // Ignore errors before the HTTP/2 session exists.
     socket.on('error', () => undefined);
     const victim = this.#admission.arrive(socket, this.#context.now());
@@ -179,7 +179,7 @@ export class GrpcListener implements CarrierListener {
     victim.destroy();
   }
 
-  #take(socket: Socket): void {
+  #inject(socket: Socket): void {
     const name = peerOf(socket);
     this.#sockets.set(name, socket);
     socket.on('error', () => undefined);
@@ -190,30 +190,30 @@ export class GrpcListener implements CarrierListener {
   }
 
   /** Admits a connection on its first call. With an access policy, it must also authenticate. */
-  #greet(peer: string): void {
-    this.#visit(peer).visitor.enter();
+  #admitClient(peer: string): void {
+    this.#guardOf(peer).visitor.enter();
   }
 
-  #visit(peer: string): Visit {
+  #guardOf(peer: string): GuardedConnection {
     const socket = this.#sockets.get(peer);
-    const known = socket === undefined ? undefined : this.#visits.get(socket);
+    const known = socket === undefined ? undefined : this.#guards.get(socket);
     if (known !== undefined) return known;
-    const shown = {
+    const credentials = {
       get security() {
         return socket === undefined ? undefined : securityOf(socket);
       },
     };
-    const visit = this.#context.visit(shown, peer, () =>
+    const guard = this.#context.visit(credentials, peer, () =>
       socket === undefined ? 'the connection has gone' : this.#admission.admit(socket, 'client'),
     );
-    if (socket !== undefined) this.#visits.set(socket, visit);
-    return visit;
+    if (socket !== undefined) this.#guards.set(socket, guard);
+    return guard;
   }
 
   admit(channel: Channel, as: Admitted): string | undefined {
     const socket = this.#sockets.get(channel.remote);
     const problem = socket === undefined ? undefined : this.#admission.admit(socket, as);
-    if (problem === undefined) this.#strangers.delete(channel);
+    if (problem === undefined) this.#handshakeDeadlines.delete(channel);
     return problem;
   }
 
@@ -223,20 +223,20 @@ export class GrpcListener implements CarrierListener {
 
   // Streams
 
-  #onStream(call: Bidi, language: Language, onOpen: (channel: Channel) => void): StreamChannel {
+  #onStream(call: Bidi, codec: StreamCodec, onOpen: (channel: Channel) => void): StreamChannel {
     const peer = call.getPeer();
     const socket = this.#sockets.get(peer);
     let resolveEnded: () => void = () => undefined;
     const ended = new Promise<void>((resolve) => (resolveEnded = resolve));
-    const over = (reason: string): void => {
+    const finish = (reason: string): void => {
       // The listener would keep the call, with its unfinished message, as long as the connection lasts.
       socket?.off('close', onBroken);
-      this.#strangers.delete(channel);
+      this.#handshakeDeadlines.delete(channel);
       resolveEnded();
-      channel.over(reason);
+      channel.streamEnded(reason);
     };
-    const onBroken = (): void => over('the connection broke');
-    const hasGoodbye = language.goodbye(0, '') !== undefined;
+    const onBroken = (): void => finish('the connection broke');
+    const hasGoodbye = codec.goodbye(0, '') !== undefined;
     const channel = new StreamChannel(
       call,
       {
@@ -248,17 +248,17 @@ export class GrpcListener implements CarrierListener {
           if (hasGoodbye) return;
           if (code !== CloseCode.GoingAway || this.#closing) call.emit('error', endingOf(code, reason));
           else call.end();
-          over(reason);
+          finish(reason);
         },
-        leave: () => {
+        acknowledgeClose: () => {
           call.end();
-          over('');
+          finish('');
         },
         terminate: () => socket?.destroy(),
       },
-      language,
+      codec,
     );
-    call.once('cancelled', () => over('the stream was cancelled'));
+    call.once('cancelled', () => finish('the stream was cancelled'));
     // grpc-js turns the error into a status.
     call.on('error', () => undefined);
     socket?.once('close', onBroken);
@@ -278,9 +278,9 @@ export class GrpcListener implements CarrierListener {
     });
     this.#arriving?.tick();
     for (const peer of this.#calls.unread.stalled()) this.#sockets.get(peer)?.destroy();
-    for (const [channel, deadline] of this.#strangers) {
+    for (const [channel, deadline] of this.#handshakeDeadlines) {
       if (deadline > now) continue;
-      this.#strangers.delete(channel);
+      this.#handshakeDeadlines.delete(channel);
       this.#context.onRefused('the handshake took too long', channel.remote);
       channel.terminate();
     }
@@ -297,7 +297,7 @@ export class GrpcListener implements CarrierListener {
         resolve();
       });
       this.#admission.destroyPending();
-      for (const channel of this.#strangers.keys()) channel.terminate();
+      for (const channel of this.#handshakeDeadlines.keys()) channel.terminate();
       this.#injector.drain(this.#context.timings.closeTimeout);
     });
   }

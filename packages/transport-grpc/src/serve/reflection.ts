@@ -5,7 +5,7 @@ import { PROTO_FOLDER } from '@lolraft/raft-wire';
 import { fileURLToPath } from 'node:url';
 import { asBuffer } from '../methods.js';
 
-let ours: Promise<PackageDefinition> | undefined;
+let builtInDefinitions: Promise<PackageDefinition> | undefined;
 
 /** Loads the .proto files. Runs once per process, and only if reflection is enabled. */
 async function describe(): Promise<PackageDefinition> {
@@ -33,8 +33,8 @@ async function read({ name, descriptors }: ServiceDescription): Promise<PackageD
  * @param services The app's services. Those with descriptors are included.
  */
 export async function addReflection(server: Server, services: readonly ServiceDescription[] = []): Promise<void> {
-  ours ??= describe();
+  builtInDefinitions ??= describe();
   const { ReflectionService } = await import('@grpc/reflection');
-  const described = await Promise.all([ours, ...services.map(read)]);
+  const described = await Promise.all([builtInDefinitions, ...services.map(read)]);
   new ReflectionService(Object.assign({}, ...described) as PackageDefinition).addToServer(server);
 }

@@ -21,7 +21,7 @@ export const described = definition;
 const loaded = loadPackageDefinition(definition) as any;
 
 /** A client that knows nothing but the .proto files. */
-export class Stranger {
+export class GenericClient {
   readonly raft: Client & Record<string, (...args: any[]) => any>;
   readonly link: Client & Record<string, (...args: any[]) => any>;
 

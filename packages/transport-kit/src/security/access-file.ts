@@ -14,15 +14,15 @@ type Rule =
 const LINE_END = /\r\n?|\n/;
 
 /** Parses one line; undefined if it has no rule. @throws {InvalidArgumentError} that does not quote the line. */
-function parseRule(line: string, at: number): Rule | undefined {
+function parseRule(line: string, lineIndex: number): Rule | undefined {
   const words = line
     .replace(/(^|\s)#.*$/s, '')
     .trim()
     .split(/\s+/);
   const [kind, ...rest] = words;
   if (kind === '' || kind === undefined) return undefined;
-  const fail = (why: string): never => {
-    throw new InvalidArgumentError(`line ${String(at + 1)} of the access file is not valid: ${why}`);
+  const fail = (reason: string): never => {
+    throw new InvalidArgumentError(`line ${String(lineIndex + 1)} of the access file is not valid: ${reason}`);
   };
   const roleOf = (word: string | undefined): AccessRole => {
     try {
@@ -59,14 +59,14 @@ export function parseAccessFile(text: string): AccessPolicy {
   const tokens: TokenRecord[] = [];
   const certificates: CertificateRule[] = [];
   let anonymous: AccessRole | undefined;
-  for (const [at, line] of text.split(LINE_END).entries()) {
-    const rule = parseRule(line, at);
+  for (const [lineIndex, line] of text.split(LINE_END).entries()) {
+    const rule = parseRule(line, lineIndex);
     if (rule?.type === 'token') tokens.push(rule.token);
     else if (rule?.type === 'certificate') certificates.push(rule.certificate);
     else if (rule !== undefined) {
       if (anonymous !== undefined)
         throw new InvalidArgumentError(
-          `line ${String(at + 1)} of the access file is not valid: anonymous is named twice`,
+          `line ${String(lineIndex + 1)} of the access file is not valid: anonymous is named twice`,
         );
       anonymous = rule.role;
     }
@@ -79,9 +79,9 @@ export function parseAccessFile(text: string): AccessPolicy {
  * still parse. So revocations take effect, and no caller gains rights.
  */
 export function narrowPolicy(former: AccessPolicy, text: string): AccessPolicy {
-  const rules = text.split(LINE_END).flatMap((line, at): Rule[] => {
+  const rules = text.split(LINE_END).flatMap((line, lineIndex): Rule[] => {
     try {
-      return [parseRule(line, at) ?? []].flat();
+      return [parseRule(line, lineIndex) ?? []].flat();
     } catch (error) {
       // An invalid line grants nothing. `parseAccessFile` has reported the error.
       if (error instanceof InvalidArgumentError) return [];
@@ -93,21 +93,24 @@ export function narrowPolicy(former: AccessPolicy, text: string): AccessPolicy {
   const anyone = rules.flatMap((rule) => (rule.type === 'anonymous' ? rule.role : []));
   return {
     tokens: former.tokens.flatMap((token) => {
-      const left = lines.filter(({ id, hash }) => id === token.id && hash === token.hash);
-      if (left.length === 0) return [];
-      const expires = Math.min(token.expires, ...left.map((each) => each.expires));
-      return { ...token, role: least([token.role, ...left.map(({ role }) => role)]), expires };
+      const matching = lines.filter(({ id, hash }) => id === token.id && hash === token.hash);
+      if (matching.length === 0) return [];
+      const expires = Math.min(token.expires, ...matching.map((each) => each.expires));
+      return { ...token, role: weakestRole([token.role, ...matching.map(({ role }) => role)]), expires };
     }),
     certificates: former.certificates.flatMap((rule) => {
-      const left = names.filter(({ name }) => name === rule.name);
-      return left.length === 0 ? [] : { ...rule, role: least([rule.role, ...left.map(({ role }) => role)]) };
+      const matching = names.filter(({ name }) => name === rule.name);
+      return matching.length === 0
+        ? []
+        : { ...rule, role: weakestRole([rule.role, ...matching.map(({ role }) => role)]) };
     }),
-    anonymous: former.anonymous === undefined || anyone.length === 0 ? undefined : least([former.anonymous, ...anyone]),
+    anonymous:
+      former.anonymous === undefined || anyone.length === 0 ? undefined : weakestRole([former.anonymous, ...anyone]),
   };
 }
 
 /** The role that every one of these includes. */
-function least(roles: readonly AccessRole[]): AccessRole {
+function weakestRole(roles: readonly AccessRole[]): AccessRole {
   return ACCESS_ROLES.find((role) => roles.includes(role)) ?? 'read';
 }
 

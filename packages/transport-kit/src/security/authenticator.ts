@@ -18,7 +18,7 @@ export type Caller = {
 );
 
 /** The credentials that a connection presents before its first request. */
-export interface Shown {
+export interface ConnectionCredentials {
   readonly security: ChannelSecurity | undefined;
 }
 
@@ -41,7 +41,7 @@ export class Authenticator {
    * @param now Milliseconds since 1970.
    * @throws {UnauthenticatedError}
    */
-  authenticate({ security }: Shown, credential: string | undefined, now: number): Caller {
+  authenticate({ security }: ConnectionCredentials, credential: string | undefined, now: number): Caller {
     if (credential !== undefined) return this.#byToken(credential, now);
     const caller = this.#byCertificate(security, now);
     if (caller !== undefined) return caller;

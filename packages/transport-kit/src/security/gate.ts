@@ -1,9 +1,9 @@
 import {
-  answererOf,
+  responderOf,
   callHandler,
   grants,
   InternalError,
-  isPassedOn,
+  isForwardable,
   OverloadedError,
   PermissionDeniedError,
   roleOf,
@@ -14,8 +14,8 @@ import {
   type ServiceDescription,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import { duplexAnswers } from '../served-duplex.js';
-import { Authenticator, type Caller, type Shown } from './authenticator.js';
+import { duplexResponses } from '../served-duplex.js';
+import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';
 import type { NodeName } from './node-name.js';
 
@@ -35,16 +35,16 @@ export class Gate {
   constructor(policy: AccessPolicy | undefined, nodes: NodeName) {
     this.#nodes = nodes;
     this.#policy = policy;
-    this.#authenticator = this.#make(policy);
+    this.#authenticator = this.#createAuthenticator(policy);
   }
 
   /** The pattern of node names in certificates. Set once the cluster id is known. */
   set nodes(nodes: NodeName) {
     this.#nodes = nodes;
-    this.#authenticator = this.#make(this.#policy);
+    this.#authenticator = this.#createAuthenticator(this.#policy);
   }
 
-  #make(policy: AccessPolicy | undefined): Authenticator | undefined {
+  #createAuthenticator(policy: AccessPolicy | undefined): Authenticator | undefined {
     return policy === undefined ? undefined : new Authenticator(checkPolicy(policy), this.#nodes);
   }
 
@@ -54,7 +54,7 @@ export class Gate {
    * @throws {InvalidArgumentError} if the policy is invalid.
    */
   prepare(policy: AccessPolicy): () => void {
-    const authenticator = this.#make(policy);
+    const authenticator = this.#createAuthenticator(policy);
     return () => {
       this.#policy = policy;
       this.#authenticator = authenticator;
@@ -74,18 +74,18 @@ export class Gate {
 }
 
 /** Authenticates and authorizes the calls of one connection. */
-export class Visitor {
+export class ConnectionGuard {
   readonly #gate: Gate;
-  readonly #shown: Shown;
+  readonly #credentials: ConnectionCredentials;
   readonly #onAdmitted: () => string | undefined;
   #isAdmitted = false;
   /** Caches the last caller, since a connection rarely changes its token. */
   #last: { readonly credential: string | undefined; readonly version: number; readonly caller: Caller } | undefined;
 
   /** @param onAdmitted Admits the connection once it has authenticated, or returns the reason for rejecting it. */
-  constructor(gate: Gate, shown: Shown, onAdmitted: () => string | undefined) {
+  constructor(gate: Gate, credentials: ConnectionCredentials, onAdmitted: () => string | undefined) {
     this.#gate = gate;
-    this.#shown = shown;
+    this.#credentials = credentials;
     this.#onAdmitted = onAdmitted;
   }
 
@@ -95,7 +95,7 @@ export class Visitor {
     const { authenticator } = this.#gate;
     if (authenticator !== undefined) {
       try {
-        authenticator.authenticate(this.#shown, undefined, Date.now());
+        authenticator.authenticate(this.#credentials, undefined, Date.now());
       } catch (error) {
         if (error instanceof UnauthenticatedError) return undefined;
         throw error;
@@ -129,7 +129,7 @@ export class Visitor {
     if (problem !== undefined) throw new OverloadedError(problem);
     if (caller === undefined) return;
     // The forwarding node has authorized its own client. Otherwise, a node only needs to read, in order to join.
-    if (caller.type === 'node' && forwarded && isPassedOn(request)) return;
+    if (caller.type === 'node' && forwarded && isForwardable(request)) return;
     const needed = needs === undefined ? roleOf(request, services) : needs(request);
     if (caller.type === 'node') {
       if (grants('read', needed)) return;
@@ -146,23 +146,23 @@ export class Visitor {
     const last = this.#last;
     if (last !== undefined && last.credential === credential && last.version === version && now < last.caller.until)
       return last.caller;
-    const caller = authenticator.authenticate(this.#shown, credential, now);
+    const caller = authenticator.authenticate(this.#credentials, credential, now);
     this.#last = { credential, version, caller };
     return caller;
   }
 }
 
 /** Wraps the handlers in the access checks of one connection. */
-export function guarded(handlers: ServiceHandlers, visitor: Visitor, remote: string): ServiceHandlers {
+export function guarded(handlers: ServiceHandlers, guard: ConnectionGuard, remote: string): ServiceHandlers {
   const check = (request: AnyRequest, context: CallContext): void => {
     try {
-      visitor.check(request, context, handlers.services, handlers.roleOf);
+      guard.check(request, context, handlers.services, handlers.roleOf);
     } catch (error) {
       if (error instanceof Error) handlers.onRefused(`${request.type} was refused: ${error.message}`, remote);
       throw error;
     }
   };
-  const answer = answererOf(handlers);
+  const handle = responderOf(handlers);
   // A failed check rejects a unary call. For a stream it throws, which ends the stream.
   return {
     onCall: callHandler((request, context, end) => {
@@ -172,7 +172,7 @@ export function guarded(handlers: ServiceHandlers, visitor: Visitor, remote: str
         end.reject(error instanceof Error ? error : new InternalError(String(error)));
         return;
       }
-      answer(request, context, end);
+      handle(request, context, end);
     }),
     onStream(request, context) {
       const checkAgain = (): void => check(request, context);
@@ -182,8 +182,8 @@ export function guarded(handlers: ServiceHandlers, visitor: Visitor, remote: str
     onDuplex(request, messages, context) {
       const checkAgain = (): void => check(request, context);
       checkAgain();
-      const answers = duplexAnswers(handlers, request, whileAllowed(messages, checkAgain), context);
-      return whileAllowed(answers, checkAgain);
+      const responses = duplexResponses(handlers, request, whileAllowed(messages, checkAgain), context);
+      return whileAllowed(responses, checkAgain);
     },
     onRefused: (reason, from) => handlers.onRefused(reason, from),
   };

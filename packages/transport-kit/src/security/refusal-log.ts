@@ -1,35 +1,35 @@
 /** The size of the token bucket, and the milliseconds to refill one token. */
 const BURST = 200;
-const REFILL = 50;
+const REFILL_MS = 50;
 
 /** Rate-limits reports of refusals. A refused client can retry at once, and must not fill the disk with log lines. */
 export class RefusalLog {
-  readonly #tell: (reason: string, remote: string) => void;
+  readonly #report: (reason: string, remote: string) => void;
   readonly #now: () => number;
-  #room = BURST;
+  #tokens = BURST;
   #since: number;
-  #untold = 0;
+  #suppressed = 0;
 
   /** @param now Milliseconds. */
-  constructor(tell: (reason: string, remote: string) => void, now: () => number = () => performance.now()) {
-    this.#tell = tell;
+  constructor(report: (reason: string, remote: string) => void, now: () => number = () => performance.now()) {
+    this.#report = report;
     this.#now = now;
     this.#since = now();
   }
 
   add(reason: string, remote: string): void {
-    const refill = Math.floor((this.#now() - this.#since) / REFILL);
-    this.#since += refill * REFILL;
-    this.#room = Math.min(BURST, this.#room + refill);
-    if (this.#room === 0) {
-      this.#untold++;
+    const refill = Math.floor((this.#now() - this.#since) / REFILL_MS);
+    this.#since += refill * REFILL_MS;
+    this.#tokens = Math.min(BURST, this.#tokens + refill);
+    if (this.#tokens === 0) {
+      this.#suppressed++;
       return;
     }
-    this.#room--;
-    const untold = this.#untold;
-    this.#untold = 0;
-    this.#tell(
-      untold === 0 ? reason : `${reason} (and ${String(untold)} earlier refusals that were not logged)`,
+    this.#tokens--;
+    const suppressed = this.#suppressed;
+    this.#suppressed = 0;
+    this.#report(
+      suppressed === 0 ? reason : `${reason} (and ${String(suppressed)} earlier refusals that were not logged)`,
       remote,
     );
   }

@@ -39,7 +39,7 @@ function digestOf(token: string): Buffer {
 }
 
 /** Compared against for an unknown id, so that the timing is the same. */
-const NOBODY = Buffer.alloc(32);
+const DUMMY_DIGEST = Buffer.alloc(32);
 
 /** Token records, which can be looked up only with the token itself. */
 export class TokenTable {
@@ -57,7 +57,7 @@ export class TokenTable {
   find(token: string): TokenRecord | undefined {
     const id = TOKEN.exec(token)?.[1];
     const entry = id === undefined ? undefined : this.#records.get(id);
-    const isEqual = timingSafeEqual(digestOf(token), entry?.digest ?? NOBODY);
+    const isEqual = timingSafeEqual(digestOf(token), entry?.digest ?? DUMMY_DIGEST);
     return isEqual ? entry?.record : undefined;
   }
 }

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 
-const INTERVAL = 5000;
+const POLL_MS = 5000;
 
 /**
  * Calls back when one of the files changes. Polling works on every file system, for replaced files, and for swapped
@@ -27,22 +27,22 @@ export class WatchedFiles {
     files: readonly string[],
     reload: () => Promise<void>,
     onError: (error: unknown) => void,
-    interval = INTERVAL,
+    interval = POLL_MS,
   ) {
     this.#files = files;
     this.#reload = reload;
     this.#onError = onError;
-    this.#timer = setInterval(() => void this.#look(false), interval);
+    this.#timer = setInterval(() => void this.#poll(false), interval);
     this.#timer.unref();
-    void this.#look(false);
+    void this.#poll(false);
   }
 
   /** Reloads now, even if nothing has changed. Resolves when done. */
   reload(): Promise<void> {
-    return this.#look(true);
+    return this.#poll(true);
   }
 
-  #look(force: boolean): Promise<void> {
+  #poll(force: boolean): Promise<void> {
     // A reload in progress may predate the change that prompted this request.
     if (force) this.#wanted++;
     this.#running ??= this.#work().finally(() => (this.#running = undefined));
@@ -54,14 +54,14 @@ export class WatchedFiles {
     do {
       done = this.#wanted;
       // Take the signature before reading, so that the next poll sees any later change.
-      const now = (await Promise.all(this.#files.map(signatureOf))).join('|');
+      const signature = (await Promise.all(this.#files.map(signatureOf))).join('|');
       if (this.#isClosed()) return;
-      const changed = this.#seen !== undefined && now !== this.#seen;
-      const must = this.#done !== done;
-      this.#seen = now;
+      const changed = this.#seen !== undefined && signature !== this.#seen;
+      const isForced = this.#done !== done;
+      this.#seen = signature;
       this.#done = done;
       try {
-        if (changed || must) await this.#reload();
+        if (changed || isForced) await this.#reload();
       } catch (error) {
         this.#onError(error);
       }

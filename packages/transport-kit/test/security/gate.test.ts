@@ -17,7 +17,7 @@ import {
   Gate,
   guarded,
   NodeName,
-  Visitor,
+  ConnectionGuard,
   type AccessPolicy,
   type ChannelSecurity,
 } from '../../src/index.js';
@@ -65,7 +65,7 @@ function shown(names: string, { authorized = true, days = 1 } = {}): ChannelSecu
 
 const EMPTY: AccessPolicy = { tokens: [], certificates: [], anonymous: undefined };
 
-function codeOf(visitor: Visitor, type: string, given: CallContext): string {
+function codeOf(visitor: ConnectionGuard, type: string, given: CallContext): string {
   try {
     visitor.check(request(type), given);
     return 'ok';
@@ -77,8 +77,8 @@ function codeOf(visitor: Visitor, type: string, given: CallContext): string {
 }
 
 describe('a gate', () => {
-  const visit = (policy: AccessPolicy | undefined, security?: ChannelSecurity): Visitor =>
-    new Visitor(new Gate(policy, NODES), { security }, () => undefined);
+  const visit = (policy: AccessPolicy | undefined, security?: ChannelSecurity): ConnectionGuard =>
+    new ConnectionGuard(new Gate(policy, NODES), { security }, () => undefined);
 
   it('covers every request type', () => {
     expect(TYPES.filter((type) => !type.startsWith('invoke')).toSorted()).to.deep.equal(
@@ -186,7 +186,7 @@ describe('a gate', () => {
   it('applies a new policy from the next call on', () => {
     const { token, record } = createToken('t', 'write', Infinity);
     const gate = new Gate({ ...EMPTY, tokens: [record] }, NODES);
-    const visitor = new Visitor(gate, { security: undefined }, () => undefined);
+    const visitor = new ConnectionGuard(gate, { security: undefined }, () => undefined);
     expect(codeOf(visitor, 'write', context(token))).to.equal('ok');
     gate.prepare({ ...EMPTY, tokens: [{ ...record, role: 'read' }] })();
     expect(codeOf(visitor, 'write', context(token))).to.equal('PERMISSION_DENIED');
@@ -249,7 +249,7 @@ describe('a gate', () => {
   it('ends both directions of a stream once access is revoked', async () => {
     const { token, record } = createToken('t', 'write', Infinity);
     const gate = new Gate({ ...EMPTY, tokens: [record] }, NODES);
-    const visitor = new Visitor(gate, { security: undefined }, () => undefined);
+    const visitor = new ConnectionGuard(gate, { security: undefined }, () => undefined);
     const refused: string[] = [];
     const left: string[] = [];
     const heard: unknown[] = [];
@@ -314,8 +314,8 @@ describe('a gate', () => {
     const { token, record } = createToken('t', 'read', Infinity);
     const policy = { ...EMPTY, tokens: [record], certificates: [{ name: 'URI:app://x', role: 'read' as const }] };
     const admitted: string[] = [];
-    const come = (name: string, gate: Gate, security?: ChannelSecurity): Visitor => {
-      const visitor = new Visitor(gate, { security }, () => {
+    const come = (name: string, gate: Gate, security?: ChannelSecurity): ConnectionGuard => {
+      const visitor = new ConnectionGuard(gate, { security }, () => {
         admitted.push(name);
         return undefined;
       });
@@ -332,7 +332,7 @@ describe('a gate', () => {
     codeOf(byToken, 'query', context(token));
     codeOf(byToken, 'query', context(token));
     expect(admitted).to.deep.equal(['certificate', 'open', 'token']);
-    const full = new Visitor(gate, { security: undefined }, () => 'too many');
+    const full = new ConnectionGuard(gate, { security: undefined }, () => 'too many');
     expect(() => full.check(request('query'), context(token)))
       .to.throw('too many')
       .with.property('code', 'OVERLOADED');

@@ -1,13 +1,13 @@
 import type { TransportHandlers } from '@lolraft/raft-core';
 import type { Channel, ChannelEvents } from '../../src/channel.js';
 import type { ClientMemory } from '../../src/client-memory.js';
-import { ClientShare } from '../../src/client-share.js';
-import { Connection, NOBODY } from '../../src/connection.js';
-import { whole } from '../../src/framing.js';
+import { ClientScheduler } from '../../src/client-share.js';
+import { Connection, NO_OWNER } from '../../src/connection.js';
+import { unfragmentedFraming } from '../../src/framing.js';
 import { resolveLimits, resolveTimings, type TransportLimits } from '../../src/limits.js';
 import { PipelinedClient, type NodeFeatures } from '../../src/pipelined-client.js';
 import { ServedClient } from '../../src/served-client.js';
-import { Turn } from '../../src/turn.js';
+import { FlushScheduler } from '../../src/turn.js';
 
 /** One end of an in-process channel. Writes reach the other end in the next event loop turn. */
 class LinkedChannel implements Channel {
@@ -78,9 +78,9 @@ export function linked(
   const [near, far] = [new LinkedChannel(), new LinkedChannel()];
   near.other = far;
   far.other = near;
-  const turn = new Turn();
+  const turn = new FlushScheduler();
   const connect = (channel: Channel, received: 'client' | 'server'): Connection =>
-    new Connection(channel, NOBODY, turn, { framing: () => whole(received), closeTimeout: 100 });
+    new Connection(channel, NO_OWNER, turn, { framing: () => unfragmentedFraming(received), closeTimeout: 100 });
   const others = {
     onCall: () => Promise.reject(new Error('no calls here')),
     onStream: () => {
@@ -93,7 +93,7 @@ export function linked(
     resolveLimits(limits),
     { ...others, ...handlers },
     // A frozen clock, so that the time slice never ends on a slow machine.
-    new ClientShare(() => 0),
+    new ClientScheduler(() => 0),
     () => undefined,
     memory,
   );

@@ -21,19 +21,19 @@ export abstract class ServerCluster<C extends { close(): Promise<void> }> implem
   protected abstract connect(address: string): Promise<C>;
 
   /** The responses, in the order of `nodes`. Undefined for a node that does not respond. */
-  protected askAll<T>(ask: (connection: C) => Promise<T>): Promise<(T | undefined)[]> {
+  protected queryAll<T>(query: (connection: C) => Promise<T>): Promise<(T | undefined)[]> {
     this.#servers.check();
-    return Promise.all(this.nodes.map((node) => this.#ask(node, ask)));
+    return Promise.all(this.nodes.map((node) => this.#query(node, query)));
   }
 
-  async #ask<T>(node: ClusterNode, ask: (connection: C) => Promise<T>): Promise<T | undefined> {
+  async #query<T>(node: ClusterNode, query: (connection: C) => Promise<T>): Promise<T | undefined> {
     try {
       let connection = this.#connections.get(node);
       if (connection === undefined) {
         connection = await this.connect(node.address);
         this.#connections.set(node, connection);
       }
-      return await ask(connection);
+      return await query(connection);
     } catch {
       // The node is not up yet, or has stopped. The next poll reconnects.
       const connection = this.#connections.get(node);

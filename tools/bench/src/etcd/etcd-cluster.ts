@@ -65,7 +65,7 @@ export class EtcdCluster extends ServerCluster<EtcdClient> {
   }
 
   async views(): Promise<readonly (NodeView | undefined)[]> {
-    const all = await this.askAll((client) => client.status());
+    const all = await this.queryAll((client) => client.status());
     all.forEach((status, i) => {
       if (status !== undefined) this.#ids.set(status.member, (this.nodes[i] as ClusterNode).id);
     });

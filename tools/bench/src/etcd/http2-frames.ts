@@ -31,16 +31,16 @@ export interface Frame {
 
 export function writeFrameHeader(
   target: Buffer,
-  at: number,
+  offset: number,
   length: number,
   type: number,
   flags: number,
   stream: number,
 ): void {
-  target.writeUIntBE(length, at, 3);
-  target[at + 3] = type;
-  target[at + 4] = flags;
-  target.writeUInt32BE(stream, at + 5);
+  target.writeUIntBE(length, offset, 3);
+  target[offset + 3] = type;
+  target[offset + 4] = flags;
+  target.writeUInt32BE(stream, offset + 5);
 }
 
 export function frame(type: number, flags: number, stream: number, payload: Uint8Array): Buffer {
@@ -67,25 +67,25 @@ export function windowUpdateFrame(stream: number, increment: number): Buffer {
 
 /** Splits a socket's data into frames. */
 export class FrameParser {
-  #rest: Buffer | undefined;
+  #remainder: Buffer | undefined;
 
   /** @throws {Error} if a frame exceeds the maximum size. */
   push(chunk: Buffer, onFrame: (frame: Frame) => void): void {
-    const bytes = this.#rest === undefined ? chunk : Buffer.concat([this.#rest, chunk]);
-    let at = 0;
-    while (at + FRAME_HEADER_BYTES <= bytes.length) {
-      const length = bytes.readUIntBE(at, 3);
+    const bytes = this.#remainder === undefined ? chunk : Buffer.concat([this.#remainder, chunk]);
+    let offset = 0;
+    while (offset + FRAME_HEADER_BYTES <= bytes.length) {
+      const length = bytes.readUIntBE(offset, 3);
       if (length > DEFAULT_FRAME_BYTES) throw new Error(`a frame of ${length} bytes is larger than allowed`);
-      const end = at + FRAME_HEADER_BYTES + length;
+      const end = offset + FRAME_HEADER_BYTES + length;
       if (end > bytes.length) break;
       onFrame({
-        type: bytes[at + 3] as number,
-        flags: bytes[at + 4] as number,
-        stream: bytes.readUInt32BE(at + 5) & 0x7fff_ffff,
-        payload: bytes.subarray(at + FRAME_HEADER_BYTES, end),
+        type: bytes[offset + 3] as number,
+        flags: bytes[offset + 4] as number,
+        stream: bytes.readUInt32BE(offset + 5) & 0x7fff_ffff,
+        payload: bytes.subarray(offset + FRAME_HEADER_BYTES, end),
       });
-      at = end;
+      offset = end;
     }
-    this.#rest = at === bytes.length ? undefined : bytes.subarray(at);
+    this.#remainder = offset === bytes.length ? undefined : bytes.subarray(offset);
   }
 }

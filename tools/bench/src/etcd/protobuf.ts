@@ -55,7 +55,7 @@ export class MessageWriter {
 /** @throws {Error} if the message is malformed. */
 export class MessageReader {
   readonly #bytes: Uint8Array;
-  #at = 0;
+  #offset = 0;
   /** The number of the current field. */
   field = 0;
   #type = 0;
@@ -66,8 +66,8 @@ export class MessageReader {
 
   /** Goes to the next field; false at the end. */
   next(): boolean {
-    if (this.#at >= this.#bytes.length) return false;
-    const tag = this.#small();
+    if (this.#offset >= this.#bytes.length) return false;
+    const tag = this.#uint32();
     this.field = Math.floor(tag / 8);
     this.#type = tag % 8;
     return true;
@@ -76,7 +76,7 @@ export class MessageReader {
   uint(): bigint {
     let value = 0n;
     for (let shift = 0n; shift < 70n; shift += 7n) {
-      const byte = this.#bytes[this.#at++];
+      const byte = this.#bytes[this.#offset++];
       if (byte === undefined) throw new Error('a varint is cut off');
       value |= BigInt(byte & 0x7f) << shift;
       if (byte < 0x80) return BigInt.asUintN(64, value);
@@ -85,10 +85,10 @@ export class MessageReader {
   }
 
   /** A tag or a length: 32 bits at most. */
-  #small(): number {
+  #uint32(): number {
     let value = 0;
     for (let scale = 1; scale <= 0x80 ** 4; scale *= 0x80) {
-      const byte = this.#bytes[this.#at++];
+      const byte = this.#bytes[this.#offset++];
       if (byte === undefined) throw new Error('a varint is cut off');
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) return value;
@@ -98,10 +98,10 @@ export class MessageReader {
 
   bytes(): Uint8Array {
     if (this.#type !== WireType.Bytes) throw new Error(`field ${this.field} holds no bytes`);
-    const end = this.#small() + this.#at;
+    const end = this.#uint32() + this.#offset;
     if (end > this.#bytes.length) throw new Error(`field ${this.field} is cut off`);
-    const value = this.#bytes.subarray(this.#at, end);
-    this.#at = end;
+    const value = this.#bytes.subarray(this.#offset, end);
+    this.#offset = end;
     return value;
   }
 
@@ -114,10 +114,10 @@ export class MessageReader {
         this.bytes();
         return;
       case WireType.Fixed64:
-        this.#at += 8;
+        this.#offset += 8;
         return;
       case WireType.Fixed32:
-        this.#at += 4;
+        this.#offset += 4;
         return;
       default:
         throw new Error(`field ${this.field} has the unknown wire type ${this.#type}`);

@@ -3,20 +3,20 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePorts, makeDataFolder } from '@lolraft/tool-process-kit';
 import { processUsage } from '../cluster/usage.js';
-import type { Answer, LoadJob, Look, Question, Written } from './messages.js';
+import type { NodeResponse, LoadJob, NodeStatus, NodeRequest, Written } from './messages.js';
 
 const NODE = fileURLToPath(new URL('node.js', import.meta.url));
 const IDS = ['n1', 'n2', 'n3'];
 /** Milliseconds between status polls: a minimum, and per group, because a poll visits every group. */
-const LOOK_EVERY = { least: 100, group: 0.025 };
+const POLL_INTERVAL = { least: 100, group: 0.025 };
 /** Milliseconds to wait until all groups serve: a minimum, and per group. */
-const BOUND = { least: 300_000, group: 10 };
+const SERVE_TIMEOUT = { least: 300_000, group: 10 };
 
 class GroupsNode {
   readonly id: string;
   readonly #child: ChildProcess;
   /** Responses arrive in request order. */
-  readonly #asked: { resolve: (answer: Answer) => void; reject: (error: Error) => void }[] = [];
+  readonly #pending: { resolve: (response: NodeResponse) => void; reject: (error: Error) => void }[] = [];
   readonly ended: Promise<void>;
 
   constructor(id: string, execArgv: readonly string[]) {
@@ -25,29 +25,29 @@ class GroupsNode {
     this.#child = child;
     const kill = (): boolean => child.kill('SIGKILL');
     process.prependOnceListener('exit', kill);
-    child.on('message', (answer: Answer) => this.#asked.shift()?.resolve(answer));
+    child.on('message', (response: NodeResponse) => this.#pending.shift()?.resolve(response));
     this.ended = new Promise((resolve) => {
       child.once('exit', (code, signal) => {
         process.removeListener('exit', kill);
-        for (const { reject } of this.#asked.splice(0)) reject(new Error(`${id} ended (${signal ?? String(code)})`));
+        for (const { reject } of this.#pending.splice(0)) reject(new Error(`${id} ended (${signal ?? String(code)})`));
         resolve();
       });
     });
   }
 
-  async ask(question: Question): Promise<Extract<Answer, { type: 'done' }>> {
-    const answer = await new Promise<Answer>((resolve, reject) => {
-      this.#asked.push({ resolve, reject });
-      this.#child.send(question);
+  async request(request: NodeRequest): Promise<Extract<NodeResponse, { type: 'done' }>> {
+    const response = await new Promise<NodeResponse>((resolve, reject) => {
+      this.#pending.push({ resolve, reject });
+      this.#child.send(request);
     });
-    if (answer.type === 'failed') throw new Error(`${this.id} failed: ${answer.message}`);
-    return answer;
+    if (response.type === 'failed') throw new Error(`${this.id} failed: ${response.message}`);
+    return response;
   }
 
-  async look(collect = false): Promise<Look> {
-    const { look } = await this.ask({ type: 'look', collect });
-    if (look === undefined) throw new Error(`${this.id} returned no status`);
-    return look;
+  async status(collect = false): Promise<NodeStatus> {
+    const { look: status } = await this.request({ type: 'look', collect });
+    if (status === undefined) throw new Error(`${this.id} returned no status`);
+    return status;
   }
 
   /** CPU seconds so far, or 0 if unavailable. */
@@ -88,7 +88,7 @@ export class GroupsCluster {
       await Promise.all(
         nodes.map((node) => {
           const { id } = node;
-          return node.ask({ type: 'start', job: { id, members, groups, folder: path.join(folder.path, id) } });
+          return node.request({ type: 'start', job: { id, members, groups, folder: path.join(folder.path, id) } });
         }),
       );
       await cluster.served();
@@ -101,21 +101,23 @@ export class GroupsCluster {
 
   /** Resolves when every group takes writes again. */
   async served(): Promise<void> {
-    const bound = Math.max(BOUND.least, BOUND.group * this.groups);
-    const pause = Math.max(LOOK_EVERY.least, LOOK_EVERY.group * this.groups);
-    const end = performance.now() + bound;
+    const timeout = Math.max(SERVE_TIMEOUT.least, SERVE_TIMEOUT.group * this.groups);
+    const pause = Math.max(POLL_INTERVAL.least, POLL_INTERVAL.group * this.groups);
+    const end = performance.now() + timeout;
     for (;;) {
-      const looks = await Promise.all(this.nodes.map((node) => node.look()));
-      const serving = looks.reduce((sum, look) => sum + look.serving, 0);
+      const statuses = await Promise.all(this.nodes.map((node) => node.status()));
+      const serving = statuses.reduce((sum, status) => sum + status.serving, 0);
       if (serving >= this.groups) return;
       if (performance.now() >= end)
-        throw new Error(`after ${bound} ms, ${serving} of ${this.groups} groups take writes`);
+        throw new Error(`after ${timeout} ms, ${serving} of ${this.groups} groups take writes`);
       await new Promise((resolve) => setTimeout(resolve, pause));
     }
   }
 
   async load(job: LoadJob): Promise<Written> {
-    const written = await Promise.all(this.nodes.map(async (node) => (await node.ask({ type: 'load', job })).written));
+    const written = await Promise.all(
+      this.nodes.map(async (node) => (await node.request({ type: 'load', job })).written),
+    );
     return {
       writes: written.reduce((sum, each) => sum + (each?.writes ?? 0), 0),
       errors: written.reduce<Record<string, number>>((all, each) => {

@@ -19,13 +19,13 @@ export interface LoadJob {
 }
 
 /** A request from the benchmark to a node. Each request gets one response. */
-export type Question =
+export type NodeRequest =
   | { readonly type: 'start'; readonly job: NodeJob }
   | { readonly type: 'look'; readonly collect: boolean }
   | { readonly type: 'load'; readonly job: LoadJob }
   | { readonly type: 'close' };
 
-export interface Look {
+export interface NodeStatus {
   /** Groups that this node leads and that take writes. */
   readonly serving: number;
   /** Bytes of resident memory, after garbage was collected if that was asked for. */
@@ -40,6 +40,6 @@ export interface Written {
   readonly errors: Readonly<Record<string, number>>;
 }
 
-export type Answer =
-  | { readonly type: 'done'; readonly look?: Look; readonly written?: Written }
+export type NodeResponse =
+  | { readonly type: 'done'; readonly look?: NodeStatus; readonly written?: Written }
   | { readonly type: 'failed'; readonly message: string };

@@ -5,7 +5,7 @@ import { RaftError, RaftHost, type RaftGroup } from '@lolraft/raft-core';
 import { WalStorage } from '@lolraft/storage-wal';
 import { WsTransport } from '@lolraft/transport-ws';
 import { emptyApp } from '../core/empty-app.js';
-import type { Answer, LoadJob, Look, NodeJob, Question, Written } from './messages.js';
+import type { NodeResponse, LoadJob, NodeStatus, NodeJob, NodeRequest, Written } from './messages.js';
 
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
@@ -32,7 +32,7 @@ function serves({ consensusState: { leadership, commitIndex } }: RaftGroup): boo
   return leadership !== undefined && commitIndex >= leadership.termStart;
 }
 
-function look(withGarbage: boolean): Look {
+function status(withGarbage: boolean): NodeStatus {
   if (!withGarbage) collect();
   const serving = [...(host?.groups.values() ?? [])].filter(serves).length;
   const { rss, heapUsed, arrayBuffers } = process.memoryUsage();
@@ -63,15 +63,15 @@ async function load({ groups, open, valueBytes, duration }: LoadJob): Promise<Wr
   return { writes, errors };
 }
 
-async function answer(question: Question): Promise<Answer> {
-  switch (question.type) {
+async function handle(request: NodeRequest): Promise<NodeResponse> {
+  switch (request.type) {
     case 'start':
-      await start(question.job);
+      await start(request.job);
       return { type: 'done' };
     case 'look':
-      return { type: 'done', look: look(!question.collect) };
+      return { type: 'done', look: status(!request.collect) };
     case 'load':
-      return { type: 'done', written: await load(question.job) };
+      return { type: 'done', written: await load(request.job) };
     case 'close':
       await host?.close();
       setImmediate(() => process.disconnect());
@@ -81,9 +81,9 @@ async function answer(question: Question): Promise<Answer> {
 
 // Also fires if the parent process dies.
 process.once('disconnect', () => process.exit());
-process.on('message', (question: Question) => {
-  void answer(question)
-    .catch((error: unknown): Answer => {
+process.on('message', (request: NodeRequest) => {
+  void handle(request)
+    .catch((error: unknown): NodeResponse => {
       return { type: 'failed', message: error instanceof Error ? (error.stack ?? error.message) : String(error) };
     })
     .then((result) => process.send?.(result));

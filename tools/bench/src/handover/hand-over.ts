@@ -6,11 +6,11 @@ import { WsClientTransport } from '@lolraft/transport-ws';
 import { agreedLeader } from '../cluster/cluster.js';
 import type { KvsCluster } from '../kvs/kvs-cluster.js';
 
-export type Way = 'transfer' | 'SIGTERM';
+export type HandOverMethod = 'transfer' | 'SIGTERM';
 
 /** The cost of one leadership transfer, in milliseconds since it was requested. */
 export interface HandOver {
-  readonly way: Way;
+  readonly way: HandOverMethod;
   /** Until another node had acknowledged a write. */
   readonly served: number;
   /** The longest gap between responses to a client that writes sequentially and retries. */
@@ -20,14 +20,14 @@ export interface HandOver {
 const KEY = new TextEncoder().encode('handover');
 const COMMAND = encodeCommand({ type: 'put', key: KEY, value: KEY, prevKv: false });
 /** Delay between attempts on a node that is not yet the leader. */
-const ASK_MS = 1;
+const POLL_MS = 1;
 /** Writes of the client before the change, and after it. */
-const AROUND = 50;
-const PATIENCE_MS = 30_000;
+const WRITES_AROUND = 50;
+const TIMEOUT_MS = 30_000;
 
 /** Retries a write on a follower until that node acknowledges it. Returns the time of the acknowledgement. */
 export async function servedBy(connection: ClientConnection, signal: AbortSignal): Promise<number> {
-  const end = performance.now() + PATIENCE_MS;
+  const end = performance.now() + TIMEOUT_MS;
   for (;;) {
     try {
       await connection.call({
@@ -42,14 +42,14 @@ export async function servedBy(connection: ClientConnection, signal: AbortSignal
     } catch (error) {
       if (!(error instanceof RaftError) || signal.aborted || performance.now() > end) throw error;
     }
-    await pause(ASK_MS);
+    await pause(POLL_MS);
   }
 }
 
 /** Writes sequentially, and tracks the longest gap between two responses. */
-class Stream {
+class SequentialWriter {
   readonly #client: RaftClient;
-  #answers = 0;
+  #responses = 0;
   #last = performance.now();
   #longest = 0;
   #running = true;
@@ -62,20 +62,20 @@ class Stream {
 
   async #run(): Promise<void> {
     while (this.#running) {
-      await this.#client.write(COMMAND, { idempotent: true, timeout: PATIENCE_MS });
+      await this.#client.write(COMMAND, { idempotent: true, timeout: TIMEOUT_MS });
       const now = performance.now();
       this.#longest = Math.max(this.#longest, now - this.#last);
       this.#last = now;
-      this.#answers++;
+      this.#responses++;
     }
   }
 
-  async more(count: number): Promise<void> {
-    const goal = this.#answers + count;
-    while (this.#answers < goal) await Promise.race([pause(ASK_MS), this.#done]);
+  async waitForWrites(count: number): Promise<void> {
+    const goal = this.#responses + count;
+    while (this.#responses < goal) await Promise.race([pause(POLL_MS), this.#done]);
   }
 
-  forget(): void {
+  resetLongest(): void {
     this.#longest = 0;
   }
 
@@ -87,33 +87,33 @@ class Stream {
 }
 
 /** Makes the leader hand over, measures the gap, and restarts the node if it was stopped. */
-export async function handOver(cluster: KvsCluster, way: Way): Promise<HandOver> {
+export async function handOver(cluster: KvsCluster, way: HandOverMethod): Promise<HandOver> {
   const leader = await agreedLeader(cluster);
   const others = cluster.nodes.filter((node) => node !== leader);
   const transport = new WsClientTransport();
   await using client = new RaftClient({ transport, endpoints: cluster.nodes.map(({ address }) => address) });
-  await using administrator = new RaftClient({ transport, endpoints: [leader.address], timeout: PATIENCE_MS });
+  await using administrator = new RaftClient({ transport, endpoints: [leader.address], timeout: TIMEOUT_MS });
   const connections = await Promise.all(others.map(({ address }) => transport.connect(address)));
-  const stream = new Stream(client);
+  const writer = new SequentialWriter(client);
   const found = new AbortController();
   try {
     // Connect both clients to the leader before measuring.
     await administrator.write(COMMAND);
-    await stream.more(AROUND);
-    stream.forget();
-    const begun = performance.now();
-    const gone = way === 'SIGTERM' ? cluster.end(leader.id, 'SIGTERM') : administrator.transferLeadership();
+    await writer.waitForWrites(WRITES_AROUND);
+    writer.resetLongest();
+    const startedAt = performance.now();
+    const handedOver = way === 'SIGTERM' ? cluster.end(leader.id, 'SIGTERM') : administrator.transferLeadership();
     const served = Promise.any(connections.map((connection) => servedBy(connection, found.signal)));
-    const at = await served;
+    const servedAt = await served;
     found.abort();
-    await gone;
-    await stream.more(AROUND);
-    const longest = await stream.end();
+    await handedOver;
+    await writer.waitForWrites(WRITES_AROUND);
+    const longest = await writer.end();
     if (way === 'SIGTERM') await cluster.restart(leader.id);
-    return { way, served: at - begun, pause: longest };
+    return { way, served: servedAt - startedAt, pause: longest };
   } finally {
     found.abort();
-    await stream.end();
+    await writer.end();
     await Promise.all(connections.map((connection) => connection.close()));
   }
 }

@@ -60,8 +60,8 @@ async function startServers(
     ];
     return ServerProcess.start(`kvs ${id}`, process.execPath, args, path.join(folder.path, `${id}.log`));
   };
-  const reached = etcdPorts === undefined ? members : etcd;
-  return Servers.start({ members: reached, launch, signal: 'SIGTERM', onStopped: () => folder.remove() });
+  const clientEndpoints = etcdPorts === undefined ? members : etcd;
+  return Servers.start({ members: clientEndpoints, launch, signal: 'SIGTERM', onStopped: () => folder.remove() });
 }
 
 /** Nodes of lol: of kvs, or of a declared app. */
@@ -79,9 +79,9 @@ export class KvsCluster extends ServerCluster<ClientConnection> {
   }
 
   views(): Promise<readonly (NodeView | undefined)[]> {
-    return this.askAll(async (connection) => {
-      const answer = await connection.call({ type: 'status', group: DEFAULT_GROUP });
-      return answer.type === 'status' ? { leader: answer.status.leader, term: answer.status.term } : undefined;
+    return this.queryAll(async (connection) => {
+      const response = await connection.call({ type: 'status', group: DEFAULT_GROUP });
+      return response.type === 'status' ? { leader: response.status.leader, term: response.status.term } : undefined;
     });
   }
 }

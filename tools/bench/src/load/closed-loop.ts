@@ -49,12 +49,12 @@ export async function closedLoop(client: BenchClient, workload: Workload, window
   const lanes = new Lanes(client, operations, workload.readLevel, workload.concurrency);
   await pause(Math.min(SETTLE_MS, workload.warmup));
   window.onBegin();
-  const begun = performance.now();
+  const startedAt = performance.now();
   const latencies = new Latencies();
   lanes.latencies = latencies;
   await pause(workload.duration);
   lanes.latencies = undefined;
-  const elapsed = performance.now() - begun;
+  const elapsed = performance.now() - startedAt;
   window.onEnd();
   const errors = { ...warm.errors };
   for (const [message, count] of Object.entries(lanes.errors)) errors[message] = (errors[message] ?? 0) + count;
@@ -88,18 +88,18 @@ export class Lanes {
   }
 
   async #lane(): Promise<void> {
-    let begun = performance.now();
+    let startedAt = performance.now();
     while (!this.#ended) {
       try {
         await this.#call();
         const ended = performance.now();
-        this.latencies?.record(ended - begun);
-        begun = ended;
+        this.latencies?.record(ended - startedAt);
+        startedAt = ended;
       } catch (error) {
         const name = error instanceof Error ? error.message : String(error);
         this.errors[name] = (this.errors[name] ?? 0) + 1;
         await pause(PAUSE_AFTER_ERROR_MS);
-        begun = performance.now();
+        startedAt = performance.now();
       }
     }
   }

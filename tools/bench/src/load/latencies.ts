@@ -43,8 +43,8 @@ export class Latencies {
   }
 
   /** The latency at a quantile from 0 to 1. */
-  #quantile(part: number): number {
-    let left = Math.ceil(part * this.#count);
+  #quantile(fraction: number): number {
+    let left = Math.ceil(fraction * this.#count);
     const bucket = this.#buckets.findIndex((count) => (left -= count) <= 0);
     this.#bits[0] = bucket << DROPPED_BITS;
     return this.#float[0] as number;

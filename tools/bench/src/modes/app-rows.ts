@@ -73,13 +73,13 @@ export async function appRows({ json, data, valueBytes }: BenchOptions, manyRows
 async function longestTurnDuring(work: () => Promise<unknown>): Promise<number> {
   let last = { cpu: cpuTime(), wall: performance.now() };
   let longest = 0;
-  const look = (): void => {
+  const sample = (): void => {
     const now = { cpu: cpuTime(), wall: performance.now() };
     longest = Math.max(longest, Math.min(now.cpu - last.cpu, now.wall - last.wall));
     last = now;
   };
-  const timer = setInterval(look, 1);
+  const timer = setInterval(sample, 1);
   await work().finally(() => clearInterval(timer));
-  look();
+  sample();
   return longest;
 }

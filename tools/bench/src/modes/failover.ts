@@ -6,7 +6,7 @@ import { Operations } from '../load/workload.js';
 import type { BenchOptions } from '../options.js';
 import { failOver, type FailOver, type Failure } from '../outage/fail-over.js';
 import { significant, table } from '../report/table.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
 const FAILURES: readonly Failure[] = ['SIGKILL', 'SIGSTOP'];
 /** Load before each failure. It is longer than the election timeout, in which a restarted node refuses votes. */
@@ -34,7 +34,7 @@ export async function failover(options: BenchOptions, times: number): Promise<vo
         await pause(LOAD_MS);
         const result = await failOver(cluster, failure);
         results.push(result);
-        say(`${n} ${failure}: a write after ${significant(result.served)} ms, ${result.terms} term(s)`);
+        logProgress(`${n} ${failure}: a write after ${significant(result.served)} ms, ${result.terms} term(s)`);
       }
     }
   } finally {

@@ -7,7 +7,7 @@ import type { BenchOptions, TargetName } from '../options.js';
 import { median } from '../report/summary.js';
 import { significant, table } from '../report/table.js';
 import { startTarget } from '../run.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
 const SOURCE = fileURLToPath(new URL('../../../programs/load.go', import.meta.url));
 const CONNECTIONS = 8;
@@ -38,7 +38,9 @@ async function load(program: string, options: BenchOptions, target: TargetName, 
     ]);
     const found = JSON.parse(stdout) as Load;
     const throughput = found.operations / options.duration;
-    say(`${target} with ${concurrency} open calls: ${significant(throughput)}/s, p50 ${significant(found.p50)} ms`);
+    logProgress(
+      `${target} with ${concurrency} open calls: ${significant(throughput)}/s, p50 ${significant(found.p50)} ms`,
+    );
     return { ...found, target, concurrency, throughput };
   } finally {
     await cluster.stop();
@@ -50,7 +52,9 @@ export async function goClient(options: BenchOptions): Promise<void> {
   const folder = makeDataFolder(undefined, 'go-client');
   const results: Result[] = [];
   try {
-    say('compiling the client, with golang-go and golang-etcd-server-dev of Debian: this may take some minutes');
+    logProgress(
+      'compiling the client, with golang-go and golang-etcd-server-dev of Debian: this may take some minutes',
+    );
     const program = compileGo(SOURCE, folder.path);
     for (let round = 0; round < options.rounds; round++)
       for (const concurrency of options.concurrency)

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { GroupsCluster } from '../groups/groups-cluster.js';
 import type { BenchOptions } from '../options.js';
 import { significant, table } from '../report/table.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
 /** Groups that are busy at once, at most. */
 const BUSY = 1_000;
@@ -47,19 +47,19 @@ const cpuOf = (cluster: GroupsCluster): number[] => cluster.nodes.map(({ cpu }) 
 
 async function measure(groups: number, options: BenchOptions): Promise<Figures> {
   const duration = options.duration * 1000;
-  const begun = performance.now();
+  const startedAt = performance.now();
   const cluster = await GroupsCluster.start(groups, options.data);
   try {
-    const start = (performance.now() - begun) / 1000;
+    const start = (performance.now() - startedAt) / 1000;
     const startCpu = cpuOf(cluster);
-    say(`${groups} groups: all take writes after ${significant(start)} s`);
+    logProgress(`${groups} groups: all take writes after ${significant(start)} s`);
     await sleep(SETTLE_MS);
-    const looks = await Promise.all(cluster.nodes.map((node) => node.look(true)));
+    const statuses = await Promise.all(cluster.nodes.map((node) => node.status(true)));
     await sleep(SETTLE_MS);
     const before = cpuOf(cluster);
     await sleep(duration);
     const idle = cpuOf(cluster).map((cpu, i) => ((cpu - (before[i] ?? 0)) * 1000) / duration);
-    say(`idle: ${idle.map((share) => `${significant(100 * share)}%`).join(', ')} of a core`);
+    logProgress(`idle: ${idle.map((share) => `${significant(100 * share)}%`).join(', ')} of a core`);
     const busy = Math.min(groups, BUSY);
     const writes = await write(cluster, options, busy, Math.ceil(OPEN / busy));
     const manyWrites = await write(cluster, options, busy, OPEN_EACH);
@@ -69,9 +69,9 @@ async function measure(groups: number, options: BenchOptions): Promise<Figures> 
       groups,
       start,
       startCpu,
-      leaders: looks.map(({ serving }) => serving),
-      rss: looks.map(({ rss }) => rss),
-      live: looks.map(({ live }) => live),
+      leaders: statuses.map(({ serving }) => serving),
+      rss: statuses.map(({ rss }) => rss),
+      live: statuses.map(({ live }) => live),
       idle,
       writes,
       manyWrites,
@@ -91,13 +91,15 @@ async function write(cluster: GroupsCluster, options: BenchOptions, groups: numb
   const { writes, errors } = await cluster.load({ ...load, duration });
   const used = sum(cpuOf(cluster)) - before;
   const perSecond = (writes * 1000) / duration;
-  say(`${groups} busy, ${open} open calls each: ${significant(perSecond)} writes/s, errors: ${JSON.stringify(errors)}`);
+  logProgress(
+    `${groups} busy, ${open} open calls each: ${significant(perSecond)} writes/s, errors: ${JSON.stringify(errors)}`,
+  );
   return { groups, perSecond, cpu: (used * 1e6) / Math.max(1, writes), errors };
 }
 
 async function killOne(cluster: GroupsCluster): Promise<Figures['death']> {
-  const looks = await Promise.all(cluster.nodes.map(async (node) => ({ node, led: (await node.look()).serving })));
-  const [most] = looks.sort((a, b) => b.led - a.led);
+  const statuses = await Promise.all(cluster.nodes.map(async (node) => ({ node, led: (await node.status()).serving })));
+  const [most] = statuses.sort((a, b) => b.led - a.led);
   if (most === undefined) return undefined;
   const killed = performance.now();
   await cluster.kill(most.node);

@@ -1,11 +1,11 @@
-import { handOver, type HandOver, type Way } from '../handover/hand-over.js';
+import { handOver, type HandOver, type HandOverMethod } from '../handover/hand-over.js';
 import { startKvs } from '../kvs/kvs-cluster.js';
 import { Latencies, type LatencySummary } from '../load/latencies.js';
 import type { BenchOptions } from '../options.js';
 import { significant, table } from '../report/table.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
-const WAYS: readonly Way[] = ['transfer', 'SIGTERM'];
+const METHODS: readonly HandOverMethod[] = ['transfer', 'SIGTERM'];
 
 function summaryOf(numbers: readonly number[]): LatencySummary {
   const latencies = new Latencies();
@@ -13,7 +13,7 @@ function summaryOf(numbers: readonly number[]): LatencySummary {
   return latencies.summary();
 }
 
-function row(way: Way, results: readonly HandOver[]): string[] {
+function row(way: HandOverMethod, results: readonly HandOver[]): string[] {
   const served = summaryOf(results.map((result) => result.served));
   const pause = summaryOf(results.map((result) => result.pause));
   return [way, ...[served.p50, served.max, pause.p50, pause.max].map(significant)];
@@ -25,11 +25,11 @@ export async function handover(options: BenchOptions, times: number): Promise<vo
   const results: HandOver[] = [];
   try {
     for (let n = 1; n <= times; n++) {
-      for (const way of WAYS) {
+      for (const way of METHODS) {
         const result = await handOver(cluster, way);
         results.push(result);
         const { served, pause } = result;
-        say(
+        logProgress(
           `${n} ${way}: another node has taken a write after ${significant(served)} ms, the client waited ${significant(pause)} ms`,
         );
       }
@@ -40,7 +40,7 @@ export async function handover(options: BenchOptions, times: number): Promise<vo
   if (options.json) print(JSON.stringify(results, undefined, 2));
   else {
     const header = ['ms', 'served p50', 'max', 'pause p50', 'max'];
-    const rows = WAYS.map((way) =>
+    const rows = METHODS.map((way) =>
       row(
         way,
         results.filter((result) => result.way === way),

@@ -9,7 +9,7 @@ import { median, summarize, type Summary } from '../report/summary.js';
 import { significant, table } from '../report/table.js';
 import { run, startTarget } from '../run.js';
 import { measureCore } from './core.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 import { startTimes } from './start.js';
 
 /** One row of the table. Undefined means not measured. */
@@ -29,7 +29,7 @@ const LOADS = [
   { name: 'local reads/s', reads: 1, readLevel: 'local', concurrency: [64, 256] },
 ] as const;
 /** The concurrency at which CPU cost is also reported. */
-const FULL = 256;
+const FULL_CONCURRENCY = 256;
 const FEW_KEYS = 20_000;
 const MANY_KEYS = 1_000_000;
 /** Value size for `MANY_KEYS`. Small, so that the keys dominate the cost. */
@@ -42,7 +42,7 @@ const row = (what: string, { kvs, etcd }: Values): Row => ({ what, kvs, peer: et
 async function loads(targets: readonly TargetName[], options: BenchOptions): Promise<Row[]> {
   const rows: Row[] = [];
   for (const { name, ...load } of LOADS) {
-    const summaries = summarize(await run(targets, { ...options, ...load }, (one) => say(windowLine(one))));
+    const summaries = summarize(await run(targets, { ...options, ...load }, (one) => logProgress(windowLine(one))));
     const values = (concurrency: number, value: (summary: Summary) => number | undefined): Values =>
       Object.fromEntries(
         summaries.filter((each) => each.concurrency === concurrency).map((each) => [each.target, value(each)]),
@@ -57,8 +57,8 @@ async function loads(targets: readonly TargetName[], options: BenchOptions): Pro
     if (load.reads === 0)
       rows.push(
         row(
-          `us of CPU for a put, ${FULL} open calls`,
-          values(FULL, ({ cpuPerOperation }) => cpuPerOperation),
+          `us of CPU for a put, ${FULL_CONCURRENCY} open calls`,
+          values(FULL_CONCURRENCY, ({ cpuPerOperation }) => cpuPerOperation),
         ),
       );
   }
@@ -83,13 +83,13 @@ function fill(cluster: Cluster, options: BenchOptions, keys: number, valueBytes:
 async function onEach<T>(
   targets: readonly TargetName[],
   options: BenchOptions,
-  look: (cluster: Cluster) => Promise<T>,
+  probe: (cluster: Cluster) => Promise<T>,
 ): Promise<(value: (found: T) => number | undefined) => Values> {
   const found: (readonly [TargetName, T])[] = [];
   for (const target of targets) {
     const cluster = await startTarget(target, options);
     try {
-      found.push([target, await look(cluster)]);
+      found.push([target, await probe(cluster)]);
     } finally {
       await cluster.stop();
     }
@@ -102,12 +102,12 @@ async function outages(targets: readonly TargetName[], options: BenchOptions): P
     await fill(cluster, options, FEW_KEYS, options.valueBytes);
     const kills: number[] = [];
     for (let n = 0; n < KILLS; n++) kills.push(await killLeader(cluster));
-    say(`${cluster.target}: the leader was killed ${KILLS} times`);
+    logProgress(`${cluster.target}: the leader was killed ${KILLS} times`);
     return { killed: median(kills), restarted: await restartAll(cluster) };
   });
   const many = await onEach(targets, options, async (cluster) => {
     const { leader } = await fill(cluster, options, MANY_KEYS, SMALL_VALUE);
-    say(`${cluster.target}: ${MANY_KEYS} keys are there`);
+    logProgress(`${cluster.target}: ${MANY_KEYS} keys are there`);
     return { memory: leader.rss, restarted: await restartAll(cluster) };
   });
   const keys = (count: number): string => `${count.toLocaleString('en-US')} keys`;
@@ -151,8 +151,12 @@ async function commands(options: BenchOptions): Promise<Row[]> {
 export async function overview(targets: readonly TargetName[], options: BenchOptions): Promise<void> {
   const on = machine(targets.includes('etcd') ? etcdVersion() : undefined);
   const rows = [...(await loads(targets, options)), ...(await outages(targets, options)), ...(await commands(options))];
-  const { throughput } = await measureCore(options, FULL);
-  rows.push({ what: `commits/s of three cores in one process, ${FULL} open calls`, kvs: throughput, peer: undefined });
+  const { throughput } = await measureCore(options, FULL_CONCURRENCY);
+  rows.push({
+    what: `commits/s of three cores in one process, ${FULL_CONCURRENCY} open calls`,
+    kvs: throughput,
+    peer: undefined,
+  });
   if (options.json) {
     print(JSON.stringify({ machine: on, rows }, undefined, 2));
     return;

@@ -8,7 +8,7 @@ import type { BenchOptions } from '../options.js';
 import { profileReport } from '../profile/profile-report.js';
 import { windowLine } from '../report/report.js';
 import { workloadOf } from '../run.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
 /** Profiles the nodes and the client for each concurrency, and shows where the leader spends its time. */
 export async function profile(folder: string, options: BenchOptions): Promise<void> {
@@ -26,7 +26,7 @@ async function profileOne(folder: string, options: BenchOptions, concurrency: nu
   try {
     ({ id: leader } = await agreedLeader(cluster));
     const client = path.join(folder, `${concurrency}-client.cpuprofile`);
-    say(windowLine(await measure(cluster, workloadOf(options, concurrency), options.clients, client)));
+    logProgress(windowLine(await measure(cluster, workloadOf(options, concurrency), options.clients, client)));
   } finally {
     // Each node writes its profile when it ends.
     await cluster.stop();

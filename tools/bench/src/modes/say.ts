@@ -1,5 +1,5 @@
 /** Writes progress to standard error. Only results go to standard output. */
-export function say(line: string): void {
+export function logProgress(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 

@@ -4,7 +4,7 @@ import { significant, table } from '../report/table.js';
 import { measureRepair, type Repair } from '../shards/repair.js';
 import { ShardedStore } from '../shards/sharded-store.js';
 import { measureSplit, type Split } from '../shards/split.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
 const DEFAULT_SHARDS = 64;
 /** A node may hold the shard and the copy of its half at once. This is a multiple of the shard's size. */
@@ -14,17 +14,17 @@ const QUOTA_FACTOR = 4;
 export async function shards(options: BenchOptions): Promise<void> {
   const count = options.repair ?? DEFAULT_SHARDS;
   const quota = options.split === undefined ? undefined : Math.max(2 ** 28, QUOTA_FACTOR * options.split * 1e6);
-  say(`starting five nodes with ${count} shards`);
+  logProgress(`starting five nodes with ${count} shards`);
   const store = await ShardedStore.start(options, count, quota);
   let split: Split | undefined;
   let repair: Repair | undefined;
   try {
     if (options.split !== undefined) {
-      say(`splitting a shard of ${options.split} MB`);
+      logProgress(`splitting a shard of ${options.split} MB`);
       split = await measureSplit(store, options.split);
     }
     if (options.repair !== undefined) {
-      say('killing a node');
+      logProgress('killing a node');
       repair = await measureRepair(store, options);
     }
   } finally {

@@ -4,9 +4,9 @@ import type { BenchOptions, TargetName } from '../options.js';
 import { windowLine } from '../report/report.js';
 import { startTarget, workloadOf } from '../run.js';
 import { ElectionCounter, watchElections, type ElectionCount } from '../soak/election-watch.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 
 interface SoakResult {
   readonly target: TargetName;
@@ -24,7 +24,7 @@ async function soakOne(target: TargetName, options: BenchOptions, minutes: numbe
     const terms = (await cluster.views()).map((view) => view?.term ?? 0);
     const counter = new ElectionCounter(leader.id, Math.max(...terms));
     const end = new AbortController();
-    const watching = watchElections(cluster, counter, LOOK_MS, end.signal);
+    const watching = watchElections(cluster, counter, POLL_MS, end.signal);
     const stopWatching = async (): Promise<void> => {
       end.abort();
       await watching;
@@ -43,13 +43,13 @@ export async function soak(targets: readonly TargetName[], options: BenchOptions
     const result = await soakOne(target, options, minutes);
     results.push(result);
     const { terms, leaderChanges, silent, looks } = result.elections;
-    say(windowLine(result.measurement));
-    say(
+    logProgress(windowLine(result.measurement));
+    logProgress(
       `${target}, ${minutes} min: ${terms} new terms, ${leaderChanges} changes of leader; ` +
         `${silent} times a node did not respond, in ${looks} polls`,
     );
   }
   if (options.json) print(JSON.stringify(results, undefined, 2));
-  const harmed = results.filter(({ elections }) => elections.terms > 0 || elections.leaderChanges > 0);
-  if (harmed.length > 0) throw new Error(`spurious elections: ${harmed.map((r) => r.target).join(', ')}`);
+  const withElections = results.filter(({ elections }) => elections.terms > 0 || elections.leaderChanges > 0);
+  if (withElections.length > 0) throw new Error(`spurious elections: ${withElections.map((r) => r.target).join(', ')}`);
 }

@@ -7,12 +7,12 @@ import { startKvs } from '../kvs/kvs-cluster.js';
 import { Latencies } from '../load/latencies.js';
 import type { BenchOptions } from '../options.js';
 import { significant, table } from '../report/table.js';
-import { print, say } from './say.js';
+import { print, logProgress } from './say.js';
 
 const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
 
 /** CPU seconds of all exited child processes. Undefined if the system has no /proc. */
-function cpuOfEnded(): number | undefined {
+function cpuOfExitedChildren(): number | undefined {
   try {
     const text = readFileSync('/proc/self/stat', 'utf8');
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
@@ -76,12 +76,12 @@ export async function startTimes(cluster: Cluster, times: number): Promise<Start
   for (const program of all) runOnce(program);
   for (let n = 1; n <= times; n++) {
     for (const program of all) {
-      const [cpu = 0, began] = [cpuOfEnded(), performance.now()];
+      const [cpu = 0, began] = [cpuOfExitedChildren(), performance.now()];
       runOnce(program);
       program.wall.record(performance.now() - began);
-      program.cpu += (cpuOfEnded() ?? NaN) - cpu;
+      program.cpu += (cpuOfExitedChildren() ?? NaN) - cpu;
     }
-    say(`${n} of ${times}`);
+    logProgress(`${n} of ${times}`);
   }
   return all.map(({ name, cpu, wall }) => ({ name, cpu: (1_000 * cpu) / times, wall: wall.summary().p50 }));
 }

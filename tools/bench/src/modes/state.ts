@@ -48,14 +48,14 @@ export function state({ json }: BenchOptions, keys: number): void {
   });
   const apply = (commands: readonly Uint8Array[]): Iterable<unknown> =>
     app.applyInSteps(commands.map((payload) => ({ index: ++index, term: 1, time: 0, payload })));
-  function* ask(queries: readonly Uint8Array[]): Generator<undefined, void, undefined> {
+  function* runQueries(queries: readonly Uint8Array[]): Generator<undefined, void, undefined> {
     for (const query of queries) yield* app.queryInSteps(query);
   }
   const phases = [
     measure('put new keys', keys, (i) => encodeCommand(put(scattered(i), VALUE)), apply),
     measure('put again', keys, (i) => encodeCommand(put(scattered(i), VALUE)), apply),
-    measure('read one', keys, (i) => encodeQuery(range(scattered(i), 1)), ask),
-    measure('read 100 in a row', keys / 100, (i) => encodeQuery(range(scattered(i), 100)), ask),
+    measure('read one', keys, (i) => encodeQuery(range(scattered(i), 1)), runQueries),
+    measure('read 100 in a row', keys / 100, (i) => encodeQuery(range(scattered(i), 100)), runQueries),
     measure(
       'delete 100 in a row',
       keys / 100,
@@ -106,8 +106,8 @@ function measure(
 }
 
 function coprimeNear(wanted: number, count: number): number {
-  const common = (a: number, b: number): number => (b === 0 ? a : common(b, a % b));
+  const gcd = (a: number, b: number): number => (b === 0 ? a : gcd(b, a % b));
   let step = Math.max(1, Math.round(wanted));
-  while (common(step, count) !== 1) step++;
+  while (gcd(step, count) !== 1) step++;
   return step;
 }

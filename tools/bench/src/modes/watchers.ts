@@ -2,8 +2,8 @@ import { startKvs } from '../kvs/kvs-cluster.js';
 import type { BenchOptions } from '../options.js';
 import { machine, machineLine } from '../report/report.js';
 import { significant, table } from '../report/table.js';
-import { measureWatches, type WatchMeasurement, watchScenes } from '../watch/watch-load.js';
-import { print, say } from './say.js';
+import { measureWatches, type WatchMeasurement, watchScenarios } from '../watch/watch-load.js';
+import { print, logProgress } from './say.js';
 
 /** Connections that the watchers share. */
 const CLIENTS = 100;
@@ -12,12 +12,12 @@ const MIB = 1024 * 1024;
 /** Measures the cost of `count` watchers, compared with none. */
 export async function watchers(options: BenchOptions, count: number): Promise<void> {
   const results: WatchMeasurement[] = [];
-  for (const scene of watchScenes(count)) {
+  for (const scenario of watchScenarios(count)) {
     const cluster = await startKvs({ ...options, profile: undefined });
     try {
       const clients = Math.min(count, options.clients ?? CLIENTS);
-      results.push(await measureWatches(cluster, scene, { clients, duration: options.duration }));
-      say(`${scene.name}: done`);
+      results.push(await measureWatches(cluster, scenario, { clients, duration: options.duration }));
+      logProgress(`${scenario.name}: done`);
     } finally {
       await cluster.stop();
     }

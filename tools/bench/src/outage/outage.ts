@@ -9,7 +9,7 @@ const KEY = new TextEncoder().encode('outage');
 const RETRY_MS = 25;
 /** Delay between writes after the leader was killed. */
 const NEXT_MS = 20;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /**
  * The addresses for each client. A kvs client finds the leader itself. An etcd client knows one node, which forwards
@@ -53,9 +53,9 @@ async function served(target: TargetName, nodes: readonly ClusterNode[]): Promis
 export async function restartAll(cluster: Cluster): Promise<number> {
   await agreedLeader(cluster);
   await Promise.all(cluster.nodes.map(({ id }) => cluster.end(id, 'SIGKILL')));
-  const begun = performance.now();
+  const startedAt = performance.now();
   await Promise.all(cluster.nodes.map(({ id }) => cluster.restart(id)));
-  return (await served(cluster.target, cluster.nodes)) - begun;
+  return (await served(cluster.target, cluster.nodes)) - startedAt;
 }
 
 /**
@@ -69,14 +69,14 @@ export async function killLeader(cluster: Cluster): Promise<number> {
   const clients = await Promise.all(addressesOfClients(target, others).map((known) => openClient(target, known, 1)));
   try {
     await Promise.all(clients.map((client) => client.put(KEY, KEY)));
-    const begun = performance.now();
+    const startedAt = performance.now();
     const killed = cluster.end(leader.id, 'SIGKILL');
-    const puts = clients.map((client) => putUntilTaken(client));
+    const puts = clients.map((client) => putUntilAcknowledged(client));
     await Promise.race(puts);
-    const taken = performance.now() - begun;
+    const elapsed = performance.now() - startedAt;
     await Promise.all([killed, ...puts]);
     await cluster.restart(leader.id);
-    return taken;
+    return elapsed;
   } finally {
     await Promise.all(clients.map((client) => client.close()));
   }
@@ -85,14 +85,14 @@ export async function killLeader(cluster: Cluster): Promise<number> {
 /**
  * Sends puts until one is acknowledged, without awaiting earlier ones: etcd holds a call for 7 s if it has no leader.
  */
-async function putUntilTaken(client: BenchClient): Promise<void> {
-  let tell: () => void = () => undefined;
-  const taken = new Promise<true>((resolve) => {
-    tell = () => resolve(true);
+async function putUntilAcknowledged(client: BenchClient): Promise<void> {
+  let onAcknowledged: () => void = () => undefined;
+  const acknowledged = new Promise<true>((resolve) => {
+    onAcknowledged = () => resolve(true);
   });
-  for (const end = performance.now() + PATIENCE_MS; performance.now() < end; ) {
-    client.put(KEY, KEY).then(tell, () => undefined);
-    if ((await Promise.race([taken, pause(NEXT_MS)])) === true) return;
+  for (const end = performance.now() + TIMEOUT_MS; performance.now() < end; ) {
+    client.put(KEY, KEY).then(onAcknowledged, () => undefined);
+    if ((await Promise.race([acknowledged, pause(NEXT_MS)])) === true) return;
   }
-  throw new Error(`no write was taken within ${PATIENCE_MS / 1_000} s`);
+  throw new Error(`no write was taken within ${TIMEOUT_MS / 1_000} s`);
 }

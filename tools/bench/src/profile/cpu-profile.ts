@@ -31,7 +31,7 @@ export interface ProfileSummary {
   /** By function, most expensive first. */
   readonly functions: readonly SelfTime[];
   /** By package or part of Node, most expensive first. */
-  readonly places: readonly SelfTime[];
+  readonly packages: readonly SelfTime[];
 }
 
 const IDLE = '(idle)';
@@ -48,7 +48,7 @@ export function parseProfile(text: string): CpuProfile {
 export function summarizeProfile({ nodes, samples, timeDeltas }: CpuProfile): ProfileSummary {
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const functions = new Map<string, number>();
-  const places = new Map<string, number>();
+  const packages = new Map<string, number>();
   let total = 0;
   let idle = 0;
   samples.forEach((id, i) => {
@@ -62,10 +62,10 @@ export function summarizeProfile({ nodes, samples, timeDeltas }: CpuProfile): Pr
       return;
     }
     add(functions, functionName(node), time);
-    add(places, placeOf(node), time);
+    add(packages, packageOf(node), time);
   });
   const busy = total - idle;
-  return { total, idle, functions: sorted(functions, busy), places: sorted(places, busy) };
+  return { total, idle, functions: sorted(functions, busy), packages: sorted(packages, busy) };
 }
 
 function add(map: Map<string, number>, key: string, value: number): void {
@@ -92,7 +92,7 @@ export function shortUrl(url: string): string {
   return (own?.[1] ?? path).replace('/dist/src/', '/');
 }
 
-function placeOf({ callFrame: { functionName: name, url } }: ProfileNode): string {
+function packageOf({ callFrame: { functionName: name, url } }: ProfileNode): string {
   if (url === '') return name.startsWith('(') ? name : '(native)';
   if (url.startsWith('node:')) return url.split('/')[0] ?? url;
   const short = shortUrl(url);

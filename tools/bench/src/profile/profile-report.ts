@@ -9,13 +9,13 @@ function rows(times: readonly SelfTime[], count: number): string[][] {
 }
 
 /** Where a profiled process spent its time: by package, then the most expensive functions. */
-export function profileReport(title: string, file: string, functions = 25, places = 12): string {
+export function profileReport(title: string, file: string, functions = 25, packages = 12): string {
   const summary = summarizeProfile(parseProfile(readFileSync(file, 'utf8')));
   const busy = summary.total - summary.idle;
   return [
     `${title}: busy ${significant(busy)} of ${significant(summary.total)} ms (${file})`,
     '',
-    table(['busy', 'package', 'self ms'], rows(summary.places, places)),
+    table(['busy', 'package', 'self ms'], rows(summary.packages, packages)),
     '',
     table(['busy', 'function', 'self ms'], rows(summary.functions, functions)),
   ].join('\n');

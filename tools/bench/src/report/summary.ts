@@ -1,5 +1,5 @@
 import type { LatencySummary } from '../load/latencies.js';
-import type { Measurement, Used } from '../measure.js';
+import type { Measurement, ResourceUse } from '../measure.js';
 import type { TargetName } from '../options.js';
 
 /** The rounds of one target at one concurrency, as their medians. */
@@ -10,9 +10,9 @@ export interface Summary {
   readonly throughput: number;
   readonly latency: LatencySummary;
   readonly errors: number;
-  readonly leader: Used;
-  readonly followers: Used;
-  readonly client: Used;
+  readonly leader: ResourceUse;
+  readonly followers: ResourceUse;
+  readonly client: ResourceUse;
   /** Microseconds of CPU that one operation cost, over all processes. */
   readonly cpuPerOperation: number | undefined;
   /** CPUs that unrelated processes kept busy. */
@@ -62,8 +62,8 @@ function sum(values: readonly (number | undefined)[]): number | undefined {
   return total;
 }
 
-function usedOf(all: readonly Measurement[], used: (m: Measurement) => readonly Used[]): Used {
-  const of = (value: (u: Used) => number | undefined): number | undefined => {
+function usedOf(all: readonly Measurement[], used: (m: Measurement) => readonly ResourceUse[]): ResourceUse {
+  const of = (value: (u: ResourceUse) => number | undefined): number | undefined => {
     const values = all.map((m) => sum(used(m).map(value)));
     return values.every((v) => v !== undefined) ? median(values) : undefined;
   };

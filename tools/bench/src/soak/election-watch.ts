@@ -19,7 +19,7 @@ export class ElectionCounter {
   #leader: string | undefined;
   #leaderChanges = 0;
   #silent = 0;
-  #looks = 0;
+  #polls = 0;
 
   constructor(leader: string, term: number) {
     this.#leader = leader;
@@ -27,8 +27,8 @@ export class ElectionCounter {
     this.#term = term;
   }
 
-  look(views: readonly (NodeView | undefined)[]): void {
-    this.#looks++;
+  observe(views: readonly (NodeView | undefined)[]): void {
+    this.#polls++;
     for (const view of views) {
       if (view === undefined) {
         this.#silent++;
@@ -49,7 +49,7 @@ export class ElectionCounter {
       terms: this.#term - this.#first,
       leaderChanges: this.#leaderChanges,
       silent: this.#silent,
-      looks: this.#looks,
+      looks: this.#polls,
     };
   }
 }
@@ -62,8 +62,8 @@ export async function watchElections(
   signal: AbortSignal,
 ): Promise<void> {
   while (!signal.aborted) {
-    counter.look(await cluster.views());
+    counter.observe(await cluster.views());
     await pause(interval, undefined, { signal }).catch(() => undefined);
   }
-  counter.look(await cluster.views());
+  counter.observe(await cluster.views());
 }

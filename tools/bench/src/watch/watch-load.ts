@@ -9,12 +9,12 @@ const OPEN_PUTS = 16;
 const POLL_MS = 20;
 const DIALS = 4;
 /** How long to wait for the remaining events after the last put. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 /** The watches that are active while keys `key/0` to `key/<keys - 1>` are put round-robin. */
-export interface WatchScene {
+export interface WatchScenario {
   readonly name: string;
   readonly watches: readonly WatchedKeys[];
   /** The number of watches on all keys that stop reading after the first event. */
@@ -47,7 +47,7 @@ function cpuOf({ nodes }: Cluster): number {
 /** Puts for `duration` seconds while the watches run, and waits for every event. @throws if an event is missing. */
 export async function measureWatches(
   cluster: Cluster,
-  scene: WatchScene,
+  scenario: WatchScenario,
   { clients, duration }: { readonly clients: number; readonly duration: number },
 ): Promise<WatchMeasurement> {
   const transport = new WsClientTransport();
@@ -57,10 +57,10 @@ export async function measureWatches(
   const delays = new Latencies();
   const failures: unknown[] = [];
   let isMeasured = false;
-  let told = 0;
+  let received = 0;
   const read = async (watch: Watch): Promise<void> => {
     for await (const change of watch) {
-      told++;
+      received++;
       if (isMeasured && change.type === 'put')
         delays.record(performance.now() - Number(decoder.decode(change.value).trim()));
     }
@@ -68,12 +68,13 @@ export async function measureWatches(
   let next = 0;
   const put = async (): Promise<void> => {
     const value = encoder.encode(String(performance.now()).padEnd(256));
-    await writer.put(`key/${next++ % scene.keys}`, value);
+    await writer.put(`key/${next++ % scenario.keys}`, value);
   };
-  const allTold = async (): Promise<void> => {
-    for (const end = performance.now() + PATIENCE_MS; told < next * scene.eventsPerPut; ) {
+  const allReceived = async (): Promise<void> => {
+    for (const end = performance.now() + TIMEOUT_MS; received < next * scenario.eventsPerPut; ) {
       if (failures.length > 0) throw failures[0];
-      if (performance.now() > end) throw new Error(`${scene.name}: ${told} events of ${next * scene.eventsPerPut}`);
+      if (performance.now() > end)
+        throw new Error(`${scenario.name}: ${received} events of ${next * scenario.eventsPerPut}`);
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     }
   };
@@ -82,33 +83,33 @@ export async function measureWatches(
     // Connect before measuring, a few at a time: connecting all at once could exceed the connect timeout.
     for (let i = 0; i < readers.length; i += DIALS)
       await Promise.all(readers.slice(i, i + DIALS).map((client) => client.stats()));
-    for (const [i, keys] of scene.watches.entries()) {
+    for (const [i, keys] of scenario.watches.entries()) {
       const client = readers[i % readers.length] as KvsClient;
       read(client.watch(keys, { fromRevision })).catch((error: unknown) => failures.push(error));
     }
-    const stuck = Array.from({ length: scene.stuck }, (_, i) =>
+    const stuck = Array.from({ length: scenario.stuck }, (_, i) =>
       (readers[i % readers.length] as KvsClient).watch('all', { fromRevision }).next(),
     );
     // Once every watch has received an event, all are established.
-    while (next < scene.keys) await Promise.all(Array.from({ length: Math.min(256, scene.keys - next) }, put));
-    await allTold();
+    while (next < scenario.keys) await Promise.all(Array.from({ length: Math.min(256, scenario.keys - next) }, put));
+    await allReceived();
     await Promise.all(stuck);
 
     isMeasured = true;
-    const before = { put: next, events: told, cpu: cpuOf(cluster), own: process.cpuUsage() };
+    const before = { put: next, events: received, cpu: cpuOf(cluster), own: process.cpuUsage() };
     const end = performance.now() + duration * 1_000;
     const loop = async (): Promise<void> => {
       while (performance.now() < end) await put();
     };
     await Promise.all(Array.from({ length: OPEN_PUTS }, loop));
-    await allTold();
+    await allReceived();
     const own = process.cpuUsage(before.own);
     const puts = next - before.put;
     return {
-      name: scene.name,
-      watchers: scene.watches.length + scene.stuck,
+      name: scenario.name,
+      watchers: scenario.watches.length + scenario.stuck,
       puts,
-      events: told - before.events,
+      events: received - before.events,
       serverCpu: (1e6 * (cpuOf(cluster) - before.cpu)) / puts,
       clientCpu: (own.user + own.system) / puts,
       delay: delays.summary(),
@@ -120,7 +121,7 @@ export async function measureWatches(
 }
 
 /** The scenarios to compare for a number of watchers. */
-export function watchScenes(watchers: number): WatchScene[] {
+export function watchScenarios(watchers: number): WatchScenario[] {
   const own = Array.from({ length: watchers }, (_, i) => ({ key: `key/${i}` }));
   const same = own.map(() => ({ prefix: 'key/' }));
   return [

@@ -5,7 +5,7 @@ import type { Job, WorkerMessage } from './job.js';
 
 const MICROSECONDS = 1e6;
 
-function tell(message: WorkerMessage): void {
+function send(message: WorkerMessage): void {
   process.send?.(message);
 }
 
@@ -17,19 +17,19 @@ function cpuSeconds(): number {
 async function run(job: Job): Promise<void> {
   const client = await openClient(job.target, job.addresses, job.connections);
   try {
-    let begun = 0;
+    let cpuAtStart = 0;
     let cpu = 0;
     const result = await closedLoop(client, job.workload, {
       onBegin: () => {
-        begun = cpuSeconds();
-        tell({ type: 'begin' });
+        cpuAtStart = cpuSeconds();
+        send({ type: 'begin' });
       },
       onEnd: () => {
-        cpu = cpuSeconds() - begun;
-        tell({ type: 'end' });
+        cpu = cpuSeconds() - cpuAtStart;
+        send({ type: 'end' });
       },
     });
-    tell({ type: 'result', result, cpu, rss: process.memoryUsage.rss() });
+    send({ type: 'result', result, cpu, rss: process.memoryUsage.rss() });
   } finally {
     await client.close();
   }
@@ -40,7 +40,7 @@ process.once('disconnect', () => process.exit());
 process.once('message', (job: Job) => {
   run(job)
     .catch((error: unknown) => {
-      tell({ type: 'failed', message: error instanceof Error ? (error.stack ?? error.message) : String(error) });
+      send({ type: 'failed', message: error instanceof Error ? (error.stack ?? error.message) : String(error) });
     })
     .finally(() => {
       process.disconnect();

@@ -29,8 +29,8 @@ describe('CPU profiles', () => {
       ['(garbage collector)', 0.5],
       ['write', 0],
     ]);
-    expect(summary.places[0]).to.deep.equal({ name: 'raft-core', self: 3, share: 3 / 6.5 });
-    expect(summary.places.map(({ name }) => name)).to.deep.equal([
+    expect(summary.packages[0]).to.deep.equal({ name: 'raft-core', self: 3, share: 3 / 6.5 });
+    expect(summary.packages.map(({ name }) => name)).to.deep.equal([
       'raft-core',
       'node:internal',
       '(garbage collector)',

@@ -6,7 +6,7 @@ import { GrpcClientTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { Links } from '../links/links.js';
 import { NodeProxy } from '../links/node-proxy.js';
-import type { Place } from './place.js';
+import type { ShardLocation } from './place.js';
 import { buildFor, engineFor, OWN_RUNTIME, type Runtimes } from './runtimes.js';
 import { type StoredReport, storedReports } from './stored-reports.js';
 
@@ -51,7 +51,7 @@ export class ChaosCluster implements AsyncDisposable {
   #runtimes: Runtimes;
   #isUpgraded = false;
   /** The last known shard layout. The code that reads the shard map keeps it up to date. */
-  places: readonly Place[] = [];
+  shards: readonly ShardLocation[] = [];
   /** The groups whose leaders faults target, the most important first. */
   groups: readonly string[] = [DEFAULT_GROUP];
 
@@ -68,9 +68,11 @@ export class ChaosCluster implements AsyncDisposable {
     try {
       const ports = await freePorts(2 * nodes);
       const ids = Array.from({ length: nodes }, (_, i) => `n${String(i + 1)}`);
-      const places = ids.map((id, i) => ({ id, public: ports[2 * i] ?? 0, private: ports[2 * i + 1] ?? 0 }));
-      const members = places.map((place) => `${place.id}=${scheme}://127.0.0.1:${String(place.public)}`).join(',');
-      for (const [position, place] of places.entries()) {
+      const endpoints = ids.map((id, i) => ({ id, public: ports[2 * i] ?? 0, private: ports[2 * i + 1] ?? 0 }));
+      const members = endpoints
+        .map((endpoint) => `${endpoint.id}=${scheme}://127.0.0.1:${String(endpoint.public)}`)
+        .join(',');
+      for (const [position, place] of endpoints.entries()) {
         const { id } = place;
         const listen = `127.0.0.1:${String(hasProxies ? place.private : place.public)}`;
         cluster.#nodes.set(id, {
@@ -87,7 +89,7 @@ export class ChaosCluster implements AsyncDisposable {
           starts: 0,
         });
       }
-      cluster.places = [{ group: DEFAULT_GROUP, from: '', nodes: ids }];
+      cluster.shards = [{ group: DEFAULT_GROUP, from: '', nodes: ids }];
       await Promise.all(ids.map((id) => cluster.launch(id)));
       return cluster;
     } catch (error) {
@@ -234,8 +236,8 @@ export class ChaosCluster implements AsyncDisposable {
         signal: AbortSignal.timeout(STATUS_TIMEOUT),
       });
       try {
-        const answer = await connection.call({ type: 'status', group: groupId(group) }, { timeout: STATUS_TIMEOUT });
-        return answer.type === 'status' ? answer.status : undefined;
+        const response = await connection.call({ type: 'status', group: groupId(group) }, { timeout: STATUS_TIMEOUT });
+        return response.type === 'status' ? response.status : undefined;
       } finally {
         await connection.close();
       }

@@ -1,17 +1,17 @@
 import { until } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from './chaos-cluster.js';
-import type { Place } from './place.js';
+import type { ShardLocation } from './place.js';
 import type { StoredReport } from './stored-reports.js';
 
 /** For each group, the highest index that one of its nodes had applied at some moment. */
-export type Baseline = ReadonlyMap<Place, number>;
+export type Baseline = ReadonlyMap<ShardLocation, number>;
 
 /** Milliseconds to wait for the reports of the last writes, before a restart asks for new ones. */
 const REPORT_WAIT = 3_000;
 
 export async function takeBaseline(cluster: ChaosCluster): Promise<Baseline> {
-  const baseline = new Map<Place, number>();
-  for (const place of cluster.places) baseline.set(place, Math.max(...(await appliedIndexes(cluster, place))));
+  const baseline = new Map<ShardLocation, number>();
+  for (const shard of cluster.shards) baseline.set(shard, Math.max(...(await appliedIndexes(cluster, shard))));
   return baseline;
 }
 
@@ -62,12 +62,16 @@ async function compareAfterRestart(cluster: ChaosCluster, bound: number, counts:
 }
 
 /** Removes the groups in which every node has applied a report after the baseline. Returns whether none is left. */
-async function removeCompared(cluster: ChaosCluster, open: Map<Place, number>, counts: Counts): Promise<boolean> {
+async function removeCompared(
+  cluster: ChaosCluster,
+  open: Map<ShardLocation, number>,
+  counts: Counts,
+): Promise<boolean> {
   cluster.check();
   const logs = new Map<string, StoredReport[]>();
-  const applied = new Map<Place, number>();
+  const applied = new Map<ShardLocation, number>();
   // An entry that was applied before the log is read is committed, so every node has applied that same entry.
-  for (const place of open.keys()) applied.set(place, Math.min(...(await appliedIndexes(cluster, place))));
+  for (const shard of open.keys()) applied.set(shard, Math.min(...(await appliedIndexes(cluster, shard))));
   for (const [place, baseline] of open) {
     const last = applied.get(place) ?? 0;
     const id = place.nodes.at(-1);
@@ -85,7 +89,7 @@ async function removeCompared(cluster: ChaosCluster, open: Map<Place, number>, c
  * The applied index of each node of the group, or 0 if it does not respond.
  * @throws if a node's status reports a divergence.
  */
-function appliedIndexes(cluster: ChaosCluster, { group, nodes }: Place): Promise<number[]> {
+function appliedIndexes(cluster: ChaosCluster, { group, nodes }: ShardLocation): Promise<number[]> {
   return Promise.all(
     nodes.map(async (id) => {
       const status = await cluster.status(id, group);

@@ -45,11 +45,11 @@ export class NodeReader {
     const connection = (this.#connection ??= await this.#connect());
     try {
       const payload = encodeQuery(range);
-      const answer = await connection.call({ type: 'query', group: groupId(group), level, payload }, { timeout });
-      if (answer.type !== 'query') throw new ProtocolError(`a query was answered with ${answer.type}`);
-      const { result } = decodeResponse(answer.value);
+      const response = await connection.call({ type: 'query', group: groupId(group), level, payload }, { timeout });
+      if (response.type !== 'query') throw new ProtocolError(`a query was answered with ${response.type}`);
+      const { result } = decodeResponse(response.value);
       if (result.type !== 'range') throw new ProtocolError(`a range was answered with ${result.type}`);
-      return { index: answer.index, kvs: result.kvs, more: result.more };
+      return { index: response.index, kvs: result.kvs, more: result.more };
     } catch (error) {
       if (error instanceof UnavailableError) await this.close();
       throw error;

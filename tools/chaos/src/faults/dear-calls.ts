@@ -9,21 +9,21 @@ import {
 } from '@lolraft/kvs-client';
 import { type ClientConnection, groupId, RaftError } from '@lolraft/raft-core';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import { keyIn, type Place, rangeIn } from '../cluster/place.js';
+import { keyIn, type ShardLocation, rangeIn } from '../cluster/place.js';
 
-const AT_ONCE = 32;
+const CONCURRENCY = 32;
 const TIMEOUT = 3_000;
 
 /** The most expensive calls for one shard. */
 interface Calls {
   readonly writes: readonly Uint8Array[];
   readonly page: Uint8Array;
-  readonly past: Uint8Array;
+  readonly historical: Uint8Array;
 }
 
-function callsOf(place: Place): Calls {
+function callsOf(shard: ShardLocation): Calls {
   // These keys exist only to be read and deleted. The workload uses other names.
-  const prefix = keyIn(place, 'dear/');
+  const prefix = keyIn(shard, 'dear/');
   const fill: Command = {
     type: 'txn',
     compare: [],
@@ -31,35 +31,35 @@ function callsOf(place: Place): Calls {
     failure: [],
   };
   // Historical reads cost the most. A sharded store keeps no history and rejects them.
-  const past = (revision: number): Query => ({
+  const historical = (revision: number): Query => ({
     type: 'txn',
     compare: [],
-    success: Array.from({ length: 128 }, () => ({ ...getRange(rangeIn(place), 1), revision })),
+    success: Array.from({ length: 128 }, () => ({ ...getRange(rangeIn(shard), 1), revision })),
     failure: [],
   });
-  const isWhole = place.from === '' && place.to === undefined;
+  const isUnsharded = shard.from === '' && shard.to === undefined;
   return {
     writes: [fill, putKey(`${prefix}large`, new Uint8Array(1_500_000)), deleteKeys({ prefix })].map(encodeCommand),
-    page: encodeQuery(getRange(rangeIn(place))),
-    past: encodeQuery(past(isWhole ? 2 : 0)),
+    page: encodeQuery(getRange(rangeIn(shard))),
+    historical: encodeQuery(historical(isUnsharded ? 2 : 0)),
   };
 }
 
 /** A client that keeps many of the most expensive legal calls in flight at one node. */
-export class DearCalls {
+export class ExpensiveCalls {
   readonly #cluster: ChaosCluster;
   readonly #target: string;
-  readonly #place: Place;
+  readonly #shard: ShardLocation;
   readonly #calls: Calls;
   #isOver = false;
   #working: Promise<unknown> = Promise.resolve();
 
   /** @param shard A shard that the node hosts. */
-  constructor(cluster: ChaosCluster, target: string, place: Place) {
+  constructor(cluster: ChaosCluster, target: string, shard: ShardLocation) {
     this.#cluster = cluster;
     this.#target = target;
-    this.#place = place;
-    this.#calls = callsOf(place);
+    this.#shard = shard;
+    this.#calls = callsOf(shard);
   }
 
   begin(): void {
@@ -78,23 +78,23 @@ export class DearCalls {
       this.#cluster.transport.connect(address, { signal: AbortSignal.timeout(TIMEOUT) }),
     );
     if (connection === undefined) return;
-    await Promise.all(Array.from({ length: AT_ONCE }, (_, place) => this.#ask(connection, place)));
+    await Promise.all(Array.from({ length: CONCURRENCY }, (_, worker) => this.#sendLoop(connection, worker)));
     await connection.close();
   }
 
-  async #ask(connection: ClientConnection, place: number): Promise<void> {
-    const { writes, page, past } = this.#calls;
-    const group = groupId(this.#place.group);
-    for (let turn = place; !this.#isOver; turn++) {
+  async #sendLoop(connection: ClientConnection, worker: number): Promise<void> {
+    const { writes, page, historical } = this.#calls;
+    const group = groupId(this.#shard.group);
+    for (let turn = worker; !this.#isOver; turn++) {
       const write = writes[turn % 16];
-      const payload = write ?? (turn % 2 === 0 ? page : past);
+      const payload = write ?? (turn % 2 === 0 ? page : historical);
       const request =
         write === undefined
           ? ({ type: 'query', group, level: { type: 'linearizable' }, payload } as const)
           : ({ type: 'write', group, session: 0, sequence: 0, window: 0, payload } as const);
-      const answer = await unlessRefused(connection.call(request, { timeout: TIMEOUT }));
+      const response = await unlessRefused(connection.call(request, { timeout: TIMEOUT }));
       // The node is down or not the leader. Stop until the next fault.
-      if (answer === undefined) return;
+      if (response === undefined) return;
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { Place } from '../cluster/place.js';
+import type { ShardLocation } from '../cluster/place.js';
 import type { LinkState } from '../links/links.js';
-import { DearCalls } from './dear-calls.js';
+import { ExpensiveCalls } from './dear-calls.js';
 import type { Random } from '@lolraft/tool-process-kit';
 
 /** A temporary fault. */
@@ -104,15 +104,15 @@ const crashAll: Kind = (cluster) => ({
   },
 });
 
-const dearest: Kind = (cluster, random, target) => {
-  const places = random.shuffled(cluster.places.filter(({ nodes }) => nodes.includes(target)));
-  let calls: DearCalls | undefined;
+const expensiveCalls: Kind = (cluster, random, target) => {
+  const shards = random.shuffled(cluster.shards.filter(({ nodes }) => nodes.includes(target)));
+  let calls: ExpensiveCalls | undefined;
   return {
     what: `the most expensive calls to ${target}`,
     begin: async () => {
-      const place = (await placeLedBy(cluster, target, places.slice(0, MOST_ASKED))) ?? places[0];
-      if (place === undefined) return;
-      calls = new DearCalls(cluster, target, place);
+      const shard = (await shardLedBy(cluster, target, shards.slice(0, MAX_PROBED_SHARDS))) ?? shards[0];
+      if (shard === undefined) return;
+      calls = new ExpensiveCalls(cluster, target, shard);
       calls.begin();
     },
     end: () => calls?.end(),
@@ -120,11 +120,15 @@ const dearest: Kind = (cluster, random, target) => {
 };
 
 /** The most shards to probe when looking for one that a node leads. */
-const MOST_ASKED = 8;
+const MAX_PROBED_SHARDS = 8;
 
 /** Finds a shard that the node leads, because only a leader accepts writes. */
-async function placeLedBy(cluster: ChaosCluster, node: string, places: readonly Place[]): Promise<Place | undefined> {
-  for (const place of places) if ((await cluster.status(node, place.group))?.role === 'leader') return place;
+async function shardLedBy(
+  cluster: ChaosCluster,
+  node: string,
+  shards: readonly ShardLocation[],
+): Promise<ShardLocation | undefined> {
+  for (const shard of shards) if ((await cluster.status(node, shard.group))?.role === 'leader') return shard;
   return undefined;
 }
 
@@ -137,7 +141,7 @@ const KINDS: readonly (readonly [weight: number, kind: Kind])[] = [
   [4, oneWay],
   [3, halves],
   [1, crashAll],
-  [4, dearest],
+  [4, expensiveCalls],
 ];
 
 /** Picks a random fault. Faults that affect a single node use `target`. */

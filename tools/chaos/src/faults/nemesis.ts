@@ -12,9 +12,9 @@ const QUIET_MS = { min: 100, max: 2_500 };
  * How many of five faults are followed by a wait for recovery. After the others, the next fault may hit during
  * recovery.
  */
-const PATIENT_SHARE = 4;
+const AWAIT_RECOVERY_SHARE = 4;
 /** Milliseconds without faults within which the cluster must serve all clients again. */
-const RECOVERY = 600_000;
+const RECOVERY_TIMEOUT = 600_000;
 
 /**
  * Injects faults one after another, sometimes two at once, until `signal` fires. All faults have ended when this
@@ -27,7 +27,7 @@ export async function runNemesis(
   random: Random,
   counts: () => readonly number[],
   signal: AbortSignal,
-  tell: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<number> {
   let faults = 0;
   while (!signal.aborted) {
@@ -36,12 +36,12 @@ export async function runNemesis(
     const leader = await cluster.leader(group);
     const count = random.below(4) === 0 ? 2 : 1;
     const chosen = Array.from({ length: count }, () => {
-      const aboutLeader = random.below(5) < LEADER_SHARE;
+      const targetsLeader = random.below(5) < LEADER_SHARE;
       const any = random.pick(cluster.ids);
-      return randomFault(cluster, random, aboutLeader && leader !== undefined ? leader : any);
+      return randomFault(cluster, random, targetsLeader && leader !== undefined ? leader : any);
     });
     faults += chosen.length;
-    tell(
+    log(
       `${chosen.map(({ what }) => what).join(', and ')}${leader === undefined ? '' : `; ${leader} led${others.length === 0 ? '' : ` ${group}`}`}`,
     );
     for (const fault of chosen) await fault.begin();
@@ -49,19 +49,19 @@ export async function runNemesis(
     for (const fault of chosen) await fault.end();
     cluster.check();
     await pauseFor(random.between(QUIET_MS.min, QUIET_MS.max), signal);
-    if (random.below(5) >= PATIENT_SHARE) continue;
-    const begun = performance.now();
-    await service(counts, signal);
-    tell(`served again after ${((performance.now() - begun) / 1_000).toFixed(1)} s`);
+    if (random.below(5) >= AWAIT_RECOVERY_SHARE) continue;
+    const startedAt = performance.now();
+    await awaitProgress(counts, signal);
+    log(`served again after ${((performance.now() - startedAt) / 1_000).toFixed(1)} s`);
   }
   return faults;
 }
 
 /** Resolves once each client has had two responses, because the first may already have been in flight. */
-async function service(counts: () => readonly number[], signal: AbortSignal): Promise<void> {
+async function awaitProgress(counts: () => readonly number[], signal: AbortSignal): Promise<void> {
   const goals = counts().map((count) => count + 2);
-  const isThere = (): boolean => signal.aborted || counts().every((count, i) => count >= (goals[i] ?? 0));
-  await until(isThere, 'every client is served, and nothing is wrong', RECOVERY);
+  const hasProgressed = (): boolean => signal.aborted || counts().every((count, i) => count >= (goals[i] ?? 0));
+  await until(hasProgressed, 'every client is served, and nothing is wrong', RECOVERY_TIMEOUT);
 }
 
 async function pauseFor(ms: number, signal: AbortSignal): Promise<void> {

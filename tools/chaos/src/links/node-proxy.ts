@@ -67,7 +67,7 @@ export class NodeProxy {
     const far = connect(this.#target, '127.0.0.1');
     near.setNoDelay(true);
     far.setNoDelay(true);
-    const ways = [
+    const directions = [
       { from: near, to: far, state: () => this.#links.state(dialler, this.#node) },
       { from: far, to: near, state: () => this.#links.state(this.#node, dialler) },
     ];
@@ -81,7 +81,7 @@ export class NodeProxy {
       far.destroy();
     };
     const update = (): void => {
-      for (const { from, to, state } of ways) {
+      for (const { from, to, state } of directions) {
         const now = state();
         if (now === 'broken') end();
         else if (now === 'held' || to.writableNeedDrain) from.pause();
@@ -90,7 +90,7 @@ export class NodeProxy {
     };
     const stopListening = this.#links.onChange(update);
     this.#pairs.add(end);
-    for (const { from, to } of ways) {
+    for (const { from, to } of directions) {
       from.on('error', end).once('close', end).once('end', end);
       from.on('data', (chunk) => {
         if (!to.write(chunk)) from.pause();

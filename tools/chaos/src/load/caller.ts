@@ -6,10 +6,10 @@ import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import type { Random } from '@lolraft/tool-process-kit';
 import { epochKeys, spread } from './epoch-keys.js';
 import type { Epochs } from './epochs.js';
-import type { ToldChanges } from './told-changes.js';
+import type { ObservedChanges } from './told-changes.js';
 import { checkLocalRead, type OwnWrites } from './local-reads.js';
 import { NodeReader } from '../cluster/node-reader.js';
-import { placeOf } from '../cluster/place.js';
+import { locateShard } from '../cluster/place.js';
 import { checkWriteCount } from './write-count.js';
 
 /**
@@ -61,7 +61,7 @@ export class Caller implements AsyncDisposable {
   readonly #readers: ReadonlyMap<string, NodeReader>;
   readonly #random: Random;
   readonly #epochs: Epochs;
-  readonly #told: ToldChanges;
+  readonly #observed: ObservedChanges;
   readonly #options: CallerOptions;
   readonly #tally: Tally;
   /** The last seen value of each key, so that some compare-and-sets succeed. */
@@ -75,23 +75,23 @@ export class Caller implements AsyncDisposable {
 
   constructor(
     name: string,
-    place: number,
+    position: number,
     cluster: ChaosCluster,
     random: Random,
     epochs: Epochs,
-    told: ToldChanges,
+    observed: ObservedChanges,
     tally: Tally,
     options: CallerOptions,
   ) {
     const { transport } = cluster;
     this.name = name;
-    this.#counter = `${spread(place)}/count-${name}`;
+    this.#counter = `${spread(position)}/count-${name}`;
     this.#client = new KvsClient({ transport, endpoints: random.shuffled(cluster.addresses) });
     this.#cluster = cluster;
     this.#readers = new Map(cluster.ids.map((id) => [id, new NodeReader(transport, cluster.addressOf(id))]));
     this.#random = random;
     this.#epochs = epochs;
-    this.#told = told;
+    this.#observed = observed;
     this.#tally = tally;
     this.#options = options;
   }
@@ -136,7 +136,7 @@ export class Caller implements AsyncDisposable {
 
   /** Reads from a random replica of the key's shard, by the last known layout. */
   #readNode(key: string, level: ReadLevel): Promise<{ readonly index: number; readonly found: KeyValue | undefined }> {
-    const { group, nodes } = placeOf(this.#cluster.places, key);
+    const { group, nodes } = locateShard(this.#cluster.shards, key);
     const reader = this.#readers.get(this.#random.pick(nodes));
     if (reader === undefined) throw new Error(`${group} is on a node that does not exist`);
     return reader.get(group, key, level, this.#options.readTimeout);
@@ -166,7 +166,7 @@ export class Caller implements AsyncDisposable {
 
   #written(revision: number, key: string, value: string): void {
     this.#lastKnown.set(key, value);
-    this.#told.put(revision, key, value);
+    this.#observed.put(revision, key, value);
   }
 
   async #read(): Promise<boolean> {

@@ -79,12 +79,12 @@ export class Epochs {
 /** @throws {HistoryViolation} if the history is not linearizable, or the search exceeds its bound. */
 export function checkHistory(operations: readonly MapOperation[]): void {
   const model = mapModel();
-  const verdict = checkLinearizability(model, operations, BOUND);
-  if (verdict.type === 'linearizable') return;
-  const window = verdict.type === 'violation' ? violationWindow(model, operations, BOUND) : undefined;
+  const result = checkLinearizability(model, operations, BOUND);
+  if (result.type === 'linearizable') return;
+  const window = result.type === 'violation' ? violationWindow(model, operations, BOUND) : undefined;
   const drawing = window === undefined ? '' : `\n\n${drawText(window, { width: 120 })}`;
   throw new HistoryViolation(
-    `${verdict.type} at ${String(verdict.key)}: no order of the calls is known that explains their answers${drawing}`,
+    `${result.type} at ${String(result.key)}: no order of the calls is known that explains their answers${drawing}`,
     operations,
   );
 }

@@ -2,7 +2,7 @@ import { type Change, KvsClient } from '@lolraft/kvs-client';
 import type { Random } from '@lolraft/tool-process-kit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { LeaseBook } from './lease-book.js';
+import type { LeaseTracker } from './lease-book.js';
 
 /** Milliseconds that a watch lasts: long enough to see keys move between shards. */
 const DURATION = { shortest: 5_000, longest: 60_000 };
@@ -15,10 +15,10 @@ const PAUSE = 50;
 export class KeyWatcher implements AsyncDisposable {
   readonly #client: KvsClient;
   readonly #random: Random;
-  readonly #leases: LeaseBook;
+  readonly #leases: LeaseTracker;
   #count = 0;
 
-  constructor(cluster: ChaosCluster, random: Random, leases: LeaseBook) {
+  constructor(cluster: ChaosCluster, random: Random, leases: LeaseTracker) {
     const { transport, addresses } = cluster;
     this.#client = new KvsClient({ transport, endpoints: random.shuffled(addresses) });
     this.#random = random;
@@ -43,16 +43,16 @@ export class KeyWatcher implements AsyncDisposable {
     /** Revision of the last put of each key; 0: it was deleted. */
     const last = new Map<string, number>();
     const watch = this.#client.watch('all', { prevKv: true });
-    const leave = (): void => void watch.return();
-    over.addEventListener('abort', leave, { once: true });
+    const cancel = (): void => void watch.return();
+    over.addEventListener('abort', cancel, { once: true });
     try {
-      for await (const change of watch) this.#look(change, last);
+      for await (const change of watch) this.#checkChange(change, last);
     } finally {
-      over.removeEventListener('abort', leave);
+      over.removeEventListener('abort', cancel);
     }
   }
 
-  #look({ type, revision, key: bytes, prevKv }: Change, last: Map<string, number>): void {
+  #checkChange({ type, revision, key: bytes, prevKv }: Change, last: Map<string, number>): void {
     const key = new TextDecoder().decode(bytes);
     const known = last.get(key);
     const replaced = prevKv?.modRevision ?? 0;

@@ -4,7 +4,7 @@ import type { MapOperation } from './map-operation.js';
 
 const TIMEOUT = 30_000;
 /** Keys that are read at a time. */
-const AT_ONCE = 32;
+const CONCURRENCY = 32;
 
 /** The possible final values of each key, to check at the end of a run that no acknowledged write was lost. */
 export class LastValues {
@@ -56,9 +56,9 @@ function lastOf(operations: readonly MapOperation[]): ReadonlySet<string | null>
 export async function checkLastValues({ transport, addresses }: ChaosCluster, last: LastValues): Promise<void> {
   await using client = new KvsClient({ transport, endpoints: addresses, timeout: TIMEOUT });
   const { keys } = last;
-  for (let i = 0; i < keys.length; i += AT_ONCE)
+  for (let i = 0; i < keys.length; i += CONCURRENCY)
     await Promise.all(
-      keys.slice(i, i + AT_ONCE).map(async (key) => {
+      keys.slice(i, i + CONCURRENCY).map(async (key) => {
         const found = await client.get(key);
         last.check(key, found === undefined ? null : new TextDecoder().decode(found.value));
       }),

@@ -1,5 +1,5 @@
 /** A lease as the clients see it. */
-interface BookedLease {
+interface TrackedLease {
   readonly name: string;
   readonly isOver: () => boolean;
   /** The revision at which its keys were deleted. */
@@ -7,13 +7,13 @@ interface BookedLease {
 }
 
 /** Tracks which key is attached to which lease, to check key deletions. Each key is used once. */
-export class LeaseBook {
-  readonly #leases = new Map<string, BookedLease>();
+export class LeaseTracker {
+  readonly #leases = new Map<string, TrackedLease>();
   /** Whether a lease's keys are deleted at one revision, before the revoke returns. False if they may span shards. */
-  readonly isWhole: boolean;
+  readonly isAtomic: boolean;
 
-  constructor(isWhole: boolean) {
-    this.isWhole = isWhole;
+  constructor(isAtomic: boolean) {
+    this.isAtomic = isAtomic;
   }
 
   /**
@@ -21,7 +21,7 @@ export class LeaseBook {
    * @param isOver Whether the lease may have ended, by its client's clock.
    */
   attach(name: string, keys: readonly string[], isOver: () => boolean): void {
-    const lease: BookedLease = { name, isOver, endedAt: undefined };
+    const lease: TrackedLease = { name, isOver, endedAt: undefined };
     for (const key of keys) this.#leases.set(key, lease);
   }
 
@@ -35,7 +35,7 @@ export class LeaseBook {
     if (!lease.isOver())
       throw new Error(`${key} was deleted at revision ${String(revision)}, and ${lease.name} is alive`);
     lease.endedAt ??= revision;
-    if (this.isWhole && lease.endedAt !== revision)
+    if (this.isAtomic && lease.endedAt !== revision)
       throw new Error(
         `keys of ${lease.name} were deleted at revision ${String(lease.endedAt)}, and ${key} at ${String(revision)}`,
       );

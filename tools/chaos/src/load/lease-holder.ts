@@ -3,14 +3,14 @@ import { RaftError } from '@lolraft/raft-core';
 import type { Random } from '@lolraft/tool-process-kit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { LeaseBook } from './lease-book.js';
-import type { ToldChanges } from './told-changes.js';
+import type { LeaseTracker } from './lease-book.js';
+import type { ObservedChanges } from './told-changes.js';
 
 /** The prefix of keys that are attached to leases. */
 const PREFIX = 'lease-';
 /** Milliseconds. */
 const TTL = { shortest: 300, longest: 3_000 };
-const LONGEST_STAY = 4_000;
+const MAX_HOLD_MS = 4_000;
 const TIMEOUT = 4_000;
 const PAUSE = 50;
 
@@ -27,17 +27,17 @@ export class LeaseHolder implements AsyncDisposable {
   readonly #name: string;
   readonly #client: KvsClient;
   readonly #random: Random;
-  readonly #book: LeaseBook;
-  readonly #told: ToldChanges;
+  readonly #tracker: LeaseTracker;
+  readonly #observed: ObservedChanges;
   #count = 0;
 
-  constructor(name: string, cluster: ChaosCluster, random: Random, book: LeaseBook, told: ToldChanges) {
+  constructor(name: string, cluster: ChaosCluster, random: Random, tracker: LeaseTracker, observed: ObservedChanges) {
     const { transport, addresses } = cluster;
     this.#name = name;
     this.#client = new KvsClient({ transport, endpoints: random.shuffled(addresses), timeout: TIMEOUT });
     this.#random = random;
-    this.#book = book;
-    this.#told = told;
+    this.#tracker = tracker;
+    this.#observed = observed;
   }
 
   /** Leases that were granted. */
@@ -64,16 +64,16 @@ export class LeaseHolder implements AsyncDisposable {
       { length: this.#random.between(1, 3) },
       (_, i) => `${PREFIX}${this.#name}-${String(this.#count)}-${String(i)}`,
     );
-    this.#book.attach(name, keys, lease.isOver);
+    this.#tracker.attach(name, keys, lease.isOver);
     for (const key of keys) await this.#put(key, name, lease);
-    const end = AbortSignal.any([signal, AbortSignal.timeout(this.#random.below(LONGEST_STAY))]);
+    const end = AbortSignal.any([signal, AbortSignal.timeout(this.#random.below(MAX_HOLD_MS))]);
     while (!end.aborted && !lease.isOver()) {
-      await this.#look(name, keys, lease);
+      await this.#checkAlive(name, keys, lease);
       await sleep(PAUSE);
     }
     if (lease.revoke === undefined) return;
     await lease.revoke();
-    if (!this.#book.isWhole) return;
+    if (!this.#tracker.isAtomic) return;
     const left = await this.#client.get(this.#random.pick(keys));
     if (left !== undefined) throw new Error(`${name} was revoked, and has a key`);
   }
@@ -83,15 +83,15 @@ export class LeaseHolder implements AsyncDisposable {
       const lease = await this.#client.leases.hold(ttl);
       return { id: lease.id, isOver: () => !lease.isAlive, revoke: () => lease.revoke() };
     }
-    const asked = performance.now();
+    const requestedAt = performance.now();
     const { id } = await this.#client.leases.grant(ttl);
-    return { id, isOver: () => performance.now() >= asked + ttl, revoke: undefined };
+    return { id, isOver: () => performance.now() >= requestedAt + ttl, revoke: undefined };
   }
 
   async #put(key: string, value: string, lease: Held): Promise<void> {
     try {
       const { revision } = await this.#client.put(key, value, { lease: lease.id });
-      this.#told.put(revision, key, value);
+      this.#observed.put(revision, key, value);
     } catch (error) {
       if (error instanceof KvsError && !lease.isOver())
         throw new Error(`${value} is alive, and the store says: ${error.message}`, { cause: error });
@@ -99,7 +99,7 @@ export class LeaseHolder implements AsyncDisposable {
     }
   }
 
-  async #look(name: string, keys: readonly string[], lease: Held): Promise<void> {
+  async #checkAlive(name: string, keys: readonly string[], lease: Held): Promise<void> {
     const key = this.#random.pick(keys);
     const found = await this.#client.get(key);
     if (found === undefined && !lease.isOver()) throw new Error(`${name} is alive, and ${key} is gone`);

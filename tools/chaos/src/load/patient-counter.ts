@@ -4,20 +4,20 @@ import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { checkWriteCount } from './write-count.js';
 
 /** The timeout of a write, in milliseconds. Far longer than any outage. */
-const PATIENCE = 900_000;
+const WRITE_TIMEOUT = 900_000;
 
 /**
  * Increments its own key and waits for each response, through any outage. So every outcome is known, and the store
  * must have applied each write exactly once.
  */
-export class PatientCounter implements AsyncDisposable {
+export class ExactCounter implements AsyncDisposable {
   readonly key: string;
   readonly #client: KvsClient;
   #count = 0;
 
   constructor(key: string, { transport, addresses }: ChaosCluster, random: Random) {
     this.key = key;
-    this.#client = new KvsClient({ transport, endpoints: random.shuffled(addresses), timeout: PATIENCE });
+    this.#client = new KvsClient({ transport, endpoints: random.shuffled(addresses), timeout: WRITE_TIMEOUT });
   }
 
   get count(): number {

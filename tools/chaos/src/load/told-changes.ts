@@ -3,7 +3,7 @@ import { checkWatches, type RecordedChange, type RecordedWatch } from '@lolraft/
 const decoder = new TextDecoder();
 
 /** The changes that writers and watches have observed during the run. */
-export class ToldChanges {
+export class ObservedChanges {
   readonly #writes: RecordedChange[] = [];
   readonly #watches: RecordedWatch[] = [];
   #count = 0;

@@ -2,37 +2,38 @@ import { KvsClient } from '@lolraft/kvs-client';
 import type { RecordedChange } from '@lolraft/raft-testkit';
 import type { Random } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { LeaseBook } from './lease-book.js';
-import { recorded, type ToldChanges } from './told-changes.js';
+import type { LeaseTracker } from './lease-book.js';
+import { recorded, type ObservedChanges } from './told-changes.js';
 
 /** Milliseconds that a watch lasts, at most. */
-const LONGEST = 15_000;
+const MAX_WATCH_MS = 15_000;
 /** Revisions that a watch goes back, at most. */
-const BACK = 200;
+const MAX_REVISIONS_BACK = 200;
 
 /** Watches all keys, one watch after another, each from the current or an earlier revision. */
 export class Watcher implements AsyncDisposable {
   readonly #name: string;
   readonly #client: KvsClient;
   readonly #random: Random;
-  readonly #told: ToldChanges;
-  readonly #leases: LeaseBook;
+  readonly #observed: ObservedChanges;
+  readonly #leases: LeaseTracker;
   #seen = 0;
   #watches = 0;
 
-  constructor(name: string, cluster: ChaosCluster, random: Random, told: ToldChanges, leases: LeaseBook) {
+  constructor(name: string, cluster: ChaosCluster, random: Random, observed: ObservedChanges, leases: LeaseTracker) {
     const { transport, addresses } = cluster;
     this.#name = name;
     this.#client = new KvsClient({ transport, endpoints: random.shuffled(addresses) });
     this.#random = random;
-    this.#told = told;
+    this.#observed = observed;
     this.#leases = leases;
   }
 
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      const from = this.#random.below(2) === 0 ? undefined : Math.max(1, this.#seen - this.#random.below(BACK));
-      const over = AbortSignal.any([signal, AbortSignal.timeout(this.#random.below(LONGEST))]);
+      const from =
+        this.#random.below(2) === 0 ? undefined : Math.max(1, this.#seen - this.#random.below(MAX_REVISIONS_BACK));
+      const over = AbortSignal.any([signal, AbortSignal.timeout(this.#random.below(MAX_WATCH_MS))]);
       await this.#watch(from, () => over.aborted, over);
     }
   }
@@ -51,27 +52,27 @@ export class Watcher implements AsyncDisposable {
   ): Promise<void> {
     const changes: RecordedChange[] = [];
     const watch = this.#client.watch({ prefix: '' }, fromRevision === undefined ? {} : { fromRevision });
-    const leave = (): void => void watch.return();
-    signal.addEventListener('abort', leave, { once: true });
+    const cancel = (): void => void watch.return();
+    signal.addEventListener('abort', cancel, { once: true });
     try {
       if (signal.aborted) return;
-      for await (const told of watch.revisions({ progress: true })) {
-        for (const change of told.changes) {
+      for await (const batch of watch.revisions({ progress: true })) {
+        for (const change of batch.changes) {
           const known = recorded(change);
           changes.push(known);
           if (change.type === 'delete') this.#leases.deleted(known.key, known.revision);
         }
-        if (isOver(told.revision)) break;
+        if (isOver(batch.revision)) break;
       }
     } finally {
-      signal.removeEventListener('abort', leave);
+      signal.removeEventListener('abort', cancel);
     }
     const last = watch.revision;
     // The watch was cancelled before it started.
     if (last === undefined) return;
     this.#seen = Math.max(this.#seen, last);
     const name = `${this.#name}, watch ${String(++this.#watches)}`;
-    this.#told.watched({ name, first: (await watch.started()) + 1, last, changes });
+    this.#observed.watched({ name, first: (await watch.started()) + 1, last, changes });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

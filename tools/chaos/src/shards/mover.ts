@@ -2,11 +2,11 @@ import { connectionOf, EXIT, type Terminal } from '@lolraft/cli-kit';
 import { run as raftctl } from '@lolraft/raftctl';
 import type { Random } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import { placeOf } from '../cluster/place.js';
+import { locateShard } from '../cluster/place.js';
 import type { ShardedStore } from './sharded-store.js';
 
 /** The timeout of each command. A move that has begun continues after it. */
-const PATIENCE = '60s';
+const COMMAND_TIMEOUT = '60s';
 /** How many of four shard commands target a shard with keys in use. */
 const BUSY_SHARE = 3;
 
@@ -26,7 +26,7 @@ export interface MoverOptions {
   /** Keys that clients use now. */
   readonly keys: () => readonly string[];
   readonly moved: Moved;
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
 /** An operator that runs random `raftctl shards` commands, one after another. */
@@ -50,40 +50,48 @@ export class Mover {
   /** Draws the next sequence of commands. */
   #next(): readonly (readonly string[])[] {
     const random = this.#random;
-    const { places, ids } = this.#cluster;
+    const { shards: locations, ids } = this.#cluster;
     const { shards, keys } = this.#options;
     const key = random.pick(keys());
-    const place = random.below(4) < BUSY_SHARE ? placeOf(places, key) : random.pick(places);
-    const wish = random.below(16);
-    if (wish < 4) return [['move', place.from, random.pick(places).group]];
-    if (wish < 10) {
+    const shard = random.below(4) < BUSY_SHARE ? locateShard(locations, key) : random.pick(locations);
+    const choice = random.below(16);
+    if (choice < 4) return [['move', shard.from, random.pick(locations).group]];
+    if (choice < 10) {
       // Keeps the number of shards roughly constant.
-      const merges = places.length + random.between(-2, 2) >= shards;
-      return [merges ? ['merge', place.from === '' ? (places[1]?.from ?? '') : place.from] : ['split', key]];
+      const merges = locations.length + random.between(-2, 2) >= shards;
+      return [merges ? ['merge', shard.from === '' ? (locations[1]?.from ?? '') : shard.from] : ['split', key]];
     }
-    if (wish < 12) return [['balance']];
+    if (choice < 12) return [['balance']];
     const [move] = random.shuffled(this.#store.copying);
-    if (wish === 12 && move !== undefined) return [['cancel', String(move)]];
-    if (wish < 14) return [['plan'], ['apply']];
+    if (choice === 12 && move !== undefined) return [['cancel', String(move)]];
+    if (choice < 14) return [['plan'], ['apply']];
     const host = random.pick(ids);
     return [['drain', host], ['apply'], ['undrain', host]];
   }
 
   async #call(command: readonly string[]): Promise<void> {
-    const { moved, tell } = this.#options;
+    const { moved, log } = this.#options;
     const [name = ''] = command;
-    const notes: string[] = [];
-    const args = ['--json', '--timeout', PATIENCE, '--endpoints', this.#cluster.addresses.join(), 'shards', ...command];
-    const code = await raftctl(args, { terminal: collecting(notes), connect: connectionOf });
+    const messages: string[] = [];
+    const args = [
+      '--json',
+      '--timeout',
+      COMMAND_TIMEOUT,
+      '--endpoints',
+      this.#cluster.addresses.join(),
+      'shards',
+      ...command,
+    ];
+    const code = await raftctl(args, { terminal: collecting(messages), connect: connectionOf });
     if (code === EXIT.ok) {
       moved[name] = (moved[name] ?? 0) + 1;
       return;
     }
-    const said = notes.at(-1) ?? '';
-    tell(`raftctl shards ${command.join(' ')}: ${said}`);
+    const lastLine = messages.at(-1) ?? '';
+    log(`raftctl shards ${command.join(' ')}: ${lastLine}`);
     // The shard may have disappeared since the map was read.
-    if (!EXPECTED.has(codeOf(said)) && !said.includes('begins at'))
-      throw new Error(`raftctl shards ${command.join(' ')} ended with ${String(code)}: ${notes.join('\n')}`);
+    if (!EXPECTED.has(codeOf(lastLine)) && !lastLine.includes('begins at'))
+      throw new Error(`raftctl shards ${command.join(' ')} ended with ${String(code)}: ${messages.join('\n')}`);
   }
 }
 
@@ -96,12 +104,12 @@ function codeOf(line: string): string {
 }
 
 /** A terminal that collects diagnostics and discards results. */
-function collecting(notes: string[]): Terminal {
+function collecting(messages: string[]): Terminal {
   return {
     print: () => undefined,
     drained: () => Promise.resolve(),
     note: (line) => {
-      notes.push(line);
+      messages.push(line);
     },
     isWatched: false,
     progress: () => undefined,

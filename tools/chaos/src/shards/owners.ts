@@ -1,7 +1,7 @@
 import { commonRange, describeRange, type KeyRange, sameRange, type ShardMap, shardsOf } from '@lolraft/sharding';
 
 /** The key ranges that a group reported as its own. */
-export interface Look {
+export interface OwnershipReport {
   readonly group: string;
   /** The number of the last move that the group knows of. */
   readonly last: number;
@@ -13,30 +13,30 @@ export interface Look {
  * @param before Reports that were all taken before any report in `after`.
  * @throws if two groups served a key between the two rounds.
  */
-export function checkOwners(before: readonly Look[], after: readonly Look[]): void {
-  const sure = before.flatMap((look) => {
+export function checkOwners(before: readonly OwnershipReport[], after: readonly OwnershipReport[]): void {
+  const stable = before.flatMap((report) => {
     // In one move a group either loses or gains a range. So it has continuously served the ranges in both reports.
-    const later = after.find(({ group, last }) => group === look.group && last === look.last);
-    return later === undefined ? [] : [{ group: look.group, held: commonRanges(look.held, later.held) }];
+    const later = after.find(({ group, last }) => group === report.group && last === report.last);
+    return later === undefined ? [] : [{ group: report.group, held: commonRanges(report.held, later.held) }];
   });
-  checkApart(sure);
+  checkDisjoint(stable);
 }
 
 /**
  * Checks that the groups serve what the map says. No move may be in progress.
  * @throws if a key is served by no group, the wrong group, or two groups.
  */
-export function checkWhole(map: Pick<ShardMap, 'shards'>, looks: readonly Look[]): void {
-  checkApart(looks);
+export function checkMatchesMap(map: Pick<ShardMap, 'shards'>, reports: readonly OwnershipReport[]): void {
+  checkDisjoint(reports);
   for (const { group, ...range } of shardsOf(map, { from: '' })) {
-    const held = looks.find((look) => look.group === group)?.held ?? [];
+    const held = reports.find((report) => report.group === group)?.held ?? [];
     const isServed = commonRanges(held, [range]).some((both) => sameRange(both, range));
     if (!isServed)
       throw new Error(`${group} does not serve the keys from ${describeRange(range)}, and the map says so`);
   }
 }
 
-function checkApart(all: readonly Pick<Look, 'group' | 'held'>[]): void {
+function checkDisjoint(all: readonly Pick<OwnershipReport, 'group' | 'held'>[]): void {
   for (const [i, one] of all.entries())
     for (const other of all.slice(i + 1)) {
       const [both] = commonRanges(one.held, other.held);

@@ -3,7 +3,7 @@ import { RaftError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import { checkOwners, checkWhole, type Look } from './owners.js';
+import { checkOwners, checkMatchesMap, type OwnershipReport } from './owners.js';
 
 const ALL = { from: '' };
 /** The timeout of one request, in milliseconds. */
@@ -16,7 +16,7 @@ export class ShardedStore implements AsyncDisposable {
   readonly #cluster: ChaosCluster;
   readonly #admin: ShardAdmin;
   readonly #groups: GroupClients;
-  #looks = 0;
+  #ownershipChecks = 0;
   #known: ShardMap | undefined;
 
   constructor(cluster: ChaosCluster) {
@@ -27,8 +27,8 @@ export class ShardedStore implements AsyncDisposable {
   }
 
   /** The number of completed ownership checks. */
-  get looks(): number {
-    return this.#looks;
+  get ownershipChecks(): number {
+    return this.#ownershipChecks;
   }
 
   /** The moves that can still be cancelled, by the last known map. */
@@ -45,13 +45,13 @@ export class ShardedStore implements AsyncDisposable {
     this.#known = map;
     // Until sharding is initialized, one group has all keys.
     if (map.epoch === 0) return map;
-    const places = shardsOf(map, ALL).flatMap(({ from, to, group }) => {
+    const locations = shardsOf(map, ALL).flatMap(({ from, to, group }) => {
       const nodes = map.groups[group]?.hosts ?? [];
       return [{ group, from, to, nodes }];
     });
     this.#groups.retain(map);
-    this.#cluster.places = places;
-    const others = new Set(places.map(({ group }) => group));
+    this.#cluster.shards = locations;
+    const others = new Set(locations.map(({ group }) => group));
     this.#cluster.groups = [...(map.directory === undefined ? [] : [map.directory]), ...others];
     return map;
   }
@@ -60,14 +60,14 @@ export class ShardedStore implements AsyncDisposable {
    * Waits until no move is in progress and there are at least `shards` shards.
    * @throws after `bound` milliseconds.
    */
-  async rest(shards: number, bound: number): Promise<ShardMap> {
+  async waitUntilStable(shards: number, bound: number): Promise<ShardMap> {
     let map: ShardMap | undefined;
-    const isThere = async (): Promise<boolean> => {
+    const isReady = async (): Promise<boolean> => {
       map = await unlessRefused(this.map());
-      return map !== undefined && isAtRest(map) && map.shards.length >= shards;
+      return map !== undefined && isStable(map) && map.shards.length >= shards;
     };
     try {
-      await until(isThere, `nothing moves, and there are ${String(shards)} shards`, bound);
+      await until(isReady, `nothing moves, and there are ${String(shards)} shards`, bound);
     } catch (error) {
       throw new Error(`the last map was ${JSON.stringify(map)}`, { cause: error });
     }
@@ -83,9 +83,9 @@ export class ShardedStore implements AsyncDisposable {
       await sleep(PAUSE, undefined, { signal }).catch(() => undefined);
       const map = await unlessRefused(this.map());
       if (map === undefined) continue;
-      const before = await this.#look(map);
-      checkOwners(before, await this.#look(map));
-      this.#looks++;
+      const before = await this.#queryOwnership(map);
+      checkOwners(before, await this.#queryOwnership(map));
+      this.#ownershipChecks++;
     }
   }
 
@@ -95,20 +95,20 @@ export class ShardedStore implements AsyncDisposable {
    */
   async checkAll(): Promise<void> {
     const map = await this.map();
-    checkWhole(map, await this.#look(map));
+    checkMatchesMap(map, await this.#queryOwnership(map));
   }
 
   /** Queries the ranges of all groups, skipping those that do not respond. */
-  async #look(map: ShardMap): Promise<Look[]> {
+  async #queryOwnership(map: ShardMap): Promise<OwnershipReport[]> {
     const orders = new GroupOrders(this.#groups, map);
     const groups = Object.keys(map.groups).filter((group) => group !== map.directory);
-    const looks = await Promise.all(
+    const reports = await Promise.all(
       groups.map(async (group) => {
         const standing = await unlessRefused(orders.standing(group));
         return standing === undefined ? [] : [{ group, last: standing.last, held: standing.held }];
       }),
     );
-    return looks.flat();
+    return reports.flat();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -116,7 +116,7 @@ export class ShardedStore implements AsyncDisposable {
   }
 }
 
-function isAtRest({ moves, cuts = [], groups }: ShardMap): boolean {
+function isStable({ moves, cuts = [], groups }: ShardMap): boolean {
   return moves.length === 0 && cuts.length === 0 && Object.values(groups).every(({ wanted }) => wanted === undefined);
 }
 

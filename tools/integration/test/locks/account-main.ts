@@ -16,7 +16,7 @@ export interface AccountSettings {
   readonly isGuarded: boolean;
 }
 
-export type AccountSaid =
+export type AccountEvent =
   /** The process has read the balance and checked that it still holds the lock. It is about to write. */
   | { readonly type: 'looked'; readonly isHeld: boolean; readonly token: number; readonly balance: number }
   /** The write is in flight. */
@@ -26,10 +26,10 @@ export type AccountSaid =
   | { readonly type: 'after'; readonly isHeld: boolean };
 
 const settings = JSON.parse(process.argv[2] ?? '{}') as AccountSettings;
-const say = (said: AccountSaid): void => void writeSync(1, `${JSON.stringify(said)}\n`);
+const say = (said: AccountEvent): void => void writeSync(1, `${JSON.stringify(said)}\n`);
 
 /** Blocks until a line arrives on stdin. */
-function standStill(): void {
+function blockUntilInput(): void {
   const cell = new Int32Array(new SharedArrayBuffer(4));
   for (;;) {
     try {
@@ -54,7 +54,7 @@ const { isHeld, token } = lock;
 say({ type: 'looked', isHeld, token, balance });
 
 // The worst moment for a pause: between the check and the write. It blocks the process like a long GC pause.
-standStill();
+blockUntilInput();
 
 const written = store.put(settings.key, String(balance + settings.add), {
   ...(settings.isGuarded ? { guard: { name: settings.lock, token } } : {}),

@@ -2,7 +2,7 @@ import { KvsClient } from '@lolraft/kvs-client';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import type { AccountSaid, AccountSettings } from './account-main.js';
+import type { AccountEvent, AccountSettings } from './account-main.js';
 import { AppCluster } from './support/app-cluster.js';
 import { Program } from './support/program.js';
 
@@ -24,7 +24,7 @@ describe('fencing, with real processes: a holder that is paused past its time to
   const balance = async (key: string): Promise<string> => new TextDecoder().decode((await store.get(key))?.value);
 
   /** Two processes add to a balance of 100 under the lock. The first pauses between its lock check and its write. */
-  async function twoAdd(key: string, isGuarded: boolean): Promise<Record<'first' | 'second', Program<AccountSaid>>> {
+  async function twoAdd(key: string, isGuarded: boolean): Promise<Record<'first' | 'second', Program<AccountEvent>>> {
     await store.put(key, '100');
     const settings: Omit<AccountSettings, 'add'> = {
       locks: locks.endpoints,
@@ -35,44 +35,44 @@ describe('fencing, with real processes: a holder that is paused past its time to
       key,
       isGuarded,
     };
-    await using first = new Program<AccountSaid>('account-main', { ...settings, add: 1 });
-    const before = await first.says('looked');
+    await using first = new Program<AccountEvent>('account-main', { ...settings, add: 1 });
+    const before = await first.waitFor('looked');
     expect(before).to.include({ isHeld: true, balance: 100 });
     first.pause();
 
     // Granted only once the session of the first is over.
-    await using second = new Program<AccountSaid>('account-main', { ...settings, add: 50 });
-    const found = await second.says('looked');
+    await using second = new Program<AccountEvent>('account-main', { ...settings, add: 50 });
+    const found = await second.waitFor('looked');
     expect(found).to.include({ isHeld: true, balance: 100 });
     expect(found.token).to.be.above(before.token);
-    second.tell('go on');
-    await second.says('written');
+    second.send('go on');
+    await second.waitFor('written');
     await second.ended();
     expect(await balance(key)).to.equal('150');
 
-    first.tell('go on');
+    first.send('go on');
     first.resume();
     // The write is sent before the process learns of the loss. Checking a clock could not have helped.
-    expect((await first.says('sent')).hasHeardOfLoss).to.equal(false);
-    expect((await first.says('after')).isHeld).to.equal(false);
+    expect((await first.waitFor('sent')).hasHeardOfLoss).to.equal(false);
+    expect((await first.waitFor('after')).isHeld).to.equal(false);
     await first.ended();
     return { first, second };
   }
 
   it('has its late write rejected by a store that checks fencing tokens', async () => {
     const { first, second } = await twoAdd('guarded', true);
-    expect(await first.says('refused')).to.deep.equal({
+    expect(await first.waitFor('refused')).to.deep.equal({
       type: 'refused',
       code: 'STALE_TOKEN',
-      token: (await first.says('looked')).token,
-      newest: (await second.says('looked')).token,
+      token: (await first.waitFor('looked')).token,
+      newest: (await second.waitFor('looked')).token,
     });
     expect(await balance('guarded')).to.equal('150');
   });
 
   it('overwrites the write of the next holder if no fencing token is checked', async () => {
     const { first } = await twoAdd('unguarded', false);
-    await first.says('written');
+    await first.waitFor('written');
     expect(await balance('unguarded')).to.equal('101');
   });
 });

@@ -13,7 +13,7 @@ import type { WorkerSaid } from './worker-main.js';
 const NAMES = ['a', 'b', 'c'];
 const SEED = Number(process.env['SEED'] ?? 1);
 /** Generous, for a busy machine. These steps normally take a second or two. */
-const PATIENCE = 120_000;
+const TIMEOUT = 120_000;
 
 describe('histories of the lock service, on real processes', function () {
   this.timeout(600_000);
@@ -68,20 +68,20 @@ describe('histories of the lock service, on real processes', function () {
           return counts().every((each) => each >= count);
         },
         what,
-        PATIENCE,
+        TIMEOUT,
       );
     };
 
     const faults = {
       'a holder is paused': async () => {
         holder.said.length = 0;
-        holder.tell('stay');
-        const { lock } = await holder.says('staying');
+        holder.send('stay');
+        const { lock } = await holder.waitFor('staying');
         holder.pause();
         const lost = sections.length;
-        await until(() => sections.slice(lost).some((section) => section.lock === lock), `${lock} goes on`, PATIENCE);
+        await until(() => sections.slice(lost).some((section) => section.lock === lock), `${lock} goes on`, TIMEOUT);
         holder.resume();
-        await until(() => sections.some(({ isLost }) => isLost), 'the holder has found out', PATIENCE);
+        await until(() => sections.some(({ isLost }) => isLost), 'the holder has found out', TIMEOUT);
       },
       'the leader is killed': async () => {
         const leader = await cluster.leader();
@@ -106,10 +106,10 @@ describe('histories of the lock service, on real processes', function () {
 
     // The faults are over: all waiters are granted, and each client gets each lock once more.
     isOver = true;
-    await ends(work, 'a worker waits in vain', PATIENCE);
-    await ends(Promise.all(workers.map((worker) => worker.onceEach())), 'a worker was forgotten', PATIENCE);
-    holder.tell('end');
-    await holder.says('done');
+    await ends(work, 'a worker waits in vain', TIMEOUT);
+    await ends(Promise.all(workers.map((worker) => worker.onceEach())), 'a worker was forgotten', TIMEOUT);
+    holder.send('end');
+    await holder.waitFor('done');
     await holder.ended();
 
     expect(problemsOf(sections)).to.deep.equal([]);
@@ -124,7 +124,7 @@ describe('histories of the lock service, on real processes', function () {
         return true;
       },
       'nothing is held or waited for',
-      PATIENCE,
+      TIMEOUT,
     );
   });
 });

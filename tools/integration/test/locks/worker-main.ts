@@ -15,15 +15,15 @@ const settings = JSON.parse(process.argv[2] ?? '{}') as WorkerSettings;
 await using worker = new Worker(settings, (section) => say({ type: 'section', section }));
 
 // `stay`: hold the next lock until it is lost. `end`: finish the current section, hold each lock once more, and exit.
-let told = '';
-const input = createInterface({ input: process.stdin }).on('line', (line) => (told = line));
+let command = '';
+const input = createInterface({ input: process.stdin }).on('line', (line) => (command = line));
 const [first = ''] = settings.names;
-while (told !== 'end') {
+while (command !== 'end') {
   let looks = 0;
   let stays = false;
   await worker.once(first, () => {
-    if (told === 'stay') {
-      told = '';
+    if (command === 'stay') {
+      command = '';
       stays = true;
       say({ type: 'staying', lock: first });
     }

@@ -42,7 +42,7 @@ export function failover(surroundings: Surroundings): void {
     await cluster.stop(leader.id);
     await ends(Promise.race(asked), 'a follower asks for votes');
     // A split vote needs a timer to retry.
-    clock.goOn();
+    clock.resume();
     await cluster.leader();
   });
 

@@ -9,11 +9,11 @@ import type { Surroundings } from '../support/surroundings.js';
 const GROUPS = ['red', 'green', 'blue'];
 
 /** Retries at the current leader until the call succeeds. A busy machine can cause an election at any time. */
-async function insist<T>(cluster: Cluster, group: string, ask: (at: RaftGroup) => Promise<T>): Promise<T> {
+async function retryAtLeader<T>(cluster: Cluster, group: string, call: (at: RaftGroup) => Promise<T>): Promise<T> {
   for (;;) {
     const leader = await cluster.leader(group);
     try {
-      return await ask(leader.group(group));
+      return await call(leader.group(group));
     } catch (error) {
       if (!(error instanceof RaftError) || (!error.retryable && error.outcome !== 'unknown')) throw error;
     }
@@ -24,11 +24,11 @@ export function groups(surroundings: Surroundings): void {
   it('several groups of a host replicate, each on its own', async () => {
     await using cluster = await Cluster.start(surroundings, { groups: GROUPS });
     const writes = GROUPS.map(async (group) => {
-      const { session } = await insist(cluster, group, (at) => at.session('open'));
+      const { session } = await retryAtLeader(cluster, group, (at) => at.session('open'));
       const commands = Array.from({ length: 50 }, (_, i) => ({ payload: bytes(`${group}-${i}`), sequence: i + 1 }));
       await Promise.all(
         commands.map(({ payload, sequence }) =>
-          insist(cluster, group, (at) => at.write(payload, { session, sequence, window: sequence })),
+          retryAtLeader(cluster, group, (at) => at.write(payload, { session, sequence, window: sequence })),
         ),
       );
     });

@@ -16,7 +16,7 @@ const MIB = 1024 * 1024;
  * Long timeouts, because three nodes copy, check and write large values on one event loop, perhaps on a busy machine.
  * tools/flow-control tests separate processes, including values of 32 MiB over WebSockets and RocksDB.
  */
-const PATIENT = { heartbeatInterval: 100, electionTimeoutMin: 10_000, electionTimeoutMax: 20_000 };
+const LONG_TIMEOUTS = { heartbeatInterval: 100, electionTimeoutMin: 10_000, electionTimeoutMax: 20_000 };
 
 function pattern(length: number, seed: number): Uint8Array {
   const data = new Uint8Array(length);
@@ -52,7 +52,7 @@ export function limits(surroundings: Surroundings): void {
   });
 
   it('values of 1.5 MiB pass under load, without an election', async () => {
-    await using cluster = await Cluster.start(surroundings, { consensus: PATIENT });
+    await using cluster = await Cluster.start(surroundings, { consensus: LONG_TIMEOUTS });
     const leader = await cluster.leader();
     const { term } = leader.status();
     const values = Array.from({ length: 12 }, (_, i) => pattern(1.5 * MIB, i + 1));
@@ -172,7 +172,7 @@ export function veryLargeValues(surroundings: Surroundings): void {
     this.timeout(300_000);
     await using cluster = await Cluster.start(surroundings, {
       limits: { maxEntryBytes: 32 * MIB, maxPendingWriteBytes: 128 * MIB },
-      consensus: PATIENT,
+      consensus: LONG_TIMEOUTS,
     });
     const leader = await cluster.leader();
     const { term } = leader.status();

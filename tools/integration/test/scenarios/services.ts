@@ -194,13 +194,13 @@ export function services(surroundings: Surroundings): void {
     await ends(dictate(), 'what is dictated');
     expect(seen).to.deep.equal(entries.map((_, i) => String(i + 1)));
 
-    let putAway = false;
+    let isClosed = false;
     const endless = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
       try {
         yield bytes('the last');
         await new Promise(() => undefined);
       } finally {
-        putAway = true;
+        isClosed = true;
       }
     };
     const open = client.duplex(NAME, 'Dictate', endless());
@@ -208,7 +208,7 @@ export function services(surroundings: Surroundings): void {
     await open.return();
     await until(() => signals[1]?.aborted === true, 'the method is told that its caller has left');
     // The caller's generator is blocked on its own promise, so it has not finished.
-    expect(putAway).to.equal(false);
+    expect(isClosed).to.equal(false);
 
     const last = client.duplex(NAME, 'Dictate', endless());
     expect(text((await ends(last.next(), 'an answer')).value ?? bytes(''))).to.equal('202');

@@ -1,5 +1,5 @@
 import { type CompactionOptions, SnapshotStoreError, type HostEvents } from '@lolraft/raft-core';
-import { MemorySnapshotPlace, MemorySnapshots, type SnapshotHook } from '@lolraft/raft-testkit';
+import { MemorySnapshotBucket, MemorySnapshots, type SnapshotHook } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { it } from 'mocha';
 import { Cluster, type ClusterOptions, type Running } from '../support/cluster.js';
@@ -13,8 +13,8 @@ import { Writer } from '../support/writer.js';
 const SMALL: Partial<CompactionOptions> = { entries: 50, growth: 0, trailingEntries: 5, retryMin: 20, retryMax: 100 };
 
 /** Snapshot stores whose data outlives the nodes: one per node or, with a realm, shared. */
-class Places {
-  readonly #places = new Map<string, MemorySnapshotPlace>();
+class SnapshotStores {
+  readonly #places = new Map<string, MemorySnapshotBucket>();
   readonly #realm: string | undefined;
   /** Called before each step of each store. */
   before: (node: string, ...step: Parameters<SnapshotHook>) => ReturnType<SnapshotHook> = () => undefined;
@@ -23,9 +23,9 @@ class Places {
     this.#realm = realm;
   }
 
-  of(node: string): MemorySnapshotPlace {
+  of(node: string): MemorySnapshotBucket {
     const name = this.#realm ?? node;
-    const place = this.#places.get(name) ?? new MemorySnapshotPlace();
+    const place = this.#places.get(name) ?? new MemorySnapshotBucket();
     this.#places.set(name, place);
     return place;
   }
@@ -50,12 +50,12 @@ function eventsOf<K extends keyof HostEvents>(node: Running, name: K): HostEvent
 }
 
 export function snapshots(surroundings: Surroundings): void {
-  const start = (places: Places, options: ClusterOptions = {}): Promise<Cluster> =>
-    Cluster.start(surroundings, { snapshots: places.store, compaction: SMALL, ...options });
+  const start = (stores: SnapshotStores, options: ClusterOptions = {}): Promise<Cluster> =>
+    Cluster.start(surroundings, { snapshots: stores.store, compaction: SMALL, ...options });
 
   it('the log and the snapshot store stay small under load, and every node has the same state', async () => {
-    const places = new Places();
-    await using cluster = await start(places);
+    const stores = new SnapshotStores();
+    await using cluster = await start(stores);
     await cluster.leader();
     const writer = new Writer(cluster);
     await writer.more(300);
@@ -66,7 +66,7 @@ export function snapshots(surroundings: Surroundings): void {
       await until(() => node.status().lastIndex - node.status().firstIndex < 100, `${node.id} keeps a short log`);
       await until(() => node.status().snapshot.activity === 'idle', 'rest');
       expect(node.status().snapshot.failure).to.equal(undefined);
-      await until(() => places.paths(node.id).length === 1, `one resource of ${node.id}`);
+      await until(() => stores.paths(node.id).length === 1, `one resource of ${node.id}`);
     }
   });
 
@@ -75,8 +75,8 @@ export function snapshots(surroundings: Surroundings): void {
     ['reads the tag itself', 'shared'],
   ] as const) {
     it(`a follower that was away ${how}, and goes on with the log`, async () => {
-      const places = new Places(realm);
-      await using cluster = await start(places, { compaction: { ...SMALL, trailingEntries: 0 } });
+      const stores = new SnapshotStores(realm);
+      await using cluster = await start(stores, { compaction: { ...SMALL, trailingEntries: 0 } });
       const leader = await cluster.leader();
       const [away] = cluster.followersOf(leader) as [Running];
       await cluster.stop(away.id);
@@ -101,8 +101,8 @@ export function snapshots(surroundings: Surroundings): void {
   }
 
   it('a node starts from its snapshot and the rest of its log', async () => {
-    const places = new Places();
-    await using cluster = await start(places);
+    const stores = new SnapshotStores();
+    await using cluster = await start(stores);
     await fill(cluster, 130);
     const before = await cluster.agree();
     await cluster.stopAll();
@@ -113,8 +113,8 @@ export function snapshots(surroundings: Surroundings): void {
   });
 
   it('fold and copy give the same bytes', async () => {
-    const places = new Places();
-    await using cluster = await start(places, { compaction: { ...SMALL, entries: Infinity } });
+    const stores = new SnapshotStores();
+    await using cluster = await start(stores, { compaction: { ...SMALL, entries: Infinity } });
     const leader = await cluster.leader();
     const [other] = cluster.followersOf(leader) as [Running];
     other.group().tuneCompaction({ method: 'fold' });
@@ -141,12 +141,12 @@ export function snapshots(surroundings: Surroundings): void {
   });
 
   it('a snapshot that fails changes nothing, is reported, and is tried again', async () => {
-    const places = new Places();
+    const stores = new SnapshotStores();
     let broken = true;
-    places.before = (_node, { what }) => {
+    stores.before = (_node, { what }) => {
       if (broken && what === 'commit') throw new SnapshotStoreError('the bucket is away', { retryable: true });
     };
-    await using cluster = await start(places);
+    await using cluster = await start(stores);
     const leader = await cluster.leader();
     const failed = eventsOf(leader, 'snapshotFailed');
     await fill(cluster, 100);
@@ -163,8 +163,8 @@ export function snapshots(surroundings: Surroundings): void {
   });
 
   it('a node whose snapshot cannot be read votes and logs, and has its state once it can', async () => {
-    const places = new Places();
-    await using cluster = await start(places);
+    const stores = new SnapshotStores();
+    await using cluster = await start(stores);
     await fill(cluster, 120);
     const leader = await cluster.leader();
     const [blind, other] = cluster.followersOf(leader) as [Running, Running];
@@ -172,7 +172,7 @@ export function snapshots(surroundings: Surroundings): void {
     await until(() => blind.status().snapshotIndex > 0, 'a snapshot');
     await cluster.stop(blind.id);
     let away = true;
-    places.before = (node, { what }) => {
+    stores.before = (node, { what }) => {
       if (away && node === blind.id && what === 'open')
         throw new SnapshotStoreError('the bucket is away', { retryable: true });
     };
@@ -198,17 +198,17 @@ export function snapshots(surroundings: Surroundings): void {
   });
 
   it('a corrupt snapshot is never installed, and is replaced from another node', async () => {
-    const places = new Places();
-    await using cluster = await start(places);
+    const stores = new SnapshotStores();
+    await using cluster = await start(stores);
     await fill(cluster, 120);
     await cluster.agree();
     const leader = await cluster.leader();
     const [victim] = cluster.followersOf(leader) as [Running];
     await until(() => victim.status().snapshotIndex > 0 && leader.status().snapshotIndex > 0, 'snapshots');
-    await until(() => places.paths(victim.id).length === 1, 'one resource');
+    await until(() => stores.paths(victim.id).length === 1, 'one resource');
     await cluster.stop(victim.id);
-    const [path = ''] = places.paths(victim.id);
-    places.of(victim.id).damage(bytes(path), 700);
+    const [path = ''] = stores.paths(victim.id);
+    stores.of(victim.id).damage(bytes(path), 700);
     await fill(cluster, 60, 'x');
     const back = await cluster.start(victim.id);
     expect(await cluster.agree()).to.have.length(180);
@@ -220,7 +220,7 @@ export function snapshots(surroundings: Surroundings): void {
   it('a new cluster starts from the snapshot of another', async () => {
     const parts: Uint8Array[] = [];
     {
-      await using old = await start(new Places());
+      await using old = await start(new SnapshotStores());
       await fill(old, 30);
       const leader = await old.leader();
       await leader.group().takeSnapshot();
@@ -229,8 +229,8 @@ export function snapshots(surroundings: Surroundings): void {
     const restore = async function* (): AsyncGenerator<Uint8Array> {
       yield* parts;
     };
-    const places = new Places();
-    await using cluster = await start(places, { token: 'green', restore });
+    const stores = new SnapshotStores();
+    await using cluster = await start(stores, { token: 'green', restore });
     await fill(cluster, 10, 'new');
     const entries = await cluster.agree();
     expect(entries).to.have.length(40);
@@ -242,22 +242,22 @@ export function snapshots(surroundings: Surroundings): void {
   });
 
   it('snapshots orphaned by crashes are deleted', async () => {
-    const places = new Places();
-    await using cluster = await start(places, { compaction: { ...SMALL, entries: Infinity } });
+    const stores = new SnapshotStores();
+    await using cluster = await start(stores, { compaction: { ...SMALL, entries: Infinity } });
     await fill(cluster, 20);
     const leader = await cluster.leader();
     await leader.group().takeSnapshot();
-    const [path = ''] = places.paths(leader.id);
+    const [path = ''] = stores.paths(leader.id);
     await cluster.stop(leader.id);
-    const place = places.of(leader.id);
+    const place = stores.of(leader.id);
     const [whole, partial] = ['0'.repeat(32), '1'.repeat(32)].map((nonce) => path.replace(/[0-9a-f]{32}$/, nonce));
     place.whole.set(whole ?? '', bytes('made, and never recorded'));
     place.partial.set(partial ?? '', bytes('begun'));
     const back = await cluster.start(leader.id);
-    await until(() => !places.paths(back.id).includes(whole ?? ''), 'the orphan is gone');
+    await until(() => !stores.paths(back.id).includes(whole ?? ''), 'the orphan is gone');
     await fill(cluster, 20, 'x');
     await cluster.agree();
     await back.group().takeSnapshot();
-    await until(() => places.paths(back.id).length === 1, 'the partial one is gone with the next snapshot');
+    await until(() => stores.paths(back.id).length === 1, 'the partial one is gone with the next snapshot');
   });
 }

@@ -9,8 +9,8 @@ import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { fileURLToPath } from 'node:url';
-import type { Site } from './site.js';
-import { codeOf, Honest, QUERY, until, Witness } from './witness.js';
+import type { TransportUnderTest } from './site.js';
+import { codeOf, LegitimateTraffic, QUERY, until, RecordingNode } from './witness.js';
 
 const IDLE = 2_000;
 const IDLERS = fileURLToPath(new URL('./idlers-main.js', import.meta.url));
@@ -38,7 +38,7 @@ function frame(type: number, flags: number, stream: number, payload: Buffer): Bu
 }
 
 /** Abusive connections must not disturb two nodes and a client. */
-export function abuseScenarios(site: Site): void {
+export function abuseScenarios(adapter: TransportUnderTest): void {
   describe('abuse by unauthenticated peers', function () {
     this.timeout(300_000);
     const { token, record } = createToken('t', 'read', Infinity);
@@ -46,8 +46,8 @@ export function abuseScenarios(site: Site): void {
     let authority: Authority;
     /** The CA that clients trust. Undefined without TLS. */
     let ca: ClientTlsOptions | undefined;
-    let nodes: [Witness, Witness];
-    let honest: Honest;
+    let nodes: [RecordingNode, RecordingNode];
+    let honest: LegitimateTraffic;
     let connection: ClientConnection;
     let child: ChildProcess | undefined;
     const strangers = new Set<Socket>();
@@ -70,17 +70,21 @@ export function abuseScenarios(site: Site): void {
       isSecure = true,
     ): Promise<void> => {
       ca = isSecure ? { ca: authority.cert } : undefined;
-      const node = (id: string): Promise<Witness> => {
+      const node = (id: string): Promise<RecordingNode> => {
         const options = { access, limits, timings: { handshakeTimeout } };
-        return Witness.start(site, id, isSecure ? { ...options, tls: { ...authority.issue(id), ...ca } } : options);
+        return RecordingNode.start(
+          adapter,
+          id,
+          isSecure ? { ...options, tls: { ...authority.issue(id), ...ca } } : options,
+        );
       };
       nodes = [await node('a'), await node('b')];
       const [a, b] = nodes;
       a.reach(b);
       b.reach(a);
       await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
-      connection = await site.client(ca).connect(a.address);
-      honest = new Honest(nodes, connection, token);
+      connection = await adapter.client(ca).connect(a.address);
+      honest = new LegitimateTraffic(nodes, connection, token);
       await honest.work();
     };
 
@@ -104,7 +108,7 @@ export function abuseScenarios(site: Site): void {
           port: nodes[0].port,
           host: '127.0.0.1',
           ca: authority.cert,
-          ALPNProtocols: [...site.protocols],
+          ALPNProtocols: [...adapter.protocols],
         }),
       );
       await once(socket, 'secureConnect');
@@ -123,7 +127,7 @@ export function abuseScenarios(site: Site): void {
           // A silent TCP connection, a TLS hello byte by byte, and a valid opening byte by byte over TLS.
           dial();
           slow.push({ socket: dial(), text: hello, at: 0 });
-          slow.push({ socket: await secured(), text: Buffer.from(site.opening), at: 0 });
+          slow.push({ socket: await secured(), text: Buffer.from(adapter.opening), at: 0 });
         }
         const dribble = setInterval(() => {
           for (const each of slow)
@@ -141,7 +145,7 @@ export function abuseScenarios(site: Site): void {
 
       it('is disconnected after a hello without a credential', async () => {
         const [a] = nodes;
-        const client = site.client({ ca: authority.cert });
+        const client = adapter.client({ ca: authority.cert });
         const first = await client.connect(a.address);
         expect(await codeOf(first.call(QUERY))).to.equal('UNAUTHENTICATED');
         // On a slow machine the first are cut off before the last get in.
@@ -164,7 +168,7 @@ export function abuseScenarios(site: Site): void {
           `\x16\x03\x01\xff\xff${'\x01'.repeat(70_000)}`,
         ];
         for (const text of noise) dial().write(text, 'latin1');
-        for (const text of [...noise, `${site.opening}X: ${'x'.repeat(200_000)}\r\n\r\n`]) {
+        for (const text of [...noise, `${adapter.opening}X: ${'x'.repeat(200_000)}\r\n\r\n`]) {
           const socket = await secured();
           socket.write(text, 'latin1');
         }
@@ -175,7 +179,7 @@ export function abuseScenarios(site: Site): void {
         await honest.work();
       });
 
-      if (site.name === 'gRPC') {
+      if (adapter.name === 'gRPC') {
         it('closes a connection that keeps opening and resetting streams (CVE-2023-44487)', async () => {
           const socket = await secured();
           socket.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
@@ -198,7 +202,7 @@ export function abuseScenarios(site: Site): void {
     });
 
     // WebSockets run without TLS and keep all connections. The other transport tests the connection limit.
-    const isKept = site.name === 'WebSockets';
+    const isKept = adapter.name === 'WebSockets';
     describe('with very many connections', () => {
       beforeEach(() => start(600_000, isKept ? { maxPendingConnections: 2 * IDLE } : {}, !isKept));
 
@@ -215,7 +219,7 @@ export function abuseScenarios(site: Site): void {
         child.on('message', (count) => (opened = Number(count)));
         // Meanwhile the cluster works, and new clients connect from the same and from another address.
         let newcomers = 0;
-        const client = site.client(ca);
+        const client = adapter.client(ca);
         for (let next = IDLE / 4; next <= IDLE; next += IDLE / 4) {
           await honest.work();
           const late = await client.connect(a.address);
@@ -237,7 +241,7 @@ export function abuseScenarios(site: Site): void {
           expect(a.refused.some((reason) => reason.includes('earlier refusals that were not logged'))).to.equal(true);
         expect(a.refused.length).to.be.below(IDLE);
         const tls = ca === undefined ? undefined : { ...authority.issue('c'), ...ca };
-        const stranger = await Witness.start(site, 'c', tls === undefined ? {} : { tls });
+        const stranger = await RecordingNode.start(adapter, 'c', tls === undefined ? {} : { tls });
         try {
           stranger.reach(a);
           await until('a node gets in', () => a.up.has(stranger.id));
@@ -252,7 +256,7 @@ export function abuseScenarios(site: Site): void {
 
       it('is refused with a reason, and does not keep nodes from connecting', async () => {
         const [a] = nodes;
-        const client = site.client({ ca: authority.cert });
+        const client = adapter.client({ ca: authority.cert });
         const others: ClientConnection[] = [];
         const codes: string[] = [];
         for (let i = 0; i < 5; i++) {
@@ -261,7 +265,7 @@ export function abuseScenarios(site: Site): void {
           codes.push(await codeOf(other.call(QUERY, { credential: token })));
         }
         expect(codes).to.deep.equal(['ok', 'ok', 'OVERLOADED', 'OVERLOADED', 'OVERLOADED']);
-        const peer = await Witness.start(site, 'c', { tls: { ...authority.issue('c'), ca: authority.cert } });
+        const peer = await RecordingNode.start(adapter, 'c', { tls: { ...authority.issue('c'), ca: authority.cert } });
         peer.reach(a);
         await until('a node gets in', () => a.up.has(peer.id));
         await honest.work();

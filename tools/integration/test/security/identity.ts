@@ -3,15 +3,15 @@ import { expect } from 'chai';
 import { afterEach, before, describe, it } from 'mocha';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { ClientTlsOptions, TlsOptions } from '@lolraft/transport-ws';
-import type { Site } from './site.js';
-import { codeOf, QUERY, until, Witness, type WitnessOptions } from './witness.js';
+import type { TransportUnderTest } from './site.js';
+import { codeOf, QUERY, until, RecordingNode, type WitnessOptions } from './witness.js';
 
 /** How nodes authenticate each other, and clients authenticate nodes. */
-export function identityScenarios(site: Site): void {
+export function identityScenarios(adapter: TransportUnderTest): void {
   describe('node identity', () => {
     let authority: Authority;
     let foreign: Authority;
-    const nodes: Witness[] = [];
+    const nodes: RecordingNode[] = [];
     const open: (() => unknown)[] = [];
 
     before(() => {
@@ -24,16 +24,20 @@ export function identityScenarios(site: Site): void {
       await Promise.all(nodes.splice(0).map(({ transport }) => transport.close()));
     });
 
-    async function start(id: string, tls: TlsOptions | undefined, options: WitnessOptions = {}): Promise<Witness> {
-      const node = await Witness.start(site, id, { ...(tls === undefined ? {} : { tls }), ...options });
+    async function start(
+      id: string,
+      tls: TlsOptions | undefined,
+      options: WitnessOptions = {},
+    ): Promise<RecordingNode> {
+      const node = await RecordingNode.start(adapter, id, { ...(tls === undefined ? {} : { tls }), ...options });
       nodes.push(node);
       return node;
     }
 
     const own = (id: string): TlsOptions => ({ ...authority.issue(id), ca: authority.cert });
 
-    async function call(node: Witness, tls: ClientTlsOptions): Promise<string> {
-      const connection = await site.client(tls).connect(node.address);
+    async function call(node: RecordingNode, tls: ClientTlsOptions): Promise<string> {
+      const connection = await adapter.client(tls).connect(node.address);
       try {
         return (await connection.call(QUERY)).type;
       } finally {
@@ -42,9 +46,9 @@ export function identityScenarios(site: Site): void {
     }
 
     /** Two nodes that are connected. */
-    async function pair(): Promise<[Witness, Witness]> {
+    async function pair(): Promise<[RecordingNode, RecordingNode]> {
       const [a, b] = [await start('a', own('a')), await start('b', own('b'))];
-      expect(a.address).to.match(new RegExp(`^${site.secure}:`));
+      expect(a.address).to.match(new RegExp(`^${adapter.secure}:`));
       a.reach(b);
       b.reach(a);
       await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
@@ -91,8 +95,8 @@ export function identityScenarios(site: Site): void {
 
     it('is not accepted between a TLS node and a plaintext node, in either direction', async () => {
       const [a, plain] = [await start('a', own('a')), await start('b', undefined)];
-      plain.transport.setPeers(new Map([[a.id, a.address.replace(site.secure, site.plain)]]));
-      a.transport.setPeers(new Map([[plain.id, plain.address.replace(site.plain, site.secure)]]));
+      plain.transport.setPeers(new Map([[a.id, a.address.replace(adapter.secure, adapter.plain)]]));
+      a.transport.setPeers(new Map([[plain.id, plain.address.replace(adapter.plain, adapter.secure)]]));
       await until('both have tried', () => a.refused.length > 0 && plain.refused.length > 0);
       // A plaintext address in the configuration does not downgrade a TLS node.
       const before = a.refused.length;
@@ -142,7 +146,7 @@ export function identityScenarios(site: Site): void {
     });
 
     /** Captures the raw bytes that `from` sends to `to`. */
-    async function record(from: Witness, to: Witness): Promise<Buffer> {
+    async function record(from: RecordingNode, to: RecordingNode): Promise<Buffer> {
       const chunks: Buffer[] = [];
       const sockets: Socket[] = [];
       const proxy: Server = createServer((socket) => {
@@ -155,7 +159,7 @@ export function identityScenarios(site: Site): void {
       await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
       const { port } = proxy.address() as { port: number };
       const twin = await start('z', own('z'));
-      twin.transport.setPeers(new Map([[to.id, `${site.secure}://127.0.0.1:${String(port)}`]]));
+      twin.transport.setPeers(new Map([[to.id, `${adapter.secure}://127.0.0.1:${String(port)}`]]));
       await until('it is up', () => twin.up.has(to.id));
       twin.beat(to, 1);
       await until('it was heard', () => to.round === 1);
@@ -185,9 +189,9 @@ export function identityScenarios(site: Site): void {
 
     it('rejects invalid options immediately', () => {
       const tls = { ...authority.issue('a'), key: authority.issue('b').key };
-      expect(() => site.node({ tls })).to.throw('TLS options are not valid');
-      expect(() => site.node({ tls: { ...own('a'), nodeName: 'CN:any' } })).to.throw('is not valid');
-      expect(() => site.client({ ca: 'no certificate' })).to.throw();
+      expect(() => adapter.node({ tls })).to.throw('TLS options are not valid');
+      expect(() => adapter.node({ tls: { ...own('a'), nodeName: 'CN:any' } })).to.throw('is not valid');
+      expect(() => adapter.client({ ca: 'no certificate' })).to.throw();
     });
   });
 }

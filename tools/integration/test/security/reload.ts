@@ -3,13 +3,13 @@ import { Authority } from '@lolraft/raft-testkit/certificates';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import type { Site } from './site.js';
-import { codeOf, QUERY, until, Witness } from './witness.js';
+import type { TransportUnderTest } from './site.js';
+import { codeOf, QUERY, until, RecordingNode } from './witness.js';
 
 /** Replacing certificates without a restart. */
-export function reloadScenarios(site: Site): void {
+export function reloadScenarios(adapter: TransportUnderTest): void {
   describe('certificates that are replaced while nodes run', () => {
-    const nodes: Witness[] = [];
+    const nodes: RecordingNode[] = [];
     const connections: ClientConnection[] = [];
 
     afterEach(async () => {
@@ -17,8 +17,8 @@ export function reloadScenarios(site: Site): void {
       await Promise.all(nodes.splice(0).map(({ transport }) => transport.close()));
     });
 
-    async function start(id: string, tls: TlsOptions): Promise<Witness> {
-      const node = await Witness.start(site, id, { tls });
+    async function start(id: string, tls: TlsOptions): Promise<RecordingNode> {
+      const node = await RecordingNode.start(adapter, id, { tls });
       nodes.push(node);
       return node;
     }
@@ -29,7 +29,7 @@ export function reloadScenarios(site: Site): void {
       const b = await start('b', { ...old.issue('b'), ca: old.cert });
       a.reach(b);
       await until('both are up', () => a.up.has(b.id) && b.up.has(a.id));
-      const client = site.client({ ca: old.cert });
+      const client = adapter.client({ ca: old.cert });
       const before = await client.connect(a.address);
       connections.push(before);
       expect(await codeOf(before.call(QUERY))).to.equal('ok');
@@ -80,14 +80,14 @@ export function reloadScenarios(site: Site): void {
           access: { tokens: [record], certificates: [], anonymous: undefined },
         }),
       ).to.throw('hash');
-      const connection = await site.client({ ca: authority.cert }).connect(a.address);
+      const connection = await adapter.client({ ca: authority.cert }).connect(a.address);
       connections.push(connection);
       expect(await codeOf(connection.call(QUERY))).to.equal('ok');
     });
 
     it('cannot switch TLS on', async () => {
       const authority = new Authority('authority');
-      const node = await Witness.start(site, 'a');
+      const node = await RecordingNode.start(adapter, 'a');
       nodes.push(node);
       expect(() => node.transport.reload({ tls: { ...authority.issue('a'), ca: authority.cert } })).to.throw(
         'switched on',

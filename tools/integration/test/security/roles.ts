@@ -3,16 +3,16 @@ import { Authority } from '@lolraft/raft-testkit/certificates';
 import { createToken, type AccessPolicy, type ClientTlsOptions, type TokenRecord } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, before, beforeEach, describe, it } from 'mocha';
-import type { Site } from './site.js';
-import { codeOf, QUERY, TRANSFER, until, Witness, WRITE } from './witness.js';
+import type { TransportUnderTest } from './site.js';
+import { codeOf, QUERY, TRANSFER, until, RecordingNode, WRITE } from './witness.js';
 
 const DAY = 86_400_000;
 
 /** Authorization by token and by certificate. */
-export function roleScenarios(site: Site): void {
+export function roleScenarios(adapter: TransportUnderTest): void {
   describe('authorization', () => {
     let authority: Authority;
-    let node: Witness;
+    let node: RecordingNode;
     const connections: ClientConnection[] = [];
     const tokens = Object.fromEntries(
       (['read', 'write', 'admin'] as const).map((role) => [role, createToken(role, role, Date.now() + DAY)]),
@@ -30,7 +30,7 @@ export function roleScenarios(site: Site): void {
 
     beforeEach(async () => {
       const tls = { ...authority.issue('a'), ca: authority.cert };
-      node = await Witness.start(site, 'a', { tls, access: policy([expired.record]) });
+      node = await RecordingNode.start(adapter, 'a', { tls, access: policy([expired.record]) });
     });
 
     afterEach(async () => {
@@ -39,7 +39,7 @@ export function roleScenarios(site: Site): void {
     });
 
     async function connect(tls: ClientTlsOptions = {}): Promise<ClientConnection> {
-      const connection = await site.client({ ca: authority.cert, ...tls }).connect(node.address);
+      const connection = await adapter.client({ ca: authority.cert, ...tls }).connect(node.address);
       connections.push(connection);
       return connection;
     }
@@ -136,7 +136,7 @@ export function roleScenarios(site: Site): void {
 
     it('does not block connections between nodes', async () => {
       const tls = { ...authority.issue('b'), ca: authority.cert };
-      const other = await Witness.start(site, 'b', { tls, access: policy() });
+      const other = await RecordingNode.start(adapter, 'b', { tls, access: policy() });
       try {
         other.reach(node);
         await until('both are up', () => other.up.has(node.id) && node.up.has(other.id));
@@ -148,10 +148,10 @@ export function roleScenarios(site: Site): void {
 
   it('accepts a token without TLS on loopback', async () => {
     const { token, record } = createToken('t', 'read', Infinity);
-    const node = await Witness.start(site, 'a', {
+    const node = await RecordingNode.start(adapter, 'a', {
       access: { tokens: [record], certificates: [], anonymous: undefined },
     });
-    const connection = await site.client().connect(node.address);
+    const connection = await adapter.client().connect(node.address);
     expect(await codeOf(connection.call(QUERY))).to.equal('UNAUTHENTICATED');
     expect(await codeOf(connection.call(QUERY, { credential: token }))).to.equal('ok');
     await connection.close();

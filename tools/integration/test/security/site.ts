@@ -14,7 +14,7 @@ export type NodeTransport = Transport & { reload(options: ReloadOptions): void }
 export type Dialler = ClientTransport & { reload(tls: ClientTlsOptions): void };
 
 /** A transport whose security is tested. The scenarios are the same over each. */
-export interface Site {
+export interface TransportUnderTest {
   readonly name: string;
   readonly plain: string;
   readonly secure: string;
@@ -29,7 +29,7 @@ export interface Site {
 /** Long enough that valid clients do not time out on a busy machine. */
 const timings = { handshakeTimeout: 120_000 };
 
-export const SITES: readonly Site[] = [
+export const SITES: readonly TransportUnderTest[] = [
   {
     name: 'WebSockets',
     plain: 'ws',

@@ -11,7 +11,7 @@ import {
   type StreamItem,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import type { NodeOptions, NodeTransport, Site } from './site.js';
+import type { NodeOptions, NodeTransport, TransportUnderTest } from './site.js';
 
 /** Resolves once the condition holds. On timeout, rejects with `what`. */
 export async function until(what: string, condition: () => boolean, timeout = 120_000): Promise<void> {
@@ -46,7 +46,7 @@ export const WRITE: ServiceRequest = {
 export const TRANSFER: ServiceRequest = { type: 'transferLeadership', group: DEFAULT_GROUP, target: undefined };
 
 /** A transport with handlers that record all events and respond to every call. */
-export class Witness implements TransportHandlers {
+export class RecordingNode implements TransportHandlers {
   readonly id: NodeId;
   readonly transport: NodeTransport;
   readonly refused: string[] = [];
@@ -61,9 +61,9 @@ export class Witness implements TransportHandlers {
     this.transport = transport;
   }
 
-  static async start(site: Site, id: string, options: WitnessOptions = {}): Promise<Witness> {
+  static async start(adapter: TransportUnderTest, id: string, options: WitnessOptions = {}): Promise<RecordingNode> {
     const { cluster = 'c', incarnation = 1, ...rest } = options;
-    const witness = new Witness(id, site.node(rest));
+    const witness = new RecordingNode(id, adapter.node(rest));
     const identity: LocalIdentity = {
       cluster: cluster.repeat(32) as LocalIdentity['cluster'],
       node: witness.id,
@@ -84,11 +84,11 @@ export class Witness implements TransportHandlers {
     return Number(new URL(this.address).port);
   }
 
-  reach(...others: readonly Witness[]): void {
+  reach(...others: readonly RecordingNode[]): void {
     this.transport.setPeers(new Map(others.map(({ id, address }) => [id, address])));
   }
 
-  beat(to: Witness, round: number): void {
+  beat(to: RecordingNode, round: number): void {
     this.transport.send(to.id, [{ group: DEFAULT_GROUP, message: { type: 'heartbeat', term: 1, commit: 0, round } }]);
   }
 
@@ -139,12 +139,12 @@ export async function codeOf(work: Promise<unknown>): Promise<string> {
 }
 
 /** Two nodes and a client that must keep working during abuse. */
-export class Honest {
-  readonly #nodes: readonly [Witness, Witness];
+export class LegitimateTraffic {
+  readonly #nodes: readonly [RecordingNode, RecordingNode];
   readonly #connection: ClientConnection;
   readonly #credential: string | undefined;
 
-  constructor(nodes: readonly [Witness, Witness], connection: ClientConnection, credential?: string) {
+  constructor(nodes: readonly [RecordingNode, RecordingNode], connection: ClientConnection, credential?: string) {
     this.#nodes = nodes;
     this.#connection = connection;
     this.#credential = credential;

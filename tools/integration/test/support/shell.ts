@@ -36,7 +36,7 @@ export function endGroup({ pid }: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): 
 export async function runShell(
   script: string,
   folder: string,
-  patience: number,
+  timeout: number,
   env: Readonly<Record<string, string>> = {},
 ): Promise<Ran> {
   linkPrograms(folder);
@@ -51,7 +51,7 @@ export async function runShell(
   shell.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
   shell.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
   const closed = once(shell, 'close');
-  const tooLong = setTimeout(() => shell.kill(), patience);
+  const tooLong = setTimeout(() => shell.kill(), timeout);
   await once(shell, 'exit');
   clearTimeout(tooLong);
   endGroup(shell, 'SIGTERM');

@@ -11,7 +11,7 @@ export class StoppableClock implements Clock {
     this.#stoppedAt ??= this.now();
   }
 
-  goOn(): void {
+  resume(): void {
     if (this.#stoppedAt === undefined) return;
     this.#behind = this.#clock.now() - this.#stoppedAt;
     this.#stoppedAt = undefined;

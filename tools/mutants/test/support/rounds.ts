@@ -24,9 +24,9 @@ function endsOfParts(text: string): number[] {
 export function inRounds<T>(text: string, members: readonly T[], editOf: (member: T) => Edit): Round<T>[] {
   const ends = endsOfParts(text);
   const rounds: { readonly taken: Set<number>; readonly members: T[] }[] = [];
-  const placeOf = (member: T): number => text.indexOf(editOf(member).find);
+  const offsetOf = (member: T): number => text.indexOf(editOf(member).find);
   for (const member of members) {
-    const from = placeOf(member);
+    const from = offsetOf(member);
     const last = from + editOf(member).find.length - 1;
     const parts = [...ends.keys()].filter((i) => (ends[i - 1] ?? 0) <= last && (ends[i] ?? 0) > from);
     let round = rounds.find(({ taken }) => parts.every((part) => !taken.has(part)));
@@ -36,9 +36,9 @@ export function inRounds<T>(text: string, members: readonly T[], editOf: (member
   }
   return rounds.map((round) => {
     // Apply from the end, so that the other offsets stay valid.
-    const backwards = round.members.toSorted((a, b) => placeOf(b) - placeOf(a));
+    const backwards = round.members.toSorted((a, b) => offsetOf(b) - offsetOf(a));
     const changed = backwards.reduce((before, member) => {
-      const at = placeOf(member);
+      const at = offsetOf(member);
       const { find, replace } = editOf(member);
       return before.slice(0, at) + replace + before.slice(at + find.length);
     }, text);

@@ -23,7 +23,7 @@ function leaveBuilders(file: string): void {
  * Creates a repository from the working tree, including uncommitted changes, but without development tools. npm would
  * otherwise install hundreds of megabytes of them before building the packages.
  */
-export function cloneOfNow(folder: string): string {
+export function cloneWorkingTree(folder: string): string {
   const git = (cwd: string, ...args: readonly string[]): string =>
     execFileSync('git', args, { cwd, encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 });
   const files = git(root, 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0').filter(Boolean);

@@ -32,7 +32,7 @@ export class Counters implements AsyncDisposable {
    * Resolves when any process has printed `goal`.
    * @throws with all output, if a process exits or the signal aborts.
    */
-  async say(goal: string, signal: AbortSignal): Promise<void> {
+  async waitForOutput(goal: string, signal: AbortSignal): Promise<void> {
     signal.addEventListener('abort', () => {
       this.#heard();
     });

@@ -1,10 +1,10 @@
-import { askHealth } from '@lolraft/service-kit';
+import { probeHealth } from '@lolraft/service-kit';
 
 /** Resolves when the node at `url` is ready. @throws if that takes more than a minute. */
 export async function isReady(url: string): Promise<void> {
   const end = performance.now() + 120_000;
   const ask = () =>
-    askHealth({ url, endpoint: 'readyz', timeout: 5_000 }).then(
+    probeHealth({ url, endpoint: 'readyz', timeout: 5_000 }).then(
       ({ isPassed }) => isPassed,
       () => false,
     );

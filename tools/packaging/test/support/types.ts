@@ -6,7 +6,7 @@ import { root } from '../../src/workspace.js';
 const shared = new Map<string, ts.SourceFile | undefined>();
 const SHARED = path.join(root, 'node_modules') + path.sep;
 /** The texts of third-party declarations that passed the check. Most projects install the same ones. */
-const sound = new Set<string>();
+const checkedTexts = new Set<string>();
 const ANOTHERS = /[\\/]node_modules[\\/](?!(@lolraft|lolraft)[\\/])/;
 
 /**
@@ -41,9 +41,9 @@ export function compileIn(folder: string, files: readonly string[], options: ts.
   const problems = [...program.getOptionsDiagnostics(), ...program.getGlobalDiagnostics()];
   for (const file of program.getSourceFiles()) {
     const isAnothers = ANOTHERS.test(file.fileName);
-    if (isAnothers && sound.has(file.text)) continue;
+    if (isAnothers && checkedTexts.has(file.text)) continue;
     const found = [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)];
-    if (isAnothers && found.length === 0) sound.add(file.text);
+    if (isAnothers && found.length === 0) checkedTexts.add(file.text);
     problems.push(...found);
   }
   if (all.noEmit !== true) problems.push(...program.emit().diagnostics);

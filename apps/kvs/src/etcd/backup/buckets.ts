@@ -19,21 +19,21 @@ import { numberBytes, RevisionName } from './revision-name.js';
 export function bucketsOf(store: Store, changes: ChangeList): readonly BoltBucket[] {
   const { users } = store;
   return [
-    { name: 'alarm', entries: nothing },
+    { name: 'alarm', entries: noEntries },
     { name: 'auth', entries: () => authEntries(users) },
     { name: 'authRoles', entries: () => roleEntries(users) },
     { name: 'authUsers', entries: () => userEntries(users) },
-    { name: 'cluster', entries: nothing },
+    { name: 'cluster', entries: noEntries },
     { name: 'key', entries: () => changes.entries() },
     { name: KVS_BUCKET, entries: () => kvsEntries(store).map(([key, value]) => entry(key, value)) },
     { name: 'lease', entries: () => leaseEntries(store) },
-    { name: 'members', entries: nothing },
-    { name: 'members_removed', entries: nothing },
+    { name: 'members', entries: noEntries },
+    { name: 'members_removed', entries: noEntries },
     { name: 'meta', entries: () => metaEntries(store) },
   ];
 }
 
-function nothing(): readonly BoltEntry[] {
+function noEntries(): readonly BoltEntry[] {
   return [];
 }
 
@@ -50,13 +50,13 @@ function authEntries({ revision }: Users): readonly BoltEntry[] {
 }
 
 function roleEntries({ roles }: Users): readonly BoltEntry[] {
-  return named(roles, (name, permissions) =>
+  return entriesByName(roles, (name, permissions) =>
     encodeMessage(proto.StoredRole, { name, keyPermission: permissions.map(permissionMessage) }),
   );
 }
 
 function userEntries({ users }: Users): readonly BoltEntry[] {
-  return named(users, (name, { roles, password }) =>
+  return entriesByName(users, (name, { roles, password }) =>
     encodeMessage(proto.StoredUser, {
       name,
       password: Buffer.from(password !== null && isBcrypt(password) ? password : ''),
@@ -67,7 +67,7 @@ function userEntries({ users }: Users): readonly BoltEntry[] {
 }
 
 /** Sorts by the UTF-8 bytes of the names, which can differ from string order. */
-function named<T>(tree: Tree<string, T>, encode: (name: Buffer, value: T) => Uint8Array): readonly BoltEntry[] {
+function entriesByName<T>(tree: Tree<string, T>, encode: (name: Buffer, value: T) => Uint8Array): readonly BoltEntry[] {
   return tree
     .toArray()
     .map(([text, value]) => ({ name: Buffer.from(text), value }))
@@ -79,8 +79,8 @@ function* leaseEntries({ leases }: Store): Generator<BoltEntry, void, undefined>
   for (const [id, { ttl }] of leases.after(0)) if (leases.aliases.get(id) === undefined) yield leaseEntry(id, ttl);
   // As bytes, all aliases come after the native ids.
   for (const [alias, id] of leases.aliases.unsigned()) {
-    const terms = leases.get(id);
-    if (terms !== undefined) yield leaseEntry(alias, terms.ttl);
+    const lease = leases.get(id);
+    if (lease !== undefined) yield leaseEntry(alias, lease.ttl);
   }
 }
 

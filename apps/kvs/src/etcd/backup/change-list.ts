@@ -1,13 +1,13 @@
-import { Effort, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
 import { invariant } from '@lolraft/raft-core';
-import { Past } from '../../state/past.js';
+import { RevisionView } from '../../state/past.js';
 import type { Store } from '../../state/store.js';
 import type { Version } from '../../state/version.js';
 import type { BoltEntry } from '../bolt/open-page.js';
 import { keyValueLength, writeKeyValue } from './key-value-message.js';
-import { orderOf } from './order.js';
+import { sortedIndexes } from './order.js';
 import { RevisionName } from './revision-name.js';
-import { VersionPlaces } from './version-places.js';
+import { VersionLocations } from './version-places.js';
 
 /** The cost of visiting a version, as the bytes that can be copied in the same time. */
 const VERSION_BYTES = 512;
@@ -25,15 +25,21 @@ export class ChangeList {
   /** Number of the first change after the compacted revision. */
   readonly #first: number;
   /** The version that each later change created, followed by the older versions in key order. */
-  readonly #places: VersionPlaces;
+  readonly #locations: VersionLocations;
   /** The revisions of the older versions. `#order` sorts them. */
   readonly #revisions: Float64Array;
   readonly #order: Uint32Array;
 
-  private constructor(store: Store, first: number, places: VersionPlaces, revisions: Float64Array, order: Uint32Array) {
+  private constructor(
+    store: Store,
+    first: number,
+    locations: VersionLocations,
+    revisions: Float64Array,
+    order: Uint32Array,
+  ) {
     this.#store = store;
     this.#first = first;
-    this.#places = places;
+    this.#locations = locations;
     this.#revisions = revisions;
     this.#order = order;
   }
@@ -41,41 +47,41 @@ export class ChangeList {
   /** @param store must not change as long as the list is used. */
   static *of(store: Store): Stepwise<ChangeList> {
     const { compactRevision, history, revision } = store;
-    const effort = new Effort();
+    const budget = new WorkBudget();
     const first = history.firstAfter(compactRevision);
     const changes = history.firstAfter(revision) - first;
-    const past = yield* Past.at(store, compactRevision, effort);
-    const revisions = new Float64Array(past.count(ALL));
-    const places = new VersionPlaces(changes + revisions.length, store.leases.aliases);
+    const view = yield* RevisionView.at(store, compactRevision, budget);
+    const revisions = new Float64Array(view.count(ALL));
+    const locations = new VersionLocations(changes + revisions.length, store.leases.aliases);
     let before = 0;
     const add = (version: Version): void => {
       if (!version.exists) return;
       if (version.change >= first) {
-        places.set(version.change - first, version);
+        locations.set(version.change - first, version);
         return;
       }
-      places.set(changes + before, version);
+      locations.set(changes + before, version);
       revisions[before++] = version.modRevision;
     };
     const walk = store.walk();
     for (let found = walk.next(); found !== undefined; found = walk.next()) {
       add(found);
-      if (effort.spend(VERSION_BYTES)) yield;
+      if (budget.spend(VERSION_BYTES)) yield;
     }
     let number = first;
     for (let change = history.logged(number); change !== undefined; change = history.logged(++number)) {
       add(change.replaced);
-      if (effort.spend(VERSION_BYTES)) yield;
+      if (budget.spend(VERSION_BYTES)) yield;
     }
     invariant(before === revisions.length, 'versions that are not in the count of keys');
-    return new ChangeList(store, first, places, revisions, yield* orderOf(revisions, compactRevision));
+    return new ChangeList(store, first, locations, revisions, yield* sortedIndexes(revisions, compactRevision));
   }
 
   *entries(): Generator<BoltEntry, void, undefined> {
     const { history } = this.#store;
     const changes = history.firstAfter(this.#store.revision) - this.#first;
-    const entry = new ChangeEntry(this.#places);
-    for (const place of this.#order) yield entry.put(this.#revisions[place] as number, changes + place);
+    const entry = new ChangeEntry(this.#locations);
+    for (const index of this.#order) yield entry.put(this.#revisions[index] as number, changes + index);
     for (let i = 0; i < changes; i++) {
       const change = history.logged(this.#first + i);
       if (change?.exists === true) yield entry.put(change.revision, i);
@@ -86,34 +92,34 @@ export class ChangeList {
 
 /** One object is reused for all changes, since there can be millions. */
 class ChangeEntry implements BoltEntry {
-  readonly #places: VersionPlaces;
+  readonly #locations: VersionLocations;
   readonly #name = new RevisionName();
   #revision = 0;
   /** The position of the change within its revision. */
   #ordinal = 0;
-  #place = 0;
+  #index = 0;
   #deleted: Version | undefined;
   key = this.#name.of(0);
   valueLength = 0;
 
-  constructor(places: VersionPlaces) {
-    this.#places = places;
+  constructor(locations: VersionLocations) {
+    this.#locations = locations;
   }
 
-  put(revision: number, place: number): this {
-    this.#place = place;
+  put(revision: number, index: number): this {
+    this.#index = index;
     this.#deleted = undefined;
-    this.valueLength = this.#places.lengthAt(place);
-    return this.#named(revision);
+    this.valueLength = this.#locations.lengthAt(index);
+    return this.#setKey(revision);
   }
 
   deletion(revision: number, deleted: Version): this {
     this.#deleted = deleted;
-    this.valueLength = keyValueLength(deleted, this.#places.aliases, true);
-    return this.#named(revision);
+    this.valueLength = keyValueLength(deleted, this.#locations.aliases, true);
+    return this.#setKey(revision);
   }
 
-  #named(revision: number): this {
+  #setKey(revision: number): this {
     this.#ordinal = revision === this.#revision ? this.#ordinal + 1 : 0;
     this.#revision = revision;
     this.key = this.#name.of(revision, this.#ordinal, this.#deleted !== undefined);
@@ -121,8 +127,8 @@ class ChangeEntry implements BoltEntry {
   }
 
   writeValue(target: Buffer, at: number): void {
-    const { aliases } = this.#places;
-    if (this.#deleted === undefined) writeKeyValue(target, at, this.#places.at(this.#place), aliases);
+    const { aliases } = this.#locations;
+    if (this.#deleted === undefined) writeKeyValue(target, at, this.#locations.at(this.#index), aliases);
     else writeKeyValue(target, at, this.#deleted, aliases, true);
   }
 }

@@ -1,5 +1,5 @@
 const REVISION_BYTES = 17;
-const BETWEEN = '_'.charCodeAt(0);
+const SEPARATOR = '_'.charCodeAt(0);
 /** Ends the name of a deletion. */
 const DELETED = 't'.charCodeAt(0);
 
@@ -11,10 +11,10 @@ export class RevisionName {
   readonly #ofPut = this.#bytes.subarray(0, REVISION_BYTES);
 
   /** The result is valid until the next call. */
-  of(revision: number, place = 0, isDeletion = false): Uint8Array {
+  of(revision: number, subRevision = 0, isDeletion = false): Uint8Array {
     const at = writeNumber(this.#bytes, 0, revision);
-    this.#bytes[at] = BETWEEN;
-    writeNumber(this.#bytes, at + 1, place);
+    this.#bytes[at] = SEPARATOR;
+    writeNumber(this.#bytes, at + 1, subRevision);
     return isDeletion ? this.#bytes : this.#ofPut;
   }
 }

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { Store } from '../../state/store.js';
 import { BoltDatabase } from '../bolt/database.js';
-import { leisurely } from '../leisurely.js';
-import type { Listener } from '../long-answer.js';
+import { runInBackground } from '../leisurely.js';
+import type { ResponseWriter } from '../long-answer.js';
 import { bucketsOf } from './buckets.js';
 import { ChangeList } from './change-list.js';
 
@@ -12,18 +12,18 @@ import { ChangeList } from './change-list.js';
  * @param state Returns the current state. Later changes are not in the snapshot.
  * @param version The version of etcd that can read the database.
  */
-export async function tellSnapshot(state: () => Store, version: string, listener: Listener): Promise<void> {
+export async function streamSnapshot(state: () => Store, version: string, writer: ResponseWriter): Promise<void> {
   const store = await cloneOf(state);
-  const changes = await leisurely(ChangeList.of(store));
+  const changes = await runInBackground(ChangeList.of(store));
   const database = await BoltDatabase.of(bucketsOf(store, changes));
   const hash = createHash('sha256');
   let remaining_bytes = database.bytes;
-  for await (const blob of database.pieces()) {
+  for await (const blob of database.chunks()) {
     hash.update(blob);
     remaining_bytes -= blob.length;
-    await listener.tell({ remaining_bytes, blob, version });
+    await writer.send({ remaining_bytes, blob, version });
   }
-  await listener.tell({ remaining_bytes, blob: hash.digest(), version });
+  await writer.send({ remaining_bytes, blob: hash.digest(), version });
 }
 
 /** Clones the state between two transactions. A large one is applied over several turns. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { Slices } from '@lolraft/app-kit';
+import { TimeSlicer } from '@lolraft/app-kit';
 import { damaged } from './damage.js';
 import { HEAD_BYTES, hasMagic, META_PAGE_BYTES, readMeta, readNumber, type StoredMeta } from './format.js';
 import { childrenOf, entriesOf, isBranch, type LeafEntry, overflowOf } from './read-page.js';
@@ -37,7 +37,7 @@ export class BoltFile {
   readonly hasInvalidMeta: boolean;
   readonly #source: ByteSource;
   readonly #meta: StoredMeta;
-  readonly #slices = new Slices();
+  readonly #slicer = new TimeSlicer();
 
   private constructor(source: ByteSource, meta: StoredMeta, hasInvalidMeta: boolean) {
     this.#source = source;
@@ -112,7 +112,7 @@ export class BoltFile {
   async #visitLeaf(page: Buffer, visit: Visitor): Promise<void> {
     for (const entry of entriesOf(page)) {
       visit(entry);
-      if (this.#slices.areOver()) await this.#slices.pause();
+      if (this.#slicer.areOver()) await this.#slicer.pause();
     }
   }
 

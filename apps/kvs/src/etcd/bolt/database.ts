@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
-import { Effort, type Stepwise } from '@lolraft/app-kit';
-import { leisurely } from '../leisurely.js';
-import { HEAD_BYTES, IS_BUCKET, PAGE_BYTES, PageKind, writeHead, writeMeta, writeNumber } from './format.js';
+import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
+import { runInBackground } from '../leisurely.js';
+import { HEAD_BYTES, IS_BUCKET, PAGE_BYTES, PageKind, writeHeader, writeMeta, writeNumber } from './format.js';
 import type { BoltEntry } from './open-page.js';
-import { PageRow } from './page-row.js';
+import { PageWriter } from './page-row.js';
 import { BoltTree } from './tree.js';
 
 export interface BoltBucket {
@@ -35,9 +35,9 @@ export class BoltDatabase {
 
   /** Yields to the event loop regularly. @param buckets At least one, sorted by name. */
   static async of(buckets: readonly BoltBucket[]): Promise<BoltDatabase> {
-    const row = new PageRow(FIRST_PAGES, true);
-    const root = await leisurely(writeTrees(buckets, row));
-    return new BoltDatabase(buckets, root, row.next);
+    const writer = new PageWriter(FIRST_PAGES, true);
+    const root = await runInBackground(writeTrees(buckets, writer));
+    return new BoltDatabase(buckets, root, writer.next);
   }
 
   get bytes(): number {
@@ -45,40 +45,40 @@ export class BoltDatabase {
   }
 
   /** Yields to the event loop regularly. */
-  async *pieces(): AsyncGenerator<Buffer, void, undefined> {
+  async *chunks(): AsyncGenerator<Buffer, void, undefined> {
     yield this.#firstPages();
-    const row = new PageRow(FIRST_PAGES, false);
-    for (const work = writeTrees(this.#buckets, row); work.next().done !== true; ) {
-      const pieces = row.take();
-      yield* pieces;
+    const writer = new PageWriter(FIRST_PAGES, false);
+    for (const work = writeTrees(this.#buckets, writer); work.next().done !== true; ) {
+      const chunks = writer.take();
+      yield* chunks;
       // One chunk takes about as long as the event loop may be blocked.
-      if (pieces.length > 0) await setImmediate();
+      if (chunks.length > 0) await setImmediate();
     }
-    yield* row.end();
+    yield* writer.end();
   }
 
   #firstPages(): Buffer {
     const first = Buffer.alloc(FIRST_PAGES * PAGE_BYTES);
     const meta = { root: this.#root, freeList: FREE_LIST, pages: this.#pages };
     for (const page of [0, 1]) writeMeta(first, page * PAGE_BYTES, page, meta);
-    writeHead(first, FREE_LIST * PAGE_BYTES, { page: FREE_LIST, kind: PageKind.FreeList, count: 0, more: 0 });
+    writeHeader(first, FREE_LIST * PAGE_BYTES, { page: FREE_LIST, kind: PageKind.FreeList, count: 0, overflow: 0 });
     return first;
   }
 }
 
 /** @returns the root page of the tree of buckets. */
-function* writeTrees(buckets: readonly BoltBucket[], row: PageRow): Stepwise<number> {
-  const effort = new Effort();
+function* writeTrees(buckets: readonly BoltBucket[], writer: PageWriter): Stepwise<number> {
+  const budget = new WorkBudget();
   const roots: number[] = [];
   for (const { entries } of buckets) {
-    const tree = new BoltTree(row);
+    const tree = new BoltTree(writer);
     for (const entry of entries()) {
       tree.add(entry);
-      if (effort.spend(ENTRY_BYTES + entry.valueLength)) yield;
+      if (budget.spend(ENTRY_BYTES + entry.valueLength)) yield;
     }
     roots.push(tree.end());
   }
-  const all = new BoltTree(row);
+  const all = new BoltTree(writer);
   for (const [i, { name }] of buckets.entries()) all.add(bucketEntry(name, roots[i] ?? 0), IS_BUCKET);
   return all.end();
 }
@@ -90,7 +90,7 @@ function bucketEntry(name: string, root: number): BoltEntry {
     writeValue: (target, at) => {
       const counter = 0;
       const end = writeNumber(target, writeNumber(target, at, root), counter);
-      if (root === 0) writeHead(target, end, { page: 0, kind: PageKind.Leaf, count: 0, more: 0 });
+      if (root === 0) writeHeader(target, end, { page: 0, kind: PageKind.Leaf, count: 0, overflow: 0 });
     },
   };
 }

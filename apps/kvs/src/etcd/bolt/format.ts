@@ -30,12 +30,12 @@ const MAGIC = 0xed0c_daed;
 const VERSION = 2;
 const META_BYTES = 56;
 
-export interface PageHead {
+export interface PageHeader {
   readonly page: number;
   readonly kind: (typeof PageKind)[keyof typeof PageKind];
   readonly count: number;
   /** The number of overflow pages after this one. */
-  readonly more: number;
+  readonly overflow: number;
 }
 
 /** Writes a non-negative safe integer as 64 bits. @returns the end offset. */
@@ -44,11 +44,11 @@ export function writeNumber(target: Buffer, at: number, value: number): number {
   return target.writeUInt32LE(Math.floor(value / 2 ** 32), at + 4);
 }
 
-export function writeHead(target: Buffer, at: number, { page, kind, count, more }: PageHead): void {
+export function writeHeader(target: Buffer, at: number, { page, kind, count, overflow }: PageHeader): void {
   writeNumber(target, at, page);
   target.writeUInt16LE(kind, at + 8);
   target.writeUInt16LE(count, at + 10);
-  target.writeUInt32LE(more, at + 12);
+  target.writeUInt32LE(overflow, at + 12);
 }
 
 /** The content of a meta page. */
@@ -62,7 +62,7 @@ export interface Meta {
 
 /** @param page 0 or 1. It is also the transaction id, and readers use the page with the higher one. */
 export function writeMeta(target: Buffer, at: number, page: number, { root, freeList, pages }: Meta): void {
-  writeHead(target, at, { page, kind: PageKind.Meta, count: 0, more: 0 });
+  writeHeader(target, at, { page, kind: PageKind.Meta, count: 0, overflow: 0 });
   const start = at + HEAD_BYTES;
   target.writeUInt32LE(MAGIC, start);
   target.writeUInt32LE(VERSION, start + 4);

@@ -1,5 +1,5 @@
 import { copyInto, copyOf } from '../../state/bytes.js';
-import { ELEMENT_BYTES, HEAD_BYTES, PAGE_BYTES, PageKind, writeHead, writeNumber } from './format.js';
+import { ELEMENT_BYTES, HEAD_BYTES, PAGE_BYTES, PageKind, writeHeader, writeNumber } from './format.js';
 
 /** An entry of a bucket. It is valid until the iterator advances. */
 export interface BoltEntry {
@@ -14,15 +14,15 @@ type TreePage = typeof PageKind.Branch | typeof PageKind.Leaf;
 /**
  * The minimum number of elements in a page, whatever their size. With one child per branch, levels would never end.
  */
-const LEAST = { [PageKind.Leaf]: 1, [PageKind.Branch]: 2 } as const;
+const MIN_ELEMENTS = { [PageKind.Leaf]: 1, [PageKind.Branch]: 2 } as const;
 
 const NO_KEY: Uint8Array = new Uint8Array(0);
 
 /** A page of a tree to which elements are added in the order of their keys. */
-export class OpenPage {
+export class PageBuilder {
   readonly #kind: TreePage;
   /** Whether the page only computes its size, and stores no content. */
-  readonly #isMeasured: boolean;
+  readonly #isDryRun: boolean;
   readonly #elements: Buffer;
   /** Keys and values, in the order of elements. */
   #content: Buffer;
@@ -30,11 +30,11 @@ export class OpenPage {
   #count = 0;
   #firstKey = NO_KEY;
 
-  constructor(kind: TreePage, isMeasured: boolean) {
+  constructor(kind: TreePage, isDryRun: boolean) {
     this.#kind = kind;
-    this.#isMeasured = isMeasured;
-    this.#elements = Buffer.allocUnsafe(isMeasured ? 0 : PAGE_BYTES);
-    this.#content = Buffer.allocUnsafe(isMeasured ? 0 : PAGE_BYTES);
+    this.#isDryRun = isDryRun;
+    this.#elements = Buffer.allocUnsafe(isDryRun ? 0 : PAGE_BYTES);
+    this.#content = Buffer.allocUnsafe(isDryRun ? 0 : PAGE_BYTES);
   }
 
   get isEmpty(): boolean {
@@ -51,8 +51,8 @@ export class OpenPage {
   }
 
   /** Whether an element with so many bytes of key and value fits. Below the minimum count, every element does. */
-  hasRoom(bytes: number): boolean {
-    return this.#count < LEAST[this.#kind] || this.#bytesWith(1, bytes) <= PAGE_BYTES;
+  fits(bytes: number): boolean {
+    return this.#count < MIN_ELEMENTS[this.#kind] || this.#bytesWith(1, bytes) <= PAGE_BYTES;
   }
 
   #bytesWith(elements: number, bytes: number): number {
@@ -63,7 +63,7 @@ export class OpenPage {
     const { key, valueLength } = entry;
     const [at, start] = [this.#count * ELEMENT_BYTES, this.#contentBytes];
     this.#begin(key, valueLength);
-    if (this.#isMeasured) return;
+    if (this.#isDryRun) return;
     entry.writeValue(this.#content, start + key.length);
     const elements = this.#elements;
     elements.writeUInt32LE(flags, at);
@@ -75,7 +75,7 @@ export class OpenPage {
   addChild(firstKey: Uint8Array, page: number): void {
     const [at, start] = [this.#count * ELEMENT_BYTES, this.#contentBytes];
     this.#begin(firstKey, 0);
-    if (this.#isMeasured) return;
+    if (this.#isDryRun) return;
     const elements = this.#elements;
     elements.writeUInt32LE(start, at);
     elements.writeUInt32LE(firstKey.length, at + 4);
@@ -87,7 +87,7 @@ export class OpenPage {
     const start = this.#contentBytes;
     this.#contentBytes += key.length + valueLength;
     this.#count++;
-    if (this.#isMeasured) return;
+    if (this.#isDryRun) return;
     if (this.#contentBytes > this.#content.length) {
       const content = Buffer.allocUnsafe(this.#contentBytes);
       this.#content.copy(content, 0, 0, start);
@@ -99,12 +99,12 @@ export class OpenPage {
   /** Writes the page and its overflow pages. @param page Its page number. */
   write(target: Buffer, at: number, page: number): void {
     const [count, pages] = [this.#count, this.pages];
-    writeHead(target, at, { page, kind: this.#kind, count, more: pages - 1 });
-    const placeAt = this.#kind === PageKind.Leaf ? 4 : 0;
+    writeHeader(target, at, { page, kind: this.#kind, count, overflow: pages - 1 });
+    const offsetField = this.#kind === PageKind.Leaf ? 4 : 0;
     // Converts the offsets from content-relative to element-relative.
     for (let i = 0; i < count; i++) {
-      const place = i * ELEMENT_BYTES + placeAt;
-      this.#elements.writeUInt32LE(this.#elements.readUInt32LE(place) + (count - i) * ELEMENT_BYTES, place);
+      const position = i * ELEMENT_BYTES + offsetField;
+      this.#elements.writeUInt32LE(this.#elements.readUInt32LE(position) + (count - i) * ELEMENT_BYTES, position);
     }
     const content = at + HEAD_BYTES + count * ELEMENT_BYTES;
     this.#elements.copy(target, at + HEAD_BYTES, 0, count * ELEMENT_BYTES);

@@ -1,23 +1,23 @@
 import { PAGE_BYTES } from './format.js';
-import type { OpenPage } from './open-page.js';
+import type { PageBuilder } from './open-page.js';
 
 /** The size of an output chunk. */
-const PIECE_BYTES = 16 * PAGE_BYTES;
+const CHUNK_BYTES = 16 * PAGE_BYTES;
 
 /** Writes consecutive pages of a file into chunks. */
-export class PageRow {
+export class PageWriter {
   /** Whether pages are only counted. */
-  readonly isMeasured: boolean;
+  readonly isDryRun: boolean;
   /** Number of the page that comes next. */
   #next: number;
   readonly #full: Buffer[] = [];
-  #piece: Buffer;
+  #chunk: Buffer;
   #used = 0;
 
-  constructor(first: number, isMeasured: boolean) {
+  constructor(first: number, isDryRun: boolean) {
     this.#next = first;
-    this.isMeasured = isMeasured;
-    this.#piece = Buffer.allocUnsafeSlow(isMeasured ? 0 : PIECE_BYTES);
+    this.isDryRun = isDryRun;
+    this.#chunk = Buffer.allocUnsafeSlow(isDryRun ? 0 : CHUNK_BYTES);
   }
 
   get next(): number {
@@ -25,21 +25,21 @@ export class PageRow {
   }
 
   /** @returns the page number. */
-  add(page: OpenPage): number {
+  add(page: PageBuilder): number {
     const number = this.#next;
     this.#next += page.pages;
-    if (this.isMeasured) return number;
+    if (this.isDryRun) return number;
     const bytes = page.pages * PAGE_BYTES;
-    if (this.#used + bytes > this.#piece.length) this.#turn(bytes);
-    page.write(this.#piece, this.#used, number);
+    if (this.#used + bytes > this.#chunk.length) this.#flush(bytes);
+    page.write(this.#chunk, this.#used, number);
     this.#used += bytes;
     return number;
   }
 
-  #turn(needed: number): void {
-    for (let at = 0; at < this.#used; at += PIECE_BYTES)
-      this.#full.push(this.#piece.subarray(at, Math.min(at + PIECE_BYTES, this.#used)));
-    this.#piece = Buffer.allocUnsafeSlow(Math.max(PIECE_BYTES, needed));
+  #flush(needed: number): void {
+    for (let at = 0; at < this.#used; at += CHUNK_BYTES)
+      this.#full.push(this.#chunk.subarray(at, Math.min(at + CHUNK_BYTES, this.#used)));
+    this.#chunk = Buffer.allocUnsafeSlow(Math.max(CHUNK_BYTES, needed));
     this.#used = 0;
   }
 
@@ -50,7 +50,7 @@ export class PageRow {
 
   /** Flushes the last pages, and returns the remaining chunks. */
   end(): Buffer[] {
-    this.#turn(0);
+    this.#flush(0);
     return this.take();
   }
 }

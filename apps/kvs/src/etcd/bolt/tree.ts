@@ -1,46 +1,46 @@
 import { PageKind } from './format.js';
-import { type BoltEntry, OpenPage } from './open-page.js';
-import type { PageRow } from './page-row.js';
+import { type BoltEntry, PageBuilder } from './open-page.js';
+import type { PageWriter } from './page-row.js';
 
 /**
  * Writes a B+ tree in key order. A page is written when the next entry does not fit. So each level has one open page,
  * however large the tree is, and a branch follows its children.
  */
 export class BoltTree {
-  readonly #row: PageRow;
+  readonly #writer: PageWriter;
   /** The open page of each level, the leaf first. */
-  readonly #levels: OpenPage[];
+  readonly #levels: PageBuilder[];
 
-  constructor(row: PageRow) {
-    this.#row = row;
-    this.#levels = [new OpenPage(PageKind.Leaf, row.isMeasured)];
+  constructor(writer: PageWriter) {
+    this.#writer = writer;
+    this.#levels = [new PageBuilder(PageKind.Leaf, writer.isDryRun)];
   }
 
   add(entry: BoltEntry, flags = 0): void {
-    const leaf = this.#roomAt(0, entry.key.length + entry.valueLength);
+    const leaf = this.#pageFor(0, entry.key.length + entry.valueLength);
     leaf.addEntry(entry, flags);
   }
 
   /** @returns the open page of this level, with free space for so many bytes. */
-  #roomAt(level: number, bytes: number): OpenPage {
-    const page = (this.#levels[level] ??= new OpenPage(PageKind.Branch, this.#row.isMeasured));
-    if (!page.hasRoom(bytes)) this.#close(page, level);
+  #pageFor(level: number, bytes: number): PageBuilder {
+    const page = (this.#levels[level] ??= new PageBuilder(PageKind.Branch, this.#writer.isDryRun));
+    if (!page.fits(bytes)) this.#close(page, level);
     return page;
   }
 
-  #close(page: OpenPage, level: number): void {
+  #close(page: PageBuilder, level: number): void {
     const { firstKey } = page;
-    const number = this.#row.add(page);
+    const number = this.#writer.add(page);
     page.clear();
-    this.#roomAt(level + 1, firstKey.length).addChild(firstKey, number);
+    this.#pageFor(level + 1, firstKey.length).addChild(firstKey, number);
   }
 
   /** Call it once. @returns the number of the root page; 0 if the tree is empty and has no page. */
   end(): number {
     for (let level = 0; ; level++) {
-      const page = this.#levels[level] as OpenPage;
+      const page = this.#levels[level] as PageBuilder;
       if (page.isEmpty) return 0;
-      if (level === this.#levels.length - 1) return this.#row.add(page);
+      if (level === this.#levels.length - 1) return this.#writer.add(page);
       this.#close(page, level);
     }
   }

@@ -1,5 +1,5 @@
 /** Keeps the first `limit` items of an order. It is a binary heap, so no call takes long and a sort can pause. */
-export class Best<T> {
+export class TopK<T> {
   /** The root is the item that comes last. */
   readonly #heap: T[] = [];
   readonly #limit: number;

@@ -1,5 +1,5 @@
 import { encodeMessage } from '@lolraft/proto-kit';
-import { type HttpAnswer, jsonAnswer } from '@lolraft/service-kit';
+import { type HttpResponse, jsonHttpResponse } from '@lolraft/service-kit';
 import type { Call } from '../../api/call.js';
 import type { NodeMemory, Reservation } from '../../api/node-memory.js';
 import { isLong, sizeOf } from '../../api/response-size.js';
@@ -14,7 +14,7 @@ import { viewOf } from './pages.js';
 import type { EtcdService } from '../service.js';
 
 /** A response up to this size is encoded at once: it fits a time slice, and a paged message is encoded twice. */
-const MAX_WHOLE_BYTES = 4 * 1024 * 1024;
+const MAX_UNPAGED_BYTES = 4 * 1024 * 1024;
 
 /** Encodes a response for gRPC, in pages if it is large. @throws {EtcdError} if there is no memory for it. */
 export function grpcResponse(
@@ -23,15 +23,15 @@ export function grpcResponse(
   response: object,
   call: Call,
 ): Uint8Array | Promise<LongMessage> {
-  if (viewOf(response) === undefined && sizeOf(response, MAX_WHOLE_BYTES) <= MAX_WHOLE_BYTES)
+  if (viewOf(response) === undefined && sizeOf(response, MAX_UNPAGED_BYTES) <= MAX_UNPAGED_BYTES)
     return encodeMessage(method.response, response);
   return pagedMessage(method.responseName, response, reserve(memory, response, call));
 }
 
 /** The same as JSON. */
-export function jsonResponse(service: EtcdService, method: EtcdMethod, response: object, call: Call): HttpAnswer {
+export function jsonResponse(service: EtcdService, method: EtcdMethod, response: object, call: Call): HttpResponse {
   const type = method.responseName;
-  if (viewOf(response) === undefined && !isLong(response)) return jsonAnswer(toJson(type, response));
+  if (viewOf(response) === undefined && !isLong(response)) return jsonHttpResponse(toJson(type, response));
   const reservation = reserve(service.memory, response, call);
   return {
     status: 200,

@@ -1,11 +1,11 @@
-import { Effort, type Stepwise } from '@lolraft/app-kit';
+import { WorkBudget, type Stepwise } from '@lolraft/app-kit';
 import { PAGE_BYTES } from '@lolraft/kvs-client';
 import { responseBytes, toKeyValue, viewOf } from '../../state/key-value.js';
 import { type Batches, KeyView, type Segment } from '../../state/key-view.js';
 import type { Version } from '../../state/version.js';
 import { keyValueOf, type RangeBody } from '../answers.js';
-import { Best } from './best.js';
-import { refusal } from '../errors.js';
+import { TopK } from './best.js';
+import { etcdError } from '../errors.js';
 import { Pages } from './pages.js';
 import type { EtcdRange } from '../range.js';
 import type { View } from '../../api/views.js';
@@ -32,8 +32,8 @@ export class LongRange {
   /** @throws {EtcdError} if the view does not have the revision of a segment. */
   constructor(view: View, wanted: EtcdRange, segments: readonly Segment[]) {
     for (const { revision } of segments) {
-      if (revision < view.store.oldestRevision) throw refusal('compacted');
-      if (revision > view.store.revision) throw refusal('futureRevision');
+      if (revision < view.store.oldestRevision) throw etcdError('compacted');
+      if (revision > view.store.revision) throw etcdError('futureRevision');
     }
     this.#view = view;
     this.#wanted = wanted;
@@ -80,21 +80,21 @@ export class LongRange {
 
   *#sorted(): Stepwise<Selection> {
     const wanted = this.#wanted;
-    const best = new Best<Version>(wanted.maxKeys, (a, b) => wanted.compare(a, b) || a.compareWith(b));
-    const effort = new Effort();
+    const best = new TopK<Version>(wanted.maxKeys, (a, b) => wanted.compare(a, b) || a.compareWith(b));
+    const budget = new WorkBudget();
     let matches = 0;
     for (const batch of this.#matches()) {
       for (const found of batch ?? []) {
         if (++matches <= wanted.maxKeys) this.#view.hold(1);
         best.add(found);
-        if (effort.spend(found.size)) yield;
+        if (budget.spend(found.size)) yield;
       }
       yield;
     }
     const kept: Version[] = [];
     for (let last = best.pop(); last !== undefined; last = best.pop()) {
       kept.push(last);
-      if (effort.spend(last.size)) yield;
+      if (budget.spend(last.size)) yield;
     }
     return { more: matches > kept.length, kept: kept.reverse() };
   }

@@ -2,7 +2,7 @@ import type { OperationResult, RangeResult, TxnResult } from '@lolraft/kvs-clien
 import { InternalError } from '@lolraft/raft-core';
 import { segmentsOf } from '../../state/key-view.js';
 import { type Bounds, boundsOf } from '../../state/keys.js';
-import { keyValueOf, previous, rangeAnswer, type RangeBody } from '../answers.js';
+import { keyValueOf, prevKvOf, rangeBodyOf, type RangeBody } from '../answers.js';
 import { LongRange } from './long-range.js';
 import { EtcdRange } from '../range.js';
 import { deletionOf, putOf } from '../requests.js';
@@ -68,28 +68,28 @@ export class TxnResponse {
   }
 
   #txn(request: proto.TxnRequest.$Properties, { succeeded, results }: TxnResult): TxnBody {
-    const asked = (succeeded ? request.success : request.failure) ?? [];
-    return { succeeded, responses: results.map((result, i) => this.#operation(asked[i] ?? missing(), result)) };
+    const operations = (succeeded ? request.success : request.failure) ?? [];
+    return { succeeded, responses: results.map((result, i) => this.#operation(operations[i] ?? missing(), result)) };
   }
 
-  #operation(asked: proto.RequestOp.$Properties, result: OperationResult): OperationBody {
+  #operation(operation: proto.RequestOp.$Properties, result: OperationResult): OperationBody {
     // As with etcd, an inner transaction has an empty header.
     if (result.type === 'txn')
-      return { response_txn: { header: {}, ...this.#txn(asked.request_txn ?? missing(), result) } };
-    if (hasChanged(result)) this.#writes.push(asked);
+      return { response_txn: { header: {}, ...this.#txn(operation.request_txn ?? missing(), result) } };
+    if (hasChanged(result)) this.#writes.push(operation);
     const header = { revision: this.#writes.length > 0 ? this.#after : this.#before };
     switch (result.type) {
       case 'put':
-        return { response_put: { header, prev_kv: previous(result.prevKv) } };
+        return { response_put: { header, prev_kv: prevKvOf(result.prevKv) } };
       case 'deleteRange':
         return { response_delete_range: { header, deleted: result.deleted, prev_kvs: result.prevKvs.map(keyValueOf) } };
       case 'range':
-        return { response_range: this.#range(new EtcdRange(asked.request_range ?? missing()), result, header) };
+        return { response_range: this.#range(new EtcdRange(operation.request_range ?? missing()), result, header) };
     }
   }
 
   #range(wanted: EtcdRange, first: RangeResult, header: proto.ResponseHeader.$Properties): RangeResponse {
-    if (wanted.isAnsweredBy(first)) return { header, ...rangeAnswer(wanted.answer(first)) };
+    if (wanted.isCoveredBy(first)) return { header, ...rangeBodyOf(wanted.select(first)) };
     const response = { header, kvs: [], more: true, count: first.count };
     this.#cut.push({ wanted, response, writes: this.#writes.length });
     return response;

@@ -47,7 +47,7 @@ export class Fleet implements AsyncDisposable {
   }
 
   /** Bootstraps a cluster of these nodes, with capacity for so many nodes in total. */
-  static async found(
+  static async bootstrap(
     ids: readonly string[],
     room = 8,
     flags: readonly string[] = [],
@@ -202,7 +202,7 @@ export class Fleet implements AsyncDisposable {
   }
 
   /** Resolves when a node's status meets the condition. */
-  async says(
+  async waitForStatus(
     id: string,
     what: string,
     condition: (status: NodeStatus) => boolean,

@@ -49,11 +49,11 @@ export async function until(
 }
 
 /** Retries while no node responds: on a busy machine, a node may be silent for longer than the keep-alive timeout. */
-export async function answered<T>(ask: () => Promise<T>, bound = 120_000): Promise<T> {
+export async function retryUnavailable<T>(call: () => Promise<T>, bound = 120_000): Promise<T> {
   const end = performance.now() + bound;
   for (;;) {
     try {
-      return await ask();
+      return await call();
     } catch (error) {
       if (!(error instanceof RaftError && error.code === 'UNAVAILABLE') || performance.now() >= end) throw error;
     }
@@ -115,7 +115,7 @@ export class Processes implements AsyncDisposable {
 
   /** A node's current status, if it responds in time. */
   status({ address }: LocalNode): Promise<NodeStatus> {
-    return answered(() => this.client.status(address));
+    return retryUnavailable(() => this.client.status(address));
   }
 
   /** Waits until a node has applied all writes. */
@@ -138,7 +138,7 @@ export class Processes implements AsyncDisposable {
 
   /** Has a node take a snapshot, and waits until it is recorded. */
   takeSnapshot({ address }: LocalNode): Promise<TakenSnapshot> {
-    return answered(() => this.client.takeSnapshot(address));
+    return retryUnavailable(() => this.client.takeSnapshot(address));
   }
 
   /** Fills the store with this many large values. */

@@ -22,11 +22,11 @@ export class ShardedStore implements AsyncDisposable {
   }
 
   static async found(ids: readonly string[], shards: number): Promise<ShardedStore> {
-    return new ShardedStore(await Fleet.found(ids, ids.length + 1, ['--shards', String(shards)]), ids);
+    return new ShardedStore(await Fleet.bootstrap(ids, ids.length + 1, ['--shards', String(shards)]), ids);
   }
 
   /** Waits until there are so many shards, and nothing moves. */
-  async cut(shards: number): Promise<ShardMap> {
+  async waitForShards(shards: number): Promise<ShardMap> {
     let map: ShardMap | undefined;
     await until(
       async () => {

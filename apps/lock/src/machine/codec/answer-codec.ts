@@ -1,4 +1,4 @@
-import type { Answer, ObjectInfo, SessionInfo, StakeInfo } from '../model/queries.js';
+import type { QueryResponse, ObjectInfo, SessionInfo, StakeInfo } from '../model/queries.js';
 import { MAX_LIST } from '../model/queries.js';
 import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
 import type { AcquireResult, LeaveResult } from '../model/results.js';
@@ -54,7 +54,7 @@ const requestState: Shape<RequestState> = {
 
 const stakes = list(stakeInfo, MAX_LIST);
 
-const answer = union<Answer, 'type'>(
+const response = union<QueryResponse, 'type'>(
   'type',
   {
     checked: [1, { isCurrent: flag, newest: number() }],
@@ -78,11 +78,11 @@ const answer = union<Answer, 'type'>(
   unknownVariant('the answer'),
 );
 
-export function encodeAnswer(value: Answer): Uint8Array {
-  return encodeAs(answer, value);
+export function encodeQueryResponse(value: QueryResponse): Uint8Array {
+  return encodeAs(response, value);
 }
 
 /** @throws {UnknownEntryError | ProtocolError} if the bytes are not a valid query response. */
-export function decodeAnswer(bytes: Uint8Array): Answer {
-  return decodeAs('the answer', answer, bytes);
+export function decodeQueryResponse(bytes: Uint8Array): QueryResponse {
+  return decodeAs('the answer', response, bytes);
 }

@@ -5,40 +5,40 @@ const encoder = new TextEncoder();
 /** A growable byte buffer. */
 export class ByteWriter {
   #bytes = new Uint8Array(128);
-  #at = 0;
+  #offset = 0;
 
   /** Returns a copy of the bytes written. */
   finish(): Uint8Array {
-    return copyBytes(this.#bytes.subarray(0, this.#at));
+    return copyBytes(this.#bytes.subarray(0, this.#offset));
   }
 
-  #room(length: number): void {
-    if (this.#at + length <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.max(2 * this.#bytes.length, this.#at + length));
-    grown.set(this.#bytes.subarray(0, this.#at));
+  #ensureCapacity(length: number): void {
+    if (this.#offset + length <= this.#bytes.length) return;
+    const grown = new Uint8Array(Math.max(2 * this.#bytes.length, this.#offset + length));
+    grown.set(this.#bytes.subarray(0, this.#offset));
     this.#bytes = grown;
   }
 
   byte(value: number): void {
-    this.#room(1);
-    this.#bytes[this.#at++] = value;
+    this.#ensureCapacity(1);
+    this.#bytes[this.#offset++] = value;
   }
 
   /** Writes a base-128 varint, as in Protocol Buffers. @param value A non-negative safe integer. */
   varint(value: number): void {
-    this.#room(8);
-    let rest = value;
-    while (rest >= 0x80) {
-      this.#bytes[this.#at++] = (rest % 0x80) | 0x80;
-      rest = Math.floor(rest / 0x80);
+    this.#ensureCapacity(8);
+    let remaining = value;
+    while (remaining >= 0x80) {
+      this.#bytes[this.#offset++] = (remaining % 0x80) | 0x80;
+      remaining = Math.floor(remaining / 0x80);
     }
-    this.#bytes[this.#at++] = rest;
+    this.#bytes[this.#offset++] = remaining;
   }
 
   raw(bytes: Uint8Array): void {
-    this.#room(bytes.length);
-    this.#bytes.set(bytes, this.#at);
-    this.#at += bytes.length;
+    this.#ensureCapacity(bytes.length);
+    this.#bytes.set(bytes, this.#offset);
+    this.#offset += bytes.length;
   }
 
   bytes(bytes: Uint8Array): void {

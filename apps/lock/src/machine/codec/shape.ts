@@ -53,8 +53,8 @@ export function optional<T extends object | string>(shape: Shape<T>): Shape<T | 
   };
 }
 
-/** A list. Decoding fails if it has more than `most` items. */
-export function list<T>(shape: Shape<T>, most: number): Shape<readonly T[]> {
+/** A list. Decoding fails if it has more than `maxLength` items. */
+export function list<T>(shape: Shape<T>, maxLength: number): Shape<readonly T[]> {
   return {
     write: (writer, values) => {
       writer.varint(values.length);
@@ -62,7 +62,7 @@ export function list<T>(shape: Shape<T>, most: number): Shape<readonly T[]> {
     },
     read: (reader) => {
       const length = reader.varint();
-      if (length > most) reader.fail('a list is too long');
+      if (length > maxLength) reader.fail('a list is too long');
       return Array.from({ length }, () => shape.read(reader));
     },
   };

@@ -19,58 +19,59 @@ export const MAX_CHECKPOINT_BATCH = 1_024;
 
 const encoder = new TextEncoder();
 /** Matches a lone surrogate, which UTF-8 cannot encode. */
-const BROKEN_TEXT = /\p{Surrogate}/u;
+const LONE_SURROGATE = /\p{Surrogate}/u;
 
 /** The length in UTF-8 bytes. */
 export function sizeOf(text: string): number {
   return encoder.encode(text).length;
 }
 
-function faultOfText(what: string, text: string, least: number, most: number): string | undefined {
+function validateText(what: string, text: string, min: number, max: number): string | undefined {
   // Each character takes at least one byte, so a string with too many characters need not be encoded.
-  const size = text.length > most ? text.length : sizeOf(text);
-  if (size < least || size > most) return `${what} must be ${least} to ${most} bytes, not ${size}`;
-  return BROKEN_TEXT.test(text) ? `${what} is not Unicode` : undefined;
+  const size = text.length > max ? text.length : sizeOf(text);
+  if (size < min || size > max) return `${what} must be ${min} to ${max} bytes, not ${size}`;
+  return LONE_SURROGATE.test(text) ? `${what} is not Unicode` : undefined;
 }
 
-const faultOfName = (name: string): string | undefined => faultOfText('a name', name, 1, MAX_QUOTAS.nameBytes);
+const validateName = (name: string): string | undefined => validateText('a name', name, 1, MAX_QUOTAS.nameBytes);
 
-function faultOfNamespace(namespace: string): string | undefined {
+function validateNamespace(namespace: string): string | undefined {
   if (isNamespace(namespace)) return undefined;
   return 'a namespace is 1 to 63 letters, digits, "-", "_" or ".", the first a letter or digit';
 }
 
-function faultOfSession(session: string): string | undefined {
+function validateSession(session: string): string | undefined {
   return isSessionId(session) ? undefined : 'a session id is 32 lower-case hexadecimal digits';
 }
 
-function faultOfNumber(what: string, value: number, least: number, most: number): string | undefined {
-  if (Number.isSafeInteger(value) && value >= least && value <= most) return undefined;
-  return `${what} must be a whole number from ${least} to ${most}, not ${value}`;
+function validateInteger(what: string, value: number, min: number, max: number): string | undefined {
+  if (Number.isSafeInteger(value) && value >= min && value <= max) return undefined;
+  return `${what} must be a whole number from ${min} to ${max}, not ${value}`;
 }
 
-const ANY = Number.MAX_SAFE_INTEGER;
+const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
 /** An `acquire` or `leave` request must not be below the floor. A request being released or cancelled may be. */
-function faultOfFloor(command: Extract<Command, { readonly floor: number }>): string | undefined {
-  const most = command.type === 'acquire' || command.type === 'leave' ? command.request : ANY;
-  return faultOfNumber('floor', command.floor, 0, most);
+function validateFloor(command: Extract<Command, { readonly floor: number }>): string | undefined {
+  const max = command.type === 'acquire' || command.type === 'leave' ? command.request : NO_LIMIT;
+  return validateInteger('floor', command.floor, 0, max);
 }
 
-function faultOfValue({ length }: Uint8Array): string | undefined {
+function validateValue({ length }: Uint8Array): string | undefined {
   return length > MAX_QUOTAS.valueBytes ? `a value must be at most ${MAX_QUOTAS.valueBytes} bytes` : undefined;
 }
 
-function faultOfWant(want: Want): string | undefined {
+function validateWant(want: Want): string | undefined {
   switch (want.kind) {
     case 'semaphore':
       return (
-        faultOfNumber('permits', want.permits, 1, MAX_PERMITS) ?? faultOfNumber('weight', want.weight, 1, want.permits)
+        validateInteger('permits', want.permits, 1, MAX_PERMITS) ??
+        validateInteger('weight', want.weight, 1, want.permits)
       );
     case 'election':
-      return faultOfValue(want.value);
+      return validateValue(want.value);
     case 'barrier':
-      return faultOfNumber('parties', want.parties, 1, MAX_PARTIES);
+      return validateInteger('parties', want.parties, 1, MAX_PARTIES);
     case 'mutex':
     case 'rwlock':
       return undefined;
@@ -80,44 +81,44 @@ function faultOfWant(want: Want): string | undefined {
 /** Returns why a command is invalid in any state, or undefined if it is valid. */
 export function findFault(command: Command): string | undefined {
   if ('session' in command) {
-    const fault = faultOfSession(command.session);
+    const fault = validateSession(command.session);
     if (fault !== undefined) return fault;
   }
   if ('request' in command) {
-    const fault = faultOfNumber('a request id', command.request, 1, ANY);
+    const fault = validateInteger('a request id', command.request, 1, NO_LIMIT);
     if (fault !== undefined) return fault;
   }
   if ('floor' in command) {
-    const fault = faultOfFloor(command);
+    const fault = validateFloor(command);
     if (fault !== undefined) return fault;
   }
   if ('name' in command) {
-    const fault = faultOfName(command.name);
+    const fault = validateName(command.name);
     if (fault !== undefined) return fault;
   }
   if ('namespace' in command) {
-    const fault = faultOfNamespace(command.namespace);
+    const fault = validateNamespace(command.namespace);
     if (fault !== undefined) return fault;
   }
   if ('token' in command && !isPositive(command.token)) return 'a token is a whole number from 1';
   switch (command.type) {
     case 'openSession':
       return (
-        faultOfText('an owner', command.owner, 0, MAX_QUOTAS.ownerBytes) ??
-        faultOfNumber('ttlMs', command.ttlMs, MIN_TTL_MS, MAX_TTL_MS)
+        validateText('an owner', command.owner, 0, MAX_QUOTAS.ownerBytes) ??
+        validateInteger('ttlMs', command.ttlMs, MIN_TTL_MS, MAX_TTL_MS)
       );
     case 'expireSessions':
-      return faultOfExpiry(command.term, command.sessions);
+      return validateExpiry(command.term, command.sessions);
     case 'checkpointSessions':
-      return faultOfCheckpoints(command);
+      return validateCheckpoints(command);
     case 'acquire':
-      return faultOfWant(command.want);
+      return validateWant(command.want);
     case 'proclaim':
-      return faultOfValue(command.value);
+      return validateValue(command.value);
     case 'setQuotas': {
       const { quotas } = command;
       if (quotas === undefined) return undefined;
-      return QUOTA_NAMES.map((name) => faultOfNumber(name, quotas[name], 0, MAX_QUOTAS[name])).find(
+      return QUOTA_NAMES.map((name) => validateInteger(name, quotas[name], 0, MAX_QUOTAS[name])).find(
         (fault) => fault !== undefined,
       );
     }
@@ -131,7 +132,7 @@ export function findFault(command: Command): string | undefined {
   }
 }
 
-function faultOfExpiry(
+function validateExpiry(
   term: number,
   sessions: readonly { readonly session: string; readonly epoch: number }[],
 ): string | undefined {
@@ -139,47 +140,49 @@ function faultOfExpiry(
     return `a command expires 1 to ${MAX_EXPIRY_BATCH} sessions`;
   if (new Set(sessions.map(({ session }) => session)).size !== sessions.length) return 'a session is named twice';
   return (
-    faultOfNumber('term', term, 1, ANY) ??
+    validateInteger('term', term, 1, NO_LIMIT) ??
     sessions
-      .map(({ session, epoch }) => faultOfSession(session) ?? faultOfNumber('epoch', epoch, 1, ANY))
+      .map(({ session, epoch }) => validateSession(session) ?? validateInteger('epoch', epoch, 1, NO_LIMIT))
       .find((fault) => fault !== undefined)
   );
 }
 
-function faultOfCheckpoints({ term, clock, sessions, cleared }: CheckpointSessions): string | undefined {
+function validateCheckpoints({ term, clock, sessions, cleared }: CheckpointSessions): string | undefined {
   if (Math.max(sessions.length, cleared.length) > MAX_CHECKPOINT_BATCH)
     return `a command sets at most ${MAX_CHECKPOINT_BATCH} checkpoints, and clears at most as many`;
   return [
-    faultOfNumber('term', term, 1, ANY),
-    faultOfNumber('clock', clock, 0, ANY),
+    validateInteger('term', term, 1, NO_LIMIT),
+    validateInteger('clock', clock, 0, NO_LIMIT),
     ...sessions.map(
       ({ session, epoch, deadline }) =>
-        faultOfSession(session) ?? faultOfNumber('epoch', epoch, 1, ANY) ?? faultOfNumber('deadline', deadline, 0, ANY),
+        validateSession(session) ??
+        validateInteger('epoch', epoch, 1, NO_LIMIT) ??
+        validateInteger('deadline', deadline, 0, NO_LIMIT),
     ),
-    ...cleared.map(faultOfSession),
+    ...cleared.map(validateSession),
   ].find((fault) => fault !== undefined);
 }
 
 /** Returns why a query is invalid in any state, or undefined if it is valid. */
 export function findQueryFault(query: Query): string | undefined {
   if ('session' in query) {
-    const fault = faultOfSession(query.session);
+    const fault = validateSession(query.session);
     if (fault !== undefined) return fault;
   }
   if ('namespace' in query) {
-    const fault = faultOfNamespace(query.namespace);
+    const fault = validateNamespace(query.namespace);
     if (fault !== undefined) return fault;
   }
   if ('name' in query) {
-    const fault = faultOfName(query.name);
+    const fault = validateName(query.name);
     if (fault !== undefined) return fault;
   }
   if ('limit' in query) {
-    const fault = faultOfNumber('limit', query.limit, 1, MAX_LIST);
+    const fault = validateInteger('limit', query.limit, 1, MAX_LIST);
     if (fault !== undefined) return fault;
   }
   if ('token' in query && !isPositive(query.token)) return 'a token is a whole number from 1';
   if ('request' in query && !isPositive(query.request)) return 'a request id is a whole number from 1';
-  if ('after' in query) return faultOfText('after', query.after, 0, MAX_QUOTAS.nameBytes);
+  if ('after' in query) return validateText('after', query.after, 0, MAX_QUOTAS.nameBytes);
   return undefined;
 }

@@ -4,9 +4,9 @@ export const CHECKPOINTS_SINCE = 5;
 
 /**
  * The minimum cluster version for each command type (rule 20). Add a new type here with the next version. Handle a new
- * feature of an existing type in `sinceOf`.
+ * feature of an existing type in `minClusterVersion`.
  */
-const SINCE: Readonly<Record<Command['type'], number>> = {
+const MIN_CLUSTER_VERSION: Readonly<Record<Command['type'], number>> = {
   openSession: 1,
   closeSession: 1,
   expireSessions: 1,
@@ -22,6 +22,6 @@ const SINCE: Readonly<Record<Command['type'], number>> = {
 };
 
 /** The cluster version that a command needs. */
-export function sinceOf({ type }: Command): number {
-  return SINCE[type];
+export function minClusterVersion({ type }: Command): number {
+  return MIN_CLUSTER_VERSION[type];
 }

@@ -55,7 +55,7 @@ export interface ObjectInfo {
   readonly waiters: number;
 }
 
-export type Answer =
+export type QueryResponse =
   /** `newest` is the largest token of the current holds, or 0 if there are none. */
   | { readonly type: 'checked'; readonly isCurrent: boolean; readonly newest: number }
   | {

@@ -1,4 +1,4 @@
-import { ItemSplitter, Slices } from '@lolraft/app-kit';
+import { ItemSplitter, TimeSlicer } from '@lolraft/app-kit';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
 import { MAX_ITEM_BYTES, STATE_VERSION, VERSION_WITHOUT_CHECKPOINTS } from './format.js';
@@ -11,20 +11,20 @@ import { StateBuilder } from './state-builder.js';
  */
 export async function decodeState(
   source: AsyncIterable<Uint8Array>,
-  slices: Pick<Slices, 'areDue' | 'pause'> = new Slices(),
+  slicer: Pick<TimeSlicer, 'areDue' | 'pause'> = new TimeSlicer(),
 ): Promise<Store> {
   const builder = new StateBuilder();
   const items = new ItemSplitter((version) => {
     checkVersion(version);
     if (version > VERSION_WITHOUT_CHECKPOINTS) builder.expectCheckpoints();
   }, MAX_ITEM_BYTES);
-  for await (const piece of source) {
-    for (const item of items.add(piece)) {
+  for await (const chunk of source) {
+    for (const item of items.add(chunk)) {
       builder.add(item, items.checksum);
-      if (slices.areDue()) await slices.pause();
+      if (slicer.areDue()) await slicer.pause();
     }
   }
-  return builder.finish(items.left, slices);
+  return builder.finish(items.left, slicer);
 }
 
 function checkVersion(version: number): void {

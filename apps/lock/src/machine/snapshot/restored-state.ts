@@ -11,10 +11,10 @@ import { encodeState } from './encode-state.js';
  * than tokens that the old cluster has since granted to others.
  * @throws {CorruptionError | UnknownEntryError} during the iteration, like `decodeState`.
  */
-export async function* restoredState(taken: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
-  const former = await decodeState(taken);
+export async function* restoredState(backup: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+  const backedUp = await decodeState(backup);
   const store = Store.empty();
-  for (const { name, quotas } of former.trees.namespaces.values())
+  for (const { name, quotas } of backedUp.trees.namespaces.values())
     if (quotas !== undefined) store.putNamespace({ ...store.namespace(name), quotas });
   yield* encodeState(store);
 }

@@ -1,5 +1,5 @@
 import { CorruptionError } from '@lolraft/raft-core';
-import { ByteReader, type Slices } from '@lolraft/app-kit';
+import { ByteReader, type TimeSlicer } from '@lolraft/app-kit';
 import type { Shape } from '../codec/shape.js';
 import { isNamespace } from '../model/ids.js';
 import { isFree } from '../state/grants.js';
@@ -73,7 +73,7 @@ export class StateBuilder {
   }
 
   #addNamespace(reader: ByteReader): void {
-    const { name, quotas } = this.#next('namespaces', namespaceItem, reader, (one) => one.name);
+    const { name, quotas } = this.#next('namespaces', namespaceItem, reader, (entry) => entry.name);
     check(isNamespace(name), 'a namespace has no name');
     // Set directly: `putNamespace` would drop a namespace without quotas, because its sessions are not read yet.
     this.#store.trees.namespaces.set(name, { ...this.#store.namespace(name), quotas });
@@ -122,15 +122,15 @@ export class StateBuilder {
 
   #addClaim(reader: ByteReader): void {
     // Claims are ordered by session number, then by request id.
-    const key = (no: number, request: number): string => `${digits(no)}/${digits(request)}`;
+    const key = (no: number, request: number): string => `${zeroPad(no)}/${zeroPad(request)}`;
     const item = this.#next('claims', claimItem, reader, ({ sessionNo, request }) => key(sessionNo, request));
     const { sessionNo, request, claim } = item;
     const session = this.#sessions.get(sessionNo);
     check(session !== undefined && request > 0, 'a request has no session or no id');
     if (claim.type === 'live') {
       const stake = this.#store.stake(claim.stake);
-      const isOf = stake?.requests.includes(request) === true || stake?.leaves.includes(request) === true;
-      check(stake?.sessionNo === sessionNo && isOf, 'a request is not one of its stake');
+      const belongsToStake = stake?.requests.includes(request) === true || stake?.leaves.includes(request) === true;
+      check(stake?.sessionNo === sessionNo && belongsToStake, 'a request is not one of its stake');
       this.#liveClaims++;
     } else check(request >= session.floor, 'a finished request is below the floor');
     this.#store.putClaim(session.id, request, claim);
@@ -144,7 +144,7 @@ export class StateBuilder {
   }
 
   #addCheckpoint(reader: ByteReader): void {
-    const { id, deadline } = this.#next('checkpoints', checkpointItem, reader, (one) => one.id);
+    const { id, deadline } = this.#next('checkpoints', checkpointItem, reader, (entry) => entry.id);
     check(this.#store.session(id) !== undefined, 'a checkpoint has no session');
     this.#store.setCheckpoint(id, deadline);
   }
@@ -156,9 +156,9 @@ export class StateBuilder {
     this.#ended = true;
   }
 
-  /** @param left The number of trailing bytes that belong to no item. */
-  async finish(left: number, slices: Pick<Slices, 'areDue' | 'pause'>): Promise<Store> {
-    if (!this.#ended || left > 0) throw new CorruptionError('the state in a snapshot is cut short');
+  /** @param trailingBytes The number of trailing bytes that belong to no item. */
+  async finish(trailingBytes: number, slicer: Pick<TimeSlicer, 'areDue' | 'pause'>): Promise<Store> {
+    if (!this.#ended || trailingBytes > 0) throw new CorruptionError('the state in a snapshot is cut short');
     const store = this.#store;
     // Each live claim belongs to one stake, and each request of a stake has a claim.
     check(this.#liveClaims === this.#stakeRequests, 'a stake has requests that are not there');
@@ -168,22 +168,22 @@ export class StateBuilder {
       const object = store.object(key);
       check(object !== undefined && object.holds + object.waiters > 0, 'an object has neither holders nor waiters');
       const next = store.firstWaiting(no);
-      const waitsForNothing =
+      const isGrantable =
         next !== undefined &&
         isFree({ ...object, waiters: object.kind === 'barrier' ? object.waiters - 1 : 0 }, next.want);
-      check(!waitsForNothing, 'a free object has a waiter');
+      check(!isGrantable, 'a free object has a waiter');
       const { kind, size, holds, used, leaving } = object;
-      const most = kind === 'barrier' ? size : kind === 'mutex' || kind === 'election' || used > 0 ? 1 : Infinity;
-      check(used <= size && (kind === 'semaphore' || holds <= most), 'an object is held by too many');
+      const maxHolds = kind === 'barrier' ? size : kind === 'mutex' || kind === 'election' || used > 0 ? 1 : Infinity;
+      check(used <= size && (kind === 'semaphore' || holds <= maxHolds), 'an object is held by too many');
       check(holds === 0 || leaving < holds, 'a barrier is still held after all parties have left');
-      if (slices.areDue()) await slices.pause();
+      if (slicer.areDue()) await slicer.pause();
     }
     return store;
   }
 }
 
 /** Pads a number so that string order equals numeric order. */
-function digits(value: number): string {
+function zeroPad(value: number): string {
   return String(value).padStart(16, '0');
 }
 
@@ -191,6 +191,6 @@ function damaged(why: string): CorruptionError {
   return new CorruptionError(`the state in a snapshot is damaged: ${why}`);
 }
 
-function check(holds: boolean, what: string): asserts holds {
-  if (!holds) throw damaged(what);
+function check(condition: boolean, what: string): asserts condition {
+  if (!condition) throw damaged(what);
 }

@@ -9,13 +9,13 @@ import { exceeded, quotasOf, Step } from './step.js';
 import type { Store } from './store.js';
 
 export function acquire(step: Step, command: Acquire): AcquireResult {
-  const session = step.sender(command.session, command.floor);
+  const session = step.touchSession(command.session, command.floor);
   if (session === undefined) return { type: 'sessionGone' };
   const claim = step.store.claim(session, command.request);
-  if (claim !== undefined) return retried(step, session, command, claim);
+  if (claim !== undefined) return retryResult(step, session, command, claim);
   if (command.request < session.floor) return { type: 'ended', how: 'forgotten', token: 0 };
-  const full = step.requestQuota(session);
-  if (full !== undefined) return full;
+  const quotaError = step.checkRequestQuota(session);
+  if (quotaError !== undefined) return quotaError;
   const result = decide(step, session, command);
   if (result.type !== 'granted' && result.type !== 'queued') step.settle(session.id, command.request, result);
   return result;
@@ -26,13 +26,13 @@ export function decided(store: Store, command: Acquire): AcquireResult | undefin
   const session = store.session(command.session);
   const claim = session === undefined ? undefined : store.claim(session, command.request);
   if (session === undefined || claim === undefined) return undefined;
-  return retried(new Step(store, 0, 0), session, command, claim);
+  return retryResult(new Step(store, 0, 0), session, command, claim);
 }
 
 /** The current outcome of a retried request. */
-function retried(step: Step, session: Session, command: Acquire, claim: Claim): AcquireResult {
+function retryResult(step: Step, session: Session, command: Acquire, claim: Claim): AcquireResult {
   // A stored result of another command type means that the request id was reused.
-  if (claim.type === 'settled') return isOfAcquire(claim.result) ? claim.result : { type: 'reused' };
+  if (claim.type === 'settled') return isAcquireResult(claim.result) ? claim.result : { type: 'reused' };
   const stake = step.stakeOf(claim);
   const isSame =
     stake.object === step.objectOf(session, command.name).key &&
@@ -41,25 +41,25 @@ function retried(step: Step, session: Session, command: Acquire, claim: Claim): 
   return isSame ? stateOf(step, stake) : { type: 'reused' };
 }
 
-function isOfAcquire(result: { readonly type: string }): result is AcquireResult {
+function isAcquireResult(result: { readonly type: string }): result is AcquireResult {
   return result.type !== 'notHeld';
 }
 
 /**
- * Whether a stake with `has` satisfies a request for `wanted` on the same object. Candidate values are not compared,
+ * Whether a stake with `existing` satisfies a request for `wanted` on the same object. Candidate values are not compared,
  * because a later request with another value may have joined the stake.
  */
-function covers(has: Want, wanted: Want): boolean {
+function covers(existing: Want, wanted: Want): boolean {
   switch (wanted.kind) {
     case 'rwlock':
-      return has.kind === 'rwlock' && (has.mode === 'write' || wanted.mode === 'read');
+      return existing.kind === 'rwlock' && (existing.mode === 'write' || wanted.mode === 'read');
     case 'semaphore':
-      return has.kind === 'semaphore' && has.weight === wanted.weight && has.permits === wanted.permits;
+      return existing.kind === 'semaphore' && existing.weight === wanted.weight && existing.permits === wanted.permits;
     case 'barrier':
-      return has.kind === 'barrier' && has.parties === wanted.parties;
+      return existing.kind === 'barrier' && existing.parties === wanted.parties;
     case 'mutex':
     case 'election':
-      return has.kind === wanted.kind;
+      return existing.kind === wanted.kind;
   }
 }
 
@@ -74,32 +74,32 @@ function decide(step: Step, session: Session, { name, want, request, wait }: Acq
   const quotas = quotasOf(step.store.namespace(session.namespace));
   if (want.kind === 'election' && want.value.length > quotas.valueBytes)
     return exceeded('valueBytes', quotas.valueBytes);
-  if (object === undefined) return first(step, session, key, { name, want, request, wait });
+  if (object === undefined) return createAndAcquire(step, session, key, { name, want, request, wait });
   if (object.kind !== want.kind) return { type: 'kindMismatch', kind: object.kind };
   if (object.size !== sizeOfObject(want)) return { type: 'sizeMismatch', size: object.size };
-  const own = ownStake(step, session, object);
-  return own === undefined
+  const stake = existingStake(step, session, object);
+  return stake === undefined
     ? enter(step, session, key, object, { want, request, wait })
-    : join(step, own, { want, request, wait });
+    : join(step, stake, { want, request, wait });
 }
 
 /** The session's existing stake in the object, which a new request shares. */
-function ownStake({ store }: Step, session: Session, object: LockObject): Stake | undefined {
+function existingStake({ store }: Step, session: Session, object: LockObject): Stake | undefined {
   if (object.kind === 'semaphore') return undefined;
   // A session that re-enters a barrier while leaving it joins the next round.
   return store.ofSession(session.no, object.no).find(({ leaves }) => leaves.length === 0);
 }
 
-type Asked = Pick<Acquire, 'want' | 'request' | 'wait'>;
+type AcquireArgs = Pick<Acquire, 'want' | 'request' | 'wait'>;
 
-function first(
+function createAndAcquire(
   step: Step,
   session: Session,
   key: string,
-  { name, ...asked }: Asked & { readonly name: string },
+  { name, ...args }: AcquireArgs & { readonly name: string },
 ): Granted | Queued | Refusal {
   const { store, index } = step;
-  const { want, wait } = asked;
+  const { want, wait } = args;
   const namespace = store.namespace(session.namespace);
   const { nameBytes, objects, waiters } = quotasOf(namespace);
   if (sizeOf(name) > nameBytes) return exceeded('nameBytes', nameBytes);
@@ -119,7 +119,7 @@ function first(
   if (!isGranted && !wait) return { type: 'busy' };
   if (!isGranted && namespace.waiters >= waiters) return exceeded('waiters', waiters);
   store.addObject(key, object);
-  return enter(step, session, key, object, asked);
+  return enter(step, session, key, object, args);
 }
 
 function enter(
@@ -127,7 +127,7 @@ function enter(
   session: Session,
   key: string,
   object: LockObject,
-  { want, request, wait }: Asked,
+  { want, request, wait }: AcquireArgs,
 ): Granted | Queued | Refusal {
   const { store, index } = step;
   if (!isFree(object, want)) {
@@ -153,16 +153,17 @@ function enter(
 }
 
 /** Adds the request to the session's existing hold or queue position. */
-function join(step: Step, own: Stake, { want, request, wait }: Asked): Granted | Queued | Refusal {
-  if (!covers(own.want, want)) return { type: 'upgradeRefused' };
-  if (own.token === 0 && !wait) return { type: 'busy' };
-  if (own.requests.length >= MAX_STAKE_REQUESTS) return exceeded('stakeRequests', MAX_STAKE_REQUESTS);
-  addRequest(step, own, request);
-  if (own.token > 0) step.events.push({ type: 'granted', token: own.token as Token, ...step.describe(own, [request]) });
-  return stateOf(step, own);
+function join(step: Step, stake: Stake, { want, request, wait }: AcquireArgs): Granted | Queued | Refusal {
+  if (!covers(stake.want, want)) return { type: 'upgradeRefused' };
+  if (stake.token === 0 && !wait) return { type: 'busy' };
+  if (stake.requests.length >= MAX_STAKE_REQUESTS) return exceeded('stakeRequests', MAX_STAKE_REQUESTS);
+  addRequest(step, stake, request);
+  if (stake.token > 0)
+    step.events.push({ type: 'granted', token: stake.token as Token, ...step.describe(stake, [request]) });
+  return stateOf(step, stake);
 }
 
-function addRequest(step: Step, own: Stake, request: RequestId): void {
-  step.store.putStake({ ...own, requests: [...own.requests, request] });
-  step.store.putClaim(own.session, request, { type: 'live', stake: own.no });
+function addRequest(step: Step, stake: Stake, request: RequestId): void {
+  step.store.putStake({ ...stake, requests: [...stake.requests, request] });
+  step.store.putClaim(stake.session, request, { type: 'live', stake: stake.no });
 }

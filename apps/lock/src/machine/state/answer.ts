@@ -1,6 +1,6 @@
 import type { RwMode } from '../model/commands.js';
 import type { SessionId } from '../model/ids.js';
-import type { Answer, ObjectInfo, Query, SessionInfo, StakeInfo } from '../model/queries.js';
+import type { QueryResponse, ObjectInfo, Query, SessionInfo, StakeInfo } from '../model/queries.js';
 import type { AcquireResult, LeaveResult } from '../model/results.js';
 import { LAST, objectKey } from './keys.js';
 import type { LockObject, Session, Stake } from './records.js';
@@ -9,7 +9,7 @@ import { quotasOf, Step } from './step.js';
 import type { Store } from './store.js';
 
 /** Runs a query. Read-only. */
-export function answer(store: Store, query: Query): Answer {
+export function runQuery(store: Store, query: Query): QueryResponse {
   switch (query.type) {
     case 'check':
       return check(store, query);
@@ -44,7 +44,7 @@ export function answer(store: Store, query: Query): Answer {
   }
 }
 
-function check(store: Store, { namespace, name, token }: Query & { readonly type: 'check' }): Answer {
+function check(store: Store, { namespace, name, token }: Query & { readonly type: 'check' }): QueryResponse {
   const object = store.object(objectKey(namespace, name));
   if (object === undefined) return { type: 'checked', isCurrent: false, newest: 0 };
   const newest = store.trees.held.nextLowerKey([object.no, LAST, LAST]);
@@ -88,12 +88,12 @@ function page<V>(
   return { values: found.slice(0, limit).map(([, value]) => value), more: found.length > limit };
 }
 
-function listObjects(store: Store, query: Query & { readonly type: 'objects' }): Answer {
+function listObjects(store: Store, query: Query & { readonly type: 'objects' }): QueryResponse {
   const { values, more } = page(store.trees.objects, query);
   return { type: 'objects', objects: values.map(objectInfo), more };
 }
 
-function listSessions(store: Store, query: Query & { readonly type: 'sessions' }): Answer {
+function listSessions(store: Store, query: Query & { readonly type: 'sessions' }): QueryResponse {
   const { values, more } = page<SessionId>(store.trees.members, query);
   const sessions = values.flatMap((id) => {
     const session = store.session(id);

@@ -50,11 +50,11 @@ function grant(step: Step, waiting: Stake): void {
   step.store.removeStake(waiting);
   step.store.addStake(stake);
   step.events.push({ type: 'granted', token, ...step.describe(stake) });
-  if (stake.want.kind === 'election') tellLeader(step, stake);
+  if (stake.want.kind === 'election') emitLeader(step, stake);
 }
 
 /** Emits the `leader` event for an election's holder. */
-export function tellLeader(step: Step, { session, token, want, object }: Stake): void {
+export function emitLeader(step: Step, { session, token, want, object }: Stake): void {
   if (want.kind !== 'election') return;
   const { namespace, name } = step.store.object(object) ?? {};
   const owner = step.store.session(session)?.owner;
@@ -74,7 +74,7 @@ export function endHold(step: Step, stake: Stake, how: Ended['how'], cause: Rele
 
 /** Removes a waiting request from its queue. The caller must then update the object with `settleObject`. */
 export function withdraw(step: Step, stake: Stake, request: RequestId): void {
-  const requests = stake.requests.filter((one) => one !== request);
+  const requests = stake.requests.filter((other) => other !== request);
   if (requests.length > 0) step.store.putStake({ ...stake, requests });
   else step.store.removeStake(stake);
   step.settle(stake.session, request, { type: 'ended', how: 'cancelled', token: 0 });

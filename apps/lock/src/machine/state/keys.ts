@@ -1,7 +1,7 @@
 /** A composite key, compared lexicographically. All keys of one tree have the same length. */
-export type Numbers = readonly number[];
+export type CompositeKey = readonly number[];
 
-export function compareNumbers(a: Numbers, b: Numbers): number {
+export function compareCompositeKeys(a: CompositeKey, b: CompositeKey): number {
   for (let i = 0; i < a.length; i++) {
     const difference = (a[i] ?? 0) - (b[i] ?? 0);
     if (difference !== 0) return difference;
@@ -10,7 +10,7 @@ export function compareNumbers(a: Numbers, b: Numbers): number {
 }
 
 /** Compares by UTF-16 code units, which gives the same order on every engine. */
-export function compareTexts(a: string, b: string): number {
+export function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 

@@ -7,30 +7,30 @@ import { exceeded, type Step } from './step.js';
 
 /** Queues the request until every party of this session's barrier round has asked to leave or is gone. */
 export function leave(step: Step, { session: id, request, floor, name }: Leave): LeaveResult {
-  const session = step.sender(id, floor);
+  const session = step.touchSession(id, floor);
   if (session === undefined) return { type: 'sessionGone' };
   const claim = step.store.claim(session, request);
   if (claim?.type === 'settled') return claim.result as LeaveResult;
   if (claim !== undefined) {
     const stake = step.stakeOf(claim);
     const isSame = stake.leaves.includes(request) && stake.object === step.objectOf(session, name).key;
-    return isSame ? stillInside(step, stake.object) : { type: 'reused' };
+    return isSame ? pendingLeave(step, stake.object) : { type: 'reused' };
   }
   if (request < session.floor) return { type: 'ended', how: 'forgotten', token: 0 };
-  const full = step.requestQuota(session);
-  if (full !== undefined) return full;
-  const refusal = begin(step, session, { request, name });
+  const quotaError = step.checkRequestQuota(session);
+  if (quotaError !== undefined) return quotaError;
+  const refusal = startLeaving(step, session, { request, name });
   if (refusal !== undefined) {
     step.settle(id, request, refusal);
     return refusal;
   }
   const { key } = step.objectOf(session, name);
   settleObject(step, key);
-  const now = step.store.claim(session, request);
-  return now?.type === 'settled' ? (now.result as LeaveResult) : stillInside(step, key);
+  const updated = step.store.claim(session, request);
+  return updated?.type === 'settled' ? (updated.result as LeaveResult) : pendingLeave(step, key);
 }
 
-function begin(
+function startLeaving(
   step: Step,
   session: Session,
   { request, name }: Pick<Leave, 'request' | 'name'>,
@@ -47,7 +47,7 @@ function begin(
 }
 
 /** The result of a pending leave. `position` is the number of parties that have not yet asked to leave. */
-export function stillInside(step: Step, key: string): Queued {
+export function pendingLeave(step: Step, key: string): Queued {
   const { holds = 0, leaving = 0 } = step.store.object(key) ?? {};
   return { type: 'queued', position: holds - leaving };
 }

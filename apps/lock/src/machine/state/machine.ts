@@ -10,12 +10,12 @@ import { closeSession, expireSessions, openSession } from './sessions.js';
 import { Step } from './step.js';
 import type { Store } from './store.js';
 
-export interface Place {
+export interface EntryPosition {
   readonly index: number;
   readonly term: number;
 }
 
-export interface Executed {
+export interface ExecutionResult {
   /** Has the type that `ResultOf` gives for the command. */
   readonly result: Result;
   /** In order of occurrence. */
@@ -26,7 +26,7 @@ export interface Executed {
  * Applies a command that has passed `findFault`, either entirely or not at all, with a result that says why. It is
  * deterministic and total. `index` must increase with each command: tokens and queue order are derived from it.
  */
-export function execute(store: Store, command: Command, { index, term }: Place): Executed {
+export function execute(store: Store, command: Command, { index, term }: EntryPosition): ExecutionResult {
   const step = new Step(store, index, term);
   return { result: perform(step, command), events: step.events };
 }

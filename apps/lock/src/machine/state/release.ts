@@ -10,25 +10,25 @@ import type {
   Result,
 } from '../model/results.js';
 import { stateOf } from './acquire.js';
-import { endHold, settleObject, tellLeader, withdraw } from './grants.js';
+import { endHold, settleObject, emitLeader, withdraw } from './grants.js';
 import { objectKey } from './keys.js';
-import { stillInside } from './leave.js';
+import { pendingLeave } from './leave.js';
 import type { Session, Stake } from './records.js';
 import { exceeded, quotasOf, type Step } from './step.js';
 
 export function release(step: Step, { session: id, request, floor }: Release): ReleaseResult {
-  const session = step.sender(id, floor);
+  const session = step.touchSession(id, floor);
   if (session === undefined) return { type: 'sessionGone' };
   const claim = step.store.claim(session, request);
-  if (claim === undefined) return forestall(step, session, request);
+  if (claim === undefined) return cancelInAdvance(step, session, request);
   if (claim.type === 'settled') return claim.result.type === 'ended' ? claim.result : { type: 'notHeld' };
   const stake = step.stakeOf(claim);
-  if (stake.token === 0 || stake.leaves.includes(request)) return takeOut(step, stake, request);
+  if (stake.token === 0 || stake.leaves.includes(request)) return cancelWaiting(step, stake, request);
   const token = stake.token as Token;
   const left = stake.requests.length - 1;
   if (left === 0) endHold(step, stake, 'released', 'released');
   else {
-    step.store.putStake({ ...stake, requests: stake.requests.filter((one) => one !== request) });
+    step.store.putStake({ ...stake, requests: stake.requests.filter((other) => other !== request) });
     step.settle(id, request, { type: 'ended', how: 'released', token });
     step.events.push({ type: 'released', token, left, cause: 'released', ...step.describe(stake, [request]) });
   }
@@ -37,23 +37,23 @@ export function release(step: Step, { session: id, request, floor }: Release): R
 }
 
 /** Records a request that has not arrived as cancelled, so that it has no effect if it arrives later. */
-function forestall(
+function cancelInAdvance(
   step: Step,
   session: Session,
   request: RequestId,
 ): { readonly type: 'cancelled' } | Ended | QuotaExceeded {
   if (request < session.floor) return { type: 'ended', how: 'forgotten', token: 0 };
-  const full = step.requestQuota(session);
-  if (full !== undefined) return full;
+  const quotaError = step.checkRequestQuota(session);
+  if (quotaError !== undefined) return quotaError;
   step.settle(session.id, request, { type: 'ended', how: 'cancelled', token: 0 });
   return { type: 'cancelled' };
 }
 
 /** Cancels a request that waits in a queue or waits to leave a barrier. */
-function takeOut(step: Step, stake: Stake, request: RequestId): { readonly type: 'cancelled' } {
+function cancelWaiting(step: Step, stake: Stake, request: RequestId): { readonly type: 'cancelled' } {
   if (stake.token === 0) withdraw(step, stake, request);
   else {
-    step.store.putStake({ ...stake, leaves: stake.leaves.filter((one) => one !== request) });
+    step.store.putStake({ ...stake, leaves: stake.leaves.filter((other) => other !== request) });
     step.settle(stake.session, request, { type: 'ended', how: 'cancelled', token: 0 });
     step.events.push({ type: 'withdrawn', cause: 'cancelled', ...step.describe(stake, [request]) });
   }
@@ -62,17 +62,17 @@ function takeOut(step: Step, stake: Stake, request: RequestId): { readonly type:
 }
 
 export function cancel(step: Step, { session: id, request, floor }: Cancel): CancelResult {
-  const session = step.sender(id, floor);
+  const session = step.touchSession(id, floor);
   if (session === undefined) return { type: 'sessionGone' };
   const claim = step.store.claim(session, request);
-  if (claim === undefined) return forestall(step, session, request);
-  if (claim.type === 'settled') return alreadyOver(claim.result);
+  if (claim === undefined) return cancelInAdvance(step, session, request);
+  if (claim.type === 'settled') return settledCancelResult(claim.result);
   const stake = step.stakeOf(claim);
-  if (stake.token === 0 || stake.leaves.includes(request)) return takeOut(step, stake, request);
+  if (stake.token === 0 || stake.leaves.includes(request)) return cancelWaiting(step, stake, request);
   return { type: 'granted', token: stake.token as Token };
 }
 
-function alreadyOver(result: Result): CancelResult {
+function settledCancelResult(result: Result): CancelResult {
   return result.type === 'ended' && result.how === 'cancelled' ? { type: 'cancelled' } : (result as CancelResult);
 }
 
@@ -83,7 +83,7 @@ function heldBy(step: Step, session: Session, name: string, token: Token): Stake
 }
 
 export function releaseToken(step: Step, { session: id, name, token, floor }: ReleaseToken): ReleaseResult {
-  const session = step.sender(id, floor);
+  const session = step.touchSession(id, floor);
   if (session === undefined) return { type: 'sessionGone' };
   const holds = heldBy(step, session, name, token);
   if (holds.length === 0) return { type: 'notHeld' };
@@ -93,7 +93,7 @@ export function releaseToken(step: Step, { session: id, name, token, floor }: Re
 }
 
 export function proclaim(step: Step, { session: id, name, token, value }: Proclaim): ProclaimResult {
-  const session = step.sender(id, 0);
+  const session = step.touchSession(id, 0);
   if (session === undefined) return { type: 'sessionGone' };
   const [hold] = heldBy(step, session, name, token);
   if (hold?.want.kind !== 'election') return { type: 'notHeld' };
@@ -101,7 +101,7 @@ export function proclaim(step: Step, { session: id, name, token, value }: Procla
   if (value.length > valueBytes) return exceeded('valueBytes', valueBytes);
   const stake: Stake = { ...hold, want: { kind: 'election', value } };
   step.store.putStake(stake);
-  tellLeader(step, stake);
+  emitLeader(step, stake);
   return { type: 'proclaimed' };
 }
 
@@ -123,5 +123,5 @@ export function requestState(step: Step, id: SessionId, request: RequestId): Res
   if (claim === undefined) return undefined;
   if (claim.type === 'settled') return claim.result;
   const stake = step.stakeOf(claim);
-  return stake.leaves.includes(request) ? stillInside(step, stake.object) : stateOf(step, stake);
+  return stake.leaves.includes(request) ? pendingLeave(step, stake.object) : stateOf(step, stake);
 }

@@ -13,7 +13,7 @@ export function openSession(step: Step, { session: id, namespace: name, owner, t
   const known = store.session(id);
   if (known !== undefined) {
     if (known.namespace !== name || known.owner !== owner || known.ttlMs !== ttlMs) return { type: 'reused' };
-    step.sender(id, 0);
+    step.touchSession(id, 0);
     return { type: 'opened', epoch: index };
   }
   const namespace = store.namespace(name);
@@ -35,16 +35,16 @@ export function closeSession(step: Step, { session: id }: CloseSession): CloseRe
 }
 
 /** An expiry has no effect if it was decided in another term, or before a later command of the session's client. */
-export function expireSessions(step: Step, { term, sessions: named }: ExpireSessions): ExpireResult {
+export function expireSessions(step: Step, { term, sessions: candidates }: ExpireSessions): ExpireResult {
   const expired =
     term === step.term
-      ? named
+      ? candidates
           .map(({ session, epoch }) => ({ epoch, session: step.store.session(session) }))
           .filter(({ session, epoch }) => session?.epoch === epoch)
           .flatMap(({ session }) => session ?? [])
       : [];
   endSessions(step, expired, 'expired');
-  return { type: 'expired', expired: expired.length, stale: named.length - expired.length };
+  return { type: 'expired', expired: expired.length, stale: candidates.length - expired.length };
 }
 
 /**
@@ -57,10 +57,11 @@ function endSessions(step: Step, sessions: readonly Session[], how: SessionEndin
   for (const session of sessions) {
     for (const stake of store.allOfSession(session.no)) {
       const requests = [...stake.requests, ...stake.leaves];
-      const about = step.describe(stake, requests);
+      const eventFields = step.describe(stake, requests);
       store.removeStake(stake);
-      if (stake.token === 0) events.push({ type: 'withdrawn', cause: 'sessionEnded', ...about });
-      else events.push({ type: 'released', token: stake.token as Token, left: 0, cause: 'sessionEnded', ...about });
+      if (stake.token === 0) events.push({ type: 'withdrawn', cause: 'sessionEnded', ...eventFields });
+      else
+        events.push({ type: 'released', token: stake.token as Token, left: 0, cause: 'sessionEnded', ...eventFields });
       objects.add(stake.object);
     }
     store.removeSession(session);

@@ -22,7 +22,7 @@ export class Step {
   }
 
   /** Renews and returns the session that sent this command, and raises its floor. Undefined if the session is gone. */
-  sender(id: SessionId, floor: number): Session | undefined {
+  touchSession(id: SessionId, floor: number): Session | undefined {
     const session = this.store.session(id);
     if (session === undefined) return undefined;
     this.store.putSession({ ...session, epoch: this.index, floor: Math.max(session.floor, floor) });
@@ -62,7 +62,7 @@ export class Step {
   }
 
   /** Returns the quota that one more request record would exceed, if any. */
-  requestQuota(session: Session): QuotaExceeded | undefined {
+  checkRequestQuota(session: Session): QuotaExceeded | undefined {
     const namespace = this.store.namespace(session.namespace);
     const { sessionRequests, requests } = quotasOf(namespace);
     if (session.requests >= sessionRequests) return exceeded('sessionRequests', sessionRequests);
@@ -71,8 +71,8 @@ export class Step {
 }
 
 export function splitKey(key: string): [namespace: string, name: string] {
-  const at = key.indexOf('/');
-  return [key.slice(0, at), key.slice(at + 1)];
+  const slash = key.indexOf('/');
+  return [key.slice(0, slash), key.slice(slash + 1)];
 }
 
 export function quotasOf(namespace: Namespace): Quotas {

@@ -1,7 +1,7 @@
 import { newTree, rank, type Tree } from '@lolraft/app-kit';
 import { invariant } from '@lolraft/raft-core';
 import type { RequestId, SessionId } from '../model/ids.js';
-import { compareNumbers, compareTexts, LAST, type Numbers, objectKey } from './keys.js';
+import { compareCompositeKeys, compareStrings, LAST, type CompositeKey, objectKey } from './keys.js';
 import { type Claim, type LockObject, type Namespace, type Session, type Stake, weightOf } from './records.js';
 
 /** The trees of a state: primary records, then indexes derived from them. */
@@ -12,32 +12,32 @@ export interface Trees {
   readonly objects: Tree<string, LockObject>;
   readonly stakes: Tree<number, Stake>;
   /** By session and request. */
-  readonly claims: Tree<Numbers, Claim>;
+  readonly claims: Tree<CompositeKey, Claim>;
   /** The deadlines of idle sessions on the lease clock, in milliseconds. */
   readonly checkpoints: Tree<string, number>;
   // ---- indexes ----
   /** Sessions by namespace and id: `objectKey` of the two. */
   readonly members: Tree<string, SessionId>;
   /** Waiting stakes, by object and stake number. */
-  readonly waiting: Tree<Numbers, true>;
+  readonly waiting: Tree<CompositeKey, true>;
   /** Granted stakes, by object, token and stake number. */
-  readonly held: Tree<Numbers, true>;
+  readonly held: Tree<CompositeKey, true>;
   /** Stakes by session, object, token and number. */
-  readonly ofSession: Tree<Numbers, true>;
+  readonly ofSession: Tree<CompositeKey, true>;
 }
 
 function emptyTrees(): Trees {
   return {
-    namespaces: newTree(compareTexts),
-    sessions: newTree(compareTexts),
-    objects: newTree(compareTexts),
+    namespaces: newTree(compareStrings),
+    sessions: newTree(compareStrings),
+    objects: newTree(compareStrings),
     stakes: newTree((a: number, b: number) => a - b),
-    claims: newTree(compareNumbers),
-    checkpoints: newTree(compareTexts),
-    members: newTree(compareTexts),
-    waiting: newTree(compareNumbers),
-    held: newTree(compareNumbers),
-    ofSession: newTree(compareNumbers),
+    claims: newTree(compareCompositeKeys),
+    checkpoints: newTree(compareStrings),
+    members: newTree(compareStrings),
+    waiting: newTree(compareCompositeKeys),
+    held: newTree(compareCompositeKeys),
+    ofSession: newTree(compareCompositeKeys),
   };
 }
 
@@ -151,7 +151,7 @@ export class Store {
   }
 
   putClaim(id: SessionId, request: RequestId, claim: Claim): void {
-    const session = this.#owner(id);
+    const session = this.#requireSession(id);
     const key = [session.no, request];
     if (!this.trees.claims.has(key)) {
       this.putSession({ ...session, requests: session.requests + 1 });
@@ -161,7 +161,7 @@ export class Store {
   }
 
   removeClaim(id: SessionId, request: RequestId): void {
-    const session = this.#owner(id);
+    const session = this.#requireSession(id);
     if (!this.trees.claims.delete([session.no, request])) return;
     this.putSession({ ...session, requests: session.requests - 1 });
     this.#count(session.namespace, 'requests', -1);
@@ -169,12 +169,12 @@ export class Store {
 
   /** Removes the settled claims from `from` (inclusive) to `to` (exclusive). */
   forgetSettled(id: SessionId, from: number, to: number): void {
-    const { no } = this.#owner(id);
+    const { no } = this.#requireSession(id);
     for (const [[, request], claim] of this.trees.claims.getRange([no, from], [no, to], false))
       if (claim.type === 'settled') this.removeClaim(id, request as RequestId);
   }
 
-  #owner(id: SessionId): Session {
+  #requireSession(id: SessionId): Session {
     const session = this.session(id);
     invariant(session !== undefined, () => `session ${id} is there`);
     return session;
@@ -270,7 +270,7 @@ export class Store {
   /** The stake's 1-based position in its queue. */
   position({ objectNo, no }: Stake): number {
     const { waiting } = this.trees;
-    return rank(waiting, [objectNo, no], compareNumbers) - rank(waiting, [objectNo, 0], compareNumbers) + 1;
+    return rank(waiting, [objectNo, no], compareCompositeKeys) - rank(waiting, [objectNo, 0], compareCompositeKeys) + 1;
   }
 
   /** Up to `limit` holders with `token`, or with any token if it is undefined. */
@@ -297,7 +297,7 @@ export class Store {
     return this.#stakes(range);
   }
 
-  #stakes(entries: readonly [Numbers, true][], limit = LAST): Stake[] {
+  #stakes(entries: readonly [CompositeKey, true][], limit = LAST): Stake[] {
     // `getRange` may return one more entry than its limit.
     return entries.slice(0, limit).map(([key]) => {
       const stake = this.stake(key.at(-1) as number);

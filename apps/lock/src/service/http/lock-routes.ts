@@ -1,11 +1,11 @@
 import { KIND_NAMES, proto, sessionBytes, sessionHex, SESSION_BYTES } from '@lolraft/lock-client';
 import { Fields } from '@lolraft/cli-kit';
 import { InvalidArgumentError, type LeaderHint, type MethodContext, type MethodRole } from '@lolraft/raft-core';
-import { answerAppCall, json } from '@lolraft/service-kit';
+import { handleAppCall, json } from '@lolraft/service-kit';
 import { randomBytes } from 'node:crypto';
 import type { LockService } from '../lock-service.js';
 import { lockFailure } from './failures.js';
-import type { LockHttpAnswer, LockHttpRequest, LockRoute } from './route.js';
+import type { LockHttpResponse, LockHttpRequest, LockRoute } from './route.js';
 import { descriptionView, objectView, sessionView } from './views.js';
 
 export interface LockHttpOptions<R extends LockHttpRequest = LockHttpRequest> {
@@ -15,7 +15,7 @@ export interface LockHttpOptions<R extends LockHttpRequest = LockHttpRequest> {
    * Forwards a request to the leader's HTTP address on behalf of the caller. If this is absent or returns undefined,
    * the caller is redirected instead.
    */
-  readonly passOn?: (url: string, request: R) => Promise<LockHttpAnswer> | undefined;
+  readonly passOn?: (url: string, request: R) => Promise<LockHttpResponse> | undefined;
   /**
    * Authorizes the caller, or throws `UNAUTHENTICATED` or `PERMISSION_DENIED`. By default, all requests are allowed.
    */
@@ -28,10 +28,10 @@ const TIMEOUT = 30_000;
 /** Large enough for any value in JSON, which takes up to six characters per byte. */
 const MAX_BODY = 256 * 1024;
 
-type Handle = (asked: Asked) => Promise<unknown>;
+type Handle = (input: RouteInput) => Promise<unknown>;
 
 /** The parsed request that a route handler receives. */
-interface Asked {
+interface RouteInput {
   readonly namespace: string;
   readonly session: Uint8Array;
   readonly name: string;
@@ -41,7 +41,7 @@ interface Asked {
 }
 
 /** A response with a status other than 200. */
-class Answer {
+class StatusResponse {
   readonly status: number;
   readonly value: unknown;
   constructor(status: number, value: unknown) {
@@ -69,26 +69,26 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
     role,
     maxBodyBytes: method === 'GET' ? 0 : MAX_BODY,
     timeout,
-    handle: (request) => answer(handle, request, role, options),
+    handle: (request) => respond(handle, request, role, options),
   });
   const NAMESPACE = '/v1/namespaces/:namespace';
   const SESSION = '/v1/sessions/:session';
   return [
     route('POST', `${NAMESPACE}/sessions`, 'write', async ({ namespace, body, context }) => {
-      const given = body.text('session');
-      const session = given === undefined ? randomBytes(SESSION_BYTES) : sessionBytes(given);
+      const sessionText = body.text('session');
+      const session = sessionText === undefined ? randomBytes(SESSION_BYTES) : sessionBytes(sessionText);
       const ttl = body.required('ttl', body.small('ttl'));
       const owner = body.text('owner') ?? '';
       body.end();
       await methods.openSession(new proto.OpenSessionRequest({ session, namespace, owner, ttl }), context);
-      return new Answer(201, { session: sessionHex(session), ttl });
+      return new StatusResponse(201, { session: sessionHex(session), ttl });
     }),
     route('PUT', SESSION, 'write', async ({ session, body }) => {
       body.end();
       const { sessions } = await methods.keepAlive(new proto.KeepAliveRequest({ sessions: [session] }));
       const ttl = sessions?.[0]?.ttl ?? 0;
       if (ttl > 0) return { ttl };
-      return new Answer(410, {
+      return new StatusResponse(410, {
         code: 'SESSION_GONE',
         message: 'there is no such session, or not any more',
         outcome: 'not_applied',
@@ -107,8 +107,8 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
         const message = acquireRequest(session, name, body);
         const { token, position } = await methods.acquire(message, context);
         if (typeof token === 'number') return { token };
-        if (typeof position === 'number') return new Answer(202, { position });
-        return new Answer(409, {
+        if (typeof position === 'number') return new StatusResponse(202, { position });
+        return new StatusResponse(409, {
           code: 'BUSY',
           message: 'it was not granted in time, and this request does not wait any more',
           outcome: 'not_applied',
@@ -125,8 +125,8 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
       query.end();
       if ((token === undefined) === (request === undefined))
         throw new InvalidArgumentError('name the token of the hold, or the request');
-      const what = token === undefined ? { request: request ?? 0 } : { token };
-      const { left } = await methods.release(new proto.ReleaseRequest({ session, name, floor, ...what }), context);
+      const target = token === undefined ? { request: request ?? 0 } : { token };
+      const { left } = await methods.release(new proto.ReleaseRequest({ session, name, floor, ...target }), context);
       return { left };
     }),
     route('PUT', `${SESSION}/locks/:name`, 'write', async ({ session, name, body, context }) => {
@@ -152,9 +152,9 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
       return lookUps.namespace(new proto.NamespaceRequest({ namespace }), context);
     }),
     route('PUT', `${NAMESPACE}/quotas`, 'admin', async ({ namespace, body, context }) => {
-      const now = await lookUps.namespace(new proto.NamespaceRequest({ namespace }), context);
+      const current = await lookUps.namespace(new proto.NamespaceRequest({ namespace }), context);
       const quotas: Record<string, number> = {};
-      for (const [quota, value] of Object.entries(now.quotas ?? {}))
+      for (const [quota, value] of Object.entries(current.quotas ?? {}))
         if (typeof value === 'number') quotas[quota] = body.small(quota) ?? value;
       body.end();
       return methods.setQuotas(new proto.SetQuotasRequest({ namespace, quotas }), context);
@@ -195,13 +195,13 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
   ];
 }
 
-function answer<R extends LockHttpRequest>(
+function respond<R extends LockHttpRequest>(
   handle: Handle,
   request: R,
   role: MethodRole,
   options: LockHttpOptions<R>,
-): Promise<LockHttpAnswer> {
-  return answerAppCall(request, role, { ...options, failureOf: lockFailure }, async () => {
+): Promise<LockHttpResponse> {
+  return handleAppCall(request, role, { ...options, failureOf: lockFailure }, async () => {
     const { namespace = '', session, name = '' } = request.parameters;
     const result = await handle({
       namespace,
@@ -211,7 +211,7 @@ function answer<R extends LockHttpRequest>(
       query: Fields.ofQuery(request.query),
       context: contextOf(request),
     });
-    return result instanceof Answer ? json(result.status, result.value) : json(200, result);
+    return result instanceof StatusResponse ? json(result.status, result.value) : json(200, result);
   });
 }
 
@@ -234,8 +234,8 @@ function acquireRequest(session: Uint8Array, name: string, body: Fields): proto.
   const floor = body.number('floor') ?? 0;
   const wait = waitOf(body);
   body.end();
-  const how = wait === 'open' ? { waitOpen: true } : wait === 'queue' ? { queue: true } : { waitFor: wait };
-  return new proto.AcquireRequest({ session, request, floor, name, want, ...how });
+  const waitFields = wait === 'open' ? { waitOpen: true } : wait === 'queue' ? { queue: true } : { waitFor: wait };
+  return new proto.AcquireRequest({ session, request, floor, name, want, ...waitFields });
 }
 
 function waitOf(body: Fields): number | 'open' | 'queue' {

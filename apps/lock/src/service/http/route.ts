@@ -14,7 +14,7 @@ export interface LockHttpRequest {
   readonly remote?: string | undefined;
 }
 
-export interface LockHttpAnswer {
+export interface LockHttpResponse {
   readonly status: number;
   readonly type: 'application/json';
   readonly body: string;
@@ -33,5 +33,5 @@ export interface LockRoute<R extends LockHttpRequest = LockHttpRequest> {
   /** The request timeout, in milliseconds. */
   readonly timeout: number;
   /** Returns failures as responses, and throws only on a bug. */
-  handle(request: R): Promise<LockHttpAnswer>;
+  handle(request: R): Promise<LockHttpResponse>;
 }

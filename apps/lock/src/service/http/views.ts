@@ -35,8 +35,8 @@ export function descriptionView({ object, holders, waiting }: proto.DescribeResp
   const kind = kindName(object.kind ?? 0);
   return {
     ...objectView(object),
-    holders: (holders ?? []).map((one) => stakeView(one, kind)),
-    waiting: (waiting ?? []).map((one) => stakeView(one, kind)),
+    holders: (holders ?? []).map((stake) => stakeView(stake, kind)),
+    waiting: (waiting ?? []).map((stake) => stakeView(stake, kind)),
   };
 }
 

@@ -3,7 +3,7 @@ import { AppError, type Outcome } from '@lolraft/raft-core';
 import type { Result } from '../../machine/index.js';
 
 /** The results with which the state machine rejects a command. */
-export type Refused = Extract<
+export type Rejection = Extract<
   Result,
   {
     readonly type:
@@ -28,7 +28,7 @@ function lockError(
 }
 
 /** Converts a rejection to the non-retryable error that the caller receives. */
-export function refusal(result: Refused): AppError {
+export function rejectionError(result: Rejection): AppError {
   switch (result.type) {
     case 'sessionGone':
       // The outcome of earlier attempts is no longer known.

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Quotas, SessionId, Want } from '../../machine/index.js';
 
 /** Whether a message has this field. */
-export function isGiven<T>(field: T | null | undefined): field is T {
+export function isPresent<T>(field: T | null | undefined): field is T {
   return field !== null && field !== undefined;
 }
 
@@ -27,15 +27,16 @@ const copy = (value: Uint8Array | null | undefined): Uint8Array => Uint8Array.fr
 /** @throws {InvalidArgumentError} if the kind, or the mode of a read-write lock, is missing. */
 export function wantOf(message: proto.Want.$Properties | null | undefined): Want {
   const { mutex, rwlock, semaphore, election, barrier } = message ?? {};
-  if (isGiven(mutex)) return { kind: 'mutex' };
-  if (isGiven(rwlock)) {
+  if (isPresent(mutex)) return { kind: 'mutex' };
+  if (isPresent(rwlock)) {
     if (rwlock.mode === proto.Mode.READ) return { kind: 'rwlock', mode: 'read' };
     if (rwlock.mode === proto.Mode.WRITE) return { kind: 'rwlock', mode: 'write' };
     throw new InvalidArgumentError('a lock is wanted for reading or for writing: name the mode');
   }
-  if (isGiven(semaphore)) return { kind: 'semaphore', permits: semaphore.permits ?? 0, weight: semaphore.weight ?? 0 };
-  if (isGiven(election)) return { kind: 'election', value: copy(election.value) };
-  if (isGiven(barrier)) return { kind: 'barrier', parties: barrier.parties ?? 0 };
+  if (isPresent(semaphore))
+    return { kind: 'semaphore', permits: semaphore.permits ?? 0, weight: semaphore.weight ?? 0 };
+  if (isPresent(election)) return { kind: 'election', value: copy(election.value) };
+  if (isPresent(barrier)) return { kind: 'barrier', parties: barrier.parties ?? 0 };
   throw new InvalidArgumentError('name what is wanted: a mutex, rwlock, semaphore, election or barrier');
 }
 

@@ -1,5 +1,5 @@
 import { kindNumber, proto, sessionBytes } from '@lolraft/lock-client';
-import type { Answer, LockEvent, ObjectInfo, SessionInfo, StakeInfo } from '../../machine/index.js';
+import type { QueryResponse, LockEvent, ObjectInfo, SessionInfo, StakeInfo } from '../../machine/index.js';
 
 /** Converts an object to its protocol message. */
 export function objectState({ name, kind, size, holds, waiters }: ObjectInfo): proto.ObjectState.$Properties {
@@ -20,11 +20,11 @@ export function stake(info: StakeInfo): proto.Stake.$Properties {
   };
 }
 
-export function description(answer: Answer & { readonly type: 'object' }): proto.DescribeResponse.$Properties {
+export function description(response: QueryResponse & { readonly type: 'object' }): proto.DescribeResponse.$Properties {
   return {
-    object: answer.object === undefined ? null : objectState(answer.object),
-    holders: answer.holders.map(stake),
-    waiting: answer.waiting.map(stake),
+    object: response.object === undefined ? null : objectState(response.object),
+    holders: response.holders.map(stake),
+    waiting: response.waiting.map(stake),
   };
 }
 
@@ -43,11 +43,11 @@ const CAUSES = {
 export function watchEvent(index: number, event: LockEvent): proto.WatchEvent.$Properties | undefined {
   switch (event.type) {
     case 'granted':
-      return { index, granted: { ...about(event), token: event.token } };
+      return { index, granted: { ...stakeFields(event), token: event.token } };
     case 'released':
-      return { index, released: { ...about(event), token: event.token, cause: CAUSES[event.cause] } };
+      return { index, released: { ...stakeFields(event), token: event.token, cause: CAUSES[event.cause] } };
     case 'withdrawn':
-      return { index, withdrawn: about(event) };
+      return { index, withdrawn: stakeFields(event) };
     case 'leader': {
       const { name, leader } = event;
       if (leader === undefined) return { index, elected: { name } };
@@ -65,6 +65,6 @@ export function watchEvent(index: number, event: LockEvent): proto.WatchEvent.$P
   }
 }
 
-function about({ name, kind, session, requests }: Extract<LockEvent, { readonly requests: unknown }>) {
+function stakeFields({ name, kind, session, requests }: Extract<LockEvent, { readonly requests: unknown }>) {
   return { name, kind: kindNumber(kind), session: sessionBytes(session), requests: [...requests] };
 }

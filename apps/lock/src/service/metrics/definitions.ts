@@ -1,7 +1,7 @@
 import type { LockServiceStatus } from '../lock-service.js';
 import type { Tally } from './tally.js';
 
-type What = { readonly status: LockServiceStatus; readonly tally: Tally };
+type MetricInput = { readonly status: LockServiceStatus; readonly tally: Tally };
 
 export interface LockMetric {
   readonly name: string;
@@ -12,7 +12,7 @@ export interface LockMetric {
 
 export interface LockValue extends LockMetric {
   readonly type: 'gauge' | 'counter';
-  read(what: What): number;
+  read(input: MetricInput): number;
 }
 
 const gauge = (name: string, help: string, read: LockValue['read']): LockValue => ({ name, help, type: 'gauge', read });

@@ -21,14 +21,14 @@ export function lockMetricSource(service: LockService): MetricSource {
     metrics: [...VALUES.map(([metric]) => metric), WAIT],
     read() {
       const { tally } = service;
-      const what = { status: service.status(), tally };
+      const input = { status: service.status(), tally };
       const { sum, counts } = tally.waits;
       return [
         ...VALUES.map(
           ([metric, value]): MetricFamily => ({
             type: metric.type,
             metric,
-            series: [{ labels: {}, value: value.read(what) }],
+            series: [{ labels: {}, value: value.read(input) }],
           }),
         ),
         { type: 'histogram', metric: WAIT, series: [{ labels: {}, sum, counts: [...counts] }] },

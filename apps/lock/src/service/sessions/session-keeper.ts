@@ -1,12 +1,12 @@
-import { type KeeperOptions, type KeeperSite, LeaseKeeper } from '@lolraft/app-kit';
+import { type KeeperOptions, type KeeperDeps, LeaseKeeper } from '@lolraft/app-kit';
 import type { Clock, RaftError } from '@lolraft/raft-core';
 import type { ExpireResult, ExpireSessions, LockEvent, SessionId, SessionInfo } from '../../machine/index.js';
 import { MAX_EXPIRY_BATCH } from '../../machine/index.js';
 
-export type SessionCheckpoints = NonNullable<KeeperSite<SessionId>['checkpoints']>;
+export type SessionCheckpoints = NonNullable<KeeperDeps<SessionId>['checkpoints']>;
 
-/** The keeper's dependencies: see `KeeperSite`. */
-export interface SessionSite {
+/** The keeper's dependencies: see `KeeperDeps`. */
+export interface SessionDeps {
   readonly clock: Clock;
   /** As of the last command that was applied here. */
   session(id: SessionId): SessionInfo | undefined;
@@ -21,23 +21,23 @@ export interface SessionSite {
 
 /** Tracks lock sessions as leases. */
 export class SessionKeeper extends LeaseKeeper<SessionId> {
-  constructor(site: SessionSite, options: Partial<KeeperOptions> = {}) {
+  constructor(deps: SessionDeps, options: Partial<KeeperOptions> = {}) {
     super(
       {
-        clock: site.clock,
+        clock: deps.clock,
         terms: (id) => {
-          const session = site.session(id);
+          const session = deps.session(id);
           return session && { epoch: session.epoch, ttl: session.ttlMs };
         },
-        ids: () => idsOf(site.sessions()),
-        term: () => site.term(),
-        confirm: () => site.confirm(),
-        notLeader: () => site.notLeader(),
+        ids: () => idsOf(deps.sessions()),
+        term: () => deps.term(),
+        confirm: () => deps.confirm(),
+        notLeader: () => deps.notLeader(),
         expire: async ({ term, leases }) => {
           const sessions = leases.map(({ id: session, epoch }) => ({ session, epoch }));
-          await site.expire({ type: 'expireSessions', term, sessions });
+          await deps.expire({ type: 'expireSessions', term, sessions });
         },
-        ...(site.checkpoints && { checkpoints: site.checkpoints }),
+        ...(deps.checkpoints && { checkpoints: deps.checkpoints }),
       },
       { expiryBatch: MAX_EXPIRY_BATCH, ...options },
     );

@@ -1,4 +1,4 @@
-import { Deadlines } from '@lolraft/app-kit';
+import { DeadlineHeap } from '@lolraft/app-kit';
 import { AbortedError, type Clock, OverloadedError, type Timer } from '@lolraft/raft-core';
 import type { AcquireResult, LeaveResult, LockEvent, RequestId, SessionId } from '../../machine/index.js';
 
@@ -27,7 +27,7 @@ export interface WaitOptions {
   readonly signal: AbortSignal;
 }
 
-export interface WaitRoomSite {
+export interface WaitRegistryDeps {
   readonly clock: Clock;
   /** The maximum number of concurrently waiting requests. */
   readonly maxWaiting: number;
@@ -38,24 +38,24 @@ export interface WaitRoomSite {
 }
 
 /** How many requests `failAll` fails per event loop turn. */
-const SLICE = 256;
+const FAIL_BATCH_SIZE = 256;
 /** The delay before a failed withdrawal is retried. */
-const AGAIN_MS = 1_000;
+const WITHDRAW_RETRY_MS = 1_000;
 
 /**
  * Tracks the calls that wait for a request to be granted or to end. Events wake the affected calls by session and
  * request id, without a scan. All deadlines share one timer.
  */
-export class WaitRoom {
-  readonly #site: WaitRoomSite;
+export class WaitRegistry {
+  readonly #deps: WaitRegistryDeps;
   readonly #waits = new Map<string, Wait>();
-  readonly #deadlines = new Deadlines<Wait>();
+  readonly #deadlines = new DeadlineHeap<Wait>();
   #reserved = 0;
   #timer: Timer | undefined;
   #timerAt = Infinity;
 
-  constructor(site: WaitRoomSite) {
-    this.#site = site;
+  constructor(deps: WaitRegistryDeps) {
+    this.#deps = deps;
   }
 
   /** The number of requests with a waiting call or a deadline. */
@@ -69,14 +69,14 @@ export class WaitRoom {
    * @throws {OverloadedError} if there is no capacity.
    */
   reserve(): Disposable {
-    if (this.#waits.size + this.#reserved >= this.#site.maxWaiting)
-      throw new OverloadedError(`${this.#site.maxWaiting} requests wait at this node`);
+    if (this.#waits.size + this.#reserved >= this.#deps.maxWaiting)
+      throw new OverloadedError(`${this.#deps.maxWaiting} requests wait at this node`);
     this.#reserved++;
-    let isKept = true;
+    let isReserved = true;
     return {
       [Symbol.dispose]: () => {
-        if (isKept) this.#reserved--;
-        isKept = false;
+        if (isReserved) this.#reserved--;
+        isReserved = false;
       },
     };
   }
@@ -88,7 +88,7 @@ export class WaitRoom {
    * stays queued.
    */
   wait(session: SessionId, request: RequestId, { until, signal }: WaitOptions): Promise<RequestState> {
-    const state = this.#site.stateOf(session, request);
+    const state = this.#deps.stateOf(session, request);
     if (state.type !== 'queued') return Promise.resolve(state);
     if (signal.aborted && until === undefined) return Promise.reject(new AbortedError('unknown', signal.reason));
     const wait = this.#waitOf(session, request);
@@ -132,17 +132,17 @@ export class WaitRoom {
   applied(events: readonly LockEvent[]): void {
     if (this.#waits.size === 0) return;
     for (const event of events) {
-      if (event.type === 'reset') for (const wait of [...this.#waits.values()]) this.#look(wait);
+      if (event.type === 'reset') for (const wait of [...this.#waits.values()]) this.#settleIfDone(wait);
       if (!('requests' in event)) continue;
       for (const request of event.requests) {
         const wait = this.#waits.get(keyOf(event.session, request));
-        if (wait !== undefined) this.#look(wait);
+        if (wait !== undefined) this.#settleIfDone(wait);
       }
     }
   }
 
-  #look(wait: Wait): void {
-    const state = this.#site.stateOf(wait.session, wait.request);
+  #settleIfDone(wait: Wait): void {
+    const state = this.#deps.stateOf(wait.session, wait.request);
     if (state.type === 'queued') return;
     this.#forget(wait);
     for (const call of wait.calls) call.settle(state);
@@ -159,13 +159,13 @@ export class WaitRoom {
     for (const wait of waits) this.#forget(wait);
     this.#timer?.cancel();
     this.#timerAt = Infinity;
-    this.#failSome(waits, error());
+    this.#failBatch(waits, error());
   }
 
   /** Works in batches, because a response is written for each call. */
-  #failSome(waits: Wait[], error: Error): void {
-    for (const { calls } of waits.splice(0, SLICE)) for (const call of calls) call.fail(error);
-    if (waits.length > 0) this.#site.clock.defer(() => this.#failSome(waits, error));
+  #failBatch(waits: Wait[], error: Error): void {
+    for (const { calls } of waits.splice(0, FAIL_BATCH_SIZE)) for (const call of calls) call.fail(error);
+    if (waits.length > 0) this.#deps.clock.defer(() => this.#failBatch(waits, error));
   }
 
   /** Ensures that the timer fires no later than the earliest deadline. A timer that fires early is set again. */
@@ -174,7 +174,7 @@ export class WaitRoom {
     if (at >= this.#timerAt) return;
     this.#timer?.cancel();
     this.#timerAt = at;
-    this.#timer = this.#site.clock.setTimer(at - this.#site.clock.now(), () => {
+    this.#timer = this.#deps.clock.setTimer(at - this.#deps.clock.now(), () => {
       this.#timerAt = Infinity;
       this.#withdrawDue();
       this.#setTimer();
@@ -182,14 +182,14 @@ export class WaitRoom {
   }
 
   #withdrawDue(): void {
-    const now = this.#site.clock.now();
+    const now = this.#deps.clock.now();
     for (let next = this.#deadlines.first; next !== undefined && next.at <= now; next = this.#deadlines.first) {
       const wait = next;
-      this.#deadlines.put(wait, now + AGAIN_MS);
-      this.#site.withdraw(wait.session, wait.request).then(
+      this.#deadlines.put(wait, now + WITHDRAW_RETRY_MS);
+      this.#deps.withdraw(wait.session, wait.request).then(
         () => {
           // There may have been no event, for example if the session is gone.
-          if (this.#waits.get(wait.key) === wait) this.#look(wait);
+          if (this.#waits.get(wait.key) === wait) this.#settleIfDone(wait);
         },
         (error: unknown) => {
           // Fail the calls so that none waits past its deadline. The withdrawal is retried if the request is still

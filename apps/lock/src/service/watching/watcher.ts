@@ -2,7 +2,7 @@ import type { proto } from '@lolraft/lock-client';
 
 type Event = proto.WatchEvent.$Properties;
 
-export interface WatcherSite {
+export interface WatcherDeps {
   /** The maximum number of buffered events. */
   readonly maxEvents: number;
   /** Returns the current state. It is sent as the first event, and in place of dropped events. */
@@ -12,16 +12,16 @@ export interface WatcherSite {
 
 /** One stream of events. A reader that falls too far behind gets the current state instead of the backlog. */
 export class Watcher implements AsyncIterator<Event, undefined> {
-  readonly #site: WatcherSite;
+  readonly #deps: WatcherDeps;
   readonly #onEnd: () => void;
   #events: Event[] = [];
   #needsState = true;
-  #isLast = false;
+  #isFinishing = false;
   #end: { readonly error: Error | undefined } | undefined;
   #reader: { resolve: (result: IteratorResult<Event, undefined>) => void; reject: (error: Error) => void } | undefined;
 
-  constructor(site: WatcherSite, onEnd: () => void) {
-    this.#site = site;
+  constructor(deps: WatcherDeps, onEnd: () => void) {
+    this.#deps = deps;
     this.#onEnd = onEnd;
   }
 
@@ -30,30 +30,30 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     return this.#events.length;
   }
 
-  tell(event: Event): void {
-    if (this.#end !== undefined || this.#isLast) return;
+  push(event: Event): void {
+    if (this.#end !== undefined || this.#isFinishing) return;
     if (this.#needsState) return;
-    if (this.#events.length >= this.#site.maxEvents) {
+    if (this.#events.length >= this.#deps.maxEvents) {
       this.skip();
       return;
     }
     this.#events.push(event);
-    this.#serve();
+    this.#deliver();
   }
 
   /** Replaces the buffered events with the current state, after a gap or an overflow. */
   skip(): void {
-    if (this.#end !== undefined || this.#isLast) return;
-    if (!this.#needsState) this.#site.onSkipped();
+    if (this.#end !== undefined || this.#isFinishing) return;
+    if (!this.#needsState) this.#deps.onSkipped();
     this.#events = [];
     this.#needsState = true;
-    this.#serve();
+    this.#deliver();
   }
 
   /** Accepts no more events, and ends the stream once the buffer is drained. */
   finish(): void {
-    this.#isLast = true;
-    this.#serve();
+    this.#isFinishing = true;
+    this.#deliver();
   }
 
   /** Ends the stream immediately, optionally with an error. */
@@ -62,13 +62,13 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     this.#end = { error };
     this.#events = [];
     this.#onEnd();
-    this.#serve();
+    this.#deliver();
   }
 
   next(): Promise<IteratorResult<Event, undefined>> {
     return new Promise((resolve, reject) => {
       this.#reader = { resolve, reject };
-      this.#serve();
+      this.#deliver();
     });
   }
 
@@ -77,7 +77,7 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     return Promise.resolve({ done: true, value: undefined });
   }
 
-  #serve(): void {
+  #deliver(): void {
     const reader = this.#reader;
     if (reader === undefined) return;
     const next = this.#next();
@@ -91,11 +91,11 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     if (this.#end !== undefined) return this.#end.error ?? { done: true, value: undefined };
     if (this.#needsState) {
       this.#needsState = false;
-      return { done: false, value: this.#site.state() };
+      return { done: false, value: this.#deps.state() };
     }
     const event = this.#events.shift();
     if (event !== undefined) return { done: false, value: event };
-    if (!this.#isLast) return undefined;
+    if (!this.#isFinishing) return undefined;
     this.stop();
     return { done: true, value: undefined };
   }

@@ -1,15 +1,15 @@
 import { DEFAULT_LIST, type proto } from '@lolraft/lock-client';
 import { ClosedError, InvalidArgumentError, type MethodContext, OverloadedError } from '@lolraft/raft-core';
 import { encodeQuery, type LockApp, type LockEvent, type Query, type SessionId } from '../../machine/index.js';
-import { answer } from '../../machine/state/answer.js';
+import { runQuery } from '../../machine/state/answer.js';
 import type { LockFeed } from '../feed.js';
 import type { LockGroup } from '../lock-group.js';
-import { isGiven, namespaceOf, sessionOf } from '../messages/requests.js';
+import { isPresent, namespaceOf, sessionOf } from '../messages/requests.js';
 import { description, sessionState, watchEvent } from '../messages/states.js';
 import type { Tally } from '../metrics/tally.js';
 import { Watcher } from './watcher.js';
 
-export interface WatchesSite {
+export interface WatchesDeps {
   readonly group: LockGroup;
   readonly app: LockApp;
   readonly feed: LockFeed;
@@ -27,13 +27,13 @@ type Topic =
  * watchers.
  */
 export class Watches {
-  readonly #site: WatchesSite;
+  readonly #deps: WatchesDeps;
   readonly #watchers = new Map<string, Set<Watcher>>();
   #count = 0;
   #isClosed = false;
 
-  constructor(site: WatchesSite) {
-    this.#site = site;
+  constructor(deps: WatchesDeps) {
+    this.#deps = deps;
   }
 
   get size(): number {
@@ -44,7 +44,7 @@ export class Watches {
    * @throws {RaftError} during the iteration, if the initial linearizable read fails or there are too many watches.
    */
   async *watch(request: proto.WatchRequest, context: MethodContext): AsyncIterable<proto.WatchEvent.$Properties> {
-    const { group, app, feed, tally, maxEvents, maxWatches } = this.#site;
+    const { group, app, feed, tally, maxEvents, maxWatches } = this.#deps;
     const { signal } = context;
     const topic = topicOf(request);
     const query: Query = topic.type === 'object' ? topic.query : { type: 'session', session: topic.session };
@@ -92,15 +92,15 @@ export class Watches {
       if (event.type === 'reset') this.#reset();
       const message = watchEvent(index, event);
       if (message === undefined) continue;
-      if ('namespace' in event) this.#tell(objectTopic(event.namespace, event.name), message);
-      if ('session' in event) this.#tell(sessionTopic(event.session), message);
+      if ('namespace' in event) this.#notify(objectTopic(event.namespace, event.name), message);
+      if ('session' in event) this.#notify(sessionTopic(event.session), message);
       if (event.type === 'sessionEnded')
         for (const watcher of this.#watchers.get(sessionTopic(event.session)) ?? []) watcher.finish();
     }
   }
 
-  #tell(key: string, message: proto.WatchEvent.$Properties): void {
-    for (const watcher of this.#watchers.get(key) ?? []) watcher.tell(message);
+  #notify(key: string, message: proto.WatchEvent.$Properties): void {
+    for (const watcher of this.#watchers.get(key) ?? []) watcher.push(message);
   }
 
   #reset(): void {
@@ -118,13 +118,13 @@ export class Watches {
   }
 }
 
-function topicOf({ namespace: given, name, session: id }: proto.WatchRequest): Topic {
-  if (isGiven(name)) {
-    const namespace = namespaceOf(given);
+function topicOf({ namespace: requestedNamespace, name, session: id }: proto.WatchRequest): Topic {
+  if (isPresent(name)) {
+    const namespace = namespaceOf(requestedNamespace);
     const query = { type: 'object', namespace, name, limit: DEFAULT_LIST } as const;
     return { type: 'object', key: objectTopic(namespace, name), query };
   }
-  if (!isGiven(id)) throw new InvalidArgumentError('name the object, or the session, that is to be watched');
+  if (!isPresent(id)) throw new InvalidArgumentError('name the object, or the session, that is to be watched');
   const session = sessionOf(id);
   return { type: 'session', key: sessionTopic(session), session };
 }
@@ -134,7 +134,7 @@ function stateOf(app: LockApp, topic: Topic): proto.WatchedState.$Properties {
     const session = app.session(topic.session);
     return session === undefined ? {} : { session: sessionState(session) };
   }
-  const found = answer(app.store, topic.query);
+  const found = runQuery(app.store, topic.query);
   return found.type === 'object' ? { object: description(found) } : {};
 }
 

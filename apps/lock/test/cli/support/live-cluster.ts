@@ -83,9 +83,13 @@ export class LiveCluster {
 }
 
 /** Polls until the condition holds. */
-export async function until(isSo: () => boolean | Promise<boolean>, what: string, within = 120_000): Promise<void> {
+export async function until(
+  condition: () => boolean | Promise<boolean>,
+  what: string,
+  within = 120_000,
+): Promise<void> {
   const end = Date.now() + within;
-  while (!(await isSo())) {
+  while (!(await condition())) {
     if (Date.now() > end) throw new Error(`it was waited for in vain: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }

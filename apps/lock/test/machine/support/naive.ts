@@ -12,7 +12,7 @@ import {
 } from '../../../src/index.js';
 
 /** A holder of an object if it has a token; otherwise a waiter. */
-export interface Place {
+export interface ModelStake {
   readonly session: SessionId;
   want: Want;
   token: number;
@@ -20,12 +20,12 @@ export interface Place {
   leaves: RequestId[];
 }
 
-interface Thing {
+interface ModelObject {
   readonly namespace: string;
   readonly name: string;
   readonly want: Want;
   /** In the order of arrival. */
-  places: Place[];
+  places: ModelStake[];
 }
 
 interface Member {
@@ -34,7 +34,7 @@ interface Member {
   readonly ttlMs: number;
   epoch: number;
   floor: number;
-  /** The results of finished requests. Live requests belong to a `Place`. */
+  /** The results of finished requests. Live requests belong to a `ModelStake`. */
   over: Map<RequestId, Result>;
 }
 
@@ -54,7 +54,7 @@ const quota = (which: Extract<Result, { type: 'quotaExceeded' }>['which'], limit
 export class Naive {
   readonly sessions = new Map<SessionId, Member>();
   readonly quotas = new Map<string, Quotas>();
-  things: Thing[] = [];
+  things: ModelObject[] = [];
 
   apply(command: Command, index: number, term: number): Result {
     const result = this.#apply(command, index, term);
@@ -92,7 +92,7 @@ export class Naive {
     return new Set([...this.quotas.keys(), ...[...this.sessions.values()].map(({ namespace }) => namespace)]);
   }
 
-  #placeOf(id: SessionId, request: RequestId): { thing: Thing; place: Place } | undefined {
+  #placeOf(id: SessionId, request: RequestId): { thing: ModelObject; place: ModelStake } | undefined {
     for (const thing of this.things)
       for (const place of thing.places)
         if (place.session === id && [...place.requests, ...place.leaves].includes(request)) return { thing, place };
@@ -115,7 +115,7 @@ export class Naive {
   // ---- object rules ----
 
   /** Whether the next waiter can be granted. */
-  #mayEnter(thing: Thing, want: Want): boolean {
+  #mayEnter(thing: ModelObject, want: Want): boolean {
     const holders = thing.places.filter(({ token }) => token > 0);
     switch (want.kind) {
       case 'mutex':
@@ -134,7 +134,7 @@ export class Naive {
     }
   }
 
-  #goOn(thing: Thing, index: number): void {
+  #goOn(thing: ModelObject, index: number): void {
     const { want } = thing;
     const inside = thing.places.filter(({ token }) => token > 0);
     if (want.kind === 'barrier' && inside.length > 0 && inside.every(({ leaves }) => leaves.length > 0))
@@ -155,7 +155,7 @@ export class Naive {
     if (member !== undefined && request >= member.floor) member.over.set(request, result);
   }
 
-  #drop(thing: Thing, place: Place, result: Result): void {
+  #drop(thing: ModelObject, place: ModelStake, result: Result): void {
     thing.places = thing.places.filter((one) => one !== place);
     for (const request of [...place.requests, ...place.leaves]) this.#finish(place.session, request, result);
   }
@@ -212,7 +212,7 @@ export class Naive {
         const thing = this.#thing(member.namespace, command.name);
         const mine = this.#held(command, member);
         for (const place of mine)
-          this.#drop(thing as Thing, place, { type: 'ended', how: 'released', token: place.token });
+          this.#drop(thing as ModelObject, place, { type: 'ended', how: 'released', token: place.token });
         return mine.length === 0 ? { type: 'notHeld' } : { type: 'released', token: command.token, left: 0 };
       }
       case 'proclaim': {
@@ -226,11 +226,14 @@ export class Naive {
     }
   }
 
-  #thing(namespace: string, name: string): Thing | undefined {
+  #thing(namespace: string, name: string): ModelObject | undefined {
     return this.things.find((thing) => thing.namespace === namespace && thing.name === name);
   }
 
-  #held({ session, name, token }: { session: SessionId; name: string; token: number }, { namespace }: Member): Place[] {
+  #held(
+    { session, name, token }: { session: SessionId; name: string; token: number },
+    { namespace }: Member,
+  ): ModelStake[] {
     const places = this.#thing(namespace, name)?.places ?? [];
     return places.filter((place) => place.session === session && place.token === token && token > 0);
   }
@@ -277,7 +280,7 @@ export class Naive {
     if (request < member.floor) return { type: 'ended', how: 'forgotten', token: 0 };
     const full = this.#full(session, member);
     if (full !== undefined) return full;
-    const result = this.#ask(command, member);
+    const result = this.#enqueue(command, member);
     if (result.type !== 'queued') this.#finish(session, request, result);
     return result;
   }
@@ -290,7 +293,7 @@ export class Naive {
   }
 
   /** Returns `queued` if the request was accepted. The caller then checks whether it is granted immediately. */
-  #ask({ session, request, name, want, wait }: Command & { type: 'acquire' }, member: Member): Result {
+  #enqueue({ session, request, name, want, wait }: Command & { type: 'acquire' }, member: Member): Result {
     const { namespace } = member;
     const limits = this.quotasOf(namespace);
     const queued: Result = { type: 'queued', position: 0 };
@@ -314,9 +317,9 @@ export class Naive {
       return queued;
     }
     const thing = known ?? { namespace, name, want, places: [] };
-    const place: Place = { session, want, token: 0, requests: [request], leaves: [] };
+    const place: ModelStake = { session, want, token: 0, requests: [request], leaves: [] };
     const line = thing.places.filter(({ token }) => token === 0);
-    const after: Thing = { ...thing, places: [...thing.places, place] };
+    const after: ModelObject = { ...thing, places: [...thing.places, place] };
     const atOnce = (want.kind === 'barrier' || line.length === 0) && this.#mayEnter(after, want);
     if (!atOnce && !wait) return { type: 'busy' };
     if (!atOnce && this.counts(namespace).waiters >= limits.waiters) return quota('waiters', limits.waiters);

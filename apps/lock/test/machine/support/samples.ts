@@ -1,4 +1,4 @@
-import { DEFAULT_QUOTAS, type Answer, type Command, type Query, type Result } from '../../../src/index.js';
+import { DEFAULT_QUOTAS, type QueryResponse, type Command, type Query, type Result } from '../../../src/index.js';
 import { asToken, requestId, sessionId, World } from './world.js';
 
 const session = sessionId(0xabcdef);
@@ -69,7 +69,7 @@ export const queries: readonly Query[] = [
 
 const stake = { session, owner: 'pod-7', requests: [request], token: 4, weight: 1, isLeaving: false };
 
-export const answers: readonly Answer[] = [
+export const answers: readonly QueryResponse[] = [
   { type: 'checked', isCurrent: true, newest: 9 },
   { type: 'object', object: undefined, holders: [], waiting: [] },
   {

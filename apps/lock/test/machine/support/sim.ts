@@ -2,7 +2,7 @@ import type { AppliedCommand, RaftApp } from '@lolraft/raft-core';
 import { type Kernel, SimCluster, type SimNode, SimRandom } from '@lolraft/raft-testkit';
 import {
   type Command,
-  decodeAnswer,
+  decodeQueryResponse,
   decodeCommand,
   decodeResult,
   encodeCommand,
@@ -356,7 +356,7 @@ export class LockSimulation {
     for (const node of this.cluster.nodes) this.watches.set(node, new SessionWatch(this, node));
     this.cluster.startAll();
     for (let i = 1; i <= 5; i++) this.clients.push(new Client(this, i));
-    this.#harm();
+    this.#injectFault();
   }
 
   #makeApp(node: SimNode, variant: Variant): RaftApp {
@@ -407,7 +407,7 @@ export class LockSimulation {
     });
   }
 
-  ask(node: SimNode, query: Query, done: (answer: ReturnType<typeof decodeAnswer> | undefined) => void): void {
+  ask(node: SimNode, query: Query, done: (answer: ReturnType<typeof decodeQueryResponse> | undefined) => void): void {
     const { process } = node;
     const group = node.group(0);
     if (process === undefined || group === undefined) {
@@ -417,7 +417,7 @@ export class LockSimulation {
     process.input(() => {
       group.read(encodeQuery(query), { timeout: 2_000 }).then(
         ({ value }) => {
-          if (process.alive) done(decodeAnswer(value));
+          if (process.alive) done(decodeQueryResponse(value));
         },
         () => {
           if (process.alive) done(undefined);
@@ -428,7 +428,7 @@ export class LockSimulation {
 
   // ---- faults ----
 
-  #harm(): void {
+  #injectFault(): void {
     this.cluster.kernel.after(this.random.between(200, 3_000), () => {
       if (!this.#faulty) return;
       const node =
@@ -444,7 +444,7 @@ export class LockSimulation {
           this.#cut(node, time);
         },
       ])();
-      this.#harm();
+      this.#injectFault();
     });
   }
 

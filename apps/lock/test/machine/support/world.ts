@@ -1,12 +1,12 @@
 import { expect } from 'chai';
 import type { AppliedCommand, StoredSnapshot } from '@lolraft/raft-core';
 import {
-  decodeAnswer,
+  decodeQueryResponse,
   decodeResult,
   encodeCommand,
   encodeQuery,
   LockApp,
-  type Answer,
+  type QueryResponse,
   type Command,
   type LockEvent,
   type Query,
@@ -41,8 +41,8 @@ export class World {
     return decode(response);
   }
 
-  ask<Q extends Query>(query: Q): Extract<Answer, { type: Q['type'] extends 'check' ? 'checked' : Q['type'] }> {
-    return decodeAnswer(this.app.query(encodeQuery(query))) as never;
+  ask<Q extends Query>(query: Q): Extract<QueryResponse, { type: Q['type'] extends 'check' ? 'checked' : Q['type'] }> {
+    return decodeQueryResponse(this.app.query(encodeQuery(query))) as never;
   }
 
   // ---- shorthands ----
@@ -104,7 +104,7 @@ export class World {
   }
 
   /** Short descriptions of the events. */
-  told(): string[] {
+  eventSummaries(): string[] {
     return this.takeEvents().map((event) => {
       const who = 'session' in event ? ` ${Number.parseInt(event.session, 16)}` : '';
       const requests = 'requests' in event ? ` #${event.requests.join('#')}` : '';

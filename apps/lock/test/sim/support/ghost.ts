@@ -3,18 +3,18 @@ import { type ClientConnection, type ClientTransport, RaftError, UnavailableErro
 import { SimClient } from '@lolraft/raft-testkit';
 import type { OpenSession, SessionId } from '../../../src/index.js';
 import { tapped } from './promise-tap.js';
-import type { Site } from './site.js';
+import type { SimContext } from './site.js';
 
 /**
  * Sends keep-alives for other clients' sessions at the worst moments. Any caller that knows a session id may do that.
  */
-export class Ghost {
+export class KeepAliveInjector {
   readonly #sim: SimClient;
   readonly #transport: ClientTransport;
-  readonly #world: Site;
+  readonly #world: SimContext;
   readonly #connections = new Map<string, Promise<ClientConnection>>();
 
-  constructor(world: Site) {
+  constructor(world: SimContext) {
     this.#world = world;
     this.#sim = new SimClient(world.cluster, { delayMin: 0.1, delayMax: world.scenario.clientDelayMax });
     this.#transport = tapped(this.#sim, world.cluster.kernel, (...promise) => world.promised(...promise));

@@ -1,27 +1,27 @@
 import type { SimNode, SimRandom } from '@lolraft/raft-testkit';
 import type { SessionId } from '../../../src/index.js';
-import type { Ghost } from './ghost.js';
-import type { HarmWeights } from './scenario.js';
-import type { Site } from './site.js';
+import type { KeepAliveInjector } from './ghost.js';
+import type { FaultWeights } from './scenario.js';
+import type { SimContext } from './site.js';
 import type { User } from './user.js';
 
 /** The parts of the simulation that faults act on. */
-export interface HarmSite extends Site {
+export interface FaultTarget extends SimContext {
   readonly users: readonly User[];
-  readonly ghost: Ghost;
+  readonly ghost: KeepAliveInjector;
   /** Kills a client and starts a replacement. */
   replaceUser(place: number): void;
 }
 
 /** Injects faults at random times, and when a leader is about to do something irreversible. `stop` ends all faults. */
-export class Harm {
-  readonly #world: HarmSite;
+export class FaultInjector {
+  readonly #world: FaultTarget;
   readonly #random: SimRandom;
   /** Nodes that will be made leader once they have installed a snapshot. */
-  readonly #heirs = new Set<SimNode>();
+  readonly #nextLeaders = new Set<SimNode>();
   #isOver = false;
 
-  constructor(world: HarmSite) {
+  constructor(world: FaultTarget) {
     this.#world = world;
     this.#random = world.cluster.kernel.random.fork();
     this.#next();
@@ -52,7 +52,7 @@ export class Harm {
   #next(): void {
     const { scenario } = this.#world;
     this.#later(this.#random.between(0, 2 * scenario.harmEvery), () => {
-      const usable = (Object.entries(scenario.harms) as [keyof HarmWeights, number][])
+      const usable = (Object.entries(scenario.harms) as [keyof FaultWeights, number][])
         .filter(([, weight]) => weight > 0)
         .map(([name, weight]) => [weight, name] as const);
       if (usable.length > 0) this[this.#random.weighted(usable)]();
@@ -66,7 +66,7 @@ export class Harm {
   }
 
   /** A random duration on the scale of a session TTL or an election timeout. */
-  #while(): number {
+  #randomDuration(): number {
     const { ttls, consensus } = this.#world.scenario;
     return this.#random.pick([...ttls, consensus.electionTimeoutMax]) * this.#random.between(0.3, 2.5);
   }
@@ -81,20 +81,20 @@ export class Harm {
     // A delayed expiry races with earlier log entries, or with a later term of the same node.
     switch (lateExpiry > 0 ? this.#random.pick(['commands', 'pingPong', 'any'] as const) : 'any') {
       case 'commands':
-        this.#areHeard(sessions, within, true);
+        this.#renewLate(sessions, within, true);
         return;
       case 'pingPong':
-        this.#areHeard(sessions, within, false);
+        this.#renewLate(sessions, within, false);
         this.pingPong();
         return;
       case 'any':
-        if (this.#random.chance(0.7)) this.#areHeard(sessions, within, this.#random.chance(0.4));
+        if (this.#random.chance(0.7)) this.#renewLate(sessions, within, this.#random.chance(0.4));
         if (this.#random.chance(0.6)) this.#befall(node);
     }
   }
 
   /** Renews the sessions before their expiry is decided, at this leader or its successor. */
-  #areHeard(sessions: readonly SessionId[], within: number, byCommands: boolean): void {
+  #renewLate(sessions: readonly SessionId[], within: number, byCommands: boolean): void {
     const { ghost, cluster, log } = this.#world;
     const open = (node: string, session: SessionId): void => {
       const terms = log.session(session)?.terms;
@@ -120,7 +120,7 @@ export class Harm {
         return;
       // No further keep-alive arrives.
       case 'block':
-        user?.sim.process.block(this.#while());
+        user?.sim.process.block(this.#randomDuration());
         return;
       case 'cut':
         if (user !== undefined) this.#cutClient(user, ttl * this.#random.between(1.2, 2), true);
@@ -129,7 +129,7 @@ export class Harm {
 
   /** Called when a node has installed a snapshot. */
   installed(node: SimNode): void {
-    if (this.#isOver || !this.#heirs.delete(node)) return;
+    if (this.#isOver || !this.#nextLeaders.delete(node)) return;
     this.#handOver(node);
   }
 
@@ -137,7 +137,7 @@ export class Harm {
     this.#later(this.#random.pick([0, 0, this.#random.between(0, 40)]), () => {
       this.#random.pick([
         () => this.#crash(node),
-        () => node.process?.block(this.#while()),
+        () => node.process?.block(this.#randomDuration()),
         () => this.#cutOff(node),
         () => this.#handOver(undefined),
         () => this.pingPong(),
@@ -153,14 +153,14 @@ export class Harm {
 
   #crash(node: SimNode): void {
     node.crash();
-    this.#later(this.#while(), () => node.start());
+    this.#later(this.#randomDuration(), () => node.start());
   }
 
   pause(): void {
-    this.#victim().process?.block(this.#while());
+    this.#victim().process?.block(this.#randomDuration());
   }
 
-  #cutOff(node: SimNode, time = this.#while(), isNoticed = this.#random.chance(0.7)): void {
+  #cutOff(node: SimNode, time = this.#randomDuration(), isNoticed = this.#random.chance(0.7)): void {
     const { network, nodes } = this.#world.cluster;
     const others = nodes.filter((other) => other !== node).map(({ index }) => index);
     const links = others.flatMap((other) => [[node.index, other] as const, [other, node.index] as const]);
@@ -184,7 +184,7 @@ export class Harm {
       if (index === node.index || this.#random.chance(0.3)) continue;
       const [from, to] = isOut ? [node.index, index] : [index, node.index];
       network.cut(from, to);
-      this.#later(this.#while(), () => network.heal(from, to));
+      this.#later(this.#randomDuration(), () => network.heal(from, to));
     }
   }
 
@@ -227,7 +227,7 @@ export class Harm {
     const { cluster } = this.#world;
     const node = this.#random.pick(cluster.nodes);
     if (node === cluster.leader()) return;
-    this.#heirs.add(node);
+    this.#nextLeaders.add(node);
     this.#cutOff(node);
   }
 
@@ -242,15 +242,15 @@ export class Harm {
     this.#random.pick([
       () => node.clock?.setRate(rate),
       () => user.sim.clock.setRate(rate),
-      () => user.sim.clock.jump(this.#while()),
+      () => user.sim.clock.jump(this.#randomDuration()),
       () => {
-        if (isFree) node.clock?.jump(this.#while());
+        if (isFree) node.clock?.jump(this.#randomDuration());
       },
     ])();
   }
 
   clientPause(): void {
-    this.#random.pick(this.#world.users).sim.process.block(this.#while());
+    this.#random.pick(this.#world.users).sim.process.block(this.#randomDuration());
   }
 
   clientKill(): void {
@@ -258,13 +258,13 @@ export class Harm {
   }
 
   clientCut(): void {
-    this.#cutClient(this.#random.pick(this.#world.users), this.#while(), this.#random.chance(0.5));
+    this.#cutClient(this.#random.pick(this.#world.users), this.#randomDuration(), this.#random.chance(0.5));
   }
 
   /** Disconnects a client from all nodes, or from most. */
-  #cutClient({ sim }: User, time: number, isWhole: boolean): void {
+  #cutClient({ sim }: User, time: number, fromAll: boolean): void {
     for (const { index } of this.#world.cluster.nodes) {
-      if (!isWhole && this.#random.chance(0.4)) continue;
+      if (!fromAll && this.#random.chance(0.4)) continue;
       sim.cut(index);
       this.#later(time, () => sim.heal(index));
     }

@@ -1,7 +1,7 @@
 import type { ClockSettings, NetworkSettings, SimRandom } from '@lolraft/raft-testkit';
 
 /** The relative frequency of each fault. Faults affect nodes, mainly leaders, and clients. */
-export interface HarmWeights {
+export interface FaultWeights {
   readonly crash: number;
   readonly pause: number;
   /** Cut off from the other nodes, not from clients. */
@@ -56,7 +56,7 @@ export interface LockScenario {
   readonly stops: number;
   readonly duration: number;
   readonly harmEvery: number;
-  readonly harms: HarmWeights;
+  readonly harms: FaultWeights;
   /** The probability of a leader fault at an expiry decision, and right after a keep-alive response. */
   readonly atExpiry: number;
   readonly atAnswer: number;
@@ -68,7 +68,7 @@ export interface LockScenario {
 /** The drift between the fastest and the slowest clock that clients tolerate (`DRIFT_MARGIN` of raft-client). */
 const MARGIN = 1 / 50;
 
-function harmsOf(random: SimRandom): HarmWeights {
+function harmsOf(random: SimRandom): FaultWeights {
   const all = random.chance(0.4);
   const weight = (usual: number): number => (all || random.chance(0.4) ? usual : 0);
   return {
@@ -88,7 +88,7 @@ function harmsOf(random: SimRandom): HarmWeights {
   };
 }
 
-const NO_HARMS: HarmWeights = {
+const NO_HARMS: FaultWeights = {
   ...{ crash: 0, pause: 0, cut: 0, cutOneWay: 0, transfer: 0, lag: 0, clock: 0, clientPause: 0, clientKill: 0 },
   ...{ clientCut: 0, deposed: 0, pingPong: 0, ghost: 0 },
 };
@@ -121,7 +121,7 @@ function closeCall(random: SimRandom): Partial<LockScenario> {
 }
 
 /** Expiries are written late. Meanwhile sessions are renewed, and leadership moves away and back. */
-function lateWord(): Partial<LockScenario> {
+function delayedExpiries(): Partial<LockScenario> {
   return {
     ...SWIFT,
     clientDelayMax: 5,
@@ -137,7 +137,7 @@ function lateWord(): Partial<LockScenario> {
 }
 
 /** Leaders pause until successors have expired their sessions, while clients keep calling the old leader. */
-function oldWord(random: SimRandom): Partial<LockScenario> {
+function staleLeaders(random: SimRandom): Partial<LockScenario> {
   return {
     ...SWIFT,
     clientDelayMax: 5,
@@ -164,8 +164,8 @@ export function drawScenario(random: SimRandom): LockScenario {
     [50, () => ({})],
     [10, wildClocks],
     [12, closeCall],
-    [14, lateWord],
-    [14, oldWord],
+    [14, delayedExpiries],
+    [14, staleLeaders],
   ]);
   return { ...any, ...kind(random) };
 }

@@ -7,7 +7,7 @@ import type { LockLog } from './lock-log.js';
 import type { LockScenario } from './scenario.js';
 
 /** The simulation, as seen by its clients and fault injectors. */
-export interface Site {
+export interface SimContext {
   readonly scenario: LockScenario;
   readonly cluster: SimCluster;
   readonly log: LockLog;
@@ -15,7 +15,7 @@ export interface Site {
   /** Whether the load phase has ended, so that no new work starts. */
   readonly isOver: boolean;
   /** Records a lifetime that the service has promised: see `Promised`. */
-  promised(session: SessionId, sentAt: number, told: number | undefined): void;
+  promised(session: SessionId, sentAt: number, reportedTtl: number | undefined): void;
   /** Records a client's check of its hold. Returns whether the client believes that it holds the lock. */
   looks(name: string, lock: Lock, who: string): boolean;
   /** Reports a client that considers an expired session alive. */

@@ -4,7 +4,7 @@ import { SimClient, type SimRandom } from '@lolraft/raft-testkit';
 import type { SessionId } from '../../../src/index.js';
 import { tapped } from './promise-tap.js';
 import { drawClock } from './scenario.js';
-import type { Site } from './site.js';
+import type { SimContext } from './site.js';
 
 interface Section {
   readonly lock: Lock;
@@ -18,7 +18,7 @@ export class User {
   readonly id: string;
   readonly sim: SimClient;
   readonly #client: LockClient;
-  readonly #world: Site;
+  readonly #world: SimContext;
   readonly #random: SimRandom;
   readonly #sessions = new Map<SessionId, Session>();
   #section: Section | undefined;
@@ -26,7 +26,7 @@ export class User {
   #ifKilled: () => void = () => undefined;
   isDone = false;
 
-  constructor(world: Site, id: string) {
+  constructor(world: SimContext, id: string) {
     this.id = id;
     this.#world = world;
     const { cluster, scenario } = world;
@@ -98,7 +98,7 @@ export class User {
   }
 
   /** Runs a call that a fault may fail. Any other error is a bug. */
-  async #tries<T>(what: () => Promise<T>): Promise<T | undefined> {
+  async #attempt<T>(what: () => Promise<T>): Promise<T | undefined> {
     try {
       return await what();
     } catch (error) {
@@ -109,7 +109,7 @@ export class User {
 
   async #live(): Promise<void> {
     const ttl = this.#random.pick(this.#world.scenario.ttls);
-    const session = await this.#tries(() => this.#client.session({ ttl }));
+    const session = await this.#attempt(() => this.#client.session({ ttl }));
     if (session === undefined) {
       await this.#pause(200);
       return;
@@ -117,20 +117,20 @@ export class User {
     const id = session.id as SessionId;
     this.#sessions.set(id, session);
     for (let left = 1 + this.#random.int(5); left > 0 && session.isAlive && !this.#world.isOver; left--) {
-      if (this.#random.chance(0.2)) await this.#asks();
+      if (this.#random.chance(0.2)) await this.#queryHolder();
       await this.#take(session);
       await this.#pause(50);
     }
-    await this.#tries(() => session.close());
+    await this.#attempt(() => session.close());
     this.#sessions.delete(id);
   }
 
   /** Queries the holder of a lock. */
-  async #asks(): Promise<void> {
+  async #queryHolder(): Promise<void> {
     const { history, cluster, scenario } = this.#world;
     const name = this.#random.pick(scenario.names);
     const called = cluster.now;
-    const told = await this.#tries(async () => ({ details: await this.#client.describe(name) }));
+    const told = await this.#attempt(async () => ({ details: await this.#client.describe(name) }));
     if (told === undefined) return;
     const [holder] = told.details?.holders ?? [];
     history.sees(name, called, holder?.session ?? null, holder?.token);
@@ -140,10 +140,10 @@ export class User {
     const { history, cluster, scenario } = this.#world;
     const name = this.#random.pick(scenario.names);
     const id = session.id as SessionId;
-    const patience = this.#random.pick([{}, {}, { wait: 0 }, { wait: 300 }]);
+    const timeout = this.#random.pick([{}, {}, { wait: 0 }, { wait: 300 }]);
     const asked = history.asks(name, id);
     this.#ifKilled = asked.fails;
-    const lock = await this.#tries(() => this.#client.acquire(name, { session, ...patience }));
+    const lock = await this.#attempt(() => this.#client.acquire(name, { session, ...timeout }));
     // The hold may already be lost at the first check.
     if (lock?.isHeld !== true) {
       asked.fails();
@@ -157,7 +157,7 @@ export class User {
     this.#ifKilled = held.isLost;
     const until = cluster.now + this.#random.between(0, scenario.holdMax * session.ttl);
     // Pause while holding the lock, as in a long garbage collection.
-    if (this.#random.chance(scenario.stops)) await this.#stops(section);
+    if (this.#random.chance(scenario.stops)) await this.#pausePastTtl(section);
     let isHeld = this.#world.looks(name, lock, id);
     while (isHeld && cluster.now < until && !this.#world.isOver) {
       held.isSeen();
@@ -169,7 +169,7 @@ export class User {
       held.isSeen();
       this.#ifKilled = () => undefined;
       const released = held.gives();
-      const told = await this.#tries(() => lock.release().then(() => true));
+      const told = await this.#attempt(() => lock.release().then(() => true));
       // If the session ended first, the cluster has not confirmed the release.
       if (told === true && session.isAlive) released();
     } else held.isLost();
@@ -182,15 +182,15 @@ export class User {
     const { lock, token } = section;
     const register = this.#world.register(name);
     if (!lock.isHeld) return;
-    const value = await this.#travels(() => register.read(token));
+    const value = await this.#roundTrip(() => register.read(token));
     if (value === undefined || !lock.isHeld) return;
     // The worst moment for a pause: only the fencing token protects the register.
-    if (this.#random.chance(this.#world.scenario.stops)) await this.#stops(section);
-    await this.#travels(() => register.write(token, value + 1));
+    if (this.#random.chance(this.#world.scenario.stops)) await this.#pausePastTtl(section);
+    await this.#roundTrip(() => register.write(token, value + 1));
   }
 
   /** Pauses for long enough that the session expires. */
-  #stops({ ttl }: Section): Promise<void> {
+  #pausePastTtl({ ttl }: Section): Promise<void> {
     this.sim.process.block(ttl * this.#random.between(0.5, 3));
     return new Promise((resolve) => {
       this.sim.run(resolve);
@@ -198,7 +198,7 @@ export class User {
   }
 
   /** Simulates a round trip to the register. */
-  #travels<T>(ask: () => T): Promise<T> {
+  #roundTrip<T>(ask: () => T): Promise<T> {
     const { kernel } = this.#world.cluster;
     const delay = (): number => this.#random.between(0.5, this.#random.chance(0.1) ? 400 : 10);
     return new Promise((resolve) => {

@@ -23,8 +23,8 @@ import {
 } from '../../../src/index.js';
 import { CHECKPOINTS_SINCE } from '../../../src/machine/model/commands-since.js';
 import { FencedRegister } from './fenced-register.js';
-import { Ghost } from './ghost.js';
-import { Harm, type HarmSite } from './harm.js';
+import { KeepAliveInjector } from './ghost.js';
+import { FaultInjector, type FaultTarget } from './harm.js';
 import { LockHistory } from './lock-history.js';
 import { LockLog } from './lock-log.js';
 import { drawClock, drawScenario, type LockScenario } from './scenario.js';
@@ -49,7 +49,7 @@ export interface Seen {
 }
 
 /** A node's app between two restarts. */
-interface Life {
+interface Incarnation {
   readonly app: LockApp;
   readonly feed: LockFeed;
 }
@@ -58,16 +58,16 @@ interface Life {
  * The lock service on simulated nodes, with real clients on simulated processes, drifting clocks, faults and invariant
  * checks. A seed determines the entire run.
  */
-export class LockWorld implements HarmSite {
+export class LockWorld implements FaultTarget {
   readonly scenario: LockScenario;
   readonly cluster: SimCluster;
   readonly log: LockLog;
   readonly history: LockHistory;
   readonly users: User[] = [];
-  readonly ghost: Ghost;
-  readonly #lives = new Map<SimNode, Life>();
+  readonly ghost: KeepAliveInjector;
+  readonly #lives = new Map<SimNode, Incarnation>();
   readonly #registers = new Map<string, FencedRegister>();
-  readonly #harm: Harm;
+  readonly #faults: FaultInjector;
   readonly #random: SimRandom;
   #replaced = 0;
   #promises = 0;
@@ -105,8 +105,8 @@ export class LockWorld implements HarmSite {
       node.settings = { ...node.settings, clock: drawClock(random, scenario, 'node') };
     this.cluster.startAll();
     for (let i = 0; i < scenario.users; i++) this.#addUser(i);
-    this.ghost = new Ghost(this);
-    this.#harm = new Harm(this);
+    this.ghost = new KeepAliveInjector(this);
+    this.#faults = new FaultInjector(this);
   }
 
   get #kernel() {
@@ -148,7 +148,7 @@ export class LockWorld implements HarmSite {
     if (life === undefined || clock === undefined) throw new Error('a host without its app');
     host.events.on('snapshotInstalled', () => {
       this.#installs++;
-      this.#harm.installed(node);
+      this.#faults.installed(node);
     });
     if (this.scenario.hasCheckpoints) raiseVersion(host.group('g1'), clock);
     const group = this.#watched(node, host.group('g1'));
@@ -162,7 +162,7 @@ export class LockWorld implements HarmSite {
       const command = decodeCommand(payload);
       if (command.type !== 'expireSessions') return group.write(payload, options, origin);
       const sessions = command.sessions.map(({ session }) => session);
-      this.#harm.expires(node, sessions);
+      this.#faults.expires(node, sessions);
       return this.#later(node, () => group.write(payload, options, origin));
     };
     return {
@@ -214,11 +214,11 @@ export class LockWorld implements HarmSite {
   // ---- checks ----
 
   /** The promised lifetime is measured by the fastest possible clock. */
-  promised(session: SessionId, sentAt: number, told: number | undefined): void {
+  promised(session: SessionId, sentAt: number, reportedTtl: number | undefined): void {
     this.#promises++;
-    const ttl = told ?? this.log.session(session)?.terms.ttlMs ?? 0;
+    const ttl = reportedTtl ?? this.log.session(session)?.terms.ttlMs ?? 0;
     if (!this.scenario.isWild) this.log.promises(session, sentAt + ttl / (1 + this.scenario.drift));
-    this.#harm.promised(session, ttl);
+    this.#faults.promised(session, ttl);
   }
 
   looks(name: string, lock: Lock, who: string): boolean {
@@ -248,7 +248,7 @@ export class LockWorld implements HarmSite {
   async run(): Promise<Seen> {
     const { cluster, scenario } = this;
     await cluster.pass(scenario.duration);
-    this.#harm.stop();
+    this.#faults.stop();
     this.isOver = true;
     const everybody = (): boolean => this.users.every(({ isDone }) => isDone);
     await cluster.until('everybody who waits is served', everybody, 20_000);

@@ -1,5 +1,5 @@
 import { isVoter } from '../../consensus/quorum.js';
-import { isHandingOver } from '../../consensus/transfer.js';
+import { isTransferring } from '../../consensus/transfer.js';
 import { EntryKind } from '../../model/entry.js';
 import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';
@@ -161,9 +161,9 @@ export class CheckWriter {
    */
   get #isFollowerFetching(): boolean {
     const { leadership, options } = this.#deps.consensus.state;
-    const heardSince = this.#deps.host.now() - options.electionTimeoutMax;
+    const contactCutoff = this.#deps.host.now() - options.electionTimeoutMax;
     const followers = [...(leadership?.peers.values() ?? [])];
-    return followers.some(({ offer, lastContact }) => offer !== undefined && lastContact > heardSince);
+    return followers.some(({ offer, lastContact }) => offer !== undefined && lastContact > contactCutoff);
   }
 
   #nextMark(): Check {
@@ -177,7 +177,7 @@ export class CheckWriter {
     const { leadership, term, lacksState } = consensus.state;
     if (leadership === undefined || failure !== undefined || lacksState || this.#isCollecting) return false;
     const previous = this.#appended?.term === term ? this.#appended.index : leadership.termStart;
-    return applier.applied >= previous && !isHandingOver(leadership) && this.#interval !== Infinity;
+    return applier.applied >= previous && !isTransferring(leadership) && this.#interval !== Infinity;
   }
 
   #append(check: Check): void {

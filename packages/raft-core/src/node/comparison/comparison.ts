@@ -50,7 +50,7 @@ export class Comparison implements DigestListener {
   /** The state was loaded or replayed, and is to be compared once. */
   #wantsStateCheck: boolean;
   /** The last term in which this replica requested a state check. */
-  #askedInTerm = 0;
+  #requestedInTerm = 0;
 
   constructor(deps: ComparisonDeps, stored: StoredChecks) {
     this.#deps = deps;
@@ -102,14 +102,14 @@ export class Comparison implements DigestListener {
   /**
    * Whether no snapshot may be taken now. To a peer, a snapshot after a report implies that this replica agreed with
    * it. And a snapshot of a wrong replay would prevent a rollback to the previous code.
-   * @param isAsked whether a caller requested the snapshot. It must not wait for reports that may never be committed.
+   * @param isRequested whether a caller requested the snapshot. It must not wait for reports that may never be committed.
    */
-  blocksSnapshot(isAsked: boolean): boolean {
+  blocksSnapshot(isRequested: boolean): boolean {
     const { applier, consensus } = this.#deps;
     if (consensus.state.divergence !== undefined || this.isVerifying) return true;
     if (!this.#mayRepair) return false;
     if (this.#digests.digesting?.isReported === true) return true;
-    return !isAsked && applier.applied < Math.min(this.#stored.lastReport, consensus.state.log.lastIndex);
+    return !isRequested && applier.applied < Math.min(this.#stored.lastReport, consensus.state.log.lastIndex);
   }
 
   get #isOn(): boolean {
@@ -155,7 +155,7 @@ export class Comparison implements DigestListener {
   installed(index: number, results: StoredResults | undefined): void {
     this.#digests.restartAt(index, results);
     this.#wantsStateCheck = true;
-    this.#askedInTerm = 0;
+    this.#requestedInTerm = 0;
     this.#wakeRequest();
     this.#divergence?.installed(index);
   }
@@ -171,7 +171,7 @@ export class Comparison implements DigestListener {
   /** The group calls it between its steps. */
   update(): void {
     this.#divergence?.update(this.#mayRepair);
-    if (this.#wantsStateCheck) this.#askForStateCheck();
+    if (this.#wantsStateCheck) this.#requestStateCheck();
     this.#writer.update();
   }
 
@@ -193,13 +193,13 @@ export class Comparison implements DigestListener {
   // ---- requests of peers ----
 
   /** Sends the request only once the replica has caught up, because a replica that is far behind skips the digest. */
-  #askForStateCheck(): void {
+  #requestStateCheck(): void {
     const { group, host, app, applier, consensus } = this.#deps;
     const { leader, term, commitIndex, log, lacksState, identity, options } = consensus.state;
     if (app.comparison?.state === undefined || !this.#isOn) this.#wantsStateCheck = false;
-    if (!this.#wantsStateCheck || leader === undefined || this.#askedInTerm === term || lacksState) return;
+    if (!this.#wantsStateCheck || leader === undefined || this.#requestedInTerm === term || lacksState) return;
     if (applier.applied < commitIndex || log.termAt(commitIndex) !== term) return;
-    this.#askedInTerm = term;
+    this.#requestedInTerm = term;
     const request = { topic: PeerTopic.StateCheck, payload: NO_PAYLOAD };
     if (leader === identity.node) this.#writer.wantState();
     else void host.requests.request(leader, group, request, options.electionTimeoutMin);
@@ -247,7 +247,7 @@ export class Comparison implements DigestListener {
 
   marked(mark: number, withState: boolean): void {
     // An earlier mark may have got its report without this replica.
-    if (this.#digests.digesting?.mark === mark && this.#askedInTerm > 0) this.#wantsStateCheck = false;
+    if (this.#digests.digesting?.mark === mark && this.#requestedInTerm > 0) this.#wantsStateCheck = false;
     this.#writer.marked(withState);
   }
 

@@ -149,7 +149,7 @@ export class ReplicaDigests {
 
   async #digestState(round: Round, format: number, takeView: () => SnapshotSource): Promise<void> {
     const { group, host } = this.#deps;
-    const begun = host.now();
+    const startedAt = host.now();
     const options = {
       clock: host.clock,
       isUrgent: () => this.#listener.isUrgent,
@@ -167,7 +167,7 @@ export class ReplicaDigests {
       if (!this.#hasFailed && !round.isCancelled) host.events.emit('digestFailed', { group, index: round.mark, error });
       this.#hasFailed = true;
     }
-    round.duration = host.now() - begun;
+    round.duration = host.now() - startedAt;
     round.stateDigest = undefined;
     this.#digesting = undefined;
     this.#deps.wake();

@@ -75,11 +75,11 @@ export const COMPACTION: SettingDefinitions<CompactionOptions> = {
 
 /** Validates the options, with defaults from `base`. @throws {InvalidArgumentError} */
 export function compactionOptions(
-  given: Partial<CompactionOptions> = {},
+  overrides: Partial<CompactionOptions> = {},
   base: CompactionOptions = DEFAULT_COMPACTION,
 ): CompactionOptions {
-  checkOptionNames('compaction', given, COMPACTION);
-  const options = { ...base, ...given };
+  checkOptionNames('compaction', overrides, COMPACTION);
+  const options = { ...base, ...overrides };
   checkSettings(COMPACTION, options);
   if (options.retryMax < options.retryMin) throw new InvalidArgumentError('retryMax must not be below retryMin');
   return options;

@@ -2,7 +2,7 @@ import type { StoreId } from '../../model/ids.js';
 import { sameTag } from '../../model/snapshot-record.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { makeSnapshot } from './making.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotDeps } from './site.js';
 
 const NO_STORE = '0'.repeat(32) as StoreId;
 
@@ -15,11 +15,11 @@ export function divergedOwnerOf(owner: SnapshotOwner): SnapshotOwner {
 }
 
 /** Stores the app's state for inspection, replacing any earlier one. The app must be idle. Never rejects. */
-export async function keepDivergedState(site: SnapshotSite, signal: AbortSignal): Promise<void> {
-  const { store, events, group } = site;
-  const owner = divergedOwnerOf(site.owner);
+export async function keepDivergedState(deps: SnapshotDeps, signal: AbortSignal): Promise<void> {
+  const { store, events, group } = deps;
+  const owner = divergedOwnerOf(deps.owner);
   try {
-    const kept = await makeSnapshot({ ...site, owner }, 'copy', signal, undefined, () => true);
+    const kept = await makeSnapshot({ ...deps, owner }, 'copy', signal, undefined, () => true);
     for await (const { tag } of store.list(owner)) if (!sameTag(tag, kept.tag)) await store.delete(owner, tag);
   } catch (error) {
     if (!signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });

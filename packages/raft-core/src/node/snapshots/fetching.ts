@@ -13,13 +13,13 @@ import type { SnapshotRecord, SnapshotTag, TaggedRecord } from '../../model/stat
 import type { Timer } from '../../ports/clock.js';
 import type { SavedSnapshot, SnapshotName, SnapshotWriter } from '../../ports/snapshots.js';
 import { Pull } from './pull.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotDeps } from './site.js';
 import { checkMeasure, measureResource } from './stored.js';
 
 /** How many further local names are tried for a resource whose name is taken. */
 const MAX_NAMES = 8;
 /** How many keep-alives the leader gets within its snapshot timeout. */
-const SIGNS = 6;
+const KEEP_ALIVES_PER_TIMEOUT = 6;
 
 /** A leader's snapshot offer. `record.tag` refers to the leader's store. */
 export interface Offered {
@@ -28,7 +28,7 @@ export interface Offered {
   readonly realm: string | undefined;
 }
 
-export interface FetchingHooks {
+export interface SnapshotFetchHooks {
   /** Bytes per second. */
   readonly rate: number;
   readonly onProgress: (received: number) => void;
@@ -37,7 +37,7 @@ export interface FetchingHooks {
 }
 
 /** A fetched resource. `measure` is set if its bytes passed through this node. */
-interface Brought {
+interface Fetched {
   readonly tag: SnapshotTag;
   readonly measure?: SavedSnapshot;
 }
@@ -46,15 +46,15 @@ interface Brought {
  * Copies an offered snapshot into the local store and verifies it. Adopts it by tag if both stores share a realm, and
  * otherwise pulls its bytes from the offering node.
  */
-export class Fetching {
+export class SnapshotFetch {
   readonly offered: Offered;
-  readonly #site: SnapshotSite;
-  readonly #hooks: FetchingHooks;
+  readonly #deps: SnapshotDeps;
+  readonly #hooks: SnapshotFetchHooks;
   readonly #stop = new AbortController();
   #pull: Pull | undefined;
 
-  constructor(site: SnapshotSite, offered: Offered, hooks: FetchingHooks) {
-    this.#site = site;
+  constructor(deps: SnapshotDeps, offered: Offered, hooks: SnapshotFetchHooks) {
+    this.#deps = deps;
     this.offered = offered;
     this.#hooks = hooks;
   }
@@ -71,14 +71,14 @@ export class Fetching {
   /** @returns the record with the local tag. */
   async run(): Promise<TaggedRecord> {
     const { record, realm } = this.offered;
-    const { store, clock } = this.#site;
+    const { store, clock } = this.#deps;
     // Refuse the snapshot before it replaces a readable state (rule 20).
     if (record.version > SNAPSHOT_VERSION)
       throw new UnknownEntryError(
         `a snapshot of version ${record.version} is offered, and this build knows up to ${SNAPSHOT_VERSION}: run a newer build`,
       );
     const isShared = realm !== undefined && realm === store.realm;
-    const { tag, measure }: Brought = (isShared ? await this.#adopt() : undefined) ?? (await this.#pullAll());
+    const { tag, measure }: Fetched = (isShared ? await this.#adopt() : undefined) ?? (await this.#pullAll());
     try {
       const found = measure ?? (await measureResource(store, clock, tag, this.signal, this.#hooks.onProgress));
       checkMeasure(found, record);
@@ -91,19 +91,19 @@ export class Fetching {
   }
 
   /** Lets the store copy the resource. No bytes pass through the leader and, if the store can avoid it, this node. */
-  async #adopt(): Promise<Brought | undefined> {
-    const { store, owner, clock, consensus } = this.#site;
+  async #adopt(): Promise<Fetched | undefined> {
+    const { store, owner, clock, consensus } = this.#deps;
     const { record } = this.offered;
-    const interval = consensus.state.options.snapshotPatience / SIGNS;
+    const interval = consensus.state.options.snapshotPatience / KEEP_ALIVES_PER_TIMEOUT;
     // A store reports no progress while it copies, and the leader times out a stalled follower. So report one more
     // byte per interval as a keep-alive.
     let timer: Timer | undefined;
-    let signs = 0;
-    const sign = (): void => {
-      timer = clock.setTimer(interval, sign);
-      if (++signs < record.size) this.#hooks.onProgress(signs);
+    let keepAlives = 0;
+    const keepAlive = (): void => {
+      timer = clock.setTimer(interval, keepAlive);
+      if (++keepAlives < record.size) this.#hooks.onProgress(keepAlives);
     };
-    timer = clock.setTimer(interval, sign);
+    timer = clock.setTimer(interval, keepAlive);
     try {
       const name = { ...indexAndTerm(record), nonce: this.#drawNonce() };
       return { tag: await store.adopt(owner, name, record.tag, this.signal) };
@@ -116,18 +116,18 @@ export class Fetching {
     }
   }
 
-  async #pullAll(): Promise<Brought> {
+  async #pullAll(): Promise<Fetched> {
     const { record, from } = this.offered;
-    const { clock, consensus } = this.#site;
+    const { clock, consensus } = this.#deps;
     const writer = await this.#writer();
     let committing = false;
     try {
       if (writer.offset > record.size) throw new CorruptionError('a partial snapshot exceeds the offered size');
       this.#pull = new Pull({ from, tag: record.tag, size: record.size }, writer, this.#hooks.rate, {
         clock,
-        silenceLimit: consensus.state.options.snapshotPatience,
+        idleTimeout: consensus.state.options.snapshotPatience,
         send: (to, message) => {
-          this.#site.send(to, message);
+          this.#deps.send(to, message);
         },
         onProgress: this.#hooks.onProgress,
       });
@@ -136,15 +136,15 @@ export class Fetching {
       const measure = await writer.commit();
       return { tag: measure.tag, measure };
     } catch (error) {
-      const isWrong = error instanceof CorruptionError && !committing;
-      await (isWrong ? writer.abort() : writer.suspend()).catch(() => undefined);
+      const isCorrupt = error instanceof CorruptionError && !committing;
+      await (isCorrupt ? writer.abort() : writer.suspend()).catch(() => undefined);
       throw error;
     }
   }
 
   /** Derives the name from the resource, so that a retry finds the partial data of an earlier attempt. */
   async #writer(): Promise<SnapshotWriter> {
-    const { store, owner } = this.#site;
+    const { store, owner } = this.#deps;
     const { record } = this.offered;
     for (let attempt = 0; ; attempt++) {
       const name: SnapshotName = { ...indexAndTerm(record), nonce: resourceNonce(record, attempt) };
@@ -158,7 +158,7 @@ export class Fetching {
   }
 
   #drawNonce(): string {
-    return drawHex128(() => this.#site.clock.random());
+    return drawHex128(() => this.#deps.clock.random());
   }
 
   /** Handles a transfer message. Ignores messages about other resources. */

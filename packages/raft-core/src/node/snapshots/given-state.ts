@@ -1,5 +1,5 @@
 import { combineCrc32c, crc32c } from '../../model/crc32c.js';
-import type { GivenBytes } from '../../ports/app.js';
+import type { WrittenBytes } from '../../ports/app.js';
 
 /** Small pieces are joined up to this many bytes. */
 export const FILL_BYTES = 64 * 1024;
@@ -10,9 +10,9 @@ const FIRST_FILL_BYTES = 1024;
  * Tracks the size and checksum of the state that an app has produced so far, and buffers small pieces until they fill
  * a block. The buffer grows by doubling.
  */
-export class GivenState implements GivenBytes {
+export class BlockBuffer implements WrittenBytes {
   /** The first `#length` bytes are in use. */
-  #waiting = new Uint8Array(0);
+  #buffer = new Uint8Array(0);
   #length = 0;
   /** The size and checksum of the bytes already emitted. */
   #size = 0;
@@ -24,11 +24,11 @@ export class GivenState implements GivenBytes {
   }
 
   get checksum(): number {
-    return crc32c(this.#waiting, 0, this.#length, this.#checksum);
+    return crc32c(this.#buffer, 0, this.#length, this.#checksum);
   }
 
   /** Whether no bytes are buffered. */
-  get isJoined(): boolean {
+  get isEmpty(): boolean {
     return this.#length === 0;
   }
 
@@ -41,20 +41,20 @@ export class GivenState implements GivenBytes {
   hold(piece: Uint8Array): number {
     const taken = Math.min(piece.length, FILL_BYTES - this.#length);
     const length = this.#length + taken;
-    if (length > this.#waiting.length) {
-      const size = Math.min(FILL_BYTES, Math.max(2 * this.#waiting.length, length, FIRST_FILL_BYTES));
-      const waiting = new Uint8Array(size);
-      waiting.set(this.#waiting.subarray(0, this.#length));
-      this.#waiting = waiting;
+    if (length > this.#buffer.length) {
+      const size = Math.min(FILL_BYTES, Math.max(2 * this.#buffer.length, length, FIRST_FILL_BYTES));
+      const grown = new Uint8Array(size);
+      grown.set(this.#buffer.subarray(0, this.#length));
+      this.#buffer = grown;
     }
-    this.#waiting.set(piece.subarray(0, taken), this.#length);
+    this.#buffer.set(piece.subarray(0, taken), this.#length);
     this.#length = length;
     return taken;
   }
 
   /** Takes the buffered bytes, which are valid until the next `hold`. The caller must pass them to `add`. */
   join(): Uint8Array {
-    const joined = this.#waiting.subarray(0, this.#length);
+    const joined = this.#buffer.subarray(0, this.#length);
     this.#length = 0;
     return joined;
   }

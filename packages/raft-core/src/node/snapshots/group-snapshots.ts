@@ -8,15 +8,15 @@ import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
 import { divergedOwnerOf, keepDivergedState } from './diverged-state.js';
-import { Installing } from './installing.js';
+import { SnapshotInstaller } from './installing.js';
 import type { Job } from './job.js';
-import { Keeping } from './keeping.js';
-import { Receiving } from './receiving.js';
-import { Recorded } from './recorded.js';
-import { Serving } from './serving.js';
-import type { SnapshotSite } from './site.js';
-import type { Slots } from './slots.js';
-import { Taking, type TakenSnapshot } from './taking.js';
+import { SnapshotRetention } from './keeping.js';
+import { SnapshotReceiver } from './receiving.js';
+import { SnapshotReader } from './recorded.js';
+import { SnapshotServer } from './serving.js';
+import type { SnapshotDeps } from './site.js';
+import type { Semaphore } from './slots.js';
+import { SnapshotCreator, type TakenSnapshot } from './taking.js';
 
 type SnapshotEffect = Extract<
   Effect,
@@ -27,45 +27,45 @@ type SnapshotEffect = Extract<
  * Coordinates the components that create, fetch, install, serve and delete the snapshots of one group on this host.
  */
 export class GroupSnapshots {
-  readonly #site: SnapshotSite;
-  readonly #keeping: Keeping;
-  readonly #taking: Taking;
-  readonly #receiving: Receiving;
-  readonly #installing: Installing;
-  readonly #serving: Serving;
-  readonly #recorded: Recorded;
+  readonly #deps: SnapshotDeps;
+  readonly #retention: SnapshotRetention;
+  readonly #creator: SnapshotCreator;
+  readonly #receiver: SnapshotReceiver;
+  readonly #installer: SnapshotInstaller;
+  readonly #server: SnapshotServer;
+  readonly #reader: SnapshotReader;
   #options: CompactionOptions;
   #keepingDiverged: Job | undefined;
   #stopped = false;
 
-  constructor(site: SnapshotSite, slots: Slots, given: Partial<CompactionOptions>) {
-    this.#site = site;
-    this.#options = compactionOptions(given);
+  constructor(deps: SnapshotDeps, slots: Semaphore, overrides: Partial<CompactionOptions>) {
+    this.#deps = deps;
+    this.#options = compactionOptions(overrides);
     const options = (): CompactionOptions => this.#options;
-    this.#keeping = new Keeping(site, options);
-    this.#recorded = new Recorded(site, this.#keeping, () => {
-      this.#taking.replace();
+    this.#retention = new SnapshotRetention(deps, options);
+    this.#reader = new SnapshotReader(deps, this.#retention, () => {
+      this.#creator.replace();
     });
-    this.#serving = new Serving(site, this.#keeping, this.#recorded);
-    this.#taking = new Taking(site, this.#keeping, options, {
-      isFree: () => !this.#receiving.isHandingOver && !this.#installing.isBusy,
+    this.#server = new SnapshotServer(deps, this.#retention, this.#reader);
+    this.#creator = new SnapshotCreator(deps, this.#retention, options, {
+      isFree: () => !this.#receiver.isHandingOver && !this.#installer.isBusy,
       recorded: (record) => {
         this.#replaced(record);
       },
     });
-    this.#receiving = new Receiving(site, slots, this.#keeping, options, {
-      isMaking: () => this.#taking.isMaking,
-      isReached: () => this.#isAtRest,
-      reach: () => this.#comeToRest(),
+    this.#receiver = new SnapshotReceiver(deps, slots, this.#retention, options, {
+      isMaking: () => this.#creator.isMaking,
+      isReached: () => this.#isIdle,
+      reach: () => this.#becomeIdle(),
     });
-    this.#installing = new Installing(site, options, {
-      mayTryAgain: () => !this.#receiving.isHandingOver,
+    this.#installer = new SnapshotInstaller(deps, options, {
+      mayTryAgain: () => !this.#receiver.isHandingOver,
       installed: (record) => {
-        this.#taking.installed();
+        this.#creator.installed();
         this.#replaced(record);
       },
       unreadable: () => {
-        this.#taking.fail(
+        this.#creator.fail(
           new UnavailableError('the app has lost its state: its snapshot cannot be read', 'not_applied'),
         );
       },
@@ -79,39 +79,39 @@ export class GroupSnapshots {
   /** @throws {InvalidArgumentError} */
   tune(options: Partial<CompactionOptions>): void {
     this.#options = compactionOptions(options, this.#options);
-    this.#keeping.tidy();
+    this.#retention.prune();
     this.consider();
-    this.#site.wake();
+    this.#deps.wake();
   }
 
   /** Installs the recorded snapshot, if any, and collects leftovers of a crash. */
   begin(): void {
-    const recorded = tagged(this.#site.consensus.state.snapshot);
+    const recorded = tagged(this.#deps.consensus.state.snapshot);
     if (recorded !== undefined) {
-      this.#keeping.recorded(recorded.tag);
-      void this.#site.applier.hold();
-      this.#installing.begin(recorded);
+      this.#retention.recorded(recorded.tag);
+      void this.#deps.applier.hold();
+      this.#installer.begin(recorded);
     }
-    this.#keeping.collect(false);
+    this.#retention.collect(false);
   }
 
   stop(error: RaftError): void {
     this.#stopped = true;
-    this.#taking.stop(error);
-    this.#installing.stop();
-    this.#receiving.stop();
-    this.#serving.stop();
-    this.#recorded.stop();
+    this.#creator.stop(error);
+    this.#installer.stop();
+    this.#receiver.stop();
+    this.#server.stop();
+    this.#reader.stop();
     this.#keepingDiverged?.stop.abort();
-    void this.#keeping.quiet();
+    void this.#retention.stopCollecting();
   }
 
   /** Resolves when all writes to the snapshot store have ended. Call only after `stop`. */
   async ended(): Promise<void> {
     await Promise.all([
-      this.#taking.ended(),
-      this.#receiving.ended(),
-      this.#keeping.quiet(),
+      this.#creator.ended(),
+      this.#receiver.ended(),
+      this.#retention.stopCollecting(),
       this.#keepingDiverged?.done,
     ]);
   }
@@ -119,139 +119,139 @@ export class GroupSnapshots {
   get deadline(): number {
     return this.#stopped
       ? Infinity
-      : Math.min(this.#taking.deadline, this.#installing.deadline, this.#keeping.deadline);
+      : Math.min(this.#creator.deadline, this.#installer.deadline, this.#retention.deadline);
   }
 
   tick(now: number): void {
     if (this.#stopped) return;
-    this.#keeping.tidy();
-    this.#installing.tick(now);
+    this.#retention.prune();
+    this.#installer.tick(now);
     this.consider();
   }
 
   /** Takes a snapshot if one is due. Call it when the app becomes idle. */
   consider(): void {
-    this.#taking.consider();
+    this.#creator.consider();
   }
 
   /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
   take(): Promise<TakenSnapshot> {
-    return this.#taking.take();
+    return this.#creator.take();
   }
 
   /** The replica has diverged. Resolves when no snapshot of its state is about to be recorded. */
   async stopTaking(): Promise<void> {
-    const { refusal } = this.#site.comparison;
-    if (refusal !== undefined) this.#taking.fail(refusal);
-    await this.#taking.giveUp();
+    const { refusal } = this.#deps.comparison;
+    if (refusal !== undefined) this.#creator.fail(refusal);
+    await this.#creator.abort();
   }
 
   get divergedOwner(): SnapshotOwner {
-    return divergedOwnerOf(this.#site.owner);
+    return divergedOwnerOf(this.#deps.owner);
   }
 
   /** Stores the diverged state for inspection. Never rejects. */
   async keepDivergedState(): Promise<void> {
-    const { applier, consensus } = this.#site;
+    const { applier, consensus } = this.#deps;
     await this.#keepingDiverged?.done;
     await applier.idle();
     if (this.#stopped || applier.busy || consensus.state.divergence?.isReplaced !== false) return;
     const stop = new AbortController();
-    this.#keepingDiverged = { stop, done: keepDivergedState(this.#site, stop.signal) };
+    this.#keepingDiverged = { stop, done: keepDivergedState(this.#deps, stop.signal) };
     await this.#keepingDiverged.done;
   }
 
   /** More of the log may be durable. */
   durable(): void {
-    this.#taking.durable();
+    this.#creator.durable();
   }
 
   perform(effect: SnapshotEffect): void {
     switch (effect.type) {
       case 'compact':
-        void this.#site.reads.idle(effect.to).then(() => {
-          if (!this.#stopped) this.#site.removeEntries(effect.to);
+        void this.#deps.reads.idle(effect.to).then(() => {
+          if (!this.#stopped) this.#deps.removeEntries(effect.to);
         });
         return;
       case 'fetchSnapshot':
-        this.#receiving.fetch(effect);
+        this.#receiver.fetch(effect);
         return;
       case 'cancelFetch':
-        this.#receiving.cancel();
+        this.#receiver.cancel();
         return;
       case 'dropSnapshot':
-        void this.#keeping.delete(effect.tag);
-        this.#site.applier.release();
+        void this.#retention.delete(effect.tag);
+        this.#deps.applier.release();
         return;
       case 'installSnapshot':
-        this.#installing.begin(effect.record);
+        this.#installer.begin(effect.record);
         return;
       case 'snapshotWanted':
-        this.#taking.want();
+        this.#creator.request();
         return;
     }
   }
 
-  get #isAtRest(): boolean {
-    const { applier, reads } = this.#site;
-    return applier.isAtRest && !this.#taking.isBusy && !this.#installing.isBusy && reads.isIdle;
+  get #isIdle(): boolean {
+    const { applier, reads } = this.#deps;
+    return applier.isAtRest && !this.#creator.isBusy && !this.#installer.isBusy && reads.isIdle;
   }
 
-  async #comeToRest(): Promise<void> {
-    const { applier, reads } = this.#site;
+  async #becomeIdle(): Promise<void> {
+    const { applier, reads } = this.#deps;
     await applier.hold();
-    await Promise.all([this.#taking.giveUp(), this.#installing.giveUp()]);
+    await Promise.all([this.#creator.abort(), this.#installer.abort()]);
     await reads.idle(Infinity);
   }
 
   /** Prunes older snapshots and resolves waiting callers, after a snapshot was recorded or installed. */
   #replaced(record: TaggedRecord): void {
     // False at startup, which keeps partial fetches so that they can resume.
-    const isNews = this.#keeping.recorded(record.tag);
-    this.#keeping.tidy();
-    if (isNews && !this.#receiving.isBusy && !this.#taking.isMaking) this.#keeping.collect(true);
-    this.#taking.serve(record);
+    const isNew = this.#retention.recorded(record.tag);
+    this.#retention.prune();
+    if (isNew && !this.#receiver.isBusy && !this.#creator.isMaking) this.#retention.collect(true);
+    this.#creator.resolveWaiters(record);
     this.consider();
-    this.#site.wake();
+    this.#deps.wake();
   }
 
   /** Pins a snapshot that was offered to a peer. */
   offered(tag: SnapshotTag): void {
-    this.#keeping.pin(tag);
+    this.#retention.pin(tag);
   }
 
   /** Verifies the snapshot at `index`, because a peer could not use it. */
   refused(index: number): void {
-    if (!this.#stopped && index === this.#site.consensus.state.snapshot.index) void this.#recorded.examine();
+    if (!this.#stopped && index === this.#deps.consensus.state.snapshot.index) void this.#reader.verify();
   }
 
   received(from: NodeId, message: TransferMessage): void {
     if (this.#stopped) return;
-    if (message.type === 'snapshotPull') this.#serving.pull(from, message);
-    else this.#receiving.received(from, message);
+    if (message.type === 'snapshotPull') this.#server.pull(from, message);
+    else this.#receiver.received(from, message);
   }
 
   /** The bytes of the newest snapshot. */
   read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
-    return this.#recorded.read(signal);
+    return this.#reader.read(signal);
   }
 
   status(): SnapshotStatus {
-    const { snapshot, fetching } = this.#site.consensus.state;
+    const { snapshot, fetching } = this.#deps.consensus.state;
     return {
       size: snapshot.size,
       activity: this.#activity(),
       received: fetching?.received ?? 0,
       total: fetching?.record.size ?? 0,
-      failure: this.#taking.failure,
+      failure: this.#creator.failure,
     };
   }
 
   #activity(): SnapshotStatus['activity'] {
-    const { unreadable, installing, fetching } = this.#site.consensus.state;
+    const { unreadable, installing, fetching } = this.#deps.consensus.state;
     if (unreadable) return 'unreadable';
-    if (installing !== undefined || this.#installing.isBusy) return 'installing';
+    if (installing !== undefined || this.#installer.isBusy) return 'installing';
     if (fetching !== undefined) return 'fetching';
-    return this.#taking.isBusy ? 'taking' : 'idle';
+    return this.#creator.isBusy ? 'taking' : 'idle';
   }
 }

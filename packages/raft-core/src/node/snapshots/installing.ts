@@ -4,10 +4,10 @@ import type { TaggedRecord } from '../../model/state.js';
 import type { SessionTable } from '../../sessions/session-table.js';
 import type { CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotDeps } from './site.js';
 import { RecordedSnapshot } from './stored.js';
 
-export interface InstallingHooks {
+export interface SnapshotInstallerHooks {
   /** Whether installing the recorded snapshot may be retried, because no other is about to replace it. */
   mayTryAgain(): boolean;
   /** The app has this state. */
@@ -17,18 +17,18 @@ export interface InstallingHooks {
 }
 
 /** Installs recorded snapshots in the app: atomically, one at a time, and while no command or query runs. */
-export class Installing {
-  readonly #site: SnapshotSite;
+export class SnapshotInstaller {
+  readonly #deps: SnapshotDeps;
   readonly #options: () => CompactionOptions;
-  readonly #hooks: InstallingHooks;
+  readonly #hooks: SnapshotInstallerHooks;
   #job: Job | undefined;
   /** When the recorded snapshot, which could not be read, is tried again. */
   #rereadAt = Infinity;
   #rereads = 0;
   #stopped = false;
 
-  constructor(site: SnapshotSite, options: () => CompactionOptions, hooks: InstallingHooks) {
-    this.#site = site;
+  constructor(deps: SnapshotDeps, options: () => CompactionOptions, hooks: SnapshotInstallerHooks) {
+    this.#deps = deps;
     this.#options = options;
     this.#hooks = hooks;
   }
@@ -45,14 +45,14 @@ export class Installing {
   begin(record: TaggedRecord): void {
     const stop = new AbortController();
     this.#rereadAt = Infinity;
-    this.#site.applier.replace();
-    this.#job = { stop, done: this.#give(record, stop.signal) };
+    this.#deps.applier.replace();
+    this.#job = { stop, done: this.#install(record, stop.signal) };
   }
 
-  async #give(record: TaggedRecord, signal: AbortSignal): Promise<void> {
-    const { app, store, clock } = this.#site;
+  async #install(record: TaggedRecord, signal: AbortSignal): Promise<void> {
+    const { app, store, clock } = this.#deps;
     const snapshot = new RecordedSnapshot(store, clock, record, signal);
-    const begun = clock.now();
+    const startedAt = clock.now();
     let thrown: { readonly error: unknown } | undefined;
     let table: SessionTable | undefined;
     try {
@@ -65,39 +65,39 @@ export class Installing {
     if (this.#stopped) return;
     const { failure } = snapshot;
     // A retry cannot read a snapshot from a newer build (rule 20).
-    if (failure?.error instanceof UnknownEntryError) this.#site.stop(failure.error);
+    if (failure?.error instanceof UnknownEntryError) this.#deps.stop(failure.error);
     else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);
-    else if (table === undefined) this.#site.stop(new AppFailedError(record.index, thrown?.error));
-    else this.#installed(record, table, snapshot, clock.now() - begun);
+    else if (table === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));
+    else this.#installed(record, table, snapshot, clock.now() - startedAt);
   }
 
   #installed(record: TaggedRecord, table: SessionTable, { results }: RecordedSnapshot, milliseconds: number): void {
-    const { clock, events, group, applier } = this.#site;
+    const { clock, events, group, applier } = this.#deps;
     const { index, time, size } = record;
     this.#rereads = 0;
     applier.replaced(index, time, table);
-    this.#site.installed(index);
-    this.#site.step({ type: 'snapshotInstalled', now: clock.now() });
+    this.#deps.installed(index);
+    this.#deps.step({ type: 'snapshotInstalled', now: clock.now() });
     if (this.#stopped) return;
-    this.#site.comparison.installed(index, results);
+    this.#deps.comparison.installed(index, results);
     this.#hooks.installed(record);
     events.emit('snapshotInstalled', { group, index, size, milliseconds });
   }
 
   /** The node keeps voting and appending, but has no state until the snapshot is readable or another one arrives. */
-  #unreadable(error: unknown, givenUp: boolean): void {
-    const { clock, events, group } = this.#site;
+  #unreadable(error: unknown, wasAborted: boolean): void {
+    const { clock, events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
-    if (!givenUp) events.emit('snapshotFailed', { group, what: 'read', error });
+    if (!wasAborted) events.emit('snapshotFailed', { group, what: 'read', error });
     this.#rereadAt = clock.now() + Math.min(retryMin * 2 ** this.#rereads++, retryMax);
     this.#hooks.unreadable();
-    this.#site.step({ type: 'snapshotUnreadable', now: clock.now() });
-    this.#site.wake();
+    this.#deps.step({ type: 'snapshotUnreadable', now: clock.now() });
+    this.#deps.wake();
   }
 
   tick(now: number): void {
     if (now < this.#rereadAt) return;
-    const { snapshot, installing } = this.#site.consensus.state;
+    const { snapshot, installing } = this.#deps.consensus.state;
     const mayTryAgain = this.#hooks.mayTryAgain();
     this.#rereadAt = mayTryAgain ? Infinity : now + this.#options().retryMin;
     const record = tagged(snapshot);
@@ -105,7 +105,7 @@ export class Installing {
   }
 
   /** Aborts the running install in favour of another snapshot. Resolves when the app's `install` has ended. */
-  async giveUp(): Promise<void> {
+  async abort(): Promise<void> {
     this.#job?.stop.abort();
     await this.#job?.done;
   }

@@ -4,9 +4,9 @@ import type { SnapshotTag } from '../../model/state.js';
 import { parseSnapshotTag, sameSnapshotOwner } from '../../ports/snapshot-names.js';
 import type { ListedSnapshot, SnapshotName, SnapshotOwner } from '../../ports/snapshots.js';
 import type { CompactionOptions } from './compaction-options.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotDeps } from './site.js';
 
-interface Kept {
+interface Retained {
   readonly tag: SnapshotTag;
   /** The snapshot is not deleted before this time, because it is being read or was offered. */
   pinnedUntil: number;
@@ -29,22 +29,22 @@ function isOlder(a: SnapshotName, b: SnapshotName): boolean {
  * After a restart only the recorded snapshot is known. The others are classified by name: older ones are retained as
  * its predecessors, newest first. The remaining ones were never recorded.
  */
-export class Keeping {
-  readonly #site: SnapshotSite;
+export class SnapshotRetention {
+  readonly #deps: SnapshotDeps;
   readonly #options: () => CompactionOptions;
   /** Oldest first; the last one is recorded. */
-  #kept: Kept[] = [];
+  #retained: Retained[] = [];
   #collecting: { readonly stop: AbortController; readonly done: Promise<void> } | undefined;
 
-  constructor(site: SnapshotSite, options: () => CompactionOptions) {
-    this.#site = site;
+  constructor(deps: SnapshotDeps, options: () => CompactionOptions) {
+    this.#deps = deps;
     this.#options = options;
   }
 
   /** Makes `tag` the recorded snapshot. Returns false if it was already retained. */
   recorded(tag: SnapshotTag): boolean {
     if (this.holds(tag)) return false;
-    this.#kept.push({ tag, pinnedUntil: -Infinity });
+    this.#retained.push({ tag, pinnedUntil: -Infinity });
     return true;
   }
 
@@ -52,40 +52,40 @@ export class Keeping {
     return this.#find(tag) !== undefined;
   }
 
-  #find(tag: SnapshotTag): Kept | undefined {
-    return this.#kept.find((kept) => sameTag(kept.tag, tag));
+  #find(tag: SnapshotTag): Retained | undefined {
+    return this.#retained.find((retained) => sameTag(retained.tag, tag));
   }
 
   /** Retains a snapshot for at least `pinLimit` from now, even if newer ones are recorded. */
   pin(tag: SnapshotTag): void {
-    const kept = this.#find(tag);
-    if (kept === undefined) return;
-    kept.pinnedUntil = Math.max(kept.pinnedUntil, this.#site.clock.now() + this.#options().pinLimit);
+    const retained = this.#find(tag);
+    if (retained === undefined) return;
+    retained.pinnedUntil = Math.max(retained.pinnedUntil, this.#deps.clock.now() + this.#options().pinLimit);
   }
 
   /** When the next pin of a surplus snapshot expires. */
   get deadline(): number {
-    if (this.#kept.length <= this.#options().keep) return Infinity;
+    if (this.#retained.length <= this.#options().keep) return Infinity;
     return this.#surplus().reduce((at, { pinnedUntil }) => Math.min(at, pinnedUntil), Infinity);
   }
 
-  #surplus(): Kept[] {
-    return this.#kept.slice(0, Math.max(0, this.#kept.length - this.#options().keep));
+  #surplus(): Retained[] {
+    return this.#retained.slice(0, Math.max(0, this.#retained.length - this.#options().keep));
   }
 
   /** Deletes unpinned snapshots beyond the newest `keep`. */
-  tidy(): void {
-    const now = this.#site.clock.now();
+  prune(): void {
+    const now = this.#deps.clock.now();
     for (const old of this.#surplus()) {
       if (old.pinnedUntil > now) continue;
-      this.#kept = this.#kept.filter((kept) => kept !== old);
+      this.#retained = this.#retained.filter((retained) => retained !== old);
       void this.delete(old.tag);
     }
   }
 
   /** Never rejects. A failure is reported, and the next collection finds the resource again. */
   async delete(tag: SnapshotTag): Promise<void> {
-    const { store, owner, events, group } = this.#site;
+    const { store, owner, events, group } = this.#deps;
     try {
       await store.delete(owner, tag);
     } catch (error) {
@@ -97,24 +97,26 @@ export class Keeping {
 
   /**
    * Garbage-collects the store. Retains the predecessors of the recorded snapshot, and deletes unrecorded resources
-   * and, if `partial`, incomplete ones. No snapshot may be written meanwhile: call `quiet` before starting one.
+   * and, if `partial`, incomplete ones. No snapshot may be written meanwhile: call `stopCollecting` before starting one.
    */
   collect(partial: boolean): void {
     if (this.#collecting !== undefined) return;
-    void this.#begin((found) => (found.partial ? partial : !this.holds(found.tag) && !this.#isForerunner(found.tag)));
+    void this.#begin((found) =>
+      found.partial ? partial : !this.holds(found.tag) && !this.#retainIfPredecessor(found.tag),
+    );
   }
 
   /** Deletes incomplete snapshots before `index`, which a newer fetch cannot use. Restricted like `collect`. */
-  collectBegun(index: number): Promise<void> {
+  collectPartial(index: number): Promise<void> {
     if (this.#collecting !== undefined) return this.#collecting.done;
-    return this.#begin(({ tag, partial }) => partial && (nameOf(tag, this.#site.owner)?.index ?? index) < index);
+    return this.#begin(({ tag, partial }) => partial && (nameOf(tag, this.#deps.owner)?.index ?? index) < index);
   }
 
   #begin(isUnwanted: (found: ListedSnapshot) => boolean): Promise<void> {
     const stop = new AbortController();
     const done = this.#collect(isUnwanted, stop.signal).catch((error: unknown) => {
       if (!stop.signal.aborted)
-        this.#site.events.emit('snapshotFailed', { group: this.#site.group, what: 'delete', error });
+        this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'delete', error });
     });
     const collecting = { stop, done };
     this.#collecting = collecting;
@@ -124,7 +126,7 @@ export class Keeping {
   }
 
   async #collect(isUnwanted: (found: ListedSnapshot) => boolean, signal: AbortSignal): Promise<void> {
-    const { store, owner } = this.#site;
+    const { store, owner } = this.#deps;
     for await (const found of store.list(owner)) {
       if (signal.aborted) break;
       if (isUnwanted(found)) await this.delete(found.tag);
@@ -132,20 +134,20 @@ export class Keeping {
   }
 
   /** If the snapshot is older than the recorded one, adds it to the retained ones and returns true. */
-  #isForerunner(tag: SnapshotTag): boolean {
-    const { owner } = this.#site;
+  #retainIfPredecessor(tag: SnapshotTag): boolean {
+    const { owner } = this.#deps;
     const name = nameOf(tag, owner);
-    const names = this.#kept.map((kept) => nameOf(kept.tag, owner));
+    const names = this.#retained.map((retained) => nameOf(retained.tag, owner));
     const recorded = names[names.length - 1];
     if (name === undefined || recorded === undefined || name.index >= recorded.index) return false;
     const at = names.findIndex((other) => other === undefined || !isOlder(other, name));
-    this.#kept.splice(at, 0, { tag, pinnedUntil: -Infinity });
-    this.tidy();
+    this.#retained.splice(at, 0, { tag, pinnedUntil: -Infinity });
+    this.prune();
     return true;
   }
 
   /** Aborts the running collection. Returns undefined if there is none, so that the caller need not wait. */
-  quiet(): Promise<void> | undefined {
+  stopCollecting(): Promise<void> | undefined {
     this.#collecting?.stop.abort();
     return this.#collecting?.done;
   }

@@ -6,11 +6,11 @@ import type { SnapshotRecord, TaggedRecord } from '../../model/state.js';
 import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
 import { SessionTable, type FrozenSessions } from '../../sessions/session-table.js';
 import { encodeSessions } from '../../sessions/table-codec.js';
-import { judgeBatch } from '../judge-batch.js';
-import { Breath } from './breath.js';
-import { GivenState } from './given-state.js';
+import { classifyBatch } from '../judge-batch.js';
+import { TimeSlicer } from './breath.js';
+import { BlockBuffer } from './given-state.js';
 import { encodeSummedResource, type ResourceHeader } from './resource.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotDeps } from './site.js';
 import { RecordedSnapshot, storePieces } from './stored.js';
 
 /**
@@ -19,69 +19,69 @@ import { RecordedSnapshot, storePieces } from './stored.js';
  * @param isUrgent Whether the snapshot is being waited for. If not, the work is throttled.
  */
 export function makeSnapshot(
-  site: SnapshotSite,
+  deps: SnapshotDeps,
   method: 'copy' | 'fold',
   signal: AbortSignal,
   before: Promise<void> | undefined,
   isUrgent: () => boolean,
 ): Promise<TaggedRecord> {
-  const { consensus, applier, owner } = site;
+  const { consensus, applier, owner } = deps;
   const index = applier.applied;
   const { term, configuration, configurationIndex } = consensus.describe(index);
   const header: ResourceHeader = {
     cluster: owner.cluster,
-    group: site.group,
+    group: deps.group,
     index,
     term,
     time: applier.appliedTime,
     configuration,
     configurationIndex,
-    results: site.comparison.storeResults(),
+    results: deps.comparison.storeResults(),
   };
   let source: SnapshotSource;
   try {
-    source = beginSource(site, method, index, signal);
+    source = beginSource(deps, method, index, signal);
   } catch (error) {
     return Promise.reject(error instanceof Error ? error : new Error(String(error)));
   }
-  return store(site, header, applier.sessions.freeze(), source, signal, before, isUrgent);
+  return store(deps, header, applier.sessions.freeze(), source, signal, before, isUrgent);
 }
 
-function beginSource(site: SnapshotSite, method: 'copy' | 'fold', index: number, signal: AbortSignal): SnapshotSource {
-  const { app } = site;
+function beginSource(deps: SnapshotDeps, method: 'copy' | 'fold', index: number, signal: AbortSignal): SnapshotSource {
+  const { app } = deps;
   if (app.snapshot !== undefined && (method === 'copy' || app.fold === undefined)) return app.snapshot();
   if (app.fold === undefined)
     throw new InvalidArgumentError('the app makes no snapshots: it has no snapshot() and no fold()');
-  const { snapshot } = site.consensus.state;
+  const { snapshot } = deps.consensus.state;
   const record = tagged(snapshot);
-  const old = record === undefined ? undefined : new RecordedSnapshot(site.store, site.clock, record, signal);
-  return app.fold(old, commandsBetween(site, snapshot, old, index, signal));
+  const old = record === undefined ? undefined : new RecordedSnapshot(deps.store, deps.clock, record, signal);
+  return app.fold(old, commandsBetween(deps, snapshot, old, index, signal));
 }
 
 /** The commands that `apply` saw, found by replaying the log against the old snapshot's session table. */
 async function* commandsBetween(
-  site: SnapshotSite,
+  deps: SnapshotDeps,
   base: SnapshotRecord,
   old: RecordedSnapshot | undefined,
   to: number,
   signal: AbortSignal,
 ): AsyncGenerator<readonly AppliedCommand[], void, undefined> {
   const table = old === undefined ? new SessionTable(settingsOf(base.configuration)) : await old.table();
-  const breath = new Breath(site.clock);
+  const slicer = new TimeSlicer(deps.clock);
   for (let next = base.index + 1; next <= to; ) {
     if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-    const batch = await site.entries(next, to, site.maxReadBytes);
+    const batch = await deps.entries(next, to, deps.maxReadBytes);
     batch.verify();
-    const { commands } = judgeBatch(table, batch);
+    const { commands } = classifyBatch(table, batch);
     table.forgo(batch.lastIndex);
     if (commands.length > 0) yield commands;
     next = batch.lastIndex + 1;
-    await breath.take();
+    await slicer.yieldIfDue();
   }
 }
 
 async function store(
-  site: SnapshotSite,
+  deps: SnapshotDeps,
   header: ResourceHeader,
   sessions: FrozenSessions,
   source: SnapshotSource,
@@ -92,12 +92,12 @@ async function store(
   const { index, term, time, configuration, configurationIndex } = header;
   try {
     // Call the app first, so that no resource exists yet if it throws.
-    const given = new GivenState();
-    const pieces = encodeSummedResource(header, encodeSessions(sessions), source.read(given), given);
+    const buffer = new BlockBuffer();
+    const pieces = encodeSummedResource(header, encodeSessions(sessions), source.read(buffer), buffer);
     await before;
-    const nonce = drawHex128(() => site.clock.random());
-    const writer = await site.store.create(site.owner, { index, term, nonce }, signal);
-    const saved = await storePieces(writer, site.clock, pieces, signal, isUrgent);
+    const nonce = drawHex128(() => deps.clock.random());
+    const writer = await deps.store.create(deps.owner, { index, term, nonce }, signal);
+    const saved = await storePieces(writer, deps.clock, pieces, signal, isUrgent);
     return { ...saved, index, term, time, configuration, configurationIndex, version: SNAPSHOT_VERSION };
   } finally {
     source.release?.();

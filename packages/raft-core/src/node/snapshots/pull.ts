@@ -9,9 +9,9 @@ import type { SnapshotWriter } from '../../ports/snapshots.js';
 /** The limit on chunks that are requested but not yet written. It bounds the memory of a fetch. */
 const WINDOW = 8;
 /** A chunk is requested again after this long without any chunk arriving. */
-const PATIENCE_MS = 1_000;
+const RETRANSMIT_MS = 1_000;
 /** That timeout doubles up to this limit, so that a slow link is not flooded with duplicates. */
-const MAX_PATIENCE_MS = 8_000;
+const MAX_RETRANSMIT_MS = 8_000;
 
 export interface PullSource {
   readonly from: NodeId;
@@ -19,15 +19,15 @@ export interface PullSource {
   readonly size: number;
 }
 
-export interface PullSite {
+export interface PullDeps {
   readonly clock: Clock;
   /** The pull fails if requests get no response for this many milliseconds. */
-  readonly silenceLimit: number;
+  readonly idleTimeout: number;
   send(to: NodeId, message: TransferMessage): void;
   onProgress(received: number): void;
 }
 
-interface Asked {
+interface ChunkRequest {
   readonly offset: number;
   readonly length: number;
   /** When the chunk was first requested. `at` is the time of the latest request. */
@@ -42,31 +42,31 @@ interface Asked {
  */
 export class Pull {
   readonly #source: PullSource;
-  readonly #site: PullSite;
+  readonly #deps: PullDeps;
   readonly #writer: SnapshotWriter;
   readonly #rate: number;
-  readonly #asked: Asked[] = [];
+  readonly #requests: ChunkRequest[] = [];
   #next: number;
   #written: number;
   /** Rate limit: no new chunk is requested before this time. */
   #notBefore: number;
-  #patience = PATIENCE_MS;
+  #retransmitTimeout = RETRANSMIT_MS;
   /** When the last valid chunk arrived. */
-  #heardAt = -Infinity;
+  #lastChunkAt = -Infinity;
   #timer: Timer | undefined;
   #writing = false;
   /** The result, once known. `error` is undefined on success. */
   #ended: { readonly error: Error | undefined } | undefined;
   #settle: (() => void) | undefined;
 
-  constructor(source: PullSource, writer: SnapshotWriter, rate: number, site: PullSite) {
+  constructor(source: PullSource, writer: SnapshotWriter, rate: number, deps: PullDeps) {
     this.#source = source;
     this.#writer = writer;
     this.#rate = rate;
-    this.#site = site;
+    this.#deps = deps;
     this.#next = writer.offset;
     this.#written = writer.offset;
-    this.#notBefore = site.clock.now();
+    this.#notBefore = deps.clock.now();
   }
 
   /**
@@ -86,7 +86,7 @@ export class Pull {
       };
       signal.addEventListener('abort', onAbort, { once: true });
       if (signal.aborted) onAbort();
-      else this.#go();
+      else this.#advance();
     });
   }
 
@@ -106,39 +106,39 @@ export class Pull {
   /** Handles a chunk. An unrequested or corrupt chunk is ignored, as if lost. */
   received(chunk: SnapshotChunk): void {
     if (this.#ended !== undefined) return;
-    const asked = this.#asked.find(({ offset, bytes }) => offset === chunk.offset && bytes === undefined);
-    if (asked === undefined || crc32c(chunk.bytes) !== chunk.checksum || chunk.bytes.length > asked.length) return;
-    if (chunk.bytes.length < asked.length) {
+    const request = this.#requests.find(({ offset, bytes }) => offset === chunk.offset && bytes === undefined);
+    if (request === undefined || crc32c(chunk.bytes) !== chunk.checksum || chunk.bytes.length > request.length) return;
+    if (chunk.bytes.length < request.length) {
       this.#end(new CorruptionError(`a snapshot ends before the ${this.#source.size} bytes that it is said to have`));
       return;
     }
-    asked.bytes = chunk.bytes;
-    this.#heardAt = this.#site.clock.now();
+    request.bytes = chunk.bytes;
+    this.#lastChunkAt = this.#deps.clock.now();
     this.#write();
-    this.#go();
+    this.#advance();
   }
 
-  #go(): void {
+  #advance(): void {
     if (this.#ended !== undefined) return;
     if (this.#written === this.#source.size) {
       this.#end(undefined);
       return;
     }
-    const now = this.#site.clock.now();
-    if (now >= this.#hopelessAt) {
+    const now = this.#deps.clock.now();
+    if (now >= this.#timeoutAt) {
       this.#end(new UnavailableError(`${this.#source.from} does not send the snapshot that it offered`, 'not_applied'));
       return;
     }
-    const lost = this.#asked.filter((asked) => asked.bytes === undefined && now >= this.#lostAt(asked));
-    for (const asked of lost) this.#ask(asked, now);
-    if (lost.length > 0) this.#patience = Math.min(this.#patience * 2, MAX_PATIENCE_MS);
-    while (this.#asked.length < WINDOW && this.#next < this.#source.size && now >= this.#notBefore) {
+    const lost = this.#requests.filter((request) => request.bytes === undefined && now >= this.#lostAt(request));
+    for (const asked of lost) this.#request(asked, now);
+    if (lost.length > 0) this.#retransmitTimeout = Math.min(this.#retransmitTimeout * 2, MAX_RETRANSMIT_MS);
+    while (this.#requests.length < WINDOW && this.#next < this.#source.size && now >= this.#notBefore) {
       const length = Math.min(MAX_CHUNK_BYTES, this.#source.size - this.#next);
-      const asked = { offset: this.#next, length, since: now, at: now, bytes: undefined };
+      const request = { offset: this.#next, length, since: now, at: now, bytes: undefined };
       this.#next += length;
-      this.#notBefore = Math.max(this.#notBefore, now - PATIENCE_MS) + (length / this.#rate) * 1000;
-      this.#asked.push(asked);
-      this.#ask(asked, now);
+      this.#notBefore = Math.max(this.#notBefore, now - RETRANSMIT_MS) + (length / this.#rate) * 1000;
+      this.#requests.push(request);
+      this.#request(request, now);
     }
     this.#arm(now);
   }
@@ -146,42 +146,42 @@ export class Pull {
   /**
    * When a chunk counts as lost. Chunks arrive in request order, so it may be in transit while others still arrive.
    */
-  #lostAt(asked: Asked): number {
-    return Math.max(asked.at, this.#heardAt) + this.#patience;
+  #lostAt(request: ChunkRequest): number {
+    return Math.max(request.at, this.#lastChunkAt) + this.#retransmitTimeout;
   }
 
   /** When the pull times out, unless a chunk arrives first. */
-  get #hopelessAt(): number {
-    const since = this.#asked.reduce(
-      (at, asked) => (asked.bytes === undefined ? Math.min(at, asked.since) : at),
+  get #timeoutAt(): number {
+    const since = this.#requests.reduce(
+      (at, request) => (request.bytes === undefined ? Math.min(at, request.since) : at),
       Infinity,
     );
-    return Math.max(since, this.#heardAt) + this.#site.silenceLimit;
+    return Math.max(since, this.#lastChunkAt) + this.#deps.idleTimeout;
   }
 
-  #ask(asked: Asked, now: number): void {
-    asked.at = now;
-    const { offset, length } = asked;
-    this.#site.send(this.#source.from, { type: 'snapshotPull', tag: this.#source.tag, offset, length });
+  #request(request: ChunkRequest, now: number): void {
+    request.at = now;
+    const { offset, length } = request;
+    this.#deps.send(this.#source.from, { type: 'snapshotPull', tag: this.#source.tag, offset, length });
   }
 
   /** Sets the timer for the next retransmission, timeout or rate-limited request. */
   #arm(now: number): void {
-    let at = this.#hopelessAt;
-    for (const asked of this.#asked) if (asked.bytes === undefined) at = Math.min(at, this.#lostAt(asked));
-    if (this.#asked.length < WINDOW && this.#next < this.#source.size) at = Math.min(at, this.#notBefore);
+    let at = this.#timeoutAt;
+    for (const request of this.#requests) if (request.bytes === undefined) at = Math.min(at, this.#lostAt(request));
+    if (this.#requests.length < WINDOW && this.#next < this.#source.size) at = Math.min(at, this.#notBefore);
     this.#timer?.cancel();
     this.#timer = undefined;
     if (at === Infinity) return;
-    this.#timer = this.#site.clock.setTimer(Math.max(0, at - now), () => {
+    this.#timer = this.#deps.clock.setTimer(Math.max(0, at - now), () => {
       this.#timer = undefined;
-      this.#go();
+      this.#advance();
     });
   }
 
   /** Writes the received chunks in order, one at a time. */
   #write(): void {
-    const [first] = this.#asked;
+    const [first] = this.#requests;
     if (this.#writing || first?.bytes === undefined || this.#ended !== undefined) return;
     this.#writing = true;
     this.#writer.write(first.bytes).then(
@@ -191,11 +191,11 @@ export class Pull {
           this.#settle?.();
           return;
         }
-        this.#asked.shift();
+        this.#requests.shift();
         this.#written += first.length;
-        this.#site.onProgress(this.#written);
+        this.#deps.onProgress(this.#written);
         this.#write();
-        this.#go();
+        this.#advance();
       },
       (error: unknown) => {
         this.#writing = false;

@@ -2,13 +2,13 @@ import type { NodeId } from '../../model/ids.js';
 import type { TransferMessage } from '../../model/messages.js';
 import type { TaggedRecord } from '../../model/state.js';
 import type { CompactionOptions } from './compaction-options.js';
-import { Fetching, type Offered } from './fetching.js';
-import type { Keeping } from './keeping.js';
-import type { SnapshotSite } from './site.js';
-import type { Slots } from './slots.js';
+import { SnapshotFetch, type Offered } from './fetching.js';
+import type { SnapshotRetention } from './keeping.js';
+import type { SnapshotDeps } from './site.js';
+import type { Semaphore } from './slots.js';
 
 /** Brings the applier, log reads and other snapshot work to a stop, so that the state and the log can be replaced. */
-export interface Rest {
+export interface IdleBarrier {
   /** Whether a local snapshot is being written. */
   isMaking(): boolean;
   isReached(): boolean;
@@ -16,28 +16,34 @@ export interface Rest {
 }
 
 /** Fetches the snapshot that consensus last requested, and hands it to consensus once the group is idle. */
-export class Receiving {
-  readonly #site: SnapshotSite;
-  readonly #slots: Slots;
-  readonly #keeping: Keeping;
+export class SnapshotReceiver {
+  readonly #deps: SnapshotDeps;
+  readonly #slots: Semaphore;
+  readonly #retention: SnapshotRetention;
   readonly #options: () => CompactionOptions;
-  readonly #rest: Rest;
-  #fetching: Fetching | undefined;
+  readonly #idle: IdleBarrier;
+  #fetching: SnapshotFetch | undefined;
   /** Fetches that are running or not handed over yet, even cancelled ones. Their resources must not be collected. */
   #open = 0;
   /** Resolves when the previous fetch has ended. It may be writing the same resource. */
-  #former: Promise<void> = Promise.resolve();
+  #previous: Promise<void> = Promise.resolve();
   /** Serializes the handovers of fetched snapshots. */
-  #presenting: Promise<void> = Promise.resolve();
+  #handovers: Promise<void> = Promise.resolve();
   #handingOver = false;
   #stopped = false;
 
-  constructor(site: SnapshotSite, slots: Slots, keeping: Keeping, options: () => CompactionOptions, rest: Rest) {
-    this.#site = site;
+  constructor(
+    deps: SnapshotDeps,
+    slots: Semaphore,
+    retention: SnapshotRetention,
+    options: () => CompactionOptions,
+    idle: IdleBarrier,
+  ) {
+    this.#deps = deps;
     this.#slots = slots;
-    this.#keeping = keeping;
+    this.#retention = retention;
     this.#options = options;
-    this.#rest = rest;
+    this.#idle = idle;
   }
 
   /** Whether the store may hold fetched or partial resources that retention does not know of. */
@@ -52,33 +58,33 @@ export class Receiving {
 
   fetch(offered: Offered): void {
     this.cancel();
-    const { group, events } = this.#site;
+    const { group, events } = this.#deps;
     const { from, record } = offered;
-    const fetching = new Fetching(this.#site, offered, {
+    const fetching = new SnapshotFetch(this.#deps, offered, {
       rate: this.#options().fetchRate,
       onProgress: (received) => {
         if (this.#fetching !== fetching) return;
-        this.#site.step({ type: 'snapshotProgress', now: this.#site.clock.now(), received });
+        this.#deps.step({ type: 'snapshotProgress', now: this.#deps.clock.now(), received });
         events.emit('snapshotProgress', { group, from, index: record.index, received, size: record.size });
       },
-      discard: (tag) => this.#keeping.delete(tag),
+      discard: (tag) => this.#retention.delete(tag),
     });
     this.#fetching = fetching;
     this.#open++;
-    this.#former = this.#bring(fetching, this.#former);
+    this.#previous = this.#fetchAndHandOver(fetching, this.#previous);
   }
 
-  async #bring(fetching: Fetching, former: Promise<void>): Promise<void> {
-    const record = await this.#fetched(fetching, former);
+  async #fetchAndHandOver(fetching: SnapshotFetch, previous: Promise<void>): Promise<void> {
+    const record = await this.#runFetch(fetching, previous);
     if (record === undefined) this.#open--;
-    else this.#presenting = this.#presenting.then(() => this.#present(fetching, record));
+    else this.#handovers = this.#handovers.then(() => this.#handOverWhenIdle(fetching, record));
   }
 
-  async #fetched(fetching: Fetching, former: Promise<void>): Promise<TaggedRecord | undefined> {
+  async #runFetch(fetching: SnapshotFetch, previous: Promise<void>): Promise<TaggedRecord | undefined> {
     try {
-      await former;
-      await this.#keeping.quiet();
-      if (!this.#rest.isMaking()) await this.#keeping.collectBegun(fetching.offered.record.index);
+      await previous;
+      await this.#retention.stopCollecting();
+      if (!this.#idle.isMaking()) await this.#retention.collectPartial(fetching.offered.record.index);
       const release = await this.#slots.take(fetching.signal);
       try {
         return await fetching.run();
@@ -88,18 +94,18 @@ export class Receiving {
     } catch (error) {
       if (this.#fetching !== fetching || this.#stopped) return undefined;
       this.#fetching = undefined;
-      this.#site.events.emit('snapshotFailed', { group: this.#site.group, what: 'fetch', error });
-      this.#site.step({ type: 'snapshotFailed', now: this.#site.clock.now() });
+      this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'fetch', error });
+      this.#deps.step({ type: 'snapshotFailed', now: this.#deps.clock.now() });
       return undefined;
     }
   }
 
   /** Waits until the group is idle, then hands a fetched snapshot to consensus. */
-  async #present(fetching: Fetching, record: TaggedRecord): Promise<void> {
+  async #handOverWhenIdle(fetching: SnapshotFetch, record: TaggedRecord): Promise<void> {
     this.#handingOver = true;
     try {
       // Loop, because work that ends meanwhile may resume the applier or start another log read.
-      while (!this.#stopped && !this.#rest.isReached()) await this.#rest.reach();
+      while (!this.#stopped && !this.#idle.isReached()) await this.#idle.reach();
       if (!this.#stopped) this.#handOver(fetching, record);
     } finally {
       this.#handingOver = false;
@@ -107,17 +113,17 @@ export class Receiving {
     }
   }
 
-  #handOver(fetching: Fetching, record: TaggedRecord): void {
-    const { applier, clock, consensus } = this.#site;
+  #handOver(fetching: SnapshotFetch, record: TaggedRecord): void {
+    const { applier, clock, consensus } = this.#deps;
     const { installing } = consensus.state;
     if (this.#fetching !== fetching || installing !== undefined) {
       // This snapshot was superseded. If another is being installed, the applier stays paused for that one.
-      void this.#keeping.delete(record.tag);
+      void this.#retention.delete(record.tag);
       if (installing === undefined) applier.release();
       return;
     }
     this.#fetching = undefined;
-    this.#site.step({ type: 'snapshotFetched', now: clock.now(), record });
+    this.#deps.step({ type: 'snapshotFetched', now: clock.now(), record });
   }
 
   /** Cancels the current fetch. */
@@ -136,6 +142,6 @@ export class Receiving {
   }
 
   async ended(): Promise<void> {
-    await this.#former;
+    await this.#previous;
   }
 }

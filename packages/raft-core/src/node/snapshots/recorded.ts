@@ -4,8 +4,8 @@ import { MAX_CHUNK_BYTES } from '../../model/messages.js';
 import type { SnapshotPart } from '../../model/service.js';
 import { sameTag, tagged } from '../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../model/state.js';
-import type { Keeping } from './keeping.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotRetention } from './keeping.js';
+import type { SnapshotDeps } from './site.js';
 import { checkMeasure, measureResource } from './stored.js';
 
 /** Whether the resource itself is corrupt or missing, as opposed to a failure to access the store. */
@@ -14,17 +14,17 @@ export function isDamage(error: unknown): boolean {
 }
 
 /** Reads the recorded snapshot for callers, and detects if it is damaged. */
-export class Recorded {
-  readonly #site: SnapshotSite;
-  readonly #keeping: Pick<Keeping, 'pin'>;
+export class SnapshotReader {
+  readonly #deps: SnapshotDeps;
+  readonly #retention: Pick<SnapshotRetention, 'pin'>;
   readonly #onDamaged: () => void;
   /** The last snapshot that was, or is being, verified after a peer rejected it. */
-  #examined: SnapshotTag | undefined;
+  #verified: SnapshotTag | undefined;
   readonly #stop = new AbortController();
 
-  constructor(site: SnapshotSite, keeping: Pick<Keeping, 'pin'>, onDamaged: () => void) {
-    this.#site = site;
-    this.#keeping = keeping;
+  constructor(deps: SnapshotDeps, retention: Pick<SnapshotRetention, 'pin'>, onDamaged: () => void) {
+    this.#deps = deps;
+    this.#retention = retention;
     this.#onDamaged = onDamaged;
   }
 
@@ -35,7 +35,7 @@ export class Recorded {
   /** Streams the recorded snapshot. @throws {CorruptionError} at the end, if its size or checksum is wrong. */
   async *read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
     this.#refuseIfDiverged();
-    const recorded = tagged(this.#site.consensus.state.snapshot);
+    const recorded = tagged(this.#deps.consensus.state.snapshot);
     if (recorded === undefined)
       throw new UnavailableError('this node has no snapshot yet: take one first', 'not_applied');
     const { tag, index, size } = recorded;
@@ -46,7 +46,7 @@ export class Recorded {
       for (let at = 0; at < piece.length; at += MAX_CHUNK_BYTES) {
         const bytes = piece.subarray(at, at + MAX_CHUNK_BYTES);
         this.#refuseIfDiverged();
-        this.#keeping.pin(tag);
+        this.#retention.pin(tag);
         yield { type: 'snapshotPart', index, size, offset, bytes };
         offset += bytes.length;
       }
@@ -54,42 +54,42 @@ export class Recorded {
     try {
       checkMeasure({ size: offset, checksum }, recorded);
     } catch (error) {
-      this.judge(tag, error);
+      this.onReadError(tag, error);
       throw error;
     }
   }
 
   #refuseIfDiverged(): void {
-    const { refusal } = this.#site.comparison;
+    const { refusal } = this.#deps.comparison;
     if (refusal !== undefined) throw refusal;
   }
 
   async *#open(tag: SnapshotTag, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
     try {
-      yield* this.#site.store.open(tag, { signal });
+      yield* this.#deps.store.open(tag, { signal });
     } catch (error) {
-      this.judge(tag, error);
+      this.onReadError(tag, error);
       throw error;
     }
   }
 
   /** Handles a failed read of `tag`. If the recorded snapshot is damaged, requests a replacement. */
-  judge(tag: SnapshotTag, error: unknown): void {
+  onReadError(tag: SnapshotTag, error: unknown): void {
     if (!isDamage(error)) return;
-    const recorded = tagged(this.#site.consensus.state.snapshot);
+    const recorded = tagged(this.#deps.consensus.state.snapshot);
     if (recorded !== undefined && sameTag(recorded.tag, tag)) this.#onDamaged();
   }
 
   /** Verifies the recorded snapshot after a peer could not use it. Each snapshot is verified once. */
-  async examine(): Promise<void> {
-    const { store, clock, consensus, events, group } = this.#site;
+  async verify(): Promise<void> {
+    const { store, clock, consensus, events, group } = this.#deps;
     const recorded = tagged(consensus.state.snapshot);
     if (recorded === undefined) return;
     const { tag } = recorded;
-    if (this.#examined !== undefined && sameTag(this.#examined, tag)) return;
-    this.#examined = tag;
+    if (this.#verified !== undefined && sameTag(this.#verified, tag)) return;
+    this.#verified = tag;
     const pin = (): void => {
-      this.#keeping.pin(tag);
+      this.#retention.pin(tag);
     };
     pin();
     try {
@@ -97,9 +97,9 @@ export class Recorded {
     } catch (error) {
       if (this.#stop.signal.aborted) return;
       // The check was inconclusive, so allow another.
-      if (!isDamage(error)) this.#examined = undefined;
+      if (!isDamage(error)) this.#verified = undefined;
       events.emit('snapshotFailed', { group, what: 'read', error });
-      this.judge(tag, error);
+      this.onReadError(tag, error);
     }
   }
 }

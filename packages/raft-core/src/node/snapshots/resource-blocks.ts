@@ -69,9 +69,9 @@ function isBlockKind(kind: number): kind is BlockKind {
 }
 
 /** Reads exact byte counts from a stream of pieces. */
-class Pieces {
+class PieceReader {
   readonly #source: AsyncIterator<Uint8Array>;
-  #rest: Uint8Array = new Uint8Array(0);
+  #buffered: Uint8Array = new Uint8Array(0);
 
   constructor(source: AsyncIterator<Uint8Array>) {
     this.#source = source;
@@ -79,15 +79,15 @@ class Pieces {
 
   /** The next `length` bytes, or fewer if the stream ends first. */
   async take(length: number): Promise<Uint8Array> {
-    if (this.#rest.length < length) await this.#gather(length);
-    const taken = this.#rest.subarray(0, length);
-    this.#rest = this.#rest.subarray(length);
+    if (this.#buffered.length < length) await this.#gather(length);
+    const taken = this.#buffered.subarray(0, length);
+    this.#buffered = this.#buffered.subarray(length);
     return taken;
   }
 
   async #gather(length: number): Promise<void> {
-    const parts = [this.#rest];
-    let size = this.#rest.length;
+    const parts = [this.#buffered];
+    let size = this.#buffered.length;
     while (size < length) {
       const next = await this.#source.next();
       if (next.done === true) break;
@@ -100,7 +100,7 @@ class Pieces {
       joined.set(part, at);
       at += part.length;
     }
-    this.#rest = joined;
+    this.#buffered = joined;
   }
 }
 
@@ -111,12 +111,12 @@ class Pieces {
  */
 export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGenerator<Block, void, undefined> {
   const iterator = source[Symbol.asyncIterator]();
-  const pieces = new Pieces(iterator);
+  const reader = new PieceReader(iterator);
   try {
-    checkMagic(await pieces.take(MAGIC.length));
+    checkMagic(await reader.take(MAGIC.length));
     for (;;) {
-      const block = await readBlock(pieces);
-      if (block.kind === BlockKind.End && (await pieces.take(1)).length > 0)
+      const block = await readBlock(reader);
+      if (block.kind === BlockKind.End && (await reader.take(1)).length > 0)
         throw new CorruptionError('a snapshot has bytes after its end');
       yield block;
       if (block.kind === BlockKind.End) return;
@@ -137,15 +137,15 @@ function checkMagic(found: Uint8Array): void {
     );
 }
 
-async function readBlock(pieces: Pieces): Promise<Block> {
-  const header = await pieces.take(BLOCK_HEADER_BYTES);
+async function readBlock(reader: PieceReader): Promise<Block> {
+  const header = await reader.take(BLOCK_HEADER_BYTES);
   if (header.length < BLOCK_HEADER_BYTES) throw new CorruptionError('a snapshot is cut short');
   const view = new DataView(header.buffer, header.byteOffset, header.byteLength);
   const length = view.getUint32(0, true);
   const checksum = view.getUint32(4, true);
   const kind = view.getUint8(8);
   if (length > MAX_BLOCK_BYTES) throw new CorruptionError(`a block of a snapshot claims ${length} bytes`);
-  const payload = await pieces.take(length);
+  const payload = await reader.take(length);
   if (payload.length < length) throw new CorruptionError('a snapshot is cut short');
   if (crc32c(payload, 0, length, crc32c(Uint8Array.of(kind))) !== checksum)
     throw new CorruptionError('a block of a snapshot fails its checksum');

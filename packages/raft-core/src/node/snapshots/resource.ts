@@ -4,7 +4,7 @@ import { CorruptionError, UnknownEntryError } from '../../model/errors.js';
 import { clusterId, groupId, type ClusterId, type GroupId } from '../../model/ids.js';
 import { readU64, writeU64 } from '../../model/u64.js';
 import type { StoredResults } from '../comparison/result-digest.js';
-import { FILL_BYTES, GivenState } from './given-state.js';
+import { FILL_BYTES, BlockBuffer } from './given-state.js';
 import {
   type Block,
   BlockKind,
@@ -89,47 +89,47 @@ export async function* encodeResource(
   for await (const { bytes } of encodeSummedResource(header, sessions, state)) yield bytes;
 }
 
-/** Like `encodeResource`, with each piece's checksum. @param given tracks the size and checksum of the state. */
+/** Like `encodeResource`, with each piece's checksum. @param buffer tracks the size and checksum of the state. */
 export async function* encodeSummedResource(
   header: ResourceHeader,
   sessions: Iterable<Uint8Array>,
   state: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  given = new GivenState(),
+  buffer = new BlockBuffer(),
 ): AsyncGenerator<SummedBytes, void, undefined> {
   const magic = encodeMagic();
   yield { bytes: magic, checksum: crc32c(magic) };
   yield encodeSummedBlock(BlockKind.Header, encodeHeader(header));
-  yield* encodeBlocks(BlockKind.Sessions, sessions, new GivenState());
+  yield* encodeBlocks(BlockKind.Sessions, sessions, new BlockBuffer());
   yield encodeSummedBlock(BlockKind.Sessions, new Uint8Array(0));
-  yield* encodeBlocks(BlockKind.State, state, given);
+  yield* encodeBlocks(BlockKind.State, state, buffer);
   const end = new Uint8Array(8);
-  writeU64(new DataView(end.buffer), 0, given.size);
+  writeU64(new DataView(end.buffer), 0, buffer.size);
   yield encodeSummedBlock(BlockKind.End, end);
 }
 
 async function* encodeBlocks(
   kind: BlockKind,
   pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  given: GivenState,
+  buffer: BlockBuffer,
 ): AsyncGenerator<SummedBytes, void, undefined> {
   for await (const piece of pieces) {
     for (let at = 0; at < piece.length; ) {
-      if (given.isJoined && piece.length - at >= LARGE_BYTES) {
+      if (buffer.isEmpty && piece.length - at >= LARGE_BYTES) {
         const payload = piece.subarray(at, at + MAX_BLOCK_BYTES);
-        yield encodeSummedBlock(kind, payload, given.add(payload));
+        yield encodeSummedBlock(kind, payload, buffer.add(payload));
         at += payload.length;
         continue;
       }
-      at += given.hold(piece.subarray(at));
-      if (given.isFull) yield joinedBlock(kind, given);
+      at += buffer.hold(piece.subarray(at));
+      if (buffer.isFull) yield joinedBlock(kind, buffer);
     }
   }
-  if (!given.isJoined) yield joinedBlock(kind, given);
+  if (!buffer.isEmpty) yield joinedBlock(kind, buffer);
 }
 
-function joinedBlock(kind: BlockKind, given: GivenState): SummedBytes {
-  const payload = given.join();
-  return encodeSummedBlock(kind, payload, given.add(payload));
+function joinedBlock(kind: BlockKind, buffer: BlockBuffer): SummedBytes {
+  const payload = buffer.join();
+  return encodeSummedBlock(kind, payload, buffer.add(payload));
 }
 
 /**

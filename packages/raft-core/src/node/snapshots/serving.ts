@@ -4,32 +4,36 @@ import type { NodeId } from '../../model/ids.js';
 import { MAX_CHUNK_BYTES, type SnapshotPull } from '../../model/messages.js';
 import { sameTag } from '../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../model/state.js';
-import type { Keeping } from './keeping.js';
-import type { Recorded } from './recorded.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotRetention } from './keeping.js';
+import type { SnapshotReader } from './recorded.js';
+import type { SnapshotDeps } from './site.js';
 
 /** The limit on queued pulls. Further ones are dropped, and the peer repeats them. */
 const MAX_WAITING = 256;
 /** The limit per peer, so that one peer cannot fill the queue. A peer's window is smaller than this. */
-const MAX_WAITING_OF_ONE = 16;
+const MAX_WAITING_PER_PEER = 16;
 
 /**
  * Serves this node's snapshots one chunk at a time, which bounds the memory and disk load. Pulls are stateless, except
  * that each pins its snapshot.
  */
-export class Serving {
-  readonly #site: SnapshotSite;
+export class SnapshotServer {
+  readonly #deps: SnapshotDeps;
   /** Knows which snapshots belong to this group. Only those may be read. */
-  readonly #keeping: Pick<Keeping, 'holds' | 'pin'>;
-  readonly #recorded: Pick<Recorded, 'judge'>;
+  readonly #retention: Pick<SnapshotRetention, 'holds' | 'pin'>;
+  readonly #reader: Pick<SnapshotReader, 'onReadError'>;
   readonly #stop = new AbortController();
   readonly #waiting: { from: NodeId; pull: SnapshotPull }[] = [];
   #busy = false;
 
-  constructor(site: SnapshotSite, keeping: Pick<Keeping, 'holds' | 'pin'>, recorded: Pick<Recorded, 'judge'>) {
-    this.#site = site;
-    this.#keeping = keeping;
-    this.#recorded = recorded;
+  constructor(
+    deps: SnapshotDeps,
+    retention: Pick<SnapshotRetention, 'holds' | 'pin'>,
+    reader: Pick<SnapshotReader, 'onReadError'>,
+  ) {
+    this.#deps = deps;
+    this.#retention = retention;
+    this.#reader = reader;
   }
 
   stop(): void {
@@ -38,13 +42,13 @@ export class Serving {
   }
 
   pull(from: NodeId, pull: SnapshotPull): void {
-    this.#keeping.pin(pull.tag);
+    this.#retention.pin(pull.tag);
     if (this.#stop.signal.aborted || this.#waiting.length >= MAX_WAITING) return;
     // Drop a repeat of a pull that is still queued.
     const isSame = (other: { from: NodeId; pull: SnapshotPull }): boolean =>
       other.from === from && other.pull.offset === pull.offset && sameTag(other.pull.tag, pull.tag);
     if (this.#waiting.some(isSame)) return;
-    if (this.#waiting.filter((other) => other.from === from).length >= MAX_WAITING_OF_ONE) return;
+    if (this.#waiting.filter((other) => other.from === from).length >= MAX_WAITING_PER_PEER) return;
     this.#waiting.push({ from, pull });
     if (!this.#busy) void this.#serve();
   }
@@ -54,32 +58,32 @@ export class Serving {
     for (;;) {
       const next = this.#waiting.shift();
       if (next === undefined) break;
-      await this.#answer(next.from, next.pull);
+      await this.#respond(next.from, next.pull);
     }
     this.#busy = false;
   }
 
-  async #answer(to: NodeId, { tag, offset, length }: SnapshotPull): Promise<void> {
-    if (!this.#keeping.holds(tag)) {
-      this.#site.send(to, { type: 'snapshotGone', tag });
+  async #respond(to: NodeId, { tag, offset, length }: SnapshotPull): Promise<void> {
+    if (!this.#retention.holds(tag)) {
+      this.#deps.send(to, { type: 'snapshotGone', tag });
       return;
     }
     try {
       const bytes = await this.#read(tag, offset, Math.min(length, MAX_CHUNK_BYTES));
       if (this.#stop.signal.aborted) return;
       // No bytes means that the peer expects a larger resource. A diverged replica serves nothing.
-      if (bytes.length === 0 || this.#site.comparison.refusal !== undefined) {
-        this.#site.send(to, { type: 'snapshotGone', tag });
+      if (bytes.length === 0 || this.#deps.comparison.refusal !== undefined) {
+        this.#deps.send(to, { type: 'snapshotGone', tag });
         return;
       }
-      this.#site.send(to, { type: 'snapshotChunk', tag, offset, bytes, checksum: crc32c(bytes) });
-      this.#site.events.emit('snapshotServed', { group: this.#site.group, peer: to, bytes: bytes.length });
+      this.#deps.send(to, { type: 'snapshotChunk', tag, offset, bytes, checksum: crc32c(bytes) });
+      this.#deps.events.emit('snapshotServed', { group: this.#deps.group, peer: to, bytes: bytes.length });
     } catch (error) {
       if (this.#stop.signal.aborted) return;
       // Report only a missing resource. Other errors may be transient, and the peer repeats its pull.
-      if (error instanceof SnapshotNotFoundError) this.#site.send(to, { type: 'snapshotGone', tag });
-      this.#site.events.emit('snapshotFailed', { group: this.#site.group, what: 'serve', error });
-      this.#recorded.judge(tag, error);
+      if (error instanceof SnapshotNotFoundError) this.#deps.send(to, { type: 'snapshotGone', tag });
+      this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'serve', error });
+      this.#reader.onReadError(tag, error);
     }
   }
 
@@ -87,7 +91,7 @@ export class Serving {
     const bytes = new Uint8Array(length);
     let at = 0;
     try {
-      for await (const piece of this.#site.store.open(tag, { from, length, signal: this.#stop.signal })) {
+      for await (const piece of this.#deps.store.open(tag, { from, length, signal: this.#stop.signal })) {
         const part = piece.subarray(0, length - at);
         bytes.set(part, at);
         at += part.length;

@@ -17,13 +17,13 @@ import type { LogReads } from '../log-reads.js';
 export interface SnapshotComparison {
   /** Defined while the replica has diverged. Its snapshots are not served then. */
   readonly refusal: RaftError | undefined;
-  blocksSnapshot(isAsked: boolean): boolean;
+  blocksSnapshot(isRequested: boolean): boolean;
   storeResults(): StoredResults | undefined;
   installed(index: number, results: StoredResults | undefined): void;
 }
 
 /** What the snapshot components need of their group. */
-export interface SnapshotSite {
+export interface SnapshotDeps {
   readonly group: GroupId;
   readonly owner: SnapshotOwner;
   readonly store: SnapshotStore;

@@ -1,11 +1,11 @@
 import { AbortedError } from '../../model/errors.js';
 
 /** A resizable FIFO semaphore. */
-export class Slots {
+export class Semaphore {
   #count: number;
   /** May be negative after `resize` has lowered the count. */
   #free: number;
-  readonly #line: (() => void)[] = [];
+  readonly #waiters: (() => void)[] = [];
 
   constructor(count: number) {
     this.#count = count;
@@ -16,9 +16,9 @@ export class Slots {
   resize(count: number): void {
     this.#free += count - this.#count;
     this.#count = count;
-    while (this.#free > 0 && this.#line.length > 0) {
+    while (this.#free > 0 && this.#waiters.length > 0) {
       this.#free--;
-      this.#line.shift()?.();
+      this.#waiters.shift()?.();
     }
   }
 
@@ -26,11 +26,11 @@ export class Slots {
   async take(signal: AbortSignal): Promise<() => void> {
     if (this.#free > 0) this.#free--;
     else await this.#wait(signal);
-    let given = false;
+    let isReleased = false;
     return () => {
-      if (given) return;
-      given = true;
-      const next = this.#free < 0 ? undefined : this.#line.shift();
+      if (isReleased) return;
+      isReleased = true;
+      const next = this.#free < 0 ? undefined : this.#waiters.shift();
       if (next === undefined) this.#free++;
       else next();
     };
@@ -38,21 +38,21 @@ export class Slots {
 
   #wait(signal: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
-      const mine = (): void => {
-        signal.removeEventListener('abort', leave);
+      const waiter = (): void => {
+        signal.removeEventListener('abort', onAbort);
         resolve();
       };
-      const leave = (): void => {
-        const at = this.#line.indexOf(mine);
-        if (at >= 0) this.#line.splice(at, 1);
+      const onAbort = (): void => {
+        const at = this.#waiters.indexOf(waiter);
+        if (at >= 0) this.#waiters.splice(at, 1);
         reject(new AbortedError('not_applied', signal.reason));
       };
       if (signal.aborted) {
         reject(new AbortedError('not_applied', signal.reason));
         return;
       }
-      signal.addEventListener('abort', leave, { once: true });
-      this.#line.push(mine);
+      signal.addEventListener('abort', onAbort, { once: true });
+      this.#waiters.push(waiter);
     });
   }
 }

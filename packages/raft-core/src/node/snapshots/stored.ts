@@ -6,8 +6,8 @@ import type { Clock } from '../../ports/clock.js';
 import type { SavedSnapshot, SnapshotStore, SnapshotWriter } from '../../ports/snapshots.js';
 import type { SessionTable } from '../../sessions/session-table.js';
 import { abortable } from '../abortable.js';
-import { Breath } from './breath.js';
-import { readTable } from './read-table.js';
+import { TimeSlicer } from './breath.js';
+import { readSessionTable } from './read-table.js';
 import { openResource, type ResourceHeader } from './resource.js';
 import type { SummedBytes } from './resource-blocks.js';
 
@@ -42,14 +42,14 @@ export class RecordedSnapshot implements StoredSnapshot {
   }
 
   async *read(): AsyncGenerator<Uint8Array, void, undefined> {
-    const breath = new Breath(this.#clock);
+    const slicer = new TimeSlicer(this.#clock);
     const state = this.#open();
     try {
       for (;;) {
         const next = await this.#next(state);
         if (next.done === true) return;
         yield next.value;
-        await breath.take();
+        await slicer.yieldIfDue();
       }
     } finally {
       await state.return();
@@ -60,7 +60,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   async table(): Promise<SessionTable> {
     try {
       if (this.#sessions === undefined) for await (const _ of this.#open()) break;
-      return await readTable(this.#sessions ?? [], this.#record.configuration, this.#clock);
+      return await readSessionTable(this.#sessions ?? [], this.#record.configuration, this.#clock);
     } catch (error) {
       this.#failure ??= { error };
       throw error;
@@ -105,10 +105,10 @@ export async function storePieces(
 ): Promise<SavedSnapshot> {
   let committing = false;
   try {
-    const breath = new Breath(clock, isUrgent);
+    const slicer = new TimeSlicer(clock, isUrgent);
     for await (const { bytes, checksum } of abortable(pieces, signal)) {
       await writer.write(bytes, checksum);
-      await breath.take();
+      await slicer.yieldIfDue();
     }
     committing = true;
     return await writer.commit();
@@ -130,14 +130,14 @@ export async function measureResource(
   signal: AbortSignal,
   onBytes: (read: number) => void,
 ): Promise<Measure> {
-  const breath = new Breath(clock);
+  const slicer = new TimeSlicer(clock);
   let read = 0;
   let crc = 0;
   for await (const piece of store.open(tag, { signal })) {
     crc = crc32c(piece, 0, piece.length, crc);
     read += piece.length;
     onBytes(read);
-    await breath.take();
+    await slicer.yieldIfDue();
   }
   return { size: read, checksum: crc };
 }

@@ -4,10 +4,10 @@ import type { TaggedRecord } from '../../model/state.js';
 import { messageOf } from '../call-errors.js';
 import { trailingOf, type CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
-import type { Keeping } from './keeping.js';
+import type { SnapshotRetention } from './keeping.js';
 import { makeSnapshot } from './making.js';
 import { isDamage } from './recorded.js';
-import type { SnapshotSite } from './site.js';
+import type { SnapshotDeps } from './site.js';
 
 /** Callers that wait for a snapshot (rule 18). */
 const MAX_WAITERS = 1024;
@@ -24,7 +24,7 @@ interface Waiter {
   readonly reject: (error: RaftError) => void;
 }
 
-export interface TakingHooks {
+export interface SnapshotCreatorHooks {
   /** Whether no conflicting snapshot work is in progress. */
   isFree(): boolean;
   /** The snapshot is recorded, and the entries it covers may be compacted. */
@@ -32,11 +32,11 @@ export interface TakingHooks {
 }
 
 /** Takes and records snapshots of the local state when they are due or requested, one at a time. */
-export class Taking {
-  readonly #site: SnapshotSite;
-  readonly #keeping: Keeping;
+export class SnapshotCreator {
+  readonly #deps: SnapshotDeps;
+  readonly #retention: SnapshotRetention;
   readonly #options: () => CompactionOptions;
-  readonly #hooks: TakingHooks;
+  readonly #hooks: SnapshotCreatorHooks;
   #making: Job | undefined;
   /** Made, but not recorded yet: its last entry may not be durable here. */
   #made: (TaggedRecord & { readonly begun: number }) | undefined;
@@ -51,12 +51,17 @@ export class Taking {
   #retryAt = -Infinity;
   #stopped = false;
 
-  constructor(site: SnapshotSite, keeping: Keeping, options: () => CompactionOptions, hooks: TakingHooks) {
-    this.#site = site;
-    this.#keeping = keeping;
+  constructor(
+    deps: SnapshotDeps,
+    retention: SnapshotRetention,
+    options: () => CompactionOptions,
+    hooks: SnapshotCreatorHooks,
+  ) {
+    this.#deps = deps;
+    this.#retention = retention;
     this.#options = options;
     this.#hooks = hooks;
-    this.#lastAt = site.clock.now();
+    this.#lastAt = deps.clock.now();
   }
 
   get isBusy(): boolean {
@@ -76,23 +81,23 @@ export class Taking {
 
   get deadline(): number {
     if (this.#stopped || !this.#mayTake) return Infinity;
-    const due = this.#isAsked ? this.#retryAt : this.#lastAt + this.#options().interval;
+    const due = this.#isRequested ? this.#retryAt : this.#lastAt + this.#options().interval;
     return Math.max(due, this.#retryAt);
   }
 
-  get #isAsked(): boolean {
+  get #isRequested(): boolean {
     return this.#wanted || this.#waiters.length > 0;
   }
 
   /** Whether the recorded snapshot covers `index`. A damaged one does not cover its own index. */
   #isCovered(index: number): boolean {
-    const { snapshot } = this.#site.consensus.state;
+    const { snapshot } = this.#deps.consensus.state;
     return index < snapshot.index || (index === snapshot.index && !this.#isBaseLost);
   }
 
   /** Whether the app is idle, no conflicting work is in progress, and the recorded snapshot is out of date. */
   get #mayTake(): boolean {
-    const { consensus, applier } = this.#site;
+    const { consensus, applier } = this.#deps;
     const { state } = consensus;
     return (
       !applier.busy &&
@@ -103,7 +108,7 @@ export class Taking {
       state.installing === undefined &&
       !state.unreadable &&
       this.#knowsMembers &&
-      !this.#site.comparison.blocksSnapshot(this.#isAsked)
+      !this.#deps.comparison.blocksSnapshot(this.#isRequested)
     );
   }
 
@@ -112,30 +117,30 @@ export class Taking {
    * members. If the change that added the node is lost, it never learns one.
    */
   get #knowsMembers(): boolean {
-    const { consensus, applier } = this.#site;
+    const { consensus, applier } = this.#deps;
     return !isBlank(consensus.state.configurations.at(applier.applied).configuration);
   }
 
   /** Takes a snapshot if one is due. Call it when the app becomes idle. */
   consider(): void {
     if (this.#stopped || !this.#mayTake) return;
-    const now = this.#site.clock.now();
-    if (now < this.#retryAt || !(this.#isAsked || this.#isDue(now))) return;
+    const now = this.#deps.clock.now();
+    if (now < this.#retryAt || !(this.#isRequested || this.#isDue(now))) return;
     this.#begin(now);
   }
 
   #isDue(now: number): boolean {
     const { entries, bytes, growth, interval } = this.#options();
-    const { state } = this.#site.consensus;
+    const { state } = this.#deps.consensus;
     const { index, size } = state.snapshot;
     const grown = state.log.bytesAfter(index);
-    const due = this.#site.applier.applied - index >= entries || grown >= bytes;
-    return (due && grown >= growth * size) || now >= this.#lastAt + interval || this.#isWished();
+    const due = this.#deps.applier.applied - index >= entries || grown >= bytes;
+    return (due && grown >= growth * size) || now >= this.#lastAt + interval || this.#appWantsSnapshot();
   }
 
-  #isWished(): boolean {
+  #appWantsSnapshot(): boolean {
     try {
-      return this.#site.app.wantsSnapshot?.() === true;
+      return this.#deps.app.wantsSnapshot?.() === true;
     } catch (error) {
       this.#backOff(error);
       return false;
@@ -143,7 +148,7 @@ export class Taking {
   }
 
   /** Requests a snapshot as soon as one can be taken. */
-  want(): void {
+  request(): void {
     this.#wanted = true;
     this.consider();
   }
@@ -151,16 +156,16 @@ export class Taking {
   /** Replaces the damaged recorded snapshot with a fresh copy, even if nothing was applied since. */
   replace(): void {
     this.#isBaseLost = true;
-    this.want();
+    this.request();
   }
 
   /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
   take(): Promise<TakenSnapshot> {
-    const { state } = this.#site.consensus;
-    const { applied } = this.#site.applier;
+    const { state } = this.#deps.consensus;
+    const { applied } = this.#deps.applier;
     const { index, size, tag } = state.snapshot;
     if (this.#stopped) return Promise.reject(new ClosedError('the group'));
-    const { refusal } = this.#site.comparison;
+    const { refusal } = this.#deps.comparison;
     if (refusal !== undefined) return Promise.reject(refusal);
     if (state.unreadable)
       return Promise.reject(new UnavailableError('the app has no state: its snapshot cannot be read', 'not_applied'));
@@ -179,7 +184,7 @@ export class Taking {
       this.#waiters.push({ index: applied, resolve, reject });
       this.#retryAt = -Infinity;
       this.consider();
-      this.#site.wake();
+      this.#deps.wake();
     });
   }
 
@@ -190,7 +195,7 @@ export class Taking {
     const { signal } = stop;
     this.#wanted = false;
     const method = this.#isBaseLost ? 'copy' : this.#options().method;
-    const made = makeSnapshot(this.#site, method, signal, this.#keeping.quiet(), () => this.#isAsked);
+    const made = makeSnapshot(this.#deps, method, signal, this.#retention.stopCollecting(), () => this.#isRequested);
     const done = made.then(
       (record) => {
         this.#making = undefined;
@@ -209,7 +214,7 @@ export class Taking {
 
   #keep(made: TaggedRecord & { readonly begun: number }): void {
     if (this.#stopped || this.#isCovered(made.index)) {
-      void this.#keeping.delete(made.tag);
+      void this.#retention.delete(made.tag);
       return;
     }
     this.#made = made;
@@ -219,11 +224,11 @@ export class Taking {
   /** Records the finished snapshot once its entries are durable. The record must not be ahead of the log. */
   durable(): void {
     const made = this.#made;
-    const { state } = this.#site.consensus;
+    const { state } = this.#deps.consensus;
     if (made === undefined || this.#recording !== undefined || state.log.durableIndex < made.index) return;
     const { begun, ...record } = made;
     this.#recording = new Promise((resolve) => {
-      this.#site.record(record, () => {
+      this.#deps.record(record, () => {
         this.#recording = undefined;
         this.#made = undefined;
         this.#finished(record, begun);
@@ -233,14 +238,14 @@ export class Taking {
   }
 
   #finished(record: TaggedRecord, begun: number): void {
-    const { clock, events, group } = this.#site;
+    const { clock, events, group } = this.#deps;
     const { index, size } = record;
     const now = clock.now();
     this.#isBaseLost = false;
     this.#failures = 0;
     this.#failure = undefined;
     this.#lastAt = now;
-    this.#site.step({ type: 'snapshotRecorded', now, record, trailing: trailingOf(this.#options()) });
+    this.#deps.step({ type: 'snapshotRecorded', now, record, trailing: trailingOf(this.#options()) });
     if (this.#stopped) return;
     this.#hooks.recorded(record);
     events.emit('snapshotTaken', { group, index, size, milliseconds: now - begun });
@@ -251,11 +256,11 @@ export class Taking {
     this.#wanted = true;
     this.#backOff(error);
     this.fail(error instanceof RaftError ? error : new RaftError('APP_FAILED', messageOf(error), { cause: error }));
-    this.#site.wake();
+    this.#deps.wake();
   }
 
   #backOff(error: unknown): void {
-    const { clock, events, group } = this.#site;
+    const { clock, events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
     this.#failure = error;
     this.#retryAt = clock.now() + Math.min(retryMin * 2 ** this.#failures++, retryMax);
@@ -268,11 +273,11 @@ export class Taking {
   installed(): void {
     this.#isBaseLost = false;
     this.#wanted = false;
-    this.#lastAt = this.#site.clock.now();
+    this.#lastAt = this.#deps.clock.now();
   }
 
   /** Resolves the callers that this snapshot satisfies, whether it was taken or fetched. */
-  serve({ index, size }: TaggedRecord): void {
+  resolveWaiters({ index, size }: TaggedRecord): void {
     const served = this.#waiters.filter((waiter) => waiter.index <= index);
     this.#waiters = this.#waiters.filter((waiter) => waiter.index > index);
     for (const { resolve } of served) resolve({ index, size });
@@ -284,13 +289,13 @@ export class Taking {
   }
 
   /** Abandons the snapshot in progress, so that it is not recorded after a fetched one. */
-  async giveUp(): Promise<void> {
+  async abort(): Promise<void> {
     this.#making?.stop.abort();
     await this.#making?.done;
     await this.#recording;
     const made = this.#made;
     this.#made = undefined;
-    if (made !== undefined) await this.#keeping.delete(made.tag);
+    if (made !== undefined) await this.#retention.delete(made.tag);
   }
 
   stop(error: RaftError): void {

@@ -8,7 +8,7 @@ import { decodeCheck, type Digest, encodeCheck } from '../../../src/node/compari
 import { hashBytes, StreamHash } from '../../../src/node/comparison/hashes.js';
 import { hashInSteps, ResultDigest } from '../../../src/node/comparison/result-digest.js';
 import { tally } from '../../../src/node/comparison/tally.js';
-import { foundingConfiguration } from '../../../src/node/founding.js';
+import { bootstrapConfiguration } from '../../../src/node/founding.js';
 import { bytes } from '../../support/sum-app.js';
 
 function streamHash(...pieces: Uint8Array[]): number {
@@ -80,7 +80,7 @@ describe('digests', () => {
   });
 
   it('rule 23: have a majority only if more than half of the voters have the same value', () => {
-    const configuration = foundingConfiguration(['a', 'b', 'c', 'd'].map((id) => ({ id, address: `mem:${id}` })));
+    const configuration = bootstrapConfiguration(['a', 'b', 'c', 'd'].map((id) => ({ id, address: `mem:${id}` })));
     const support = (votes: Record<string, number>): unknown =>
       tally(configuration, new Map(Object.entries(votes).map(([id, value]) => [nodeId(id), [state(value)]]))).map(
         ({ support, value }) => `${support} ${value}`,

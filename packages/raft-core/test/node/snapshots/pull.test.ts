@@ -57,7 +57,7 @@ class Rig {
     const source = { from: nodeId('a'), tag: TAG, size: this.size };
     this.pull = new Pull(source, writer, this.rate, {
       clock: this.clock,
-      silenceLimit: this.silenceLimit,
+      idleTimeout: this.silenceLimit,
       send: (_to, message) => {
         if (message.type !== 'snapshotPull') throw new Error('only pulls are sent');
         this.inbox.push(message);
@@ -93,8 +93,8 @@ class Rig {
     await this.clock.settle();
   }
 
-  /** Responds with `answer` until the pull ends. Advances time while there are no requests. */
-  async run(answer: (pull: SnapshotPull, time: number) => readonly SnapshotChunk[], rounds = 200): Promise<void> {
+  /** Responds with `respond` until the pull ends. Advances time while there are no requests. */
+  async run(respond: (pull: SnapshotPull, time: number) => readonly SnapshotChunk[], rounds = 200): Promise<void> {
     const times = new Map<number, number>();
     for (let round = 0; this.ending === 'open' && round < rounds; round++) {
       const pulls = this.inbox.splice(0);
@@ -102,7 +102,7 @@ class Rig {
       for (const pull of pulls) {
         const time = (times.get(pull.offset) ?? 0) + 1;
         times.set(pull.offset, time);
-        await this.deliver(...answer(pull, time));
+        await this.deliver(...respond(pull, time));
       }
     }
     await this.clock.settle();

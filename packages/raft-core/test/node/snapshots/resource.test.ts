@@ -6,7 +6,7 @@ import { describe, it } from 'mocha';
 import { crc32c } from '../../../src/model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../src/model/errors.js';
 import { clusterId, groupId } from '../../../src/model/ids.js';
-import { GivenState } from '../../../src/node/snapshots/given-state.js';
+import { BlockBuffer } from '../../../src/node/snapshots/given-state.js';
 import {
   encodeResource,
   encodeSummedResource,
@@ -124,7 +124,7 @@ describe('a snapshot resource', () => {
   });
 
   it('reports the checksum of the state so far to the app, and the checksum of each piece', async () => {
-    const given = new GivenState();
+    const given = new BlockBuffer();
     const sizes = [0, 1, 60_000, 5_000, 65_536, 70_000, 1_500_000, 7];
     const expected: number[] = [];
     const told: number[] = [];

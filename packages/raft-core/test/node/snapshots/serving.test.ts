@@ -6,8 +6,8 @@ import { groupId, nodeId, type NodeId } from '../../../src/model/ids.js';
 import { MAX_CHUNK_BYTES, type TransferMessage } from '../../../src/model/messages.js';
 import type { SnapshotTag } from '../../../src/model/state.js';
 import { Events, type HostEvents } from '../../../src/node/events.js';
-import { Serving } from '../../../src/node/snapshots/serving.js';
-import type { SnapshotSite } from '../../../src/node/snapshots/site.js';
+import { SnapshotServer } from '../../../src/node/snapshots/serving.js';
+import type { SnapshotDeps } from '../../../src/node/snapshots/site.js';
 import { ManualClock } from '../../support/manual-clock.js';
 import { pathOf, TestSnapshots } from '../../support/test-snapshots.js';
 
@@ -25,19 +25,19 @@ function setUp() {
   const send = (to: NodeId, message: TransferMessage): void => {
     sent.push({ to, message });
   };
-  const site = {
+  const deps = {
     group: groupId('main'),
     store: place.open(),
     clock,
     events,
     send,
     comparison: {},
-  } as unknown as SnapshotSite;
-  const serving = new Serving(
-    site,
+  } as unknown as SnapshotDeps;
+  const serving = new SnapshotServer(
+    deps,
     { holds: (tag) => pathOf(tag).startsWith('own'), pin: () => undefined },
     {
-      judge: () => undefined,
+      onReadError: () => undefined,
     },
   );
   place.whole.set('own', RESOURCE);

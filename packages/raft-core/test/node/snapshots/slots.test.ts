@@ -1,11 +1,11 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Slots } from '../../../src/node/snapshots/slots.js';
+import { Semaphore } from '../../../src/node/snapshots/slots.js';
 
 const never = new AbortController().signal;
 
 /** Acquires slots, and tracks which were granted. */
-function line(slots: Slots): { readonly given: (() => void)[]; readonly take: () => Promise<void> } {
+function line(slots: Semaphore): { readonly given: (() => void)[]; readonly take: () => Promise<void> } {
   const given: (() => void)[] = [];
   return {
     given,
@@ -23,7 +23,7 @@ const settled = async (): Promise<void> => {
 
 describe('semaphore slots', () => {
   it('are granted in order, up to the limit', async () => {
-    const { given, take } = line(new Slots(1));
+    const { given, take } = line(new Semaphore(1));
     await take();
     await take();
     expect(given).to.have.length(1);
@@ -34,7 +34,7 @@ describe('semaphore slots', () => {
   });
 
   it('go to waiters when the limit is raised', async () => {
-    const slots = new Slots(1);
+    const slots = new Semaphore(1);
     const { given, take } = line(slots);
     for (let i = 0; i < 4; i++) await take();
     slots.resize(3);
@@ -46,7 +46,7 @@ describe('semaphore slots', () => {
   });
 
   it('must be released first when the limit is lowered', async () => {
-    const slots = new Slots(3);
+    const slots = new Semaphore(3);
     const { given, take } = line(slots);
     for (let i = 0; i < 5; i++) await take();
     expect(given).to.have.length(3);

@@ -7,7 +7,7 @@ import { readingCases } from './cases/reading.js';
 import { writerCases } from './cases/writers.js';
 import type { SnapshotFactory } from './suite.js';
 
-export type { SnapshotFactory, SnapshotPlace } from './suite.js';
+export type { SnapshotFactory, SnapshotFixture } from './suite.js';
 
 /**
  * The cases that every `SnapshotStore` passes. Runner-neutral: register each under whatever runner is at hand.

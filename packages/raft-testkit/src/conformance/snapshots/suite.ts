@@ -1,7 +1,7 @@
 import type { SnapshotStore } from '@lolraft/raft-core';
 
 /** A test fixture that holds snapshots: a directory, a bucket or memory. */
-export interface SnapshotPlace {
+export interface SnapshotFixture {
   /** Opens a store on this fixture. Several may be open at once, as for several nodes. They report the same realm. */
   open(): Promise<SnapshotStore>;
   /**
@@ -15,7 +15,7 @@ export interface SnapshotPlace {
 
 /** Gives the suite access to the store under test. */
 export interface SnapshotFactory {
-  create(): Promise<SnapshotPlace>;
+  create(): Promise<SnapshotFixture>;
   /** Boundary sizes of the store's buffers, blocks and parts, in bytes. Each is tested, plus and minus one. */
   readonly borders?: readonly number[];
 }

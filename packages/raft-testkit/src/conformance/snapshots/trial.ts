@@ -13,18 +13,18 @@ import { testCase, type ConformanceCase } from '../case.js';
 import { check, equal, sameBytes } from '../checks.js';
 import { MIB } from '../../aids/bytes.js';
 import { cut, join, nextName, OWNER, textOf } from './samples.js';
-import type { SnapshotFactory, SnapshotPlace } from './suite.js';
+import type { SnapshotFactory, SnapshotFixture } from './suite.js';
 
 /** A snapshot store under test, on its own fixture. */
 export class Trial {
   readonly factory: SnapshotFactory;
-  readonly place: SnapshotPlace;
+  readonly fixture: SnapshotFixture;
   readonly #stores = new Set<SnapshotStore>();
   store!: SnapshotStore;
 
-  private constructor(factory: SnapshotFactory, place: SnapshotPlace) {
+  private constructor(factory: SnapshotFactory, fixture: SnapshotFixture) {
     this.factory = factory;
-    this.place = place;
+    this.fixture = fixture;
   }
 
   static case(factory: SnapshotFactory, title: string, body: (trial: Trial) => Promise<void>): ConformanceCase {
@@ -32,34 +32,34 @@ export class Trial {
   }
 
   static async run(factory: SnapshotFactory, body: (trial: Trial) => Promise<void>): Promise<void> {
-    const place = await factory.create();
-    const trial = new Trial(factory, place);
+    const fixture = await factory.create();
+    const trial = new Trial(factory, fixture);
     try {
-      trial.store = await trial.another();
+      trial.store = await trial.openAnother();
       await body(trial);
     } finally {
       for (const store of trial.#stores) await store.close();
-      await place.destroy();
+      await fixture.destroy();
     }
   }
 
   /** Opens another store on the same fixture. */
-  async another(): Promise<SnapshotStore> {
-    const store = await this.place.open();
+  async openAnother(): Promise<SnapshotStore> {
+    const store = await this.fixture.open();
     this.#stores.add(store);
     return store;
   }
 
   async reopen(): Promise<void> {
     await this.store.close();
-    this.store = await this.another();
+    this.store = await this.openAnother();
   }
 
   /** Crashes the store and opens a new one. */
   async crash(crash: (store: SnapshotStore) => Promise<void>): Promise<void> {
     await crash(this.store);
     this.#stores.delete(this.store);
-    this.store = await this.another();
+    this.store = await this.openAnother();
   }
 
   async put(bytes: Uint8Array, put: PutOptions = {}): Promise<SavedSnapshot> {
@@ -96,7 +96,7 @@ export class Trial {
     return listed;
   }
 
-  async expectWhole(owner: SnapshotOwner, saved: readonly SavedSnapshot[], what: string): Promise<void> {
+  async expectComplete(owner: SnapshotOwner, saved: readonly SavedSnapshot[], what: string): Promise<void> {
     const listed = await this.list(owner);
     const shown = listed.filter(({ partial }) => !partial).map(({ tag, size }) => [textOf(tag), size]);
     equal(shown.sort(), saved.map(({ tag, size }) => [textOf(tag), size]).sort(), `${what}: the complete snapshots`);
@@ -105,7 +105,7 @@ export class Trial {
   /**
    * Checks that every complete snapshot is one of `written`. An interrupted commit may or may not have taken effect.
    */
-  async expectWholeOnesAre(written: readonly Uint8Array[], what: string): Promise<void> {
+  async expectCompleteAmong(written: readonly Uint8Array[], what: string): Promise<void> {
     for (const { tag, partial } of await this.list()) {
       if (partial) continue;
       const read = await this.get(tag);
@@ -117,10 +117,10 @@ export class Trial {
   }
 
   /** Checks that at most `count` partial snapshots are left, and that they can be deleted. */
-  async expectRemains(owner: SnapshotOwner, count: number, what: string): Promise<void> {
-    const remains = (await this.list(owner)).filter(({ partial }) => partial);
-    check(remains.length <= count, `${what}: ${remains.length} partial ones are listed`);
-    for (const { tag } of remains) await this.store.delete(owner, tag);
+  async expectPartials(owner: SnapshotOwner, count: number, what: string): Promise<void> {
+    const partials = (await this.list(owner)).filter(({ partial }) => partial);
+    check(partials.length <= count, `${what}: ${partials.length} partial ones are listed`);
+    for (const { tag } of partials) await this.store.delete(owner, tag);
     equal((await this.list(owner)).filter(({ partial }) => partial).length, 0, `${what}: partial ones after delete`);
   }
 }
@@ -132,9 +132,9 @@ interface PutOptions {
 }
 
 export async function writeAll(writer: SnapshotWriter, bytes: Uint8Array, chunk = 64 * 1024): Promise<void> {
-  let isKnown = false;
+  let withChecksum = false;
   for (const piece of cut(bytes, chunk)) {
-    await (isKnown ? writer.write(piece, crc32c(piece)) : writer.write(piece));
-    isKnown = !isKnown;
+    await (withChecksum ? writer.write(piece, crc32c(piece)) : writer.write(piece));
+    withChecksum = !withChecksum;
   }
 }

@@ -5,12 +5,12 @@ import { lifecycleCases } from './cases/lifecycle.js';
 import { logCases } from './cases/log.js';
 import { modelCases } from './cases/model-based.js';
 import { readCases } from './cases/reads.js';
-import { rememberingCases } from './cases/remembering.js';
+import { metadataCases } from './cases/remembering.js';
 import { refusalCases } from './cases/refusals.js';
 import type { ConformanceGroup } from '../case.js';
 import type { StorageFactory } from './suite.js';
 
-export type { StorageFactory, StoragePlace } from './suite.js';
+export type { StorageFactory, StorageFixture } from './suite.js';
 
 /**
  * The cases that every `RaftStorage` passes. Runner-neutral: register each under whatever runner is at hand.
@@ -27,7 +27,7 @@ export function storageConformance(factory: StorageFactory): readonly Conformanc
   return [
     lifecycleCases(factory),
     hardStateCases(factory),
-    rememberingCases(factory),
+    metadataCases(factory),
     logCases(factory),
     compactionCases(factory),
     readCases(factory),

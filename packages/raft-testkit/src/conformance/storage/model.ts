@@ -10,8 +10,8 @@ export class ModelGroup {
   readonly entries = new Map<number, Uint8Array>();
   readonly terms = new Map<number, number>();
 
-  constructor(founding: SnapshotRecord) {
-    this.snapshot = founding;
+  constructor(bootstrapRecord: SnapshotRecord) {
+    this.snapshot = bootstrapRecord;
   }
 
   get firstIndex(): number {
@@ -45,8 +45,8 @@ export class ModelGroup {
     return { group, hardState, snapshot, firstIndex, lastIndex };
   }
 
-  #removeWhere(gone: (index: number) => boolean): void {
-    for (const index of [...this.entries.keys()].filter(gone)) {
+  #removeWhere(shouldRemove: (index: number) => boolean): void {
+    for (const index of [...this.entries.keys()].filter(shouldRemove)) {
       this.entries.delete(index);
       this.terms.delete(index);
     }

@@ -8,7 +8,7 @@ import {
 } from '@lolraft/raft-core';
 import type { ModelGroup, StorageModel } from './model.js';
 import type { Random } from '../random.js';
-import { entries, founding, NODE, OTHER_NODE, snapshotAt } from './samples.js';
+import { entries, bootstrapWrite, NODE, OTHER_NODE, snapshotAt } from './samples.js';
 
 const NAMES: readonly [string, ...string[]] = ['a', 'ab', 'a-b', 'b'];
 
@@ -20,7 +20,7 @@ export function randomWrite(random: Random, model: StorageModel): GroupWrite[] {
   for (let i = random.between(1, 3); i > 0; i--) groups.add(groupId(random.pick(NAMES)));
   return [...groups].map((group) => {
     const state = model.groups.get(group);
-    return state === undefined ? randomFounding(random, group) : randomChange(random, group, state);
+    return state === undefined ? randomBootstrap(random, group) : randomChange(random, group, state);
   });
 }
 
@@ -28,8 +28,8 @@ export function randomGroup(random: Random): GroupId {
   return groupId(random.pick(NAMES));
 }
 
-function randomFounding(random: Random, group: GroupId): GroupWrite {
-  if (!random.oneIn(3)) return founding(group, random.between(0, 2));
+function randomBootstrap(random: Random, group: GroupId): GroupWrite {
+  if (!random.oneIn(3)) return bootstrapWrite(group, random.between(0, 2));
   const term = random.between(1, 3);
   return { group, hardState: { term, votedFor: undefined }, snapshot: snapshotAt(random.between(1, 50), term) };
 }

@@ -34,7 +34,7 @@ export function entries(first: number, count: number, sample: EntrySample = {}):
   return EntryBatch.pack(first, sample.term ?? 1, random.between(0, 1_000_000), proposals);
 }
 
-export function snapshotAt(index: number, term: number, more: Partial<SnapshotRecord> = {}): SnapshotRecord {
+export function snapshotAt(index: number, term: number, overrides: Partial<SnapshotRecord> = {}): SnapshotRecord {
   return {
     tag: new TextEncoder().encode(`snapshot-${index}`),
     index,
@@ -54,12 +54,12 @@ export function snapshotAt(index: number, term: number, more: Partial<SnapshotRe
     size: 1_000_000 + index,
     checksum: 0xdeadbeef,
     version: 1,
-    ...more,
+    ...overrides,
   };
 }
 
 /** The first write of a group. */
-export function founding(group: GroupId = GROUP, term = 0): GroupWrite {
+export function bootstrapWrite(group: GroupId = GROUP, term = 0): GroupWrite {
   const snapshot = snapshotAt(0, 0, { tag: undefined, size: 0, checksum: 0 });
   return { group, snapshot, ...(term > 0 ? { hardState: { term, votedFor: undefined } } : {}) };
 }

@@ -1,7 +1,7 @@
 import type { RaftStorage } from '@lolraft/raft-core';
 
 /** A test fixture that holds one store: a directory or memory. */
-export interface StoragePlace {
+export interface StorageFixture {
   /** Opens the store. The first call formats it. Never called while the store is open. */
   open(): Promise<RaftStorage>;
   /**
@@ -15,5 +15,5 @@ export interface StoragePlace {
 
 /** Gives the suite access to the storage under test. */
 export interface StorageFactory {
-  create(): Promise<StoragePlace>;
+  create(): Promise<StorageFixture>;
 }

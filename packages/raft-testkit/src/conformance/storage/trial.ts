@@ -2,33 +2,33 @@ import type { EntryBatch, GroupId, GroupWrite, RaftStorage, StoredState } from '
 import { check, equal, sameBytes } from '../checks.js';
 import { StorageModel } from './model.js';
 import { GROUP } from './samples.js';
-import type { StorageFactory, StoragePlace } from './suite.js';
+import type { StorageFactory, StorageFixture } from './suite.js';
 
 const PAGE_BYTES = 64 * 1024;
 
 /** A store under test, with a model of its expected contents. */
 export class Trial {
-  readonly place: StoragePlace;
+  readonly fixture: StorageFixture;
   store: RaftStorage;
   readonly model = new StorageModel();
 
-  private constructor(place: StoragePlace, store: RaftStorage) {
-    this.place = place;
+  private constructor(fixture: StorageFixture, store: RaftStorage) {
+    this.fixture = fixture;
     this.store = store;
   }
 
   /** Runs `body` on a fresh store, then cleans up. */
   static async run(factory: StorageFactory, body: (trial: Trial) => Promise<void>): Promise<void> {
-    const place = await factory.create();
+    const fixture = await factory.create();
     try {
-      const trial = new Trial(place, await place.open());
+      const trial = new Trial(fixture, await fixture.open());
       try {
         await body(trial);
       } finally {
         await trial.store.close();
       }
     } finally {
-      await place.destroy();
+      await fixture.destroy();
     }
   }
 
@@ -47,9 +47,9 @@ export class Trial {
     await this.compare('now');
     if (!this.store.capabilities.durable) return;
     await this.reopen();
-    if (this.place.crash === undefined) return;
-    await this.place.crash();
-    this.store = await this.place.open();
+    if (this.fixture.crash === undefined) return;
+    await this.fixture.crash();
+    this.store = await this.fixture.open();
     await this.compare('after a crash');
   }
 
@@ -59,7 +59,7 @@ export class Trial {
 
   async reopen(): Promise<void> {
     await this.store.close();
-    this.store = await this.place.open();
+    this.store = await this.fixture.open();
     await this.compare('after close and open');
   }
 

@@ -12,7 +12,7 @@ export async function rejection(what: string, promise: Promise<unknown>): Promis
 }
 
 /** Marks a promise that is awaited later as handled, so that an early failure is no unhandled rejection. */
-export function later<T>(promise: Promise<T>): Promise<T> {
+export function markHandled<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => undefined);
   return promise;
 }

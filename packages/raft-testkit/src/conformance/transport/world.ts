@@ -128,13 +128,13 @@ export class TestNode implements TransportHandlers {
     );
   }
 
-  #note(handler: string): void {
+  #checkCallback(handler: string): void {
     if (this.#closed) this.faults.push(`${handler} was called after close had resolved`);
     if (this.#sending) this.faults.push(`${handler} was called from within send`);
   }
 
   onMessages(from: PeerIdentity, envelopes: readonly ReceivedEnvelope[]): void {
-    this.#note('onMessages');
+    this.#checkCallback('onMessages');
     if (!this.#up.has(from.node)) this.faults.push(`messages of ${from.node} came before it was up`);
     for (const each of envelopes) {
       const arrival = { from, envelope: each };
@@ -144,14 +144,14 @@ export class TestNode implements TransportHandlers {
   }
 
   onPeerUp(peer: PeerIdentity): void {
-    this.#note('onPeerUp');
+    this.#checkCallback('onPeerUp');
     if (this.#up.has(peer.node)) this.faults.push(`${peer.node} came up twice without going down`);
     this.#up.set(peer.node, peer);
     this.ups.push(peer);
   }
 
   onPeerDown(peer: PeerIdentity, reason: string): void {
-    this.#note('onPeerDown');
+    this.#checkCallback('onPeerDown');
     if (this.#up.get(peer.node)?.incarnation !== peer.incarnation)
       this.faults.push(`${peer.node} went down without being up`);
     this.#up.delete(peer.node);
@@ -159,27 +159,27 @@ export class TestNode implements TransportHandlers {
   }
 
   onDropped(peer: NodeId, messages: number): void {
-    this.#note('onDropped');
+    this.#checkCallback('onDropped');
     this.#dropped.set(peer, this.dropped(peer) + messages);
   }
 
   onOriginalRunning(peer: NodeId): void {
-    this.#note('onOriginalRunning');
+    this.#checkCallback('onOriginalRunning');
     this.refusedAsCopy.push(peer);
   }
 
   onRefused(reason: string): void {
-    this.#note('onRefused');
+    this.#checkCallback('onRefused');
     this.refused.push(reason);
   }
 
   onCall(request: ServiceRequest, context: CallContext): Promise<ServiceResponse> {
-    this.#note('onCall');
+    this.#checkCallback('onCall');
     return this.#settings.onCall?.(request, context) ?? Promise.reject(new ClosedError('the service'));
   }
 
   onStream(request: StreamRequest, context: CallContext): AsyncIterable<StreamItem> {
-    this.#note('onStream');
+    this.#checkCallback('onStream');
     if (this.#settings.onStream === undefined) throw new ClosedError('the service');
     return this.#settings.onStream(request, context);
   }
@@ -189,7 +189,7 @@ export class TestNode implements TransportHandlers {
     messages: AsyncIterable<Uint8Array>,
     context: CallContext,
   ): AsyncIterable<InvokeItem> {
-    this.#note('onDuplex');
+    this.#checkCallback('onDuplex');
     if (this.#settings.onDuplex === undefined) throw new ClosedError('the service');
     return this.#settings.onDuplex(request, messages, context);
   }
@@ -199,25 +199,25 @@ export function envelope(message: PeerMessage, group = 'main'): PeerEnvelope {
   return { group: group as PeerEnvelope['group'], message };
 }
 
-const DEFAULT_PATIENCE = 60_000;
+const DEFAULT_TIMEOUT = 60_000;
 
 /** Tracks the nodes and connections of a test case, so that they are closed even if it fails. */
 export class World {
   readonly #factory: TransportFactory;
-  readonly #patience: number;
+  readonly #timeout: number;
   readonly #nodes: TestNode[] = [];
   readonly #connections: ClientConnection[] = [];
 
   constructor(factory: TransportFactory) {
     this.#factory = factory;
-    this.#patience = factory.patience ?? DEFAULT_PATIENCE;
+    this.#timeout = factory.patience ?? DEFAULT_TIMEOUT;
   }
 
   /** Resolves once the condition holds. Polls, because no suitable event is common to all transports. */
   async until(what: string, condition: () => boolean): Promise<void> {
-    const end = performance.now() + this.#patience;
+    const end = performance.now() + this.#timeout;
     while (!condition()) {
-      check(performance.now() < end, `waited ${this.#patience} ms and timed out, expecting that ${what}`);
+      check(performance.now() < end, `waited ${this.#timeout} ms and timed out, expecting that ${what}`);
       await new Promise((resolve) => setTimeout(resolve, 2));
     }
   }
@@ -226,7 +226,7 @@ export class World {
   async settled<T>(what: string, promise: Promise<T>): Promise<T> {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const late = new Promise<never>((_resolve, reject) => {
-      timer = setTimeout(() => reject(new Error(`${what} has not settled in ${this.#patience} ms`)), this.#patience);
+      timer = setTimeout(() => reject(new Error(`${what} has not settled in ${this.#timeout} ms`)), this.#timeout);
     });
     try {
       return await Promise.race([promise, late]);

@@ -79,24 +79,24 @@ function check<State extends string | number, Input, Output>(
   { file, svg, width, bound, json }: Settings,
 ): number {
   const operations = parseHistory(notation, readFileSync(file === '-' ? 0 : file, 'utf8'));
-  const verdict = checkLinearizability(model, operations, bound);
-  const window = verdict.type === 'violation' ? violationWindow(model, operations, bound) : undefined;
+  const result = checkLinearizability(model, operations, bound);
+  const window = result.type === 'violation' ? violationWindow(model, operations, bound) : undefined;
   if (svg !== undefined && window !== undefined) writeFileSync(svg, drawSvg(window));
   if (json) {
     const found = window === undefined ? {} : { explanation: explainWindow(window), window };
     // JSON has no infinity: an operation that never returned has null.
-    print(JSON.stringify({ operations: operations.length, ...verdict, ...found }));
-  } else if (verdict.type === 'linearizable') {
-    print(`linearizable: ${operations.length} operations, ${verdict.steps} steps`);
-  } else if (verdict.type === 'undecided') {
+    print(JSON.stringify({ operations: operations.length, ...result, ...found }));
+  } else if (result.type === 'linearizable') {
+    print(`linearizable: ${operations.length} operations, ${result.steps} steps`);
+  } else if (result.type === 'undecided') {
     print(
-      `undecided: ${verdict.steps} steps were not enough for key ${JSON.stringify(verdict.key)}; try a larger --bound`,
+      `undecided: ${result.steps} steps were not enough for key ${JSON.stringify(result.key)}; try a larger --bound`,
     );
   } else {
     print(`not linearizable: ${operations.length} operations`);
     if (window !== undefined) print(`\n${drawText(window, { width })}`);
   }
-  return EXIT[verdict.type];
+  return EXIT[result.type];
 }
 
 function main(): number {

@@ -9,11 +9,11 @@ import {
 import { storedMemberName } from '@lolraft/raft-core/internal';
 import type { GroupImage } from '../disk-image.js';
 import type { Kernel } from '../kernel.js';
-import { Happening } from '../trace.js';
+import { TraceEvent } from '../trace.js';
 import type { Ledger } from './ledger.js';
-import { LogTimeWatch } from './log-time-watch.js';
+import { LogTimeChecker } from './log-time-watch.js';
 
-export interface WatchedNode {
+export interface CheckedNode {
   readonly index: number;
   readonly id: NodeId;
 }
@@ -31,15 +31,15 @@ const BOUNDS_EVERY = 16;
  * Checks one group during one incarnation of one node. After each step, it compares the group's state with its
  * previous state, the disks and the ledger.
  */
-export class GroupWatch {
+export class GroupChecker {
   readonly #kernel: Kernel;
   readonly #ledger: Ledger;
-  readonly #node: WatchedNode;
+  readonly #node: CheckedNode;
   readonly #group: RaftGroup;
   readonly #state: Readonly<ConsensusState>;
   readonly #imageOf: ImageOf;
   readonly #maxEntryBytes: number;
-  readonly #logTime: LogTimeWatch;
+  readonly #logTime: LogTimeChecker;
   #term: number;
   #role: ConsensusState['role'] = 'follower';
   #leader: NodeId | undefined;
@@ -47,7 +47,7 @@ export class GroupWatch {
   #applied: number;
   #last: number;
   #durable = -1;
-  #looks = 0;
+  #checkCount = 0;
   /** The configuration at the previous check. Its majority may have committed an entry since. */
   #configuration: Configuration;
   #removalChecked = false;
@@ -60,7 +60,7 @@ export class GroupWatch {
   constructor(
     kernel: Kernel,
     ledger: Ledger,
-    node: WatchedNode,
+    node: CheckedNode,
     group: RaftGroup,
     imageOf: ImageOf,
     maxEntryBytes: number,
@@ -78,7 +78,7 @@ export class GroupWatch {
     this.#commit = s.commitIndex;
     this.#applied = s.appliedIndex;
     this.#last = s.log.lastIndex;
-    this.#logTime = new LogTimeWatch(s, (what) => {
+    this.#logTime = new LogTimeChecker(s, (what) => {
       this.#fail('log time', what);
     });
   }
@@ -92,7 +92,7 @@ export class GroupWatch {
   }
 
   /** False if the group has failed, because it may have stopped in the middle of a step. */
-  get #isWhole(): boolean {
+  get #isConsistent(): boolean {
     const { failure } = this.#group;
     return failure === undefined || failure.code === 'REMOVED' || failure.code === 'CLOSED';
   }
@@ -106,15 +106,15 @@ export class GroupWatch {
    * Checks new commits in the middle of a step. If a timer or a call lets the leader commit, its host may commit,
    * apply and announce an entry in a single turn.
    */
-  lookAtCommit(): void {
+  checkCommit(): void {
     const s = this.#state;
-    if (s.commitIndex === this.#commit || !this.#isWhole) return;
+    if (s.commitIndex === this.#commit || !this.#isConsistent) return;
     const wasLeader = this.#hasLed(s);
     this.#committed(s, wasLeader || s.role === 'leader');
   }
 
-  look(): void {
-    if (!this.#isWhole) return;
+  check(): void {
+    if (!this.#isConsistent) return;
     const s = this.#state;
     const wasLeader = this.#hasLed(s);
     if (s.term !== this.#term || s.role !== this.#role || s.leader !== this.#leader) this.#roleChanged(s);
@@ -130,9 +130,9 @@ export class GroupWatch {
       this.#applied = s.appliedIndex;
     }
     this.#last = last;
-    this.#logTime.look(s);
+    this.#logTime.check(s);
     this.#checkLease(s);
-    if (++this.#looks % BOUNDS_EVERY === 0) this.#checkBounds(s);
+    if (++this.#checkCount % BOUNDS_EVERY === 0) this.#checkBounds(s);
   }
 
   /** The node's clock, for the lease check. Infinity once the process has ended and serves no more reads. */
@@ -172,7 +172,7 @@ export class GroupWatch {
       this.#last = s.log.lastIndex;
       this.onLeader(s.term);
     }
-    trace.add(now, Happening.State, this.#node.index, s.term, ROLES.indexOf(s.role));
+    trace.add(now, TraceEvent.State, this.#node.index, s.term, ROLES.indexOf(s.role));
     if (trace.told)
       trace.tell(
         now,
@@ -212,19 +212,19 @@ export class GroupWatch {
     for (let i = this.#commit + 1; i <= index; i++) {
       const term = s.log.termAt(i);
       const known = ledger.committedTerm(i);
-      if (term === undefined && i < s.log.baseIndex) this.#covered(i, known);
+      if (term === undefined && i < s.log.baseIndex) this.#checkCovered(i, known);
       else if (term === undefined) this.#fail('commit', `commit index ${index} beyond its log`);
-      else if (known === undefined) this.#commitFirst(s, i, term, leads);
+      else if (known === undefined) this.#checkFirstCommit(s, i, term, leads);
       else if (known !== term)
         this.#fail('state machine safety', `commits ${i} of term ${term}, which is committed with term ${known}`);
     }
-    trace.add(now, Happening.Commit, this.#node.index, index);
+    trace.add(now, TraceEvent.Commit, this.#node.index, index);
     if (trace.told) trace.tell(now, this.#node.id, `commits ${this.#group.id} up to ${index}`);
     this.#commit = index;
   }
 
   /** An entry that arrived in a snapshot must already be committed. */
-  #covered(index: number, known: number | undefined): void {
+  #checkCovered(index: number, known: number | undefined): void {
     if (known === undefined) this.#fail('snapshot', `installs entry ${index}, which nobody has committed`);
   }
 
@@ -232,7 +232,7 @@ export class GroupWatch {
    * The first node to commit an entry must be a leader, and a majority of each voter set must have synced the entry
    * (rule 4).
    */
-  #commitFirst(s: Readonly<ConsensusState>, index: number, term: number, leads: boolean): void {
+  #checkFirstCommit(s: Readonly<ConsensusState>, index: number, term: number, leads: boolean): void {
     this.#ledger.commits(term, s.term);
     if (!leads) this.#fail('commit', `commits ${index}, which no leader has committed`);
     // Checking the last entry covers the earlier ones.
@@ -246,8 +246,8 @@ export class GroupWatch {
     this.#configuration = s.configuration;
     if (s.role === 'leader') {
       // Rule 7: one change at a time. Any further uncommitted configurations must come from earlier leaders.
-      const open = s.configurations.possibleFrom(s.commitIndex).filter((each) => each.index > s.commitIndex);
-      const own = open.filter((each) => s.log.termAt(each.index) === s.term);
+      const uncommitted = s.configurations.possibleFrom(s.commitIndex).filter((each) => each.index > s.commitIndex);
+      const own = uncommitted.filter((each) => s.log.termAt(each.index) === s.term);
       if (own.length > 1) this.#fail('configuration', `has appended ${own.length} that are not committed`);
       this.onConfiguration();
     }
@@ -308,9 +308,9 @@ export class GroupWatch {
     const l = s.leadership;
     if (l === undefined) return;
     // No run reaches the larger limits, and checking them would cost more than the run itself.
-    const open = options.maxUncommittedBytes > 1e6 ? 0 : this.#uncommittedCommands(s);
-    if (open > options.maxUncommittedBytes + this.#maxEntryBytes)
-      this.#fail('bounds', `${open} bytes of commands are not committed`);
+    const uncommitted = options.maxUncommittedBytes > 1e6 ? 0 : this.#uncommittedCommands(s);
+    if (uncommitted > options.maxUncommittedBytes + this.#maxEntryBytes)
+      this.#fail('bounds', `${uncommitted} bytes of commands are not committed`);
     for (const [peer, p] of l.peers) {
       const bytes = options.maxInflightBytes + Math.max(options.maxAppendBytes, this.#maxEntryBytes);
       if (p.inflightMessages > options.maxInflightMessages || p.inflightBytes > bytes)

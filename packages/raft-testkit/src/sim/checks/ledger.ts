@@ -30,7 +30,7 @@ export class Ledger {
   readonly #leaders = new Map<number, string>();
   /** The highest term that has had a leader. */
   newestLeadership = 0;
-  readonly #looks: (() => void)[] = [];
+  readonly #leaderChecks: (() => void)[] = [];
   readonly #votes = new Map<string, string>();
   /** Checksum and previous term of every entry (index, term) that was ever seen in a log: log matching by induction. */
   readonly #entries = new Map<number, number>();
@@ -68,11 +68,11 @@ export class Ledger {
     this.newestLeadership = Math.max(this.newestLeadership, term);
   }
 
-  /** Call on each election. Runs the lease checks of recent leaders, and registers `look` for the next elections. */
-  elected(look: () => void): void {
-    for (const earlier of this.#looks) earlier();
-    this.#looks.push(look);
-    if (this.#looks.length > RECENT_LEADERS) this.#looks.shift();
+  /** Call on each election. Runs the lease checks of recent leaders, and registers `check` for the next elections. */
+  elected(check: () => void): void {
+    for (const earlier of this.#leaderChecks) earlier();
+    this.#leaderChecks.push(check);
+    if (this.#leaderChecks.length > RECENT_LEADERS) this.#leaderChecks.shift();
   }
 
   /** Rule 1: at most one vote of a node in a term, whatever happens to the node. */

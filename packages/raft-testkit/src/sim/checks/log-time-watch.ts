@@ -8,60 +8,62 @@ const ROUNDING = 1;
  * would expire sessions early, and less would lose idle time. All times are by the node's clock, which may drift and
  * jump.
  */
-export class LogTimeWatch {
+export class LogTimeChecker {
   readonly #fail: (what: string) => void;
   #last: { readonly index: number; readonly term: number; readonly time: number };
   /** A lower bound for the arrival time of the last entry. */
-  #cameAfter: number;
+  #arrivedAfter: number;
   /** An upper bound for the last time that the node had a leader. */
   #ledUntil: number;
   /** Time in contact with the leader since the last entry, excluding gaps long enough for an election. */
-  #heardFor = 0;
+  #contactDuration = 0;
   #contact: number | undefined;
-  #lookedAt: number;
+  #checkedAt: number;
   #hadLeader: boolean;
   #leadership: ConsensusState['leadership'];
 
   constructor(s: Readonly<ConsensusState>, fail: (what: string) => void) {
     this.#fail = fail;
     this.#last = lastEntry(s);
-    this.#cameAfter = s.startedAt;
+    this.#arrivedAfter = s.startedAt;
     this.#ledUntil = s.now;
-    this.#lookedAt = s.now;
+    this.#checkedAt = s.now;
     this.#hadLeader = s.leader !== undefined;
     this.#leadership = s.leadership;
   }
 
-  look(s: Readonly<ConsensusState>): void {
+  check(s: Readonly<ConsensusState>): void {
     const { leadership, log } = s;
     if (leadership !== undefined && leadership !== this.#leadership) this.#checkTimeBase(leadership.timeBase);
     this.#leadership = leadership;
     if (log.lastIndex !== this.#last.index || log.lastTerm !== this.#last.term) {
       this.#last = lastEntry(s);
-      this.#cameAfter = this.#lookedAt;
-      this.#heardFor = 0;
+      this.#arrivedAfter = this.#checkedAt;
+      this.#contactDuration = 0;
       this.#contact = undefined;
     } else this.#noteContact(s);
     const hasLeader = s.leader !== undefined;
     this.#ledUntil = hasLeader || this.#hadLeader ? s.now : Math.max(this.#ledUntil, s.leaderContact ?? -Infinity);
     this.#hadLeader = hasLeader;
-    this.#lookedAt = s.now;
+    this.#checkedAt = s.now;
   }
 
   #noteContact({ leaderContact, term, options }: Readonly<ConsensusState>): void {
-    if (leaderContact === undefined || leaderContact <= this.#lookedAt || term !== this.#last.term) return;
+    if (leaderContact === undefined || leaderContact <= this.#checkedAt || term !== this.#last.term) return;
     const gap = leaderContact - (this.#contact ?? leaderContact);
-    if (gap < options.electionTimeoutMin) this.#heardFor += gap;
+    if (gap < options.electionTimeoutMin) this.#contactDuration += gap;
     this.#contact = leaderContact;
   }
 
   #checkTimeBase(timeBase: number): void {
     const added = timeBase - this.#last.time;
-    const most = Math.max(0, this.#ledUntil - this.#cameAfter);
-    if (added > most + ROUNDING)
-      this.#fail(`adds ${added.toFixed(0)} ms to log time, and has known a leader for ${most.toFixed(0)} ms`);
-    if (added < this.#heardFor - ROUNDING)
-      this.#fail(`adds ${added.toFixed(0)} ms to log time, and has heard a leader for ${this.#heardFor.toFixed(0)} ms`);
+    const maxAdded = Math.max(0, this.#ledUntil - this.#arrivedAfter);
+    if (added > maxAdded + ROUNDING)
+      this.#fail(`adds ${added.toFixed(0)} ms to log time, and has known a leader for ${maxAdded.toFixed(0)} ms`);
+    if (added < this.#contactDuration - ROUNDING)
+      this.#fail(
+        `adds ${added.toFixed(0)} ms to log time, and has heard a leader for ${this.#contactDuration.toFixed(0)} ms`,
+      );
   }
 }
 

@@ -2,7 +2,7 @@ import type { ConsensusState, PeerMessage } from '@lolraft/raft-core';
 import type { Ledger } from './ledger.js';
 
 /** Rule 23: a replica that has diverged gives its snapshot to no other node. */
-export class RepairWatch {
+export class RepairChecker {
   /** When each diverged replica first sent something. Those messages may have been queued before it knew. */
   readonly #firstSentAt = new WeakMap<object, number>();
 
@@ -19,7 +19,7 @@ export class RepairWatch {
  * Rule 23: a replica that was outvoted serves nothing from that state, even after a restart. One checker lasts as long
  * as one node's disk. It does not read the notes, so it also notices if none were written.
  */
-export class OutvotedWatch {
+export class OutvotedChecker {
   /** For each group, the last write that the replica had begun when it was outvoted. A crash may lose that write. */
   readonly #findings = new Map<Ledger, { readonly state: Readonly<ConsensusState>; readonly write: number }>();
 

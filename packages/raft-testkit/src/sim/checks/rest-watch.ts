@@ -16,7 +16,7 @@ export interface RestingNode {
   group(index: number): { readonly failure: unknown; readonly consensusState: Readonly<ConsensusState> } | undefined;
 }
 
-export interface RestSurroundings {
+export interface RestCheckerDeps {
   readonly kernel: Kernel;
   readonly nodes: readonly RestingNode[];
   readonly ledgers: readonly Ledger[];
@@ -28,39 +28,39 @@ export interface RestSurroundings {
  * resting leader must have no successor. Otherwise the replica must wake within an election timeout plus message
  * delays. A follower or learner that is awake must give up an unreachable leader.
  */
-export class RestWatch {
-  readonly #around: RestSurroundings;
+export class RestChecker {
+  readonly #deps: RestCheckerDeps;
   /** When each replica's state became invalid, by node and group. */
   readonly #since = new Map<string, number>();
 
-  constructor(around: RestSurroundings) {
-    this.#around = around;
-    this.#goOn();
+  constructor(deps: RestCheckerDeps) {
+    this.#deps = deps;
+    this.#schedule();
   }
 
-  #goOn(): void {
-    this.#around.kernel.quietly(25, () => {
-      for (const node of this.#around.nodes)
-        for (const [group, ledger] of this.#around.ledgers.entries()) this.#look(node, group, ledger);
-      this.#goOn();
+  #schedule(): void {
+    this.#deps.kernel.quietly(25, () => {
+      for (const node of this.#deps.nodes)
+        for (const [group, ledger] of this.#deps.ledgers.entries()) this.#check(node, group, ledger);
+      this.#schedule();
     });
   }
 
-  #look(node: RestingNode, group: number, ledger: Ledger): void {
+  #check(node: RestingNode, group: number, ledger: Ledger): void {
     const key = `${node.id} ${ledger.group}`;
-    const { now } = this.#around.kernel;
+    const { now } = this.#deps.kernel;
     const state = this.#runningState(node, group);
-    if (state === undefined || this.#isRight(node, state, group, ledger)) {
+    if (state === undefined || this.#isValid(node, state, group, ledger)) {
       this.#since.delete(key);
       return;
     }
     const since = Math.max(this.#since.get(key) ?? now, this.#blockedLeaderRanAt(node, state, group));
     this.#since.set(key, since);
-    if (now - since <= this.#patience(state)) return;
+    if (now - since <= this.#gracePeriod(state)) return;
     const time = `${(now - since).toFixed(0)} ms`;
     if (state.leadership !== undefined || state.atRest)
       ledger.violate('rest', `${node.id} rests for ${time} without a reason, in term ${state.term}`);
-    else if (now - since > this.#patience(state) + this.#electionDelay(state))
+    else if (now - since > this.#gracePeriod(state) + this.#electionDelay(state))
       ledger.violate('silent leader', `${node.id} follows ${String(state.leader)}, which it has not heard for ${time}`);
   }
 
@@ -76,7 +76,7 @@ export class RestWatch {
     return node.process?.blocked === true ? undefined : this.#livingState(node, group);
   }
 
-  #isRight(node: RestingNode, state: Readonly<ConsensusState>, group: number, ledger: Ledger): boolean {
+  #isValid(node: RestingNode, state: Readonly<ConsensusState>, group: number, ledger: Ledger): boolean {
     if (state.leadership !== undefined)
       return state.leadership.heartbeatAt !== Infinity || ledger.newestLeadership <= state.term;
     if (state.atRest) return this.#leaderOf(node, state, group)?.blocked === false;
@@ -84,14 +84,14 @@ export class RestWatch {
     // delays.
     if (state.stopped) return true;
     // With more groups than election slots, a group may wait for its slot as long as other elections take.
-    if (state.leader === undefined || this.#around.ledgers.length > ELECTION_SLOTS) return true;
+    if (state.leader === undefined || this.#deps.ledgers.length > ELECTION_SLOTS) return true;
     const leader = this.#hostOfLeader(state);
-    return leader?.process !== undefined && !this.#around.network.isCut(leader.index, node.index);
+    return leader?.process !== undefined && !this.#deps.network.isCut(leader.index, node.index);
   }
 
   #hostOfLeader({ leader }: Readonly<ConsensusState>): RestingNode | undefined {
     const host = leader && hostOfReplica(leader);
-    return this.#around.nodes.find(({ id }) => id === host);
+    return this.#deps.nodes.find(({ id }) => id === host);
   }
 
   /** How much later a follower's election timer may fire, if its app has no state or is replaying its log. */
@@ -102,8 +102,7 @@ export class RestWatch {
   /** The process of a follower's leader, if that leads its term and is not cut off from it. */
   #leaderOf(node: RestingNode, state: Readonly<ConsensusState>, group: number): SimProcess | undefined {
     const leader = this.#hostOfLeader(state);
-    if (leader === undefined || leader === node || this.#around.network.isCut(leader.index, node.index))
-      return undefined;
+    if (leader === undefined || leader === node || this.#deps.network.isCut(leader.index, node.index)) return undefined;
     const leading = this.#livingState(leader, group);
     return leading?.leadership !== undefined && leading.term === state.term ? leader.process : undefined;
   }
@@ -113,8 +112,8 @@ export class RestWatch {
     return this.#leaderOf(node, state, group)?.lastTurnAt ?? -Infinity;
   }
 
-  #patience({ options }: Readonly<ConsensusState>): number {
-    const { delayMax, tailMax, noticeMax } = this.#around.network.settings;
+  #gracePeriod({ options }: Readonly<ConsensusState>): number {
+    const { delayMax, tailMax, noticeMax } = this.#deps.network.settings;
     return 1.5 * options.electionTimeoutMax + 5 * options.heartbeatInterval + 2 * (delayMax + tailMax) + noticeMax;
   }
 }

@@ -12,7 +12,7 @@ import {
 } from '@lolraft/raft-testkit';
 import {
   ALL_KEYS,
-  Conductor,
+  MoveCoordinator,
   DirectoryClient,
   directoryApp,
   GroupClients,
@@ -60,7 +60,7 @@ function drawScenario(random: SimRandom): Scenario {
 }
 
 /** Counters of a run, so that a test can check its coverage. */
-export interface Seen {
+export interface RunStats {
   operations: number;
   unknown: number;
   moves: number;
@@ -101,7 +101,7 @@ export class ShardWorld {
   readonly #random: SimRandom;
   readonly #history: Operation<MapInput, MapOutput>[] = [];
   readonly #conductors: Process[] = [];
-  readonly #seen: Seen = {
+  readonly #seen: RunStats = {
     operations: 0,
     unknown: 0,
     moves: 0,
@@ -194,12 +194,12 @@ export class ShardWorld {
 
   // ---- participants ----
 
-  #startConductor(place: number): void {
+  #startCoordinator(place: number): void {
     const sim = this.#client();
     const { endpoints, directory, ...options } = this.#access(sim);
     const client = new DirectoryClient({ transport: sim, clock: sim.clock, endpoints, directory, timeout: 2_000 });
     const groups = new GroupClients({ ...options, timeout: 2_000 });
-    const conductor = new Conductor({
+    const conductor = new MoveCoordinator({
       ...{ directory: client, groups, clock: sim.clock, isActive: () => true },
       times: { interval: 50, removeAfter: Infinity },
     });
@@ -309,7 +309,7 @@ export class ShardWorld {
 
   // ---- faults ----
 
-  #harm(): void {
+  #injectFault(): void {
     const random = this.#random;
     const { cluster } = this;
     const { network, nodes } = cluster;
@@ -333,7 +333,7 @@ export class ShardWorld {
       () => {
         const place = random.int(this.#conductors.length);
         this.#conductors[place]?.sim.kill();
-        this.#startConductor(place);
+        this.#startCoordinator(place);
       },
       () => this.#conductors[random.int(this.#conductors.length)]?.sim.process.block(time()),
     ])();
@@ -342,13 +342,13 @@ export class ShardWorld {
   // ---- running ----
 
   /** Runs load and faults, then checks that the service recovers and serves all clients. @throws on a violation. */
-  async run(): Promise<Seen> {
+  async run(): Promise<RunStats> {
     const { cluster, scenario } = this;
     const { kernel } = cluster;
-    for (let i = 0; i < scenario.conductors; i++) this.#startConductor(i);
+    for (let i = 0; i < scenario.conductors; i++) this.#startCoordinator(i);
     for (let i = 0; i < scenario.users; i++) this.#startUser(`u${i + 1}`);
     this.#startAdministrator();
-    this.#every(scenario.harmEvery, () => this.#harm());
+    this.#every(scenario.harmEvery, () => this.#injectFault());
     await cluster.pass(scenario.duration);
     this.#isOver = true;
     cluster.network.healAll();

@@ -15,7 +15,7 @@ export interface AppNode {
 }
 
 /** The time that a busy machine may need to start a process or elect a leader. */
-const PATIENCE = 120_000;
+const TIMEOUT = 120_000;
 
 /** Real processes of `kvs serve` or `lock serve`, in a temporary folder. */
 export class AppCluster implements AsyncDisposable {
@@ -77,7 +77,7 @@ export class AppCluster implements AsyncDisposable {
         return (await this.status(node))?.leader !== undefined;
       },
       `${node.id} knows a leader`,
-      PATIENCE,
+      TIMEOUT,
     );
   }
 
@@ -94,7 +94,7 @@ export class AppCluster implements AsyncDisposable {
         return found !== undefined;
       },
       `somebody leads the ${this.#app} cluster`,
-      PATIENCE,
+      TIMEOUT,
     );
     return found!;
   }

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { until } from '../../support/wait.js';
 
-const PATIENCE = 120_000;
+const TIMEOUT = 120_000;
 
 /** Runs a test program in a child process, which prints JSON lines and reads command lines. */
 export class Program<Said extends { readonly type: string }> implements AsyncDisposable {
@@ -30,7 +30,7 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
     });
   }
 
-  tell(line: string): void {
+  send(line: string): void {
     this.#child.stdin?.write(`${line}\n`);
   }
 
@@ -38,7 +38,7 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
    * Waits for the first event of this type.
    * @throws if the process fails first.
    */
-  async says<T extends Said['type']>(type: T): Promise<Extract<Said, { type: T }>> {
+  async waitFor<T extends Said['type']>(type: T): Promise<Extract<Said, { type: T }>> {
     const find = () => this.said.find((said): said is Extract<Said, { type: T }> => said.type === type);
     await until(
       () => {
@@ -48,7 +48,7 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
         return find() !== undefined;
       },
       `${this.#name} says ${type}: ${this.#errors}`,
-      PATIENCE,
+      TIMEOUT,
     );
     return find()!;
   }

@@ -13,7 +13,7 @@ export interface WorkerSettings {
 }
 
 /** Whether an error is expected under faults, so that a retry may succeed. */
-function isPassing(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   return (error instanceof LockError || error instanceof RaftError) && error.retryable;
 }
 
@@ -50,7 +50,7 @@ export class Worker implements AsyncDisposable {
       if (section !== undefined) this.#onSection(section);
       return section?.isLost === false;
     } catch (error) {
-      if (!isPassing(error)) throw error;
+      if (!isTransient(error)) throw error;
       this.failures.push((error as LockError | RaftError).code);
       return false;
     }

@@ -27,9 +27,9 @@ export function declaredBy(program: string): Declared {
  * The reason why the program would reject a command line, if any.
  *
  * @param words The command line without the program name.
- * @param isWhole False for an abbreviated command line that omits arguments.
+ * @param isComplete False for an abbreviated command line that omits arguments.
  */
-export function faultOf(program: Declared, words: readonly string[], isWhole: boolean): string | undefined {
+export function faultOf(program: Declared, words: readonly string[], isComplete: boolean): string | undefined {
   const chain = [program];
   let given = 0;
   let isHelp = false;
@@ -54,7 +54,7 @@ export function faultOf(program: Declared, words: readonly string[], isWhole: bo
     else given++;
   }
   const [{ names, least, most, commands } = program] = chain;
-  if (!isWhole || isHelp || commands.length > 0) return undefined;
+  if (!isComplete || isHelp || commands.length > 0) return undefined;
   if (given < least || (most !== null && given > most))
     return `${names[0]} takes ${least} to ${most} arguments, not ${given}`;
   return undefined;

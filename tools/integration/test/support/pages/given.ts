@@ -2,7 +2,7 @@
  * Declarations of the names that examples leave for the reader to define. An example's own definition takes
  * precedence.
  */
-export const GIVEN = `
+export const AMBIENT_DECLARATIONS = `
 import type { HostOptions, NodeOptions, RaftApp, RaftHost, RaftNode } from '@lolraft/raft-core';
 import type { RaftClient } from '@lolraft/raft-client';
 import type { FileHandle } from 'node:fs/promises';

@@ -13,7 +13,7 @@ export function adoptionCases(factory: SnapshotFactory): ConformanceGroup {
     title: 'adoption',
     cases: [
       trial('stores of one place agree on their realm', async (trial) => {
-        const other = await trial.another();
+        const other = await trial.openAnother();
         equal(other.realm, trial.store.realm, 'realm');
         if (other.realm !== undefined) check(other.realm.length > 0, 'an empty realm');
       }),
@@ -22,12 +22,12 @@ export function adoptionCases(factory: SnapshotFactory): ConformanceGroup {
         for (const size of [0, 1, 1000, 2 * MIB + 3, ...(factory.borders ?? []).flatMap((n) => [n, n + 1])]) {
           const bytes = pattern(size, size + 1);
           const source = await trial.put(bytes);
-          const adopter = trial.store.realm === undefined ? trial.store : await trial.another();
+          const adopter = trial.store.realm === undefined ? trial.store : await trial.openAnother();
           const name = nextName();
           const tag = await adopter.adopt(PEER, name, source.tag);
           check(textOf(tag) !== textOf(source.tag), 'the copy has its source’s tag');
-          await trial.expectWhole(OWNER, [source], 'the source’s owner');
-          await trial.expectWhole(PEER, [{ ...source, tag }], 'the adopter');
+          await trial.expectComplete(OWNER, [source], 'the source’s owner');
+          await trial.expectComplete(PEER, [{ ...source, tag }], 'the adopter');
           await refusal(adopter.delete(PEER, source.tag), 'INVALID_ARGUMENT', 'delete of the source by the adopter');
           await refusal(adopter.create(PEER, name), 'SNAPSHOT_EXISTS', 'a second resource of the copy’s name');
           await refusal(adopter.adopt(PEER, name, source.tag), 'SNAPSHOT_EXISTS', 'a second copy of one name');

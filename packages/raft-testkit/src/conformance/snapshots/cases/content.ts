@@ -7,18 +7,18 @@ import { join, nextName, OWNER, textOf } from '../samples.js';
 import type { SnapshotFactory } from '../suite.js';
 import { Trial } from '../trial.js';
 
-const BORDERS = [1, 100, 512, 4 * KIB, 16 * KIB, 64 * KIB, 256 * KIB, MIB];
+const BOUNDARIES = [1, 100, 512, 4 * KIB, 16 * KIB, 64 * KIB, 256 * KIB, MIB];
 const LARGE = 6 * MIB + 12_345;
 
 export function contentCases(factory: SnapshotFactory): ConformanceGroup {
   const trial = (title: string, body: (trial: Trial) => Promise<void>) => Trial.case(factory, title, body);
-  const around = (borders: readonly number[]) =>
-    [...new Set(borders.flatMap((border) => [border - 1, border, border + 1]))].sort((a, b) => a - b);
+  const around = (boundaries: readonly number[]) =>
+    [...new Set(boundaries.flatMap((boundary) => [boundary - 1, boundary, boundary + 1]))].sort((a, b) => a - b);
   return {
     title: 'content',
     cases: [
       trial('what is written is read, at sizes around every border', async (trial) => {
-        for (const size of around(BORDERS)) {
+        for (const size of around(BOUNDARIES)) {
           const bytes = pattern(size, size + 1);
           const { tag } = await trial.put(bytes);
           await trial.verify(tag, bytes, `${size} bytes`);

@@ -4,7 +4,7 @@ import { check, equal } from '../../checks.js';
 import { refusal } from '../../../aids/refusal.js';
 import { MIB, pattern } from '../../../aids/bytes.js';
 import { nextName, OWNER, PEER } from '../samples.js';
-import type { SnapshotFactory, SnapshotPlace } from '../suite.js';
+import type { SnapshotFactory, SnapshotFixture } from '../suite.js';
 import { Trial, writeAll } from '../trial.js';
 
 export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
@@ -39,8 +39,8 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
         await writer.abort();
         await idle.abort();
 
-        trial.store = await trial.another();
-        await trial.expectWhole(OWNER, [saved], 'after close');
+        trial.store = await trial.openAnother();
+        await trial.expectComplete(OWNER, [saved], 'after close');
         const again = await trial.store.create(OWNER, name);
         check(again.offset <= MIB + 5, `offset ${again.offset}`);
         await writeAll(again, bytes.subarray(again.offset));
@@ -73,11 +73,11 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
         await refusal(iterator.next(), 'CLOSED', 'the next step of a reader');
         await writer.abort();
 
-        trial.store = await trial.another();
-        await trial.expectWholeOnesAre([bytes], 'after close');
+        trial.store = await trial.openAnother();
+        await trial.expectCompleteAmong([bytes], 'after close');
         await trial.verify(tag, bytes, 'after close');
-        await trial.expectRemains(OWNER, 2, 'after close');
-        await trial.expectRemains(PEER, 1, 'after close');
+        await trial.expectPartials(OWNER, 2, 'after close');
+        await trial.expectPartials(PEER, 1, 'after close');
       }),
 
       trial('close during commit: whole, or not there', async (trial) => {
@@ -90,10 +90,10 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
         );
         await trial.store.close();
         const committed = await commit;
-        trial.store = await trial.another();
-        const whole = (await trial.list()).filter(({ partial }) => !partial);
-        check(!committed || whole.length === 1, 'a commit that was confirmed is not there');
-        await trial.expectWholeOnesAre([bytes], 'after close');
+        trial.store = await trial.openAnother();
+        const complete = (await trial.list()).filter(({ partial }) => !partial);
+        check(!committed || complete.length === 1, 'a commit that was confirmed is not there');
+        await trial.expectCompleteAmong([bytes], 'after close');
       }),
 
       trial('many stores come and go', async (trial) => {
@@ -111,11 +111,11 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
 }
 
 function crashCases(factory: SnapshotFactory): ConformanceCase[] {
-  const trial = (title: string, body: (trial: Trial, crash: NonNullable<SnapshotPlace['crash']>) => Promise<void>) =>
+  const trial = (title: string, body: (trial: Trial, crash: NonNullable<SnapshotFixture['crash']>) => Promise<void>) =>
     Trial.case(factory, title, async (trial) => {
-      const { place } = trial;
+      const { fixture } = trial;
       // Skipped if the fixture cannot simulate a crash.
-      if (place.crash !== undefined) await body(trial, (store) => place.crash?.(store) ?? Promise.resolve());
+      if (fixture.crash !== undefined) await body(trial, (store) => fixture.crash?.(store) ?? Promise.resolve());
     });
   return [
     trial('a crash keeps what was committed, and nothing else becomes whole', async (trial, crash) => {
@@ -129,19 +129,19 @@ function crashCases(factory: SnapshotFactory): ConformanceCase[] {
         open.push(writer);
       }
       await trial.crash(crash);
-      const whole = [...saved, { ...saved[0], tag: adopted, size: bytes.length, checksum: 0 }];
-      await trial.expectWhole(OWNER, whole, 'after a crash');
+      const complete = [...saved, { ...saved[0], tag: adopted, size: bytes.length, checksum: 0 }];
+      await trial.expectComplete(OWNER, complete, 'after a crash');
       await trial.verify(adopted, bytes, 'after a crash');
       for (const { tag, size } of saved) await trial.verify(tag, size === 0 ? pattern(0) : bytes, 'after a crash');
-      await trial.expectRemains(OWNER, open.length, 'after a crash');
-      await trial.expectWhole(OWNER, whole, 'after the remains were deleted');
+      await trial.expectPartials(OWNER, open.length, 'after a crash');
+      await trial.expectComplete(OWNER, complete, 'after the remains were deleted');
     }),
 
     trial('what a crash interrupted is gone on with, or begun again', async (trial, crash) => {
       const bytes = pattern(3 * MIB, 2);
       const name = nextName();
       let offset = 0;
-      for (let life = 0; life < 4; life++) {
+      for (let attempt = 0; attempt < 4; attempt++) {
         const writer = await trial.store.create(OWNER, name);
         check(writer.offset <= offset + MIB, `offset ${writer.offset} of ${offset + MIB} bytes`);
         offset = writer.offset;
@@ -166,9 +166,9 @@ function crashCases(factory: SnapshotFactory): ConformanceCase[] {
         for (let turn = 0; turn < round; turn++) await trial.list(PEER);
         await trial.crash(crash);
         const committed = await Promise.race([commit, Promise.resolve(false)]);
-        const whole = (await trial.list()).filter(({ partial }) => !partial);
-        check(!committed || whole.length === 1, 'a commit that was confirmed is not there');
-        await trial.expectWholeOnesAre([bytes], 'after a crash');
+        const complete = (await trial.list()).filter(({ partial }) => !partial);
+        check(!committed || complete.length === 1, 'a commit that was confirmed is not there');
+        await trial.expectCompleteAmong([bytes], 'after a crash');
         for (const { tag } of await trial.list()) await trial.store.delete(OWNER, tag);
       }
     }),

@@ -30,8 +30,8 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
           await writer.suspend();
         }
         for (const owner of [OWNER, ...NEIGHBOURS]) {
-          await trial.expectWhole(owner, saved.get(owner) ?? [], `of ${owner.group} ${owner.node}`);
-          await trial.expectRemains(owner, 1, `of ${owner.group} ${owner.node}`);
+          await trial.expectComplete(owner, saved.get(owner) ?? [], `of ${owner.group} ${owner.node}`);
+          await trial.expectPartials(owner, 1, `of ${owner.group} ${owner.node}`);
         }
         await trial.reopen();
         // Deleting all snapshots of one owner leaves those of similarly named owners.
@@ -39,7 +39,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         equal(await trial.list(OWNER), [], 'after delete');
         for (const [i, owner] of NEIGHBOURS.entries()) {
           const [first, second] = saved.get(owner) ?? [];
-          await trial.expectWhole(owner, saved.get(owner) ?? [], `of ${owner.group} ${owner.node}, afterwards`);
+          await trial.expectComplete(owner, saved.get(owner) ?? [], `of ${owner.group} ${owner.node}, afterwards`);
           if (first !== undefined) await trial.verify(first.tag, pattern(i + 2), 'a neighbour’s');
           if (second !== undefined) await trial.verify(second.tag, pattern(1001 + i), 'a neighbour’s');
         }
@@ -48,7 +48,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
       trial('many resources of one owner', async (trial) => {
         const saved: SavedSnapshot[] = [];
         for (let i = 0; i < 40; i++) saved.push(await trial.put(pattern(i), { name: nextName(i, 40 - i) }));
-        await trial.expectWhole(OWNER, saved, 'all');
+        await trial.expectComplete(OWNER, saved, 'all');
         for await (const _ of trial.store.list(OWNER)) break;
         // Deletes while listing, as orphan cleanup does.
         for await (const { tag } of trial.store.list(OWNER)) await trial.store.delete(OWNER, tag);
@@ -61,7 +61,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.store.delete(OWNER, tag);
         await trial.store.delete(OWNER, tag);
         await Promise.all([trial.store.delete(OWNER, tag), trial.store.delete(OWNER, tag)]);
-        await trial.expectWhole(OWNER, [kept], 'after delete');
+        await trial.expectComplete(OWNER, [kept], 'after delete');
         const writer = await trial.store.create(OWNER, nextName());
         await writeAll(writer, pattern(MIB));
         await writer.suspend();
@@ -84,7 +84,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         for (const tag of foreignTags()) {
           await refusal(trial.store.delete(OWNER, tag), 'INVALID_ARGUMENT', `delete of ${JSON.stringify(textOf(tag))}`);
         }
-        await trial.expectWhole(OWNER, [saved], 'after that');
+        await trial.expectComplete(OWNER, [saved], 'after that');
       }),
 
       trial('owners and names that are none are refused', async (trial) => {

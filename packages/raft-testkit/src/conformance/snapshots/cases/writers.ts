@@ -19,7 +19,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
           const name = nextName();
           const writer = await trial.store.create(OWNER, name);
           const hidden = async (when: string): Promise<void> => {
-            await trial.expectWhole(OWNER, [], `${size} bytes, ${when}`);
+            await trial.expectComplete(OWNER, [], `${size} bytes, ${when}`);
             const read = trial.get(snapshotTag(OWNER, name));
             await refusal(read, 'SNAPSHOT_NOT_FOUND', `${size} bytes, ${when}: open`);
           };
@@ -27,7 +27,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
           await writeAll(writer, pattern(size));
           await hidden('after write');
           const saved = await writer.commit();
-          await trial.expectWhole(OWNER, [saved], 'after commit');
+          await trial.expectComplete(OWNER, [saved], 'after commit');
           await trial.store.delete(OWNER, saved.tag);
         }
       }),
@@ -58,7 +58,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         await writer.suspend();
         await refusal(writer.write(pattern(1)), 'INVALID_ARGUMENT', 'write after commit');
         await refusal(writer.commit(), 'INVALID_ARGUMENT', 'commit after commit');
-        await trial.expectWhole(OWNER, [saved], 'after abort and suspend');
+        await trial.expectComplete(OWNER, [saved], 'after abort and suspend');
         await trial.verify(saved.tag, bytes, 'after abort and suspend');
       }),
 
@@ -71,7 +71,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
             await writeAll(first, bytes.subarray(0, written));
             await Promise.all([first.suspend(), first.suspend()]);
             await refusal(first.write(pattern(1)), 'INVALID_ARGUMENT', 'write after suspend');
-            await trial.expectWhole(OWNER, [], 'after suspend');
+            await trial.expectComplete(OWNER, [], 'after suspend');
             if (reopen) await trial.reopen();
 
             const second = await trial.store.create(OWNER, name);
@@ -80,7 +80,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
             const saved = await second.commit();
             equal([saved.size, saved.checksum], [bytes.length, crc32c(bytes)], 'size and checksum');
             await trial.verify(saved.tag, bytes, `suspended after ${written} bytes`);
-            await trial.expectWhole(OWNER, [saved], 'after commit');
+            await trial.expectComplete(OWNER, [saved], 'after commit');
             equal((await trial.list()).length, 1, 'resources after commit');
             await trial.store.delete(OWNER, saved.tag);
           }
@@ -105,10 +105,10 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         const writer = await trial.store.create(OWNER, name);
         await writeAll(writer, pattern(MIB));
         await writer.suspend();
-        const whole = await trial.put(pattern(10));
+        const complete = await trial.put(pattern(10));
         const isListed = (await trial.list()).some(({ partial }) => partial);
-        await trial.expectRemains(OWNER, 1, 'after suspend');
-        await trial.expectWhole(OWNER, [whole], 'after delete');
+        await trial.expectPartials(OWNER, 1, 'after suspend');
+        await trial.expectComplete(OWNER, [complete], 'after delete');
         const again = await trial.store.create(OWNER, name);
         equal(again.offset, 0, isListed ? 'the offset after delete' : 'the offset where nothing was listed');
         await again.abort();
@@ -188,8 +188,8 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
             controller.abort();
             await refusal(writer.write(pattern(100)), 'ABORTED', 'write after the signal');
             await writer[end]();
-            await trial.expectWhole(OWNER, [], `after ${end}`);
-            await trial.expectRemains(OWNER, end === 'abort' ? 0 : 1, `after ${end}`);
+            await trial.expectComplete(OWNER, [], `after ${end}`);
+            await trial.expectPartials(OWNER, end === 'abort' ? 0 : 1, `after ${end}`);
           }
         }
         const controller = new AbortController();
@@ -198,7 +198,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         controller.abort();
         await refusal(writer.commit(), 'ABORTED', 'commit after the signal');
         await writer.suspend();
-        await trial.expectWhole(OWNER, [], 'after that');
+        await trial.expectComplete(OWNER, [], 'after that');
       }),
 
       trial('a signal that fires during a write or a commit', async (trial) => {
@@ -215,7 +215,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
           const saved = await done.catch(() => undefined);
           await writer.suspend();
           if (saved !== undefined) await trial.verify(saved.tag, bytes, 'one that came before the signal');
-          await trial.expectWholeOnesAre(written, 'one whose commit was cut');
+          await trial.expectCompleteAmong(written, 'one whose commit was cut');
           for (const { tag } of await trial.list()) await trial.store.delete(OWNER, tag);
         }
       }),

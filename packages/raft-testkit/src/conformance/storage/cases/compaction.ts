@@ -1,13 +1,13 @@
 import { check, equal } from '../../checks.js';
 import { refusal } from '../../../aids/refusal.js';
-import { entries, founding, GROUP, snapshotAt } from '../samples.js';
+import { entries, bootstrapWrite, GROUP, snapshotAt } from '../samples.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
 
 /** Four writes of ten entries each. */
 async function fourBlocks(trial: Trial): Promise<void> {
-  await trial.write(founding(GROUP, 2));
+  await trial.write(bootstrapWrite(GROUP, 2));
   for (let first = 1; first <= 31; first += 10) await trial.write({ group: GROUP, entries: [entries(first, 10)] });
 }
 
@@ -18,14 +18,14 @@ export function compactionCases(factory: StorageFactory): ConformanceGroup {
     title: 'snapshot record and compaction',
     cases: [
       trial('the founding record is kept as it is', async (trial) => {
-        await trial.write(founding());
+        await trial.write(bootstrapWrite());
         await trial.verify();
       }),
 
       trial('so is that of a node that joins, which knows nobody yet', async (trial) => {
-        const nobody = { voters: [], outgoing: [], learners: [], clusterVersion: 1 };
-        const { snapshot = snapshotAt(0, 0) } = founding();
-        await trial.write({ group: GROUP, snapshot: { ...snapshot, configuration: nobody } });
+        const noMembers = { voters: [], outgoing: [], learners: [], clusterVersion: 1 };
+        const { snapshot = snapshotAt(0, 0) } = bootstrapWrite();
+        await trial.write({ group: GROUP, snapshot: { ...snapshot, configuration: noMembers } });
         await trial.verify();
         await trial.write({ group: GROUP, entries: [entries(1, 3)], hardState: { term: 1, votedFor: undefined } });
         await trial.reopenIfDurable();
@@ -45,7 +45,7 @@ export function compactionCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('the longest tag, an empty tag, and none', async (trial) => {
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         for (const tag of [new Uint8Array(1024).fill(7), new Uint8Array(0), undefined]) {
           await trial.write({ group: GROUP, snapshot: snapshotAt(0, 0, { tag }) });
           await trial.verify();
@@ -121,7 +121,7 @@ export function compactionCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('append and compact in turns', async (trial) => {
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         for (let round = 0; round < 30; round++) {
           const first = round * 20 + 1;
           await trial.write({ group: GROUP, entries: [entries(first, 15), entries(first + 15, 5)] });

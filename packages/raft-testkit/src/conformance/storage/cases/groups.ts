@@ -1,6 +1,6 @@
 import { groupId, type GroupId } from '@lolraft/raft-core';
 import { check, equal } from '../../checks.js';
-import { entries, founding, GROUP, NODE, snapshotAt } from '../samples.js';
+import { entries, bootstrapWrite, GROUP, NODE, snapshotAt } from '../samples.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
@@ -16,7 +16,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
     title: 'groups',
     cases: [
       trial('many groups in one write keep apart', async (trial) => {
-        await trial.write(...GROUPS.map((group) => founding(group, 1)));
+        await trial.write(...GROUPS.map((group) => bootstrapWrite(group, 1)));
         await trial.write(...GROUPS.map((group, i) => ({ group, entries: [entries(1, 5 + i, { seed: i })] })));
         await trial.verify();
         await trial.write(
@@ -36,19 +36,19 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
 
       trial('a write may do something else for each group', async (trial) => {
         const [a, b, c, d] = GROUPS as [GroupId, GroupId, GroupId, GroupId];
-        await trial.write(founding(a, 1), founding(b, 1), founding(c, 1));
+        await trial.write(bootstrapWrite(a, 1), bootstrapWrite(b, 1), bootstrapWrite(c, 1));
         await trial.write({ group: a, entries: [entries(1, 8)] }, { group: b, entries: [entries(1, 8, { seed: 1 })] });
         await trial.write(
           { group: a, truncateFrom: 4 },
           { group: b, snapshot: snapshotAt(6, 1), compactTo: 5 },
           { group: c, hardState: { term: 4, votedFor: NODE } },
-          founding(d, 3),
+          bootstrapWrite(d, 3),
         );
         await trial.verify();
       }),
 
       trial('a removed group is gone, wholly, and its neighbours are not', async (trial) => {
-        await trial.write(...GROUPS.map((group) => founding(group, 1)));
+        await trial.write(...GROUPS.map((group) => bootstrapWrite(group, 1)));
         await trial.write(...GROUPS.map((group, i) => ({ group, entries: [entries(1, 30, { seed: i })] })));
         for (const name of ['aa', 'a', 'B']) {
           await trial.removeGroup(groupId(name));
@@ -58,34 +58,38 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
 
       trial('removing what is not there does nothing', async (trial) => {
         await trial.removeGroup(groupId('nobody'));
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         await trial.removeGroup(groupId('mai'));
         await trial.removeGroup(groupId('main2'));
         await trial.verify();
       }),
 
       trial('a group founded again knows nothing of its former self', async (trial) => {
-        await trial.write(founding(GROUP, 9));
+        await trial.write(bootstrapWrite(GROUP, 9));
         await trial.write({
           group: GROUP,
           hardState: { term: 10, votedFor: NODE },
           entries: [entries(1, 40, { term: 9 })],
         });
         await trial.removeGroup(GROUP);
-        await trial.write(founding(GROUP));
+        await trial.write(bootstrapWrite(GROUP));
         await trial.verify();
         await trial.write({ group: GROUP, hardState: { term: 1, votedFor: undefined }, entries: [entries(1, 3)] });
         await trial.verify();
       }),
 
       trial('a removed group is known by its name, and one that begins anew is no removed one', async (trial) => {
-        await trial.write(founding(GROUP, 1), founding(groupId('other'), 1), founding(groupId('third'), 1));
+        await trial.write(
+          bootstrapWrite(GROUP, 1),
+          bootstrapWrite(groupId('other'), 1),
+          bootstrapWrite(groupId('third'), 1),
+        );
         await trial.write({ group: GROUP, entries: [entries(1, 40)] });
         await trial.removeGroup(GROUP);
         await trial.removeGroup(groupId('other'));
         await trial.removeGroup(groupId('never'));
         await trial.verify();
-        await trial.write(founding(GROUP, 2));
+        await trial.write(bootstrapWrite(GROUP, 2));
         await trial.verify();
         // The recreated group inherits nothing from the removed one, even after repeated reopening.
         await trial.write({
@@ -105,7 +109,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         const { store } = trial;
         if (store.loadGroup === undefined) return;
         equal(await store.loadGroup(GROUP), undefined, 'a group that is not there');
-        await trial.write(founding(GROUP, 1), founding(groupId('other'), 1));
+        await trial.write(bootstrapWrite(GROUP, 1), bootstrapWrite(groupId('other'), 1));
         await trial.write({ group: GROUP, hardState: { term: 3, votedFor: NODE }, entries: [entries(1, 9)] });
         await trial.write({ group: GROUP, snapshot: snapshotAt(4, 1), compactTo: 3, notes: Uint8Array.of(1, 2) });
         const { groups } = await store.load();
@@ -120,7 +124,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
 
       trial('groups come and go', async (trial) => {
         for (let round = 0; round < 4; round++) {
-          for (let i = 0; i < 6; i++) await trial.write(founding(groupId(`r${round}-${i}`), round));
+          for (let i = 0; i < 6; i++) await trial.write(bootstrapWrite(groupId(`r${round}-${i}`), round));
           for (let i = 0; i < 4; i++) await trial.removeGroup(groupId(`r${round}-${i}`));
         }
         await trial.verify();
@@ -132,7 +136,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         () =>
           Trial.run(factory, async (trial) => {
             const names = Array.from({ length: 1000 }, (_, i) => groupId(`g${i}`));
-            await trial.write(...names.map((group) => founding(group, 1)));
+            await trial.write(...names.map((group) => bootstrapWrite(group, 1)));
             await trial.write(
               ...names.map((group, i) => ({ group, entries: [entries(1, 2, { seed: i, bytes: 20 })] })),
             );

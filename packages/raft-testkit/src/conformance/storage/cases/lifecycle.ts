@@ -1,7 +1,7 @@
 import { clusterId, groupId, nodeId, storeId } from '@lolraft/raft-core';
 import { check, equal } from '../../checks.js';
 import { refusal } from '../../../aids/refusal.js';
-import { entries, founding, GROUP, NODE, OTHER_NODE, snapshotAt } from '../samples.js';
+import { entries, bootstrapWrite, GROUP, NODE, OTHER_NODE, snapshotAt } from '../samples.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
@@ -51,7 +51,7 @@ export function lifecycleCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('after close every call is refused, and close again does nothing', async ({ store }) => {
-        await store.write([founding(GROUP, 1)]);
+        await store.write([bootstrapWrite(GROUP, 1)]);
         await store.write([{ group: GROUP, entries: [entries(1, 3)] }]);
         await store.close();
         await store.close();
@@ -63,7 +63,7 @@ export function lifecycleCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('close waits for the write that is under way', async (trial) => {
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         const order: string[] = [];
         const append = [{ group: GROUP, entries: [entries(1, 50)] }];
         const write = trial.store.write(append).then(() => order.push('written'));
@@ -72,13 +72,13 @@ export function lifecycleCases(factory: StorageFactory): ConformanceGroup {
         equal(order, ['written', 'closed'], 'order');
         trial.model.write(append);
         if (!trial.store.capabilities.durable) return;
-        trial.store = await trial.place.open();
+        trial.store = await trial.fixture.open();
         await trial.compare('after close and open');
       }),
 
       trial('an empty write does nothing', async (trial) => {
         await trial.write();
-        await trial.write(founding());
+        await trial.write(bootstrapWrite());
         await trial.write({ group: GROUP });
         await trial.write({ group: GROUP, entries: [] });
         await trial.verify();

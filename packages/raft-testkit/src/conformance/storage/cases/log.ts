@@ -1,5 +1,5 @@
 import { groupId, type GroupId, type GroupWrite } from '@lolraft/raft-core';
-import { entries, founding, GROUP } from '../samples.js';
+import { entries, bootstrapWrite, GROUP } from '../samples.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
@@ -8,7 +8,7 @@ const BLOCK = 10;
 
 /** Three writes of ten entries each: 1..10, 11..20, 21..30. */
 async function threeBlocks(trial: Trial, group = GROUP): Promise<void> {
-  await trial.write(founding(group, 2));
+  await trial.write(bootstrapWrite(group, 2));
   for (let first = 1; first <= 2 * BLOCK + 1; first += BLOCK) await trial.write(append(group, first, BLOCK, 1));
 }
 
@@ -26,7 +26,7 @@ export function logCases(factory: StorageFactory): ConformanceGroup {
     title: 'log',
     cases: [
       trial('append, one write after the other', async (trial) => {
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         for (let index = 1; index <= 30; index++) await trial.write({ group: GROUP, entries: [entries(index, 1)] });
         await trial.verify();
         await trial.write({ group: GROUP, entries: [entries(31, 300)] });
@@ -34,7 +34,7 @@ export function logCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('several batches in one write, empty ones among them', async (trial) => {
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         await trial.write({
           group: GROUP,
           entries: [entries(1, 0), entries(1, 4), entries(5, 1), entries(6, 0), entries(6, 200)],
@@ -43,10 +43,10 @@ export function logCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('slices of batches', async (trial) => {
-        await trial.write(founding(GROUP, 1));
-        const whole = entries(1, 20);
-        await trial.write({ group: GROUP, entries: [whole.slice(1, 7), whole.slice(8, 8)] });
-        await trial.write({ group: GROUP, entries: [whole.slice(9)] });
+        await trial.write(bootstrapWrite(GROUP, 1));
+        const batch = entries(1, 20);
+        await trial.write({ group: GROUP, entries: [batch.slice(1, 7), batch.slice(8, 8)] });
+        await trial.write({ group: GROUP, entries: [batch.slice(9)] });
         await trial.verify();
       }),
 
@@ -94,7 +94,7 @@ export function logCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('entries of 1.5 MiB', async (trial) => {
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         await trial.write({ group: GROUP, entries: [entries(1, 3, { bytes: 1.5 * 1024 * 1024 }), entries(4, 2)] });
         await trial.write({ group: GROUP, entries: [entries(6, 1, { bytes: 1.5 * 1024 * 1024 })] });
         await trial.verify();
@@ -106,7 +106,7 @@ export function logCases(factory: StorageFactory): ConformanceGroup {
         'an entry of 32 MiB between small ones',
         () =>
           Trial.run(factory, async (trial) => {
-            await trial.write(founding(GROUP, 1));
+            await trial.write(bootstrapWrite(GROUP, 1));
             const bytes = 32 * 1024 * 1024;
             await trial.write({ group: GROUP, entries: [entries(1, 2), entries(3, 1, { bytes }), entries(4, 2)] });
             await trial.read(2, 5, 1000);

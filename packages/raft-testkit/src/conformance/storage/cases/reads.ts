@@ -1,7 +1,7 @@
 import { groupId } from '@lolraft/raft-core';
 import { check, equal } from '../../checks.js';
 import { refusal } from '../../../aids/refusal.js';
-import { entries, founding, GROUP } from '../samples.js';
+import { entries, bootstrapWrite, GROUP } from '../samples.js';
 import { Random } from '../../random.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
@@ -11,7 +11,7 @@ const LAST = 120;
 
 /** Writes of one, of a few and of many entries. */
 async function mixedLog(trial: Trial): Promise<void> {
-  await trial.write(founding(GROUP, 1));
+  await trial.write(bootstrapWrite(GROUP, 1));
   await trial.write({ group: GROUP, entries: [entries(1, 1, { bytes: 100 })] });
   await trial.write({ group: GROUP, entries: [entries(2, 1, { bytes: 0 })] });
   await trial.write({ group: GROUP, entries: [entries(3, 58, { bytes: 100 }), entries(61, 2)] });
@@ -92,7 +92,7 @@ export function readCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('no bytes are shared with the caller', async (trial) => {
-        await trial.write(founding(GROUP, 1));
+        await trial.write(bootstrapWrite(GROUP, 1));
         const batch = entries(1, 10);
         await trial.write({ group: GROUP, entries: [batch] });
         batch.bytes.fill(0);
@@ -102,7 +102,7 @@ export function readCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('no objects are shared with the caller', async (trial) => {
-        const write = founding(GROUP, 3);
+        const write = bootstrapWrite(GROUP, 3);
         const { snapshot } = write;
         const tag = new Uint8Array([1, 2, 3]);
         const hardState = { term: 3, votedFor: undefined };
@@ -112,10 +112,10 @@ export function readCases(factory: StorageFactory): ConformanceGroup {
         hardState.term = 1;
         (record.configuration.voters as unknown[]).pop();
         await trial.compare('after the caller changed its own');
-        const [given] = (await trial.store.load()).groups;
-        given?.snapshot.tag?.fill(7);
-        (given?.snapshot.configuration.voters as unknown[]).length = 0;
-        Object.assign(given?.hardState ?? {}, { term: 99 });
+        const [loaded] = (await trial.store.load()).groups;
+        loaded?.snapshot.tag?.fill(7);
+        (loaded?.snapshot.configuration.voters as unknown[]).length = 0;
+        Object.assign(loaded?.hardState ?? {}, { term: 99 });
         await trial.compare('after the caller changed what it was given');
         equal((await trial.store.load()).groups.length, 1, 'groups');
       }),

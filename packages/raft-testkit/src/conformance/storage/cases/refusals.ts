@@ -1,13 +1,13 @@
 import { groupId, type GroupWrite } from '@lolraft/raft-core';
 import { refusal } from '../../../aids/refusal.js';
-import { entries, founding, GROUP, NODE, OTHER_NODE, snapshotAt } from '../samples.js';
+import { entries, bootstrapWrite, GROUP, NODE, OTHER_NODE, snapshotAt } from '../samples.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
 
 /** Sets up entries 6..12 of term 2 and 13..20 of term 3, a snapshot at 10, and a vote for n1 in term 3. */
-async function begin(trial: Trial): Promise<void> {
-  await trial.write(founding(GROUP, 2));
+async function setUp(trial: Trial): Promise<void> {
+  await trial.write(bootstrapWrite(GROUP, 2));
   await trial.write({ group: GROUP, entries: [entries(1, 12, { term: 2 })] });
   const hardState = { term: 3, votedFor: NODE };
   await trial.write({ group: GROUP, hardState, entries: [entries(13, 8, { term: 3 })] });
@@ -66,9 +66,9 @@ export function refusalCases(factory: StorageFactory): ConformanceGroup {
     cases: [
       ...BAD.map(([title, write]) =>
         trial(title, async (trial) => {
-          await begin(trial);
+          await setUp(trial);
           const other = groupId('other');
-          await trial.write(founding(other, 1));
+          await trial.write(bootstrapWrite(other, 1));
           await refusal(trial.store.write([write]), 'INVALID_ARGUMENT', title);
           const good: GroupWrite = { group: other, entries: [entries(1, 2)] };
           await refusal(trial.store.write([good, write]), 'INVALID_ARGUMENT', `${title}, behind a good part`);
@@ -80,7 +80,7 @@ export function refusalCases(factory: StorageFactory): ConformanceGroup {
       ),
 
       trial('one group twice in one write', async (trial) => {
-        await begin(trial);
+        await setUp(trial);
         const first = { group: GROUP, entries: [entries(21, 1, { term: 3 })] };
         const second = { group: GROUP, entries: [entries(22, 1, { term: 3 })] };
         await refusal(trial.store.write([first, second]), 'INVALID_ARGUMENT', 'one group twice');

@@ -1,7 +1,7 @@
 import { copyBytes, groupId, MAX_NOTES_BYTES, type StoredGroup } from '@lolraft/raft-core';
 import { check, equal, sameBytes } from '../../checks.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
-import { entries, founding, GROUP } from '../samples.js';
+import { entries, bootstrapWrite, GROUP } from '../samples.js';
 import type { StorageFactory } from '../suite.js';
 import { Trial } from '../trial.js';
 
@@ -15,11 +15,11 @@ async function stored(trial: Trial, id = GROUP): Promise<StoredGroup | undefined
  * Metadata that a storage with `capabilities.remembers` must keep: notes, commit index and open count. Other storages
  * may drop it.
  */
-export function rememberingCases(factory: StorageFactory): ConformanceGroup {
+export function metadataCases(factory: StorageFactory): ConformanceGroup {
   const trial = (title: string, body: (trial: Trial, remembers: boolean) => Promise<void>) =>
     testCase(title, () =>
       Trial.run(factory, async (trial) => {
-        await trial.write(founding());
+        await trial.write(bootstrapWrite());
         await body(trial, trial.store.capabilities.remembers === true);
       }),
     );
@@ -27,15 +27,15 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
     title: 'remembering',
     cases: [
       trial('notes are kept as they were written last, through every other write', async (trial, remembers) => {
-        const given = copyBytes(NOTES);
-        await trial.store.write([{ group: GROUP, notes: given }]);
-        given.fill(0);
+        const input = copyBytes(NOTES);
+        await trial.store.write([{ group: GROUP, notes: input }]);
+        input.fill(0);
         await trial.store.write([
           { group: GROUP, hardState: { term: 1, votedFor: undefined }, entries: [entries(1, 3)] },
         ]);
-        const again = trial.store.capabilities.durable;
-        if (again) await trial.store.close();
-        if (again) trial.store = await trial.place.open();
+        const reopens = trial.store.capabilities.durable;
+        if (reopens) await trial.store.close();
+        if (reopens) trial.store = await trial.fixture.open();
         const { notes } = (await stored(trial)) ?? {};
         check(!remembers || (notes !== undefined && sameBytes(notes, NOTES)), 'the notes differ from those written');
         await trial.store.write([{ group: GROUP, notes: Uint8Array.of(7) }]);
@@ -44,10 +44,10 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
 
       trial('notes are kept that came with the first write of a group', async (trial, remembers) => {
         const other = groupId('other');
-        await trial.store.write([{ ...founding(other), notes: NOTES }]);
-        const again = trial.store.capabilities.durable;
-        if (again) await trial.store.close();
-        if (again) trial.store = await trial.place.open();
+        await trial.store.write([{ ...bootstrapWrite(other), notes: NOTES }]);
+        const reopens = trial.store.capabilities.durable;
+        if (reopens) await trial.store.close();
+        if (reopens) trial.store = await trial.fixture.open();
         const { notes } = (await stored(trial, other)) ?? {};
         check(!remembers || (notes !== undefined && sameBytes(notes, NOTES)), 'the notes are lost');
       }),
@@ -56,13 +56,13 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
         if (trial.store.writeNotes === undefined) return;
         equal((await trial.store.load()).notes?.length, undefined, 'the notes of a new store');
         await trial.store.writeNotes(Uint8Array.of(7));
-        const given = copyBytes(NOTES);
-        await trial.store.writeNotes(given);
-        given.fill(0);
+        const input = copyBytes(NOTES);
+        await trial.store.writeNotes(input);
+        input.fill(0);
         await trial.removeGroup(GROUP);
         if (trial.store.capabilities.durable) {
           await trial.store.close();
-          trial.store = await trial.place.open();
+          trial.store = await trial.fixture.open();
         }
         const { notes } = await trial.store.load();
         check(notes !== undefined && sameBytes(notes, NOTES), 'the notes differ from those written');
@@ -71,7 +71,7 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
       trial('a removed group leaves no notes to the next one of its name', async (trial) => {
         await trial.store.write([{ group: GROUP, notes: NOTES }]);
         await trial.removeGroup(GROUP);
-        await trial.write(founding(), founding(groupId('other')));
+        await trial.write(bootstrapWrite(), bootstrapWrite(groupId('other')));
         await trial.verify();
       }),
 
@@ -81,7 +81,7 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
         trial.store.noteCommit?.(GROUP, 4);
         if (trial.store.capabilities.durable) {
           await trial.store.close();
-          trial.store = await trial.place.open();
+          trial.store = await trial.fixture.open();
         }
         if (!remembers) return;
         equal((await stored(trial))?.commitIndex, 4, 'the commit index');
@@ -99,7 +99,7 @@ export function rememberingCases(factory: StorageFactory): ConformanceGroup {
         check(!remembers || first !== undefined, 'openings are not counted');
         if (!remembers || first === undefined || !trial.store.capabilities.durable) return;
         await trial.store.close();
-        trial.store = await trial.place.open();
+        trial.store = await trial.fixture.open();
         check(((await trial.store.load()).opened ?? 0) > first, 'the number has not grown');
       }),
     ],

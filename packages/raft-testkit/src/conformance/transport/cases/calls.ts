@@ -14,7 +14,7 @@ import {
   type SettingValue,
 } from '@lolraft/raft-core';
 import { check, equal } from '../../checks.js';
-import { later, rejection } from '../waiting.js';
+import { markHandled, rejection } from '../waiting.js';
 import { pattern } from '../../../aids/bytes.js';
 import { EVERY_CHANGE, QUERY, status, WRITE } from '../samples.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
@@ -37,7 +37,7 @@ function failure(
     equal([error.code, error.outcome], [code, outcome], what);
     return error;
   };
-  return later(failed());
+  return markHandled(failed());
 }
 
 /** A handler that never responds, and the contexts that it has received. */
@@ -62,7 +62,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
       testCase('carry requests and responses of every kind', () =>
         inWorld(factory, async (world) => {
           const requests: ServiceRequest[] = [];
-          const answers: Record<ServiceRequest['type'], ServiceResponse> = {
+          const responseByType: Record<ServiceRequest['type'], ServiceResponse> = {
             write: { type: 'write', index: Number.MAX_SAFE_INTEGER, value: pattern(500) },
             session: { type: 'session', session: 2 ** 40, index: 2 ** 41, ttl: 60_000, window: 4_096 },
             query: { type: 'query', index: 3, value: new Uint8Array() },
@@ -93,11 +93,11 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
           const a = await world.node('a', {
             onCall: async (request) => {
               requests.push(request);
-              return answers[request.type];
+              return responseByType[request.type];
             },
           });
           const connection = await world.connect(a);
-          const asked: ServiceRequest[] = [
+          const sentRequests: ServiceRequest[] = [
             WRITE,
             { type: 'session', group: WRITE.group, operation: 'open', session: 0, acknowledged: 0 },
             { type: 'session', group: WRITE.group, operation: 'keep', session: 7, acknowledged: 2 ** 40 },
@@ -126,8 +126,9 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
             { type: 'invoke', service: 'lol.test.v1.Echo', method: 'Echo', payload: pattern(70_000) },
             { type: 'invoke', service: 'E', method: 'x', payload: new Uint8Array() },
           ];
-          for (const request of asked) equal(await connection.call(request), answers[request.type], request.type);
-          equal(requests, asked, 'the requests that the node received');
+          for (const request of sentRequests)
+            equal(await connection.call(request), responseByType[request.type], request.type);
+          equal(requests, sentRequests, 'the requests that the node received');
         }),
       ),
 
@@ -166,7 +167,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
               new Promise((resolve) => {
                 check(request.type === 'write', 'expected a write');
                 waiting.push(() => resolve({ type: 'write', index: request.sequence, value: request.payload }));
-                if (waiting.length === count) for (const answer of waiting.reverse()) answer();
+                if (waiting.length === count) for (const respond of waiting.reverse()) respond();
               }),
           });
           const connection = await world.connect(a);
@@ -342,7 +343,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
           const { contexts, onCall } = hanging();
           const a = await world.node('a', { onCall });
           const connection = await world.connect(a);
-          const calls = later(
+          const calls = markHandled(
             Promise.all([
               failure(world, 'a write', connection.call(WRITE), 'UNAVAILABLE', 'unknown'),
               failure(world, 'a query', connection.call(QUERY), 'UNAVAILABLE', 'not_applied'),

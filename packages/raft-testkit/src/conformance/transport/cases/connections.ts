@@ -7,7 +7,7 @@ import type { TransportFactory } from '../suite.js';
 import { inWorld, type TestNode, type World } from '../world.js';
 
 /** Checks that both nodes can send to each other. */
-export async function talk(world: World, a: TestNode, b: TestNode): Promise<void> {
+export async function exchangeHeartbeats(world: World, a: TestNode, b: TestNode): Promise<void> {
   const before = [a.arrived.length, b.arrived.length] as const;
   check(a.send(b, heartbeat(1)), `${a.id} has no connection to ${b.id}`);
   check(b.send(a, heartbeat(2)), `${b.id} has no connection to ${a.id}`);
@@ -33,7 +33,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
               `what was seen of ${of.id}`,
             );
           }
-          await talk(world, a, b);
+          await exchangeHeartbeats(world, a, b);
         }),
       ),
 
@@ -64,7 +64,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             dialler.setPeers(dialled);
             await world.connected(dialler, dialled);
             // The dialled node can send although it has no configured peers: a voter must respond to any candidate.
-            await talk(world, dialled, dialler);
+            await exchangeHeartbeats(world, dialled, dialler);
           }
         }),
       ),
@@ -79,7 +79,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           await world.until('a dial has failed', () => a.refused.length > 0);
           const b = await world.node('b', {}, { address });
           await world.connected(a, b);
-          await talk(world, a, b);
+          await exchangeHeartbeats(world, a, b);
         }),
       ),
 
@@ -106,7 +106,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             'incarnations',
           );
           equal(a.downs.length, 1, 'connections that went down');
-          await talk(world, a, again);
+          await exchangeHeartbeats(world, a, again);
         }),
       ),
 
@@ -144,9 +144,9 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
                 a.setPeers(b);
               }
               await world.connected(a, b);
-              await talk(world, a, b);
+              await exchangeHeartbeats(world, a, b);
               // A few exchanges give any handshake that was still in flight time to finish.
-              for (let i = 0; i < 5; i++) await talk(world, a, b);
+              for (let i = 0; i < 5; i++) await exchangeHeartbeats(world, a, b);
               for (const node of [a, b]) {
                 equal([node.ups.length, node.downs.length], [1, 0], `ups and downs of ${node.id}`);
               }
@@ -164,7 +164,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             for (const b of nodes) {
               if (a === b) continue;
               await world.connected(a, b);
-              await talk(world, a, b);
+              await exchangeHeartbeats(world, a, b);
             }
           }
           for (const node of nodes) equal([node.ups.length, node.downs.length], [4, 0], `ups and downs of ${node.id}`);
@@ -224,11 +224,11 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             await world.connected(a, joiner);
             a.setPeers(member);
             await world.connected(a, member);
-            await talk(world, a, joiner);
+            await exchangeHeartbeats(world, a, joiner);
             a.setPeers();
             a.setPeers(member);
-            await talk(world, a, joiner);
-            await talk(world, a, member);
+            await exchangeHeartbeats(world, a, joiner);
+            await exchangeHeartbeats(world, a, member);
             for (const node of [joiner, member])
               equal([node.ups.length, node.downs.length], [1, 0], `ups of ${node.id}`);
           }),
@@ -259,10 +259,10 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           await world.until('the connection has ended', () => !a.isUp(b) && !b.isUp(a));
           b.setPeers(a);
           await world.connected(a, b);
-          await talk(world, a, b);
+          await exchangeHeartbeats(world, a, b);
           a.setPeers(b);
           a.setPeers();
-          await talk(world, a, b);
+          await exchangeHeartbeats(world, a, b);
           equal([a.downs.length, b.downs.length], [1, 1], 'what went down');
         }),
       ),
@@ -281,7 +281,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
             [1],
             'what went down',
           );
-          await talk(world, a, moved);
+          await exchangeHeartbeats(world, a, moved);
           equal(former.arrived.length, 0, 'messages that the old node received');
         }),
       ),
@@ -310,7 +310,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           const moved = await world.node('b', { incarnation: 2 });
           a.setPeers(moved);
           await world.connected(a, moved);
-          await talk(world, a, moved);
+          await exchangeHeartbeats(world, a, moved);
         }),
       ),
     ],

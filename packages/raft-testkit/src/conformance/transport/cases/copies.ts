@@ -3,7 +3,7 @@ import { equal } from '../../checks.js';
 import { heartbeat } from '../samples.js';
 import type { TransportFactory } from '../suite.js';
 import { inWorld, type TestNode, type World } from '../world.js';
-import { talk } from './connections.js';
+import { exchangeHeartbeats } from './connections.js';
 
 /** `copy` is refused, and `node` has only ever been connected with `original`. */
 async function expectRefused(world: World, node: TestNode, original: TestNode, copy: TestNode): Promise<void> {
@@ -19,7 +19,7 @@ async function expectRefused(world: World, node: TestNode, original: TestNode, c
   equal([copy.refusedAsCopy[0], original.refusedAsCopy], [node.id, []], 'refusals as a copy');
   equal([node.downs.length, node.arrived.length], [0, 0], 'downs and messages');
   await world.connected(node, original);
-  await talk(world, node, original);
+  await exchangeHeartbeats(world, node, original);
 }
 
 export function copyCases(factory: TransportFactory): ConformanceGroup {

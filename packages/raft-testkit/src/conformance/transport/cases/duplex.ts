@@ -11,7 +11,7 @@ import { pattern } from '../../../aids/bytes.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import { check, equal } from '../../checks.js';
 import type { NodeSettings } from '../world.js';
-import { later, rejection } from '../waiting.js';
+import { markHandled, rejection } from '../waiting.js';
 import type { TransportFactory } from '../suite.js';
 import { inWorld } from '../world.js';
 
@@ -20,8 +20,8 @@ type Messages = AsyncIterable<Uint8Array>;
 
 const TALK: InvokeDuplexRequest = { type: 'invokeDuplex', service: 'lol.test.v1.Chat', method: 'Talk' };
 /** The most bytes that a transport may buffer for an unread stream, in flow control windows, sockets and queues. */
-const MOST_UNREAD = 8 * 1024 * 1024;
-const PIECE = 64 * 1024;
+const MAX_UNREAD_BYTES = 8 * 1024 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 const item = (bytes: Uint8Array): InvokeItem => ({ type: 'invokeItem', bytes });
 
@@ -30,25 +30,25 @@ function open(connection: ClientConnection, messages: Messages, options?: CallOp
   return connection.duplex(TALK, messages, options)[Symbol.asyncIterator]();
 }
 
-async function read(answers: AsyncIterator<InvokeItem>): Promise<Uint8Array[]> {
+async function read(responses: AsyncIterator<InvokeItem>): Promise<Uint8Array[]> {
   const seen: Uint8Array[] = [];
   for (;;) {
-    const next = await answers.next();
+    const next = await responses.next();
     if (next.done === true) return seen;
     seen.push(next.value.bytes);
   }
 }
 
 /** Yields the messages, then ends. */
-async function* say(...messages: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void, undefined> {
+async function* streamOf(...messages: readonly Uint8Array[]): AsyncGenerator<Uint8Array, void, undefined> {
   yield* messages;
 }
 
-const nothing = (): Messages => say();
+const emptyStream = (): Messages => streamOf();
 
 /** A message source that counts the messages pulled from it and the calls of `return`. */
-class Speaker implements AsyncIterableIterator<Uint8Array> {
-  asked = 0;
+class CountingSource implements AsyncIterableIterator<Uint8Array> {
+  pulled = 0;
   returned = 0;
   /** Messages left to yield. After the last one, `next` never settles. */
   left: number;
@@ -66,7 +66,7 @@ class Speaker implements AsyncIterableIterator<Uint8Array> {
   next(): Promise<IteratorResult<Uint8Array>> {
     if (this.left === 0) return new Promise(() => undefined);
     this.left--;
-    return Promise.resolve({ done: false, value: pattern(this.#size, this.asked++) });
+    return Promise.resolve({ done: false, value: pattern(this.#size, this.pulled++) });
   }
 
   return(): Promise<IteratorResult<Uint8Array>> {
@@ -80,9 +80,9 @@ const echo: OnDuplex = async function* (_request, messages) {
 };
 
 /** A handler that reads the caller's messages until they end, and records how they ended. */
-class Listener {
+class RecordingHandler {
   readonly contexts: CallContext[] = [];
-  readonly heard: Uint8Array[] = [];
+  readonly received: Uint8Array[] = [];
   /** Per call, the error that the message stream threw, or `undefined` if it ended normally. */
   readonly ends: unknown[] = [];
 
@@ -92,7 +92,7 @@ class Listener {
     this.contexts.push(context);
     try {
       yield item(pattern(1));
-      for await (const bytes of messages) this.heard.push(bytes);
+      for await (const bytes of messages) this.received.push(bytes);
       this.ends.push(undefined);
     } catch (error) {
       this.ends.push(error);
@@ -101,7 +101,7 @@ class Listener {
   }
 
   /** Whether the handler of the only call has seen its cancellation. */
-  get isAlone(): boolean {
+  get isCancelled(): boolean {
     return this.contexts.length === 1 && this.contexts[0]?.signal.aborted === true && this.ends[0] instanceof Error;
   }
 }
@@ -128,7 +128,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           const connection = await world.connect(a);
           const sent = [1, 1024 * 1024, 0, 300_000, 3].map((length, i) => pattern(length, i));
           for (let i = 0; i < 10_000; i++) sent.push(pattern(1 + (i % 50), i));
-          equal(await world.settled('the call', read(open(connection, say(...sent)))), sent, 'what came back');
+          equal(await world.settled('the call', read(open(connection, streamOf(...sent)))), sent, 'what came back');
           equal(requests, [TALK], 'requests');
         }),
       ),
@@ -139,18 +139,18 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
             const memory = new Uint8Array(100);
             for (let i = 0; i < count; i++) yield memory.fill(i);
           };
-          const heard: (number | undefined)[] = [];
+          const received: (number | undefined)[] = [];
           const a = await world.node('a', {
             onDuplex: async function* (_request, messages) {
-              for await (const bytes of messages) heard.push(bytes[99]);
+              for await (const bytes of messages) received.push(bytes[99]);
               for await (const bytes of reusing(50)) yield item(bytes);
             },
           });
-          const answers = await world.settled('the call', read(open(await world.connect(a), reusing(50))));
+          const responses = await world.settled('the call', read(open(await world.connect(a), reusing(50))));
           const expected = Array.from({ length: 50 }, (_, i) => i);
-          equal(heard, expected, 'messages');
+          equal(received, expected, 'messages');
           equal(
-            answers.map((bytes) => bytes[99]),
+            responses.map((bytes) => bytes[99]),
             expected,
             'answers',
           );
@@ -170,8 +170,11 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
             },
           });
           const connection = await world.connect(a);
-          const answers = await world.settled('the answers', read(open(connection, say(pattern(1), pattern(2)))));
-          equal(answers, [pattern(5, 0), pattern(5, 1)], 'answers after the end of the caller');
+          const responses = await world.settled(
+            'the answers',
+            read(open(connection, streamOf(pattern(1), pattern(2)))),
+          );
+          equal(responses, [pattern(5, 0), pattern(5, 1)], 'answers after the end of the caller');
           equal(end, 1, 'ends of the method');
 
           const b = await world.node('b', {
@@ -182,10 +185,10 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
               }
             },
           });
-          const speaker = new Speaker(3);
-          const brief = await world.settled('the brief call', read(open(await world.connect(b), speaker)));
+          const source = new CountingSource(3);
+          const brief = await world.settled('the brief call', read(open(await world.connect(b), source)));
           equal(brief, [pattern(1, 0)], 'the one answer');
-          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
+          await world.until('the caller’s iterator is closed', () => source.returned === 1);
         }),
       ),
 
@@ -198,15 +201,15 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
               throw expected;
             },
           });
-          const speaker = new Speaker(1);
-          const answers = open(await world.connect(a), speaker);
+          const source = new CountingSource(1);
+          const responses = open(await world.connect(a), source);
           for (let i = 0; i < 3; i++)
-            equal((await world.settled('a response', answers.next())).value, item(pattern(4, i)), 'a response');
-          const error = await world.settled('the end', rejection('the end', answers.next()));
+            equal((await world.settled('a response', responses.next())).value, item(pattern(4, i)), 'a response');
+          const error = await world.settled('the end', rejection('the end', responses.next()));
           check(error instanceof AppError, () => `expected an AppError, got ${String(error.stack)}`);
           equal([error.appCode, error.message, error.details], ['ROOM_CLOSED', expected.message, pattern(9)], 'it');
-          equal((await answers.next()).done, true, 'after the end');
-          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
+          equal((await responses.next()).done, true, 'after the end');
+          await world.until('the caller’s iterator is closed', () => source.returned === 1);
         }),
       ),
 
@@ -219,7 +222,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
             },
           });
           const connection = await world.connect(a);
-          const error = await world.settled('it', rejection('it', open(connection, nothing()).next()));
+          const error = await world.settled('it', rejection('it', open(connection, emptyStream()).next()));
           check(error instanceof AppError && error.appCode === 'NO', () => `got ${String(error.stack)}`);
           await world.settled('a call', connection.call({ ...TALK, type: 'invoke', payload: pattern(1) }));
         }),
@@ -227,83 +230,83 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
 
       testCase('end on both sides when their reader leaves', () =>
         inWorld(factory, async (world) => {
-          const listener = new Listener();
-          const connection = await world.connect(await world.node('a', listener));
-          const speaker = new Speaker(2);
-          const answers = open(connection, speaker);
-          await world.settled('a response', answers.next());
-          await world.until('the handler has received both', () => listener.heard.length === 2);
-          const open2 = answers.next();
-          await world.settled('the leaving', Promise.resolve(answers.return?.()));
-          equal((await world.settled('what was asked for', open2)).done, true, 'the end');
-          await world.until('the handler is notified', () => listener.isAlone);
-          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
+          const handler = new RecordingHandler();
+          const connection = await world.connect(await world.node('a', handler));
+          const source = new CountingSource(2);
+          const responses = open(connection, source);
+          await world.settled('a response', responses.next());
+          await world.until('the handler has received both', () => handler.received.length === 2);
+          const pendingNext = responses.next();
+          await world.settled('the leaving', Promise.resolve(responses.return?.()));
+          equal((await world.settled('what was asked for', pendingNext)).done, true, 'the end');
+          await world.until('the handler is notified', () => handler.isCancelled);
+          await world.until('the caller’s iterator is closed', () => source.returned === 1);
         }),
       ),
 
       testCase('end when the signal fires, and when their time is over', () =>
         inWorld(factory, async (world) => {
           for (const code of ['ABORTED', 'DEADLINE_EXCEEDED']) {
-            const listener = new Listener();
-            const connection = await world.connect(await world.node(code.charAt(0), listener));
-            const speaker = new Speaker(1);
+            const handler = new RecordingHandler();
+            const connection = await world.connect(await world.node(code.charAt(0), handler));
+            const source = new CountingSource(1);
             const controller = new AbortController();
             const options = code === 'ABORTED' ? { signal: controller.signal } : { timeout: 500 };
-            const answers = open(connection, speaker, options);
-            await world.settled('a response', answers.next());
-            const end = rejection(code, answers.next());
+            const responses = open(connection, source, options);
+            await world.settled('a response', responses.next());
+            const end = rejection(code, responses.next());
             controller.abort();
             failure(code, await world.settled(code, end), code);
-            await world.until('the handler is notified', () => listener.isAlone);
-            await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
+            await world.until('the handler is notified', () => handler.isCancelled);
+            await world.until('the caller’s iterator is closed', () => source.returned === 1);
           }
         }),
       ),
 
       testCase('fail with what the caller’s messages throw', () =>
         inWorld(factory, async (world) => {
-          const listener = new Listener();
-          const connection = await world.connect(await world.node('a', listener));
+          const handler = new RecordingHandler();
+          const connection = await world.connect(await world.node('a', handler));
           const own = new TypeError('the caller’s own');
           const messages = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
             yield pattern(1);
-            await world.until('the method listens', () => listener.contexts.length === 1);
+            await world.until('the method listens', () => handler.contexts.length === 1);
             throw own;
           };
           const end = rejection('the call', read(open(connection, messages())));
           check((await world.settled('the call', end)) === own, 'it failed with something else');
-          await world.until('the handler is notified', () => listener.isAlone);
+          await world.until('the handler is notified', () => handler.isCancelled);
         }),
       ),
 
       testCase('end with their connection, and say that they may have had an effect', () =>
         inWorld(factory, async (world) => {
-          const listener = new Listener();
-          const a = await world.node('a', listener);
-          const speaker = new Speaker(1);
-          const answers = open(await world.connect(a), speaker);
-          await world.settled('a response', answers.next());
-          const lost = later(rejection('the call', answers.next()));
+          const handler = new RecordingHandler();
+          const a = await world.node('a', handler);
+          const source = new CountingSource(1);
+          const responses = open(await world.connect(a), source);
+          await world.settled('a response', responses.next());
+          const lost = markHandled(rejection('the call', responses.next()));
           await a.close();
           const error = await world.settled('the call', lost);
           failure('a lost connection', error, 'UNAVAILABLE');
           check(error instanceof RaftError && error.retryable, 'it is not marked as retryable');
-          await world.until('the handler is notified', () => listener.isAlone);
-          await world.until('the caller’s iterator is closed', () => speaker.returned === 1);
+          await world.until('the handler is notified', () => handler.isCancelled);
+          await world.until('the caller’s iterator is closed', () => source.returned === 1);
 
-          const second = new Listener();
+          const second = new RecordingHandler();
           const connection = await world.connect(await world.node('b', second));
-          await world.settled('a response', open(connection, new Speaker(1)).next());
+          await world.settled('a response', open(connection, new CountingSource(1)).next());
           await connection.close();
-          await world.until('the handler is notified that the client has gone', () => second.isAlone);
-          const late = await world.settled('it', rejection('it', open(connection, nothing()).next()));
+          await world.until('the handler is notified that the client has gone', () => second.isCancelled);
+          const late = await world.settled('it', rejection('it', open(connection, emptyStream()).next()));
           failure('a closed connection', late, 'CLOSED', 'not_applied');
         }),
       ),
 
       testCase('stop a method whose caller does not read, and nobody else', () =>
         inWorld(factory, async (world) => {
-          const loud = new Speaker(Infinity, PIECE);
+          const endless = new CountingSource(Infinity, CHUNK_BYTES);
           let hasEnded = false;
           const a = await world.node('a', {
             onCall: async () => ({ type: 'invoke', value: pattern(1) }),
@@ -311,30 +314,30 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
               if (request.method !== 'Flood') yield* echo(request, messages, context);
               else
                 try {
-                  for await (const bytes of loud) yield item(bytes);
+                  for await (const bytes of endless) yield item(bytes);
                 } finally {
                   hasEnded = true;
                 }
             },
           });
           const connection = await world.connect(a);
-          const flood = connection.duplex?.({ ...TALK, method: 'Flood' }, nothing())[Symbol.asyncIterator]();
+          const flood = connection.duplex?.({ ...TALK, method: 'Flood' }, emptyStream())[Symbol.asyncIterator]();
           await world.settled('the first answer', Promise.resolve(flood?.next()));
-          const sent = Array.from({ length: 200 }, (_, i) => pattern(PIECE, i));
+          const sent = Array.from({ length: 200 }, (_, i) => pattern(CHUNK_BYTES, i));
           const [echoed] = await world.settled(
             'the others',
             Promise.all([
-              read(open(connection, say(...sent))),
+              read(open(connection, streamOf(...sent))),
               connection.call({ ...TALK, type: 'invoke', payload: pattern(1) }),
             ]),
           );
           equal(echoed.length, sent.length, 'answers to one that reads');
-          const made = loud.asked * PIECE;
-          check(made <= MOST_UNREAD, () => `${made} bytes were made for a reader that has taken one piece`);
+          const made = endless.pulled * CHUNK_BYTES;
+          check(made <= MAX_UNREAD_BYTES, () => `${made} bytes were made for a reader that has taken one piece`);
           // The stream resumes without losing an item.
           for (let i = 1; i < 300; i++) {
             const next = await world.settled('a later answer', Promise.resolve(flood?.next()));
-            equal(next?.value, item(pattern(PIECE, i)), `answer ${i}`);
+            equal(next?.value, item(pattern(CHUNK_BYTES, i)), `answer ${i}`);
           }
           await flood?.return?.();
           await world.until('the method ends', () => hasEnded);
@@ -343,9 +346,9 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
 
       testCase('stop a caller whose method does not read, and nobody else', () =>
         inWorld(factory, async (world) => {
-          let goOn: () => void = () => undefined;
-          const pause = new Promise<void>((resolve) => (goOn = resolve));
-          const heard: Uint8Array[] = [];
+          let resume: () => void = () => undefined;
+          const pause = new Promise<void>((resolve) => (resume = resolve));
+          const received: Uint8Array[] = [];
           const a = await world.node('a', {
             onCall: async () => ({ type: 'invoke', value: pattern(1) }),
             onDuplex: async function* (request, messages, context) {
@@ -354,47 +357,47 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
                 return;
               }
               await pause;
-              for await (const bytes of messages) if (heard.push(bytes) === 300) yield item(pattern(1));
+              for await (const bytes of messages) if (received.push(bytes) === 300) yield item(pattern(1));
             },
           });
           const connection = await world.connect(a);
-          const loud = new Speaker(Infinity, PIECE);
-          const deaf = connection.duplex?.({ ...TALK, method: 'Deaf' }, loud)[Symbol.asyncIterator]();
-          const answer = later(Promise.resolve(deaf?.next()));
-          const sent = Array.from({ length: 200 }, (_, i) => pattern(PIECE, i));
+          const endless = new CountingSource(Infinity, CHUNK_BYTES);
+          const unread = connection.duplex?.({ ...TALK, method: 'Deaf' }, endless)[Symbol.asyncIterator]();
+          const response = markHandled(Promise.resolve(unread?.next()));
+          const sent = Array.from({ length: 200 }, (_, i) => pattern(CHUNK_BYTES, i));
           const [echoed] = await world.settled(
             'the others',
             Promise.all([
-              read(open(connection, say(...sent))),
+              read(open(connection, streamOf(...sent))),
               connection.call({ ...TALK, type: 'invoke', payload: pattern(1) }),
             ]),
           );
           equal(echoed.length, sent.length, 'answers to one that is read');
-          const taken = loud.asked * PIECE;
-          check(taken <= MOST_UNREAD, () => `${taken} bytes were taken for a method that reads nothing`);
-          goOn();
-          await world.settled('the answer', answer);
+          const taken = endless.pulled * CHUNK_BYTES;
+          check(taken <= MAX_UNREAD_BYTES, () => `${taken} bytes were taken for a method that reads nothing`);
+          resume();
+          await world.settled('the answer', response);
           equal(
-            heard.slice(0, 300),
-            Array.from({ length: 300 }, (_, i) => pattern(PIECE, i)),
+            received.slice(0, 300),
+            Array.from({ length: 300 }, (_, i) => pattern(CHUNK_BYTES, i)),
             'messages received after resuming',
           );
-          await deaf?.return?.();
-          await world.until('the caller’s iterator is closed', () => loud.returned === 1);
+          await unread?.return?.();
+          await world.until('the caller’s iterator is closed', () => endless.returned === 1);
         }),
       ),
 
       testCase('go on beside each other, each in its own order', () =>
         inWorld(factory, async (world) => {
           const connection = await world.connect(await world.node('a', { onDuplex: echo }));
-          const talks = Array.from({ length: 100 }, (_, talk) =>
+          const conversations = Array.from({ length: 100 }, (_, talk) =>
             Array.from({ length: 50 }, (_message, i) => pattern(1 + ((talk * i) % 2000), talk + i)),
           );
-          const answers = await world.settled(
+          const responses = await world.settled(
             'the calls',
-            Promise.all(talks.map((messages) => read(open(connection, say(...messages))))),
+            Promise.all(conversations.map((messages) => read(open(connection, streamOf(...messages))))),
           );
-          equal(answers, talks, 'what came back');
+          equal(responses, conversations, 'what came back');
         }),
       ),
     ],

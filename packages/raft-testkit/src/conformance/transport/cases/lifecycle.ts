@@ -1,5 +1,5 @@
 import { check, equal } from '../../checks.js';
-import { later, rejection } from '../waiting.js';
+import { markHandled, rejection } from '../waiting.js';
 import { heartbeat, WRITE } from '../samples.js';
 import { testCase, type ConformanceCase, type ConformanceGroup } from '../../case.js';
 import type { TransportFactory } from '../suite.js';
@@ -73,7 +73,7 @@ export function lifecycleCases(factory: TransportFactory): ConformanceGroup {
           a.setPeers(b, [gone.id, address]);
           await world.connected(a, b);
           const connection = await world.connect(a);
-          const call = later(rejection('a call to a closed node', connection.call(WRITE)));
+          const call = markHandled(rejection('a call to a closed node', connection.call(WRITE)));
           for (let i = 0; i < 1000; i++) a.send(b, heartbeat(i));
           await world.settled('close', a.close());
           await world.settled('the call', call);

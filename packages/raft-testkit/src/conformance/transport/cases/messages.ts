@@ -201,15 +201,15 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair({ maxQueuedMessages: 1000, maxQueuedBytes: MIB });
           const sent = 3000;
-          let taken = 0;
-          for (let i = 1; i <= sent; i++) if (a.send(b, append(i, pattern(2000)))) taken++;
-          check(taken > 0 && taken < sent, `${taken} of ${sent} were taken`);
+          let accepted = 0;
+          for (let i = 1; i <= sent; i++) if (a.send(b, append(i, pattern(2000)))) accepted++;
+          check(accepted > 0 && accepted < sent, `${accepted} of ${sent} were taken`);
           // Each message class has its own queue limits.
           check(a.send(b, heartbeat(1)), 'a control message was dropped because bulk was full');
-          await world.until('what was taken has arrived', () => b.arrived.length === taken + 1);
-          await world.until('the drops are reported', () => a.dropped(b.id) === sent - taken);
+          await world.until('what was taken has arrived', () => b.arrived.length === accepted + 1);
+          await world.until('the drops are reported', () => a.dropped(b.id) === sent - accepted);
           check(a.send(b, append(sent + 1, pattern(2000))), 'the queue has not emptied');
-          await world.until('the next one arrives', () => b.arrived.length === taken + 2);
+          await world.until('the next one arrives', () => b.arrived.length === accepted + 2);
         }),
       ),
 
@@ -218,27 +218,27 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
           const [a, b] = await world.pair({ maxQueuedBytes: MIB });
           const sent = 200;
           const bytes = pattern(MAX_CHUNK_BYTES);
-          let taken = 0;
-          for (let i = 0; i < sent; i++) if (a.send(b, chunk(i * MAX_CHUNK_BYTES, bytes))) taken++;
-          check(taken > 0 && taken < sent, `${taken} of ${sent} were taken`);
+          let accepted = 0;
+          for (let i = 0; i < sent; i++) if (a.send(b, chunk(i * MAX_CHUNK_BYTES, bytes))) accepted++;
+          check(accepted > 0 && accepted < sent, `${accepted} of ${sent} were taken`);
           check(
             a.send(b, heartbeat(1), append(1, pattern(10))),
             'another message was dropped because background was full',
           );
-          await world.until('what was taken has arrived', () => b.arrived.length === taken + 2);
-          await world.until('the drops are reported', () => a.dropped(b.id) === sent - taken);
+          await world.until('what was taken has arrived', () => b.arrived.length === accepted + 2);
+          await world.until('the drops are reported', () => a.dropped(b.id) === sent - accepted);
           check(a.send(b, chunk(0, bytes)), 'the queue has not emptied');
-          await world.until('the next one arrives', () => b.arrived.length === taken + 3);
+          await world.until('the next one arrives', () => b.arrived.length === accepted + 3);
         }),
       ),
 
       testCase('of the control class are dropped and counted where their queue is full', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair({ maxQueuedMessages: 100 });
-          let taken = 0;
-          for (let i = 1; i <= 500; i++) if (a.send(b, heartbeat(i))) taken++;
-          equal(taken, 100, 'taken messages');
-          await world.until('what was taken has arrived', () => b.arrived.length === taken);
+          let accepted = 0;
+          for (let i = 1; i <= 500; i++) if (a.send(b, heartbeat(i))) accepted++;
+          equal(accepted, 100, 'taken messages');
+          await world.until('what was taken has arrived', () => b.arrived.length === accepted);
           await world.until('the drops are reported', () => a.dropped(b.id) === 400);
         }),
       ),

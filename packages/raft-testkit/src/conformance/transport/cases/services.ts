@@ -12,7 +12,7 @@ import {
 import { pattern } from '../../../aids/bytes.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import { check, equal } from '../../checks.js';
-import { later, rejection } from '../waiting.js';
+import { markHandled, rejection } from '../waiting.js';
 import type { TransportFactory } from '../suite.js';
 import { inWorld } from '../world.js';
 
@@ -98,21 +98,21 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
       testCase('have requests that stay as they are while their method works on them', () =>
         inWorld(factory, async (world) => {
           const kept: Uint8Array[] = [];
-          const answers: (() => void)[] = [];
+          const responders: (() => void)[] = [];
           const a = await world.node('a', {
             onCall: (request) =>
               new Promise<ServiceResponse>((resolve) => {
                 check(request.type === 'invoke', 'expected a call of the app');
                 kept.push(request.payload);
-                answers.push(() => resolve({ type: 'invoke', value: request.payload }));
+                responders.push(() => resolve({ type: 'invoke', value: request.payload }));
               }),
           });
           const connection = await world.connect(a);
           const sent = Array.from({ length: 50 }, (_, i) => pattern(1 + 997 * i, i));
           const calls = sent.map((payload) => connection.call({ ...ACQUIRE, payload }));
-          await world.until('all have come', () => answers.length === sent.length);
+          await world.until('all have come', () => responders.length === sent.length);
           equal(kept, sent, 'what the methods were given');
-          for (const answer of answers) answer();
+          for (const respond of responders) respond();
           const values = (await world.settled('the calls', Promise.all(calls))).map(
             (response) => response.type === 'invoke' && response.value,
           );
@@ -137,7 +137,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
           const connection = await world.connect(a);
           const controllers = Array.from({ length: 300 }, () => new AbortController());
           const calls = controllers.map(({ signal }) => connection.call(ACQUIRE, { signal }));
-          const ends = later(Promise.allSettled(calls));
+          const ends = markHandled(Promise.allSettled(calls));
           await world.until('all of them wait', () => waiting.length === calls.length);
           for (let i = 0; i < 10; i++)
             equal(
@@ -153,7 +153,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
 
       testCase('have streams whose slow reader is nobody else’s trouble', () =>
         inWorld(factory, async (world) => {
-          const asked = new Map<string, number>();
+          const pulled = new Map<string, number>();
           const a = await world.node('a', {
             onCall: async () => ({ type: 'invoke', value: pattern(1) }),
             onStream: async function* (request): AsyncGenerator<StreamItem> {
@@ -161,7 +161,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
               const { method } = request;
               const end = method === 'Slow' ? Infinity : 200;
               for (let i = 0; i < end; i++) {
-                asked.set(method, (asked.get(method) ?? 0) + 1);
+                pulled.set(method, (pulled.get(method) ?? 0) + 1);
                 yield { type: 'invokeItem', bytes: pattern(16 * 1024, i) };
               }
             },
@@ -174,7 +174,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
             Promise.all([read(connection, { ...WATCH, method: 'Quick' }), connection.call(ACQUIRE)]),
           );
           equal(quick.length, 200, 'items of the quick reader');
-          const made = asked.get('Slow') ?? 0;
+          const made = pulled.get('Slow') ?? 0;
           check(made <= 65, `${made} items were made for a reader that has taken one`);
           await world.settled('the end', Promise.resolve(slow.return?.()));
         }),

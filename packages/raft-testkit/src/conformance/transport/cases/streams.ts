@@ -9,7 +9,7 @@ import {
   type StreamRequest,
 } from '@lolraft/raft-core';
 import { check, equal } from '../../checks.js';
-import { later, rejection } from '../waiting.js';
+import { markHandled, rejection } from '../waiting.js';
 import { pattern } from '../../../aids/bytes.js';
 import { status, WRITE } from '../samples.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
@@ -20,7 +20,7 @@ const WATCH: StreamRequest = { type: 'watchStatus', group: WRITE.group, interval
 
 /** A source of numbered items that counts the calls of `next` and `return`. */
 class Source {
-  asked = 0;
+  pulled = 0;
   returned = 0;
   context: CallContext | undefined;
   readonly #end: number;
@@ -37,8 +37,8 @@ class Source {
     return {
       [Symbol.asyncIterator]: () => ({
         next: async () => {
-          this.asked++;
-          if (this.asked <= this.#end) return { done: false, value: status(this.asked) };
+          this.pulled++;
+          if (this.pulled <= this.#end) return { done: false, value: status(this.pulled) };
           if (this.#error !== undefined) throw this.#error;
           return { done: true, value: undefined };
         },
@@ -73,7 +73,7 @@ function failure(world: World, promise: Promise<unknown>, code: string): Promise
     check(error instanceof RaftError, () => `expected a RaftError, got ${String(error.stack)}`);
     equal([error.code, error.outcome], [code, 'not_applied'], 'the error');
   };
-  return later(failed());
+  return markHandled(failed());
 }
 
 export function streamCases(factory: TransportFactory): ConformanceGroup {
@@ -126,7 +126,7 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
           for (let i = 1; i <= 10; i++) {
             await stream.next();
             // A transport may prefetch a bounded number of items.
-            check(source.asked <= i + 64, `${source.asked} items were asked for where ${i} were wanted`);
+            check(source.pulled <= i + 64, `${source.pulled} items were asked for where ${i} were wanted`);
           }
           await stream.return?.();
           await world.until('the source is closed', () => source.returned === 1);
