@@ -1,2 +1,2 @@
-export { KvsApp, type KvsAppOptions } from './app.js';
+export { KvsApp, type KvsAppOptions } from './machine/app.js';
 export { KVS, type KvsSettings } from './node-app.js';

@@ -23,14 +23,14 @@ import {
   invariant,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
-import type { KvsApp } from './app.js';
+import type { KvsApp } from './machine/app.js';
 import { EarlyWarnings } from './early-warnings.js';
-import type { Lessor } from './api/store-calls.js';
-import { defaultQuotaBytes } from './quota.js';
-import { quotaReport } from './quota-report.js';
-import { neededBytes, type QuotaUse, useOf } from './quota-use.js';
+import type { Lessor } from './service/local-store.js';
+import { defaultQuotaBytes } from './machine/quota.js';
+import { quotaReport } from './service/quota-report.js';
+import { neededBytes, type QuotaUse, useOf } from './machine/quota-use.js';
 import { refuseStoredShards } from './shards/stored-shards.js';
-import { STATS_QUERY } from './state/stats-query.js';
+import { STATS_QUERY } from './machine/state/stats-query.js';
 
 export interface KvsSettings {
   readonly maxValueBytes: number;
@@ -71,23 +71,23 @@ const MAX_SHARDS = 4_095;
 
 /** Loads the reader of etcd's files only if there is one to read. */
 async function importEtcd(file: string, hasShards: boolean): Promise<ImportedBackup | undefined> {
-  const { importEtcdFile } = await import('./etcd/import/import-file.js');
+  const { importEtcdFile } = await import('./api/etcd/backup/import/import-file.js');
   return importEtcdFile(file, hasShards);
 }
 
 export const KVS_BACKUP: AppBackup = {
   async read(state) {
-    const { verifyState } = await import('./snapshot/decode-state.js');
+    const { verifyState } = await import('./machine/snapshot/decode-state.js');
     return verifyState(state);
   },
   async *restored(state) {
-    const { restoredState } = await import('./snapshot/restored-state.js');
+    const { restoredState } = await import('./machine/snapshot/restored-state.js');
     yield* restoredState(state);
   },
   import: (file) => importEtcd(file, false),
   importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
   async gathering(connection) {
-    const { shardedBackupSource } = await import('./shards/gathering.js');
+    const { shardedBackupSource } = await import('./shards/backup/backup-source.js');
     return shardedBackupSource(connection);
   },
 };
@@ -250,11 +250,11 @@ export const KVS: NodeApp<KvsSettings> = {
     const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;
     const [{ KvsApp: App }, { KvsService }, { WatchService }, { NodeMemory }, { Readiness }] = await Promise.all([
-      import('./app.js'),
+      import('./machine/app.js'),
       import('./service/kvs-service.js'),
-      import('./watch/watch-service.js'),
+      import('./service/watch/watch-service.js'),
       import('./api/node-memory.js'),
-      import('./api/readiness.js'),
+      import('./service/readiness.js'),
     ]);
     let readiness: InstanceType<typeof Readiness> | undefined;
     // Only the default group has etcd's users.
@@ -309,8 +309,8 @@ export const KVS: NodeApp<KvsSettings> = {
             host.invoke(LESSOR_SERVICE, method, request, { ...OWN_CALL, credential, signal, remaining: OWN_CALL_MS });
         if (http !== undefined && httpApi === true) {
           const [{ kvsRoutes }, { groupStores }] = await Promise.all([
-            import('./http/routes.js'),
-            import('./http/group-store.js'),
+            import('./api/http/routes.js'),
+            import('./api/http/group-store.js'),
           ]);
           const open = groupStores(host.groups, lessor());
           http.mount(
@@ -319,7 +319,7 @@ export const KVS: NodeApp<KvsSettings> = {
         }
         let etcd: AsyncDisposable | undefined;
         if (etcdListen !== undefined) {
-          const { EtcdServer } = await import('./etcd/server.js');
+          const { EtcdServer } = await import('./api/etcd/server.js');
           const app = apps.get(DEFAULT_GROUP);
           if (app === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
           const own = {

@@ -11,8 +11,8 @@ import {
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../src/app.js';
-import { digest } from '../src/state/digest.js';
+import { KvsApp } from '../src/machine/app.js';
+import { digest } from '../src/machine/state/digest.js';
 import * as arbitrary from './support/arbitraries.js';
 import { compact, del, listing, put, range, txn } from './support/requests.js';
 

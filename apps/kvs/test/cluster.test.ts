@@ -4,8 +4,8 @@ import { MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { KvsApp } from '../src/app.js';
-import { digest } from '../src/state/digest.js';
+import { KvsApp } from '../src/machine/app.js';
+import { digest } from '../src/machine/state/digest.js';
 import { text } from './support/requests.js';
 
 async function failure(promise: Promise<unknown>): Promise<unknown> {

@@ -3,7 +3,7 @@ import type { AppliedCommand, SnapshotSource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../src/app.js';
+import { KvsApp } from '../src/machine/app.js';
 import * as arbitrary from './support/arbitraries.js';
 import { storedAs } from './support/states.js';
 

@@ -2,8 +2,8 @@ import { type Command, encodeCommand, QUOTA_EXCEEDED } from '@lolraft/kvs-client
 import { AppError, CLUSTER_VERSION, InvalidArgumentError, type StoredSnapshot } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
-import { KvsApp } from '../src/app.js';
-import { defaultQuotaBytes, quotaWithin } from '../src/quota.js';
+import { KvsApp } from '../src/machine/app.js';
+import { defaultQuotaBytes, quotaWithin } from '../src/machine/quota.js';
 import { compact, del, put, range, txn, when } from './support/requests.js';
 
 const QUOTA = 100_000;

@@ -9,7 +9,7 @@ export {
   encodeQueryResponse as encodeAnswer,
   /** @deprecated Use `decodeQueryResponse`. */
   decodeQueryResponse as decodeAnswer,
-} from './machine/codec/answer-codec.js';
+} from './machine/codec/query-response-codec.js';
 export type {
   /** @deprecated Use `QueryResponse`. */
   QueryResponse as Answer,

@@ -4,7 +4,7 @@ import { healthCommand } from '@lolraft/node-kit';
 import type { Command } from 'commander';
 import { adminCommands } from './cli/admin-commands.js';
 import { electCommand } from './cli/elect-command.js';
-import { inspectCommands } from './cli/look-commands.js';
+import { inspectCommands } from './cli/inspect-commands.js';
 import { runCommand } from './cli/run-command.js';
 
 const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {

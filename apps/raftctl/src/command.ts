@@ -4,7 +4,7 @@ import { RaftClient } from '@lolraft/raft-client';
 import { withRelay } from '@lolraft/sharding';
 import type { Command } from 'commander';
 import type { Context } from './context.js';
-import { atGroupHosts } from './online/group-hosts.js';
+import { atGroupHosts } from './online/shards/group-hosts.js';
 
 /** Options that every command has. */
 export interface GlobalOptions extends ConnectionOptions {

@@ -2,7 +2,7 @@ import { completionCommand, EXIT } from '@lolraft/cli-kit';
 import type { Context } from './context.js';
 import { convertCommand } from './offline/convert-command.js';
 import { logCommand } from './offline/log-command.js';
-import { recoverCommand } from './offline/recover-command.js';
+import { recoverCommand } from './offline/recovery/recover-command.js';
 import { trustCommand } from './offline/trust-command.js';
 import { tokenCommand } from './offline/token-command.js';
 import { onlineCommands } from './online/index.js';

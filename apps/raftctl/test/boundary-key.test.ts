@@ -2,7 +2,7 @@ import { InvalidArgumentError, MethodNotFoundError } from '@lolraft/raft-core';
 import { EMPTY_MAP } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { boundaryKey } from '../src/online/boundary-key.js';
+import { boundaryKey } from '../src/online/shards/boundary-key.js';
 
 describe('a key of raftctl shards', () => {
   const admin = { map: async () => ({ ...EMPTY_MAP, shards: [{ from: '中', group: 'main' }] }) };

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { survivingShards } from '../src/offline/recovered-shards.js';
+import { survivingShards } from '../src/offline/recovery/recovered-shards.js';
 
 describe('the shards of a data directory', () => {
   it('do not include a replica that has just been created, or that its group has removed', async () => {

@@ -12,7 +12,7 @@ import { AppProcess, type AppCommand } from './app-process.js';
 import { bridgedApp, type BridgedApp } from './bridged-app.js';
 import type { AppConnection } from './connection.js';
 import { randomToken, openEndpoint, type Endpoint, type ListenOption } from './endpoint.js';
-import { HandshakeAcceptor } from './entrance.js';
+import { HandshakeAcceptor } from './handshake-acceptor.js';
 import { AppLostError } from './errors.js';
 import { bridgeLimits, bridgeTimings, type BridgeLimits, type BridgeTimings } from './options.js';
 

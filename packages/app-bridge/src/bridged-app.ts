@@ -9,7 +9,7 @@ import {
 import type { AppConnection } from './connection.js';
 import type { AppLostError } from './errors.js';
 import { apply } from './exchanges/apply.js';
-import { sendQuery } from './exchanges/ask.js';
+import { sendQuery } from './exchanges/query.js';
 import { fold } from './exchanges/fold.js';
 import { install } from './exchanges/install.js';
 import { snapshot } from './exchanges/snapshot.js';

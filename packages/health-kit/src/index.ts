@@ -19,7 +19,7 @@ export {
 export type { RawHttpRequest, RawHttpResponse } from './http/responder.js';
 export { HttpServer, type HttpServerOptions } from './http/server.js';
 export type { HttpTls, Pem } from './http/tls.js';
-export { probeHealth, type HealthProbeOptions, type HealthProbeTls } from './health/ask.js';
+export { probeHealth, type HealthProbeOptions, type HealthProbeTls } from './health/probe.js';
 export type { Barrier } from './health/catch-up.js';
 export { checkReport, isPassed, type Check, type CheckResult } from './health/check.js';
 export { Health, type HealthOptions } from './health/health.js';

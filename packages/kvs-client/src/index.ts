@@ -17,4 +17,4 @@ export {
 export {
   /** @deprecated Use `encodeWatchResponse`. */
   encodeWatchResponse as encodeWatchAnswer,
-} from './watch/answer-codec.js';
+} from './watch/response-codec.js';

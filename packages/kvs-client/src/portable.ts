@@ -71,6 +71,6 @@ export {
   type MovedKeys,
   type WatchEnd,
   type WatchEvent,
-} from './watch/answer-codec.js';
+} from './watch/response-codec.js';
 export { decodeWatchRequest, type WatchBegin, type WatchRequest } from './watch/request-codec.js';
 export { asJson, asText } from '@lolraft/raft-client';

@@ -10,7 +10,7 @@ import {
   encodeQuery,
   encodeResponse,
 } from '../src/index.js';
-import { encodeEvent, encodeWatchResponse, WatchResponseDecoder } from '../src/watch/answer-codec.js';
+import { encodeEvent, encodeWatchResponse, WatchResponseDecoder } from '../src/watch/response-codec.js';
 import { decodeWatchRequest } from '../src/watch/request-codec.js';
 import * as arbitrary from './support/arbitraries.js';
 import { damaged } from './support/damaged.js';

@@ -12,7 +12,7 @@ export type {
   SemaphoreOptions,
   SessionOptions,
 } from './client/options.js';
-export type { Session } from './client/client-session.js';
+export type { Session } from './client/sessions/client-session.js';
 export type { Lock, ReleaseOptions } from './client/hold.js';
 export type { Leadership } from './client/leadership.js';
 export type { Barrier, BarrierWait } from './client/barrier.js';

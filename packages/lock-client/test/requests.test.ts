@@ -16,7 +16,7 @@ import {
   SizeMismatchError,
   UpgradeRefusedError,
 } from '../src/index.js';
-import { RequestNumbers } from '../src/client/request-numbers.js';
+import { RequestNumbers } from '../src/client/sessions/request-numbers.js';
 import { start, watch } from './support/fixture.js';
 import { SILENCE } from './support/scripted-service.js';
 

@@ -1,12 +1,12 @@
 export type { AppHttp, AppSecurity, Composition, NodeApp } from './node-app.js';
-export { type ConnectionLimits, connectionLimits } from './descriptors.js';
-export type { HttpCaller } from './http-access.js';
-export { HTTP_MEMBERS, httpMembersOf, leaderAccess, type LeaderAccess, memberUrlsOf } from './http-members.js';
-export { environmentName, type Setting, type SettingAlias, type Settings } from './settings.js';
-export { settingsOf } from './setting-list.js';
-export { choice, text, integer, type RawSettings } from './given.js';
-export { serveCommand } from './command.js';
-export { healthCommand } from './health-command.js';
+export { type ConnectionLimits, connectionLimits } from './serve/descriptors.js';
+export type { HttpCaller } from './http/http-access.js';
+export { HTTP_MEMBERS, httpMembersOf, leaderAccess, type LeaderAccess, memberUrlsOf } from './http/http-members.js';
+export { environmentName, type Setting, type SettingAlias, type Settings } from './settings/settings.js';
+export { settingsOf } from './settings/setting-list.js';
+export { choice, text, integer, type RawSettings } from './settings/raw-settings.js';
+export { serveCommand } from './serve/command.js';
+export { healthCommand } from './http/health-command.js';
 export type {
   AppBackup,
   SnapshotCollector,
@@ -30,4 +30,4 @@ export {
   type RawSettings as Given,
   /** @deprecated Use `integer`. */
   integer as whole,
-} from './given.js';
+} from './settings/raw-settings.js';

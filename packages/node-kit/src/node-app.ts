@@ -12,9 +12,9 @@ import type { ClientMemory } from '@lolraft/transport-kit';
 import type { TlsOptions } from '@lolraft/transport-kit';
 import type { Barrier, Check, HttpResponse, HttpRequest, Placement, Route } from '@lolraft/service-kit';
 import type { AppBackup } from './backup/app-backup.js';
-import type { RawSettings } from './given.js';
-import type { HttpCaller } from './http-access.js';
-import type { Setting, SettingAlias, Settings } from './settings.js';
+import type { RawSettings } from './settings/raw-settings.js';
+import type { HttpCaller } from './http/http-access.js';
+import type { Setting, SettingAlias, Settings } from './settings/settings.js';
 
 /** What an app adds to a node: its settings, and the parts that it makes from them. */
 export interface NodeApp<Own extends object = object> {

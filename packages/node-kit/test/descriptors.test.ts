@@ -1,7 +1,7 @@
 import { DEFAULT_LIMITS } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { connectionLimits, descriptorLimit } from '../src/descriptors.js';
+import { connectionLimits, descriptorLimit } from '../src/serve/descriptors.js';
 
 describe('connections and open files', () => {
   it('leave half of the descriptors to the node itself, however few there are', () => {

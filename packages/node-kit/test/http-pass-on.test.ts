@@ -2,7 +2,7 @@ import { UnavailableError } from '@lolraft/raft-core';
 import { type HttpRequest, HttpServer, jsonHttpResponse, type Route } from '@lolraft/service-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { HttpForwarder } from '../src/http-pass-on.js';
+import { HttpForwarder } from '../src/http/http-forwarder.js';
 
 describe('a forwarded HTTP request', () => {
   const servers: HttpServer[] = [];

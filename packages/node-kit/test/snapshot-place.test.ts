@@ -1,10 +1,10 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { parseSnapshotLocation } from '../src/snapshot-place.js';
-import { openSnapshots } from '../src/snapshots.js';
-import { checkSettings as check } from '../src/check-settings.js';
-import type { RawSettings } from '../src/given.js';
+import { parseSnapshotLocation } from '../src/settings/snapshot-location.js';
+import { openSnapshots } from '../src/serve/snapshots.js';
+import { checkSettings as check } from '../src/settings/check-settings.js';
+import type { RawSettings } from '../src/settings/raw-settings.js';
 import { PLAIN } from './support/plain-app.js';
 
 const checkSettings = (given: RawSettings) => check(PLAIN, given);

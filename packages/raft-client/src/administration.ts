@@ -1,4 +1,4 @@
-import type { CallerOptions } from './calls.js';
+import type { CallerOptions } from './calls/calls.js';
 
 export interface ChangeOptions extends CallerOptions {
   /** Makes the change only if `membership.index` of the status still has this value. */

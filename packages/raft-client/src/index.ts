@@ -11,9 +11,9 @@ export {
   type WriteOptions,
 } from './raft-client.js';
 export type { ChangeOptions, RaiseOptions, TuneOptions } from './administration.js';
-export type { CallEnd } from './call.js';
-export type { CallerOptions } from './calls.js';
-export type { ServiceCallOptions, ServiceStreamOptions } from './service-calls.js';
+export type { CallEnd } from './calls/call.js';
+export type { CallerOptions } from './calls/calls.js';
+export type { ServiceCallOptions, ServiceStreamOptions } from './calls/service-calls.js';
 export type { RaftClientOptions } from './options.js';
 export type { BackoffOptions } from './backoff.js';
 export { asJson, asText } from './decode.js';

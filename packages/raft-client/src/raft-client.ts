@@ -24,7 +24,7 @@ import {
   type WriteRequest,
   type WriteResponse,
 } from '@lolraft/raft-core';
-import { AddressBook } from './address-book.js';
+import { AddressBook } from './leader/address-book.js';
 import {
   CHANGE_TIMEOUT,
   type ChangeOptions,
@@ -32,16 +32,16 @@ import {
   type RaiseOptions,
   type TuneOptions,
 } from './administration.js';
-import { type Call, type CallEnd, unexpectedResponse, type ResponseTo } from './call.js';
-import { type CallerOptions, Calls, type CallSelector } from './calls.js';
-import { LeaderCalls } from './leader-calls.js';
-import { LeaderSearch } from './leader-search.js';
-import { Links } from './links.js';
-import { NodeCalls } from './node-calls.js';
+import { type Call, type CallEnd, unexpectedResponse, type ResponseTo } from './calls/call.js';
+import { type CallerOptions, Calls, type CallSelector } from './calls/calls.js';
+import { LeaderCalls } from './leader/leader-calls.js';
+import { LeaderSearch } from './leader/leader-search.js';
+import { Links } from './connections/links.js';
+import { NodeCalls } from './calls/node-calls.js';
 import { checkedOptions, type CheckedOptions, type RaftClientOptions } from './options.js';
-import { ServiceCalls, type ServiceCallOptions, type ServiceStreamOptions } from './service-calls.js';
-import { Sessions } from './sessions.js';
-import { checkedSnapshotParts } from './whole-snapshot.js';
+import { ServiceCalls, type ServiceCallOptions, type ServiceStreamOptions } from './calls/service-calls.js';
+import { Sessions } from './sessions/sessions.js';
+import { checkedSnapshotParts } from './snapshot-parts.js';
 
 /** The polling interval while waiting for a follower to catch up. */
 const CATCH_UP_POLL_MS = 20;

@@ -2,11 +2,11 @@ import { DEFAULT_GROUP, type MembershipStatus, nodeId } from '@lolraft/raft-core
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { AddressBook } from '../src/address-book.js';
+import { AddressBook } from '../src/leader/address-book.js';
 import { backoff } from '../src/backoff.js';
-import { CallQueue } from '../src/call-queue.js';
-import { Call } from '../src/call.js';
-import { TimerWheel } from '../src/deadlines.js';
+import { CallQueue } from '../src/calls/call-queue.js';
+import { Call } from '../src/calls/call.js';
+import { TimerWheel } from '../src/calls/timer-wheel.js';
 import { VirtualClock } from '@lolraft/raft-testkit';
 
 describe('deadlines of many items', () => {

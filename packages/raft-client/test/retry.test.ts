@@ -15,7 +15,7 @@ import {
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Answer } from '../src/index.js';
-import { decide } from '../src/retry.js';
+import { decide } from '../src/calls/retry.js';
 import { type FakeNode, payload, SILENCE, text } from './support/fake-cluster.js';
 import { type Settled, start, watch } from './support/fixture.js';
 

@@ -79,18 +79,23 @@ export { decodeSessions, encodeSessions } from './sessions/table-codec.js';
 export { Consensus } from './consensus/consensus.js';
 export { consensusOptions, DEFAULT_CONSENSUS_OPTIONS, type ConsensusOptions } from './consensus/options.js';
 export type { Effect, Input, Refusal } from './consensus/effects.js';
-export { holdsLease, leaseEnd } from './consensus/lease.js';
+export { holdsLease, leaseEnd } from './consensus/reads/lease.js';
 export type { ConsensusState, Leadership } from './consensus/state.js';
 export { AwakeClock } from './node/awake-clock.js';
 export { waitFor } from './node/wait-for.js';
 export { systemClock } from './node/system-clock.js';
 export { Events, type HostEvents } from './node/events.js';
 export { DEFAULT_HOST_LIMITS, hostLimits, MAX_ENTRY_BYTES, type HostLimits } from './node/limits.js';
-export { clusterIdOf, type ClusterOption, type MemberOption } from './node/founding.js';
-export { type Initialized, type InitOptions, waitForInit } from './node/init.js';
-export { RaftGroup } from './node/group.js';
-export type { PendingCalls } from './node/group-driver.js';
-export type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './node/administration.js';
+export { clusterIdOf, type ClusterOption, type MemberOption } from './node/bootstrap/bootstrap.js';
+export { type Initialized, type InitOptions, waitForInit } from './node/bootstrap/init.js';
+export { RaftGroup } from './node/group/group.js';
+export type { PendingCalls } from './node/group/group-driver.js';
+export type {
+  ChangedMembership,
+  ChangeOptions,
+  TransferredLeadership,
+  TuneOptions,
+} from './node/group/administration.js';
 export type {
   ApplyOptions,
   CallerOptions,
@@ -99,21 +104,32 @@ export type {
   SessionOptions,
   ClientSessionInfo,
   WriteOptions,
-} from './node/call-options.js';
-export type { WriteResult } from './node/proposals.js';
-export type { ReadResult } from './node/read-queue.js';
-export type { ForwardOptions } from './node/forwarder.js';
-export type { GroupOptions, HostOptions, NewGroupOptions } from './node/host-options.js';
-export type { GroupCallOptions, HostedGroup } from './node/host-groups.js';
+} from './node/calls/call-options.js';
+export type { WriteResult } from './node/group/proposals.js';
+export type { ReadResult } from './node/group/read-queue.js';
+export type { ForwardOptions } from './node/calls/forwarder.js';
+export type { GroupOptions, HostOptions, NewGroupOptions } from './node/host/host-options.js';
+export type { GroupCallOptions, HostedGroup } from './node/host/host-groups.js';
 export { compactionOptions, DEFAULT_COMPACTION, type CompactionOptions } from './node/snapshots/compaction-options.js';
-export { RESTORE_TERM_GAP } from './consensus/first-entries.js';
-export { changeSnapshot, importSnapshot, RESTORE_GAP, type RestoreChange, type RestoreSource } from './node/restore.js';
-export type { TakenSnapshot } from './node/snapshots/taking.js';
-export { encodeResource, openResource, type OpenResource, type ResourceHeader } from './node/snapshots/resource.js';
-export { RaftHost, type MountingHostOptions } from './node/host.js';
+export { RESTORE_TERM_GAP } from './consensus/election/first-entries.js';
+export {
+  changeSnapshot,
+  importSnapshot,
+  RESTORE_GAP,
+  type RestoreChange,
+  type RestoreSource,
+} from './node/bootstrap/restore.js';
+export type { TakenSnapshot } from './node/snapshots/snapshot-creator.js';
+export {
+  encodeResource,
+  openResource,
+  type OpenResource,
+  type ResourceHeader,
+} from './node/snapshots/format/resource.js';
+export { RaftHost, type MountingHostOptions } from './node/host/host.js';
 export { RaftNode, type NodeOptions } from './node/raft-node.js';
-export { bytesCodec, jsonCodec, type AppCodec, type Codec } from './node/codec.js';
-export { encodeError, unwrapResponse } from './node/app-answers.js';
+export { bytesCodec, jsonCodec, type AppCodec, type Codec } from './node/app/codec.js';
+export { encodeError, unwrapResponse } from './node/app/app-responses.js';
 export {
   checkAppMethods,
   typedApp,
@@ -121,7 +137,7 @@ export {
   type CommandContext,
   type TypedApp,
   type TypedCommand,
-} from './node/typed-app.js';
+} from './node/app/typed-app.js';
 
 // Former names.
 export {
@@ -161,8 +177,8 @@ export type {
 export {
   /** @deprecated Use `unwrapResponse`. */
   unwrapResponse as readAnswer,
-} from './node/app-answers.js';
+} from './node/app/app-responses.js';
 export type {
   /** @deprecated Use `ClientSessionInfo`. */
   ClientSessionInfo as SessionTerms,
-} from './node/call-options.js';
+} from './node/calls/call-options.js';

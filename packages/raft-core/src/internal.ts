@@ -3,13 +3,13 @@ export { areComparable, checkAt, decodeCheck, type Digest } from './node/compari
 export { hashBytes } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-digest.js';
-export { classifyBatch } from './node/judge-batch.js';
-export { initialMembersOf } from './node/founding.js';
+export { classifyBatch } from './node/group/classify-batch.js';
+export { initialMembersOf } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';
-export { trustStore } from './node/start-history.js';
-export { describeWaitingNode, NO_CLUSTER, requestInit, type WaitingNode } from './node/init-service.js';
-export { restoreConflict } from './node/restore-conflict.js';
-export { wasRestored } from './node/restore.js';
+export { trustStore } from './node/host/start-history.js';
+export { describeWaitingNode, NO_CLUSTER, requestInit, type WaitingNode } from './node/bootstrap/init-service.js';
+export { restoreConflict } from './node/bootstrap/restore-conflict.js';
+export { wasRestored } from './node/bootstrap/restore.js';
 export {
   hostOfReplica,
   memberId,
@@ -26,4 +26,4 @@ export {
   storedGroupName,
   storedMemberName,
 } from './model/replica-names.js';
-export { Semaphore } from './node/snapshots/slots.js';
+export { Semaphore } from './node/snapshots/transfer/semaphore.js';

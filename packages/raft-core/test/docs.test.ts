@@ -3,9 +3,9 @@ import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
 import { DEFAULT_CONSENSUS_OPTIONS } from '../src/consensus/options.js';
 import type { Setting } from '../src/model/service.js';
-import { bootstrapConfiguration } from '../src/node/founding.js';
+import { bootstrapConfiguration } from '../src/node/bootstrap/bootstrap.js';
 import { hostLimits } from '../src/node/limits.js';
-import { listSettings } from '../src/node/settings.js';
+import { listSettings } from '../src/node/group/settings.js';
 import { DEFAULT_COMPACTION } from '../src/node/snapshots/compaction-options.js';
 
 const page = readFileSync(new URL('../../../../docs/tuning.md', import.meta.url), 'utf8');

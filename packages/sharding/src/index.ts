@@ -1,7 +1,7 @@
 export * from './keys/key-range.js';
-export { RangeOwnership, type OrderContext, type StoredOwnership } from './group/holdings.js';
+export { RangeOwnership, type OrderContext, type StoredOwnership } from './group/range-ownership.js';
 export * from './group/orders.js';
-export * from './group/parted-app.js';
+export * from './group/shardable-app.js';
 export type { AppLogOptions } from './group/warnings.js';
 export {
   type Departure,
@@ -10,7 +10,7 @@ export {
   type WatchCoverage,
   watchCoverageOf,
   type OwnershipPeriod,
-} from './group/stays.js';
+} from './group/ownership-periods.js';
 export { GROUP_ELSEWHERE, NOT_HERE } from './group/not-here.js';
 export { ShardApp, type ShardAppOptions } from './group/shard-app.js';
 export { openShardState, type OpenedState, type StoredShard } from './group/shard-snapshot.js';
@@ -59,11 +59,11 @@ export {
   COORDINATOR_TIMES,
   type MoveCoordinatorOptions,
   type CoordinatorTimes,
-} from './moves/conductor.js';
-export { ShardRuntime } from './host/shard-duties.js';
-export type { HostCallOptions, ShardRuntimeOptions } from './host/shard-duty-options.js';
+} from './moves/move-coordinator.js';
+export { ShardRuntime } from './host/shard-runtime.js';
+export type { HostCallOptions, ShardRuntimeOptions } from './host/shard-runtime-options.js';
 export { ShardHost, type ShardHostOptions } from './host/shard-host.js';
-export { nextInitialSplit } from './moves/next-cut.js';
+export { nextInitialSplit } from './moves/next-initial-split.js';
 export { placeNew, plan, planLeaders, type PlannedChange, type PlannedLeader } from './planner/plan.js';
 export type { GroupWeights } from './planner/placement.js';
 export { keyedApp, type Applied, type KeyedApp } from './keyed/keyed-app.js';
@@ -102,7 +102,7 @@ export {
   RangeOwnership as Holdings,
   /** @deprecated Use `StoredOwnership`. */
   type StoredOwnership as StoredHoldings,
-} from './group/holdings.js';
+} from './group/range-ownership.js';
 export {
   /** @deprecated Use `ShardQuery`. */
   type ShardQuery as Question,
@@ -126,7 +126,7 @@ export type {
   TypedShardableApp as TypedPartedApp,
   /** @deprecated Use `KeyTransfer`. */
   KeyTransfer as Parts,
-} from './group/parted-app.js';
+} from './group/shardable-app.js';
 export {
   /** @deprecated Use `OwnershipPeriod`. */
   type OwnershipPeriod as Stay,
@@ -134,15 +134,15 @@ export {
   type WatchCoverage as Sight,
   /** @deprecated Use `watchCoverageOf`. */
   watchCoverageOf as sightOf,
-} from './group/stays.js';
+} from './group/ownership-periods.js';
 export {
   /** @deprecated Use `ShardRuntime`. */
   ShardRuntime as ShardDuties,
-} from './host/shard-duties.js';
+} from './host/shard-runtime.js';
 export type {
   /** @deprecated Use `ShardRuntimeOptions`. */
   ShardRuntimeOptions as ShardDutyOptions,
-} from './host/shard-duty-options.js';
+} from './host/shard-runtime-options.js';
 export {
   /** @deprecated Use `endsAfter`. */
   endsAfter as endsBehind,
@@ -156,11 +156,11 @@ export {
   type CoordinatorTimes as ConductorTimes,
   /** @deprecated Use `COORDINATOR_TIMES`. */
   COORDINATOR_TIMES as CONDUCTOR_TIMES,
-} from './moves/conductor.js';
+} from './moves/move-coordinator.js';
 export {
   /** @deprecated Use `nextInitialSplit`. */
   nextInitialSplit as nextCut,
-} from './moves/next-cut.js';
+} from './moves/next-initial-split.js';
 export type {
   /** @deprecated Use `MoveDeps`. */
   MoveDeps as MoveSite,

@@ -1,7 +1,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import { crc32c } from '@lolraft/raft-core';
 import type { Body } from './bucket.js';
-import { SLICE_BYTES, type TimeSlicer } from './slices.js';
+import { SLICE_BYTES, type TimeSlicer } from './time-slicer.js';
 
 /** Collects the bytes of one part from chunks of any size, and hashes them incrementally. */
 export class PartBuffer {

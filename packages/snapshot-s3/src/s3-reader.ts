@@ -9,7 +9,7 @@ import {
 import type { Bucket } from './bucket.js';
 import { failure, isNotFound, statusOf } from './failures.js';
 import type { Interruptible } from './interruptible.js';
-import { TimeSlicer } from './slices.js';
+import { TimeSlicer } from './time-slicer.js';
 
 const MAX_CHUNK_BYTES = 1024 * 1024;
 const BACKOFF_MS = 200;

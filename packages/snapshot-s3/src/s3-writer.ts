@@ -14,7 +14,7 @@ import {
 import type { Bucket, Upload } from './bucket.js';
 import { failure, isNoSuchUpload, statusOf } from './failures.js';
 import { PartBuffer } from './part-buffer.js';
-import { TimeSlicer } from './slices.js';
+import { TimeSlicer } from './time-slicer.js';
 
 /** S3's limit. */
 const MAX_PARTS = 10_000;

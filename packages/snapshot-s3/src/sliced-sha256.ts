@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import { SLICE_BYTES, TimeSlicer } from './slices.js';
+import { SLICE_BYTES, TimeSlicer } from './time-slicer.js';
 
 type Data = string | ArrayBuffer | ArrayBufferView;
 

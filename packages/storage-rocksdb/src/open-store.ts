@@ -23,7 +23,7 @@ import { ALL_KEYS, STORE_KEY } from './log/keys.js';
 import { adopt, loadGroups } from './log/load.js';
 import { seal, unseal } from './log/sealed.js';
 import { Database, loadNative } from './native/database.js';
-import { claim, release } from './open-here.js';
+import { claim, release } from './open-directories.js';
 
 const STORE_RECORD_VERSION = 1;
 /** Keys that one batch deletes; more would hold up the event loop. */

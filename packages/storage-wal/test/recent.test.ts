@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { InternCache } from '../src/log/recent.js';
+import { InternCache } from '../src/log/intern-cache.js';
 
 describe('interned bytes', () => {
   it('are stored and decoded once, and share no memory with the input', () => {

@@ -13,7 +13,7 @@ import {
 } from '@lolraft/transport-kit';
 import { parseAddress } from './address.js';
 import { StreamOpening } from './dial/stream-opening.js';
-import { LINK_CODEC } from './language.js';
+import { LINK_CODEC } from './stream-codec.js';
 import { CONNECT } from './methods.js';
 import { GrpcListener } from './serve/listener.js';
 import { dialOptions, type GrpcSettings } from './settings.js';

@@ -24,7 +24,7 @@ import {
 } from '@lolraft/transport-kit';
 import { parseAddress } from './address.js';
 import { StreamOpening, StreamRefused } from './dial/stream-opening.js';
-import { CLIENT_CODEC } from './language.js';
+import { CLIENT_CODEC } from './stream-codec.js';
 import { DUPLEX_HEADER, PIPELINE } from './methods.js';
 import { dialOptions, resolveSettings, type GrpcOptions, type GrpcSettings } from './settings.js';
 

@@ -1,6 +1,6 @@
 import { securityOf, type Channel, type ChannelEvents, type ChannelSecurity } from '@lolraft/transport-kit';
 import type { Socket } from 'node:net';
-import type { StreamCodec } from './language.js';
+import type { StreamCodec } from './stream-codec.js';
 
 /** The interface that the client and server sides of a bidirectional stream share. */
 export interface BytesStream {

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { LINK_CODEC } from '../src/language.js';
+import { LINK_CODEC } from '../src/stream-codec.js';
 import { StreamChannel } from '../src/stream-channel.js';
 
 /** A channel over a stream that never finishes a write. */

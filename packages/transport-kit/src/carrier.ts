@@ -1,11 +1,11 @@
 import type { LocalIdentity, TransportHandlers } from '@lolraft/raft-core';
 import type { ListenAddress } from './address.js';
-import type { Admitted } from './admission.js';
-import type { Channel, ChannelSecurity } from './channel.js';
-import type { ClientMemory } from './client-memory.js';
+import type { Admitted } from './server/admission.js';
+import type { Channel, ChannelSecurity } from './connection/channel.js';
+import type { ClientMemory } from './server/client-memory.js';
 import type { TransportLimits, TransportTimings } from './limits.js';
 import type { ServiceHandlers, ConnectionGuard } from './security/gate.js';
-import type { ClientTlsOptions, TlsOptions } from './tls.js';
+import type { ClientTlsOptions, TlsOptions } from './security/tls.js';
 
 /** Exactly one callback runs, once and asynchronously. Neither runs after the opening is terminated. */
 export interface OpeningEvents {

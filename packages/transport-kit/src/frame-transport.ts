@@ -18,15 +18,15 @@ import {
 import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
-import type { Channel } from './channel.js';
-import type { ClientMemory } from './client-memory.js';
-import { ClientScheduler } from './client-share.js';
-import { CloseCode } from './close-codes.js';
-import { Connection, NO_OWNER, type ConnectionOptions } from './connection.js';
-import { Dial, type DialEvents } from './dial.js';
-import { HandshakeAcceptor } from './entrance.js';
-import { runIsolated } from './fail-loudly.js';
-import { fragmentedFraming, unfragmentedFraming } from './framing.js';
+import type { Channel } from './connection/channel.js';
+import type { ClientMemory } from './server/client-memory.js';
+import { ClientScheduler } from './server/client-scheduler.js';
+import { CloseCode } from './connection/close-codes.js';
+import { Connection, NO_OWNER, type ConnectionOptions } from './connection/connection.js';
+import { Dial, type DialEvents } from './connection/dial.js';
+import { HandshakeAcceptor } from './server/handshake-acceptor.js';
+import { runIsolated } from './run-isolated.js';
+import { fragmentedFraming, unfragmentedFraming } from './connection/framing.js';
 import {
   ENVELOPE_RESERVE,
   frameLimitsOf,
@@ -38,20 +38,20 @@ import {
   type TransportLimits,
   type TransportTimings,
 } from './limits.js';
-import { listenWhenResolved } from './listen.js';
-import type { LinkContext } from './peer-link.js';
-import { PeerSession } from './peer-session.js';
-import { Peers } from './peers.js';
-import { openRepeatedly } from './repeated-opening.js';
-import { ServedClient } from './served-client.js';
-import { duplexResponses } from './served-duplex.js';
+import { listenWhenResolved } from './server/listen.js';
+import type { LinkContext } from './peer/peer-link.js';
+import { PeerSession } from './peer/peer-session.js';
+import { Peers } from './peer/peers.js';
+import { openRepeatedly } from './connection/repeated-opening.js';
+import { ServedClient } from './server/served-client.js';
+import { duplexResponses } from './server/served-duplex.js';
 import type { AccessPolicy } from './security/access-policy.js';
 import { exposureOf } from './security/exposure.js';
 import { Gate, guarded, ConnectionGuard, type ServiceHandlers } from './security/gate.js';
 import type { NodeName } from './security/node-name.js';
 import { RefusalLog } from './security/refusal-log.js';
-import { nodeNameOf, peerProblem, type TlsOptions } from './tls.js';
-import { FlushScheduler } from './turn.js';
+import { nodeNameOf, peerProblem, type TlsOptions } from './security/tls.js';
+import { FlushScheduler } from './connection/flush-scheduler.js';
 
 export interface FrameTransportOptions {
   /** `host:port`, `[v6]:port`, a port, or `{ host, port }`; loopback unless a host is named. Default: a free port. */

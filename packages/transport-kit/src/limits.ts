@@ -1,7 +1,7 @@
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
 import type { FrameLimits } from '@lolraft/raft-wire';
-import type { BackoffOptions } from './backoff.js';
-import type { KeepAliveOptions } from './silence.js';
+import type { BackoffOptions } from './connection/backoff.js';
+import type { KeepAliveOptions } from './connection/idle-detector.js';
 
 /** Limits on all resources that peers and clients can consume. */
 export interface TransportLimits {

@@ -7,8 +7,8 @@ import {
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { Inbox } from '../src/inbox.js';
-import { Pump } from '../src/pump.js';
+import { Inbox } from '../src/streams/inbox.js';
+import { Pump } from '../src/streams/pump.js';
 import { linked } from './support/linked.js';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -1,7 +1,7 @@
 import { DEFAULT_GROUP, type ServiceRequest } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { ClientMemory } from '../src/client-memory.js';
+import type { ClientMemory } from '../src/server/client-memory.js';
 import { linked } from './support/linked.js';
 
 const KEEP_ALIVE = { interval: 1e9, timeout: 1e9 };

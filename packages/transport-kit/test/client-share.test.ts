@@ -8,14 +8,14 @@ import {
 import { decodeServerFrame, encodeClientFrame, type ClientMessage } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { Channel, ChannelEvents } from '../src/channel.js';
-import { ClientScheduler, type IncrementalTask } from '../src/client-share.js';
-import { CloseCode } from '../src/close-codes.js';
-import { Connection, NO_OWNER } from '../src/connection.js';
-import { unfragmentedFraming } from '../src/framing.js';
+import type { Channel, ChannelEvents } from '../src/connection/channel.js';
+import { ClientScheduler, type IncrementalTask } from '../src/server/client-scheduler.js';
+import { CloseCode } from '../src/connection/close-codes.js';
+import { Connection, NO_OWNER } from '../src/connection/connection.js';
+import { unfragmentedFraming } from '../src/connection/framing.js';
 import { resolveLimits } from '../src/limits.js';
-import { ServedClient } from '../src/served-client.js';
-import { FlushScheduler } from '../src/turn.js';
+import { ServedClient } from '../src/server/served-client.js';
+import { FlushScheduler } from '../src/connection/flush-scheduler.js';
 
 /** Waits for the next event loop turn, after everything that is already scheduled. */
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -2,7 +2,7 @@ import { nodeId, storeId, type LocalIdentity } from '@lolraft/raft-core';
 import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { agreeOnProtocol, checkHello, checkHelloReply } from '../src/handshake.js';
+import { agreeOnProtocol, checkHello, checkHelloReply } from '../src/connection/handshake.js';
 
 const local: LocalIdentity = {
   cluster: 'a'.repeat(32) as LocalIdentity['cluster'],

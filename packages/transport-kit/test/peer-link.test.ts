@@ -9,13 +9,13 @@ import {
 import { PROTOCOL_MAX } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { CloseCode } from '../src/close-codes.js';
-import type { Connection } from '../src/connection.js';
-import type { Dial, DialEvents } from '../src/dial.js';
-import { identityOf } from '../src/handshake.js';
+import { CloseCode } from '../src/connection/close-codes.js';
+import type { Connection } from '../src/connection/connection.js';
+import type { Dial, DialEvents } from '../src/connection/dial.js';
+import { identityOf } from '../src/connection/handshake.js';
 import { resolveTimings } from '../src/limits.js';
-import { PeerLink } from '../src/peer-link.js';
-import type { PeerSession } from '../src/peer-session.js';
+import { PeerLink } from '../src/peer/peer-link.js';
+import type { PeerSession } from '../src/peer/peer-session.js';
 
 function identity(node: string, incarnation: number): LocalIdentity {
   return {

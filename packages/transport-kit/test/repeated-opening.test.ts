@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { OpeningEvents } from '../src/carrier.js';
-import type { Channel } from '../src/channel.js';
-import { openRepeatedly } from '../src/repeated-opening.js';
+import type { Channel } from '../src/connection/channel.js';
+import { openRepeatedly } from '../src/connection/repeated-opening.js';
 
 /** All attempts hang except the third, which `third` settles. */
 async function run(third: (events: OpeningEvents) => void): Promise<{ result: string; terminated: number[] }> {

@@ -1,10 +1,10 @@
 import { FrameReader, FrameWriter } from '@lolraft/raft-wire';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { Channel } from '../src/channel.js';
-import { Connection, NO_OWNER } from '../src/connection.js';
-import { fragmentedFraming } from '../src/framing.js';
-import { FlushScheduler } from '../src/turn.js';
+import type { Channel } from '../src/connection/channel.js';
+import { Connection, NO_OWNER } from '../src/connection/connection.js';
+import { fragmentedFraming } from '../src/connection/framing.js';
+import { FlushScheduler } from '../src/connection/flush-scheduler.js';
 
 /** A connection whose channel keeps each frame without copying. A stuck channel reports the frames as unsent. */
 function sender({ freesFrames = true, isStuck = false } = {}) {

@@ -2,12 +2,12 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { checkMemberAddress, formatAddress, parseListen } from '../src/address.js';
-import { Backoff } from '../src/backoff.js';
-import { encodeBatches } from '../src/batching.js';
-import { fitReason } from '../src/close-codes.js';
-import { DeadlineScanner } from '../src/deadlines.js';
-import { unfragmentedFraming } from '../src/framing.js';
-import { IdleDetector } from '../src/silence.js';
+import { Backoff } from '../src/connection/backoff.js';
+import { encodeBatches } from '../src/connection/batching.js';
+import { fitReason } from '../src/connection/close-codes.js';
+import { DeadlineScanner } from '../src/deadline-scanner.js';
+import { unfragmentedFraming } from '../src/connection/framing.js';
+import { IdleDetector } from '../src/connection/idle-detector.js';
 
 /** Resolves once the condition holds; fails after eight seconds. */
 async function until(what: string, condition: () => boolean): Promise<void> {

@@ -9,7 +9,7 @@ import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
 import { overview } from './modes/overview.js';
 import { profile } from './modes/profile.js';
-import { print, logProgress } from './modes/say.js';
+import { print, logProgress } from './modes/output.js';
 import { shards } from './modes/shards.js';
 import { soak } from './modes/soak.js';
 import { start } from './modes/start.js';

@@ -1,11 +1,11 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Epochs, HistoryViolation } from '../src/load/epochs.js';
-import { LeaseTracker } from '../src/load/lease-book.js';
+import { LeaseTracker } from '../src/load/lease-tracker.js';
 import { checkLocalRead } from '../src/load/local-reads.js';
 import { LastValues } from '../src/load/last-values.js';
 import type { MapOperation } from '../src/load/map-operation.js';
-import { ObservedChanges } from '../src/load/told-changes.js';
+import { ObservedChanges } from '../src/load/observed-changes.js';
 import { checkWriteCount } from '../src/load/write-count.js';
 import { checkOwners, checkMatchesMap, type OwnershipReport } from '../src/shards/owners.js';
 

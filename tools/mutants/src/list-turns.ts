@@ -11,7 +11,7 @@ export const TURNS: readonly Mutant[] = [
     breaks: 'a group at rest finds out that it has no leader',
     // Either place alone keeps the messages off the next connection.
     edits: ['this.#liveness.peerDown', 'this.#peersUp.add'].map((next) => ({
-      file: 'packages/raft-core/src/node/host.ts',
+      file: 'packages/raft-core/src/node/host/host.ts',
       find: `this.#outbox.drop(peer.node);\n        ${next}`,
       replace: next,
     })),

@@ -1,6 +1,6 @@
 import type { ApplyOptions, WriteResult } from '@lolraft/raft-core';
 import { CapacityQueue } from './capacity-queue.js';
-import type { KvsGroup } from './store-calls.js';
+import type { KvsGroup } from '../service/local-store.js';
 
 /** Smaller writes never wait: a group queues 16,384 writes and 64 MiB, so they reach the count limit first. */
 const SMALL_BYTES = 2 * 1024;

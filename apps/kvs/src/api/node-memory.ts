@@ -2,9 +2,9 @@ import { type Command, DEFAULT_MAX_VALUE_BYTES, type Operation, REQUEST_OVERHEAD
 import { type GroupId, RaftError, type WriteRequest } from '@lolraft/raft-core';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import { MemoryAccount, MemoryBudget } from './memory-budget.js';
-import { bufferBytes } from '../quota.js';
-import type { Store } from '../state/store.js';
-import { readCommand } from '../users/asked.js';
+import { bufferBytes } from '../machine/quota.js';
+import type { Store } from '../machine/state/store.js';
+import { readCommand } from '../machine/users/requests.js';
 import type { Call } from './call.js';
 import { ResponseBounds } from './response-bounds.js';
 import { isSmallPut } from './small-put.js';

@@ -6,10 +6,10 @@ import {
   PAGE_BYTES,
   REQUEST_OVERHEAD_BYTES,
 } from '@lolraft/kvs-client';
-import { responseBytes } from '../state/key-value.js';
-import { boundsOf, keyBytes } from '../state/keys.js';
-import type { Store } from '../state/store.js';
-import { CALL_MS } from './store-calls.js';
+import { responseBytes } from '../machine/state/key-value.js';
+import { boundsOf, keyBytes } from '../machine/tree/keys.js';
+import type { Store } from '../machine/state/store.js';
+import { CALL_MS } from '../service/local-store.js';
 
 /** Every key counts as at least so large. This covers its numbers, and small puts need not be remembered. */
 const MIN_ENTRY_BYTES = 8 * 1024;

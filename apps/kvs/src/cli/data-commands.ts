@@ -10,7 +10,7 @@ import {
 } from '@lolraft/kvs-client';
 import { InvalidArgumentError, type ReadLevel } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
-import { keyValueView } from '../json/views.js';
+import { keyValueView } from '../api/json/views.js';
 import {
   decodeText,
   type Encoding,

@@ -3,8 +3,8 @@ import { EXIT, milliseconds, missingUnitNote, print, processTerminal, table, who
 import type { KvsClient } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';
-import { hasShards } from '../shards/gathering.js';
-import { countOnShards } from '../shards/revoked-keys.js';
+import { hasShards } from '../shards/backup/backup-source.js';
+import { countOnShards } from '../shards/leases/revoked-keys.js';
 import { jsonBytes, printBytes, displayBytes } from './io.js';
 import { addClientOptions, type ClientOptions, encodingOf, withClient } from './session.js';
 

@@ -3,8 +3,8 @@ import { commandProcess, EXIT, Fields, parseJson, print, processTerminal } from 
 import { MAX_RESPONSE_BYTES, type OperationResult } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';
-import { type TxnForm, txnOf } from '../json/txn.js';
-import { txnView } from '../json/views.js';
+import { type TxnForm, txnOf } from '../api/json/txn.js';
+import { txnView } from '../api/json/views.js';
 import { printBytes, readStdin, readValueFile, TAB } from './io.js';
 import { addClientOptions, type ClientOptions, refuseEncoding, withClient } from './session.js';
 

@@ -2,7 +2,7 @@ import { EXIT, wholeNumber } from '@lolraft/cli-kit';
 import type { Change, WatchedKeys } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
-import { changeView } from '../json/views.js';
+import { changeView } from '../api/json/views.js';
 import { runForChange } from './change-command.js';
 import { decodeText, type Encoding, jsonBytes, printBytes, displayBytes, TAB } from './io.js';
 import { addClientOptions, type ClientOptions, encodingOf, withClient } from './session.js';

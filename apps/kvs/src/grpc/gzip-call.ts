@@ -2,7 +2,7 @@ import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { retainable } from '../api/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
-import { GrpcResponse } from './answer.js';
+import { GrpcResponse } from './response.js';
 import type { FailureOf } from './contract.js';
 import { type MessageBudget, MessageReader, withPrefix } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';

@@ -1,5 +1,5 @@
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
-import { GrpcResponse } from './answer.js';
+import { GrpcResponse } from './response.js';
 import type { FailureOf, GrpcCaller, GrpcStreamHandler, GrpcResponseSink, GrpcStreamMethod } from './contract.js';
 import { type MessageBudget, MessageReader } from './messages.js';
 import { GrpcError, GrpcStatus } from './status.js';

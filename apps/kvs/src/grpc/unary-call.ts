@@ -1,6 +1,6 @@
 import { STALL_MS } from '../api/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
-import { GrpcResponse } from './answer.js';
+import { GrpcResponse } from './response.js';
 import type { SocketCaller } from './caller.js';
 import type { FailureOf, GrpcMethod, LongMessage } from './contract.js';
 import { type MessageBudget, MessageReader } from './messages.js';

@@ -2,7 +2,7 @@ import { type LocalCluster, LocalFailure, type LocalNode, nodeTable, seconds } f
 import { RaftClient } from '@lolraft/raft-client';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
 import { NumberedWrites } from './numbered-writes.js';
-import { runScenario } from './stage.js';
+import { runScenario } from './run-scenario.js';
 import { check, Steps, until } from './steps.js';
 import { get, readNode } from './store-calls.js';
 

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { Counters } from './counters.js';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
-import { runScenario } from './stage.js';
+import { runScenario } from './run-scenario.js';
 import { check, Steps, until } from './steps.js';
 
 const SHARDS = 6;

@@ -1,6 +1,6 @@
 import { EntryKind, RaftError, supports, type Timer } from '@lolraft/raft-core';
-import { CHECKPOINTS_SINCE, USERS_SINCE } from '../state/commands-since.js';
-import type { StoreDeps } from './site.js';
+import { CHECKPOINTS_SINCE, USERS_SINCE } from '../machine/state/commands-since.js';
+import type { StoreDeps } from './store-deps.js';
 
 /** The interval between checks of whether all members are connected. */
 const INTERVAL_MS = 100;

@@ -9,16 +9,16 @@ import {
   type MountedService,
   systemClock,
 } from '@lolraft/raft-core';
-import type { KvsApp } from '../app.js';
+import type { KvsApp } from '../machine/app.js';
 import { InitialVersion } from './initial-version.js';
-import { useOf } from '../quota-use.js';
+import { useOf } from '../machine/quota-use.js';
 import { lessorService } from './lessor.js';
-import { compactForQuota } from './make-room.js';
+import { compactForQuota } from './quota-compaction.js';
 import { NeededVersion } from './needed-version.js';
-import type { ServedGroup, StoreDeps } from './site.js';
+import type { ServedGroup, StoreDeps } from './store-deps.js';
 import { type HistoryOptions, StoreHistory } from './store-history.js';
 import { StoreLeases } from './store-leases.js';
-import { STATS_QUERY } from '../state/stats-query.js';
+import { STATS_QUERY } from '../machine/state/stats-query.js';
 
 export interface KvsServiceOptions extends HistoryOptions {
   readonly leases?: Partial<KeeperOptions>;

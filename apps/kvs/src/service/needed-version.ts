@@ -1,5 +1,5 @@
 import { ChangeInProgressError, type Clock, ClusterVersionError, type RaftError } from '@lolraft/raft-core';
-import type { ServedGroup } from './site.js';
+import type { ServedGroup } from './store-deps.js';
 
 /** How long to retry: a member that has just started may not be connected to the leader yet. */
 const RAISE_TIMEOUT_MS = 1_000;

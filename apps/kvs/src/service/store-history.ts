@@ -1,8 +1,8 @@
 import { NO_FORWARDING } from '@lolraft/app-kit';
 import { type Command, MAX_RETENTION_REVISIONS, type Retention } from '@lolraft/kvs-client';
 import { EntryKind, type Timer } from '@lolraft/raft-core';
-import { CHANGE_BYTES } from '../state/history.js';
-import type { StoreDeps } from './site.js';
+import { CHANGE_BYTES } from '../machine/history/history.js';
+import type { StoreDeps } from './store-deps.js';
 
 /** The history of a new store takes at most this part of the quota, which leaves space for keys. */
 const HISTORY_SHARE = 1 / 4;

@@ -8,10 +8,10 @@ import {
 } from '@lolraft/kvs-client';
 import { AppError, InvalidArgumentError, unwrapResponse, UnavailableError } from '@lolraft/raft-core';
 import { NOT_HERE } from '@lolraft/sharding/client';
-import type { LeaseListener } from '../app.js';
-import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
-import { decodeUserResponse } from '../users/envelope.js';
-import type { StoreDeps } from './site.js';
+import type { LeaseListener } from '../machine/app.js';
+import { CHECKPOINTS_SINCE } from '../machine/state/commands-since.js';
+import { decodeUserResponse } from '../machine/users/envelope.js';
+import type { StoreDeps } from './store-deps.js';
 
 /** Keeps the leases of one store while this node leads: see `LeaseKeeper` for what it promises, and why that holds. */
 export class StoreLeases implements LeaseListener {

@@ -1,7 +1,7 @@
 import { ByteReader } from '@lolraft/app-kit';
 import { CorruptionError } from '@lolraft/raft-core';
-import { varintLength, writeVarint } from '../state/bytes.js';
-import type { Store } from '../state/store.js';
+import { varintLength, writeVarint } from '../machine/tree/bytes.js';
+import type { Store } from '../machine/state/store.js';
 
 /**
  * Format of guards that move to another shard: a version byte, distinct from the versions of moved keys; the count;

@@ -1,10 +1,10 @@
 import { ByteReader, LENGTH_BYTES } from '@lolraft/app-kit';
 import { leaseRoutingKey } from '@lolraft/kvs-client';
 import { CorruptionError } from '@lolraft/raft-core';
-import { varintLength, writeVarint } from '../state/bytes.js';
-import type { Bounds, Key } from '../state/keys.js';
-import { keyBytes } from '../state/keys.js';
-import type { MovedLease, Store } from '../state/store.js';
+import { varintLength, writeVarint } from '../machine/tree/bytes.js';
+import type { Bounds, Key } from '../machine/tree/keys.js';
+import { keyBytes } from '../machine/tree/keys.js';
+import type { MovedLease, Store } from '../machine/state/store.js';
 import { explicitHistoryBytes } from './retention.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { Retention } from '@lolraft/kvs-client';
-import type { Store } from '../state/store.js';
+import type { Store } from '../machine/state/store.js';
 
 /**
  * Default history limit of a shard. It serves lagging watches and paged ranges, and is small because a node may have

@@ -1,6 +1,6 @@
 import { firstKeyFrom } from '@lolraft/kvs-client';
 import type { KeyRange } from '@lolraft/sharding';
-import { type Bounds, toKey } from '../state/keys.js';
+import { type Bounds, toKey } from '../machine/tree/keys.js';
 
 /** Converts a shard's range to byte keys. Undefined if it starts after every byte key. */
 export function boundsOf({ from, to }: KeyRange): Bounds | undefined {

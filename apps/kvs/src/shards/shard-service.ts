@@ -12,17 +12,17 @@ import {
 } from '@lolraft/raft-core';
 import { NOT_HERE } from '@lolraft/sharding';
 import { InitialVersion } from '../service/initial-version.js';
-import type { QuotaUse } from '../quota-use.js';
+import type { QuotaUse } from '../machine/quota-use.js';
 import { lessorService } from '../service/lessor.js';
-import { compactForQuota, stepBytes } from '../service/make-room.js';
+import { compactForQuota, stepBytes } from '../service/quota-compaction.js';
 import { NeededVersion } from '../service/needed-version.js';
-import type { ServedGroup } from '../service/site.js';
+import type { ServedGroup } from '../service/store-deps.js';
 import { StoreHistory } from '../service/store-history.js';
 import { StoreLeases } from '../service/store-leases.js';
-import { CHECKPOINTS_SINCE } from '../state/commands-since.js';
-import { EndedLeases } from './ended-leases.js';
-import { LeaseEndFeed } from './lease-end-feed.js';
-import { LeaseSweeper } from './lease-sweeper.js';
+import { CHECKPOINTS_SINCE } from '../machine/state/commands-since.js';
+import { EndedLeases } from './leases/ended-leases.js';
+import { LeaseEndFeed } from './leases/lease-end-feed.js';
+import { LeaseSweeper } from './leases/lease-sweeper.js';
 import { explicitRetention } from './retention.js';
 import type { ShardedKvsApp } from './sharded-app.js';
 

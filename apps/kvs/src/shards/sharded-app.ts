@@ -15,11 +15,11 @@ import {
   type Serving,
   watchCoverageOf,
 } from '@lolraft/sharding';
-import { KvsApp, type KvsAppOptions } from '../app.js';
-import { type Bounds, keyBytes } from '../state/keys.js';
-import { readNewRevisions } from '../state/new-revisions.js';
-import { readCommand, readQuery } from '../users/asked.js';
-import type { ShardCoverage } from '../watch/sight.js';
+import { KvsApp, type KvsAppOptions } from '../machine/app.js';
+import { type Bounds, keyBytes } from '../machine/tree/keys.js';
+import { readNewRevisions } from '../machine/state/new-revisions.js';
+import { readCommand, readQuery } from '../machine/users/requests.js';
+import type { ShardCoverage } from '../service/watch/coverage.js';
 import { type DecodedKeys, decodeKeys, encodeKeys } from './moved-keys.js';
 import { addGuards, encodeGuards } from './moved-guards.js';
 import { refuseOnShards } from './refuse.js';

@@ -13,17 +13,17 @@ import {
 import { DIRECTORY, directoryCodec, encodeShardQuery, ShardRuntime } from '@lolraft/sharding';
 import { NodeMemory } from '../api/node-memory.js';
 import { EarlyWarnings } from '../early-warnings.js';
-import { OwnWrites } from '../http/own-writes.js';
-import { heapWarning } from '../quota.js';
-import { quotaReport } from '../quota-report.js';
-import type { Store } from '../state/store.js';
-import { neededBytes, type QuotaUse, QuotaWarnings } from '../quota-use.js';
-import { initialSplitKeys } from './first-cuts.js';
+import { OwnWrites } from '../api/http/own-writes.js';
+import { heapWarning } from '../machine/quota.js';
+import { quotaReport } from '../service/quota-report.js';
+import type { Store } from '../machine/state/store.js';
+import { neededBytes, type QuotaUse, QuotaWarnings } from '../machine/quota-use.js';
+import { initialSplitKeys } from './initial-split-keys.js';
 import { ShardService } from './shard-service.js';
 import { ShardedKvsApp } from './sharded-app.js';
-import type { CoverageLookup } from '../watch/sight.js';
-import { WatchService } from '../watch/watch-service.js';
-import { FailureReporter } from './troubles.js';
+import type { CoverageLookup } from '../service/watch/coverage.js';
+import { WatchService } from '../service/watch/watch-service.js';
+import { FailureReporter } from './failure-reporter.js';
 import { tlsOnly } from './tls-only.js';
 
 const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
@@ -232,8 +232,8 @@ export function composeSharded(
       client = own;
       if (http !== undefined && httpApi === true) {
         const [{ kvsRoutes }, { shardStores }] = await Promise.all([
-          import('../http/routes.js'),
-          import('../http/shard-store.js'),
+          import('../api/http/routes.js'),
+          import('../api/http/shard-store.js'),
         ]);
         const authorize = http.authorize.bind(http);
         http.mount(kvsRoutes({ authorize, open: shardStores(own, writes), maxValueBytes, memory: clientMemory, warn }));

@@ -3,10 +3,10 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';
 import { CHUNK_BYTES } from '../../src/api/response-size.js';
-import { toJson } from '../../src/etcd/json.js';
-import { jsonChunks as etcdChunks, pagedMessage } from '../../src/etcd/long/paged-encoding.js';
-import { proto } from '../../src/etcd/wire.js';
-import { jsonChunks, jsonText } from '../../src/http/json-chunks.js';
+import { toJson } from '../../src/api/etcd/gateway/json.js';
+import { jsonChunks as etcdChunks, pagedMessage } from '../../src/api/etcd/paging/paged-encoding.js';
+import { proto } from '../../src/api/etcd/wire.js';
+import { jsonChunks, jsonText } from '../../src/api/http/json-chunks.js';
 
 const CALL = { gone: new AbortController().signal };
 const kvOf = (bytes: number): object => ({ key: Buffer.from('k'), value: Buffer.alloc(bytes, '€\n'), version: 1 });

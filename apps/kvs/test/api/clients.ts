@@ -4,7 +4,7 @@ import { type Command, encodeCommand, encodeQuery, getKey, putKey, type Query, r
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';
-import { proto } from '../../src/etcd/wire.js';
+import { proto } from '../../src/api/etcd/wire.js';
 
 /** The ports of one node. */
 export interface Ports {

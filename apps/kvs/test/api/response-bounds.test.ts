@@ -4,10 +4,10 @@ import { describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';
 import { ResponseBounds } from '../../src/api/response-bounds.js';
 import { isSmallPut } from '../../src/api/small-put.js';
-import { CALL_MS } from '../../src/api/store-calls.js';
-import { responseBound } from '../../src/etcd/response-bound.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { CALL_MS } from '../../src/service/local-store.js';
+import { responseBound } from '../../src/api/etcd/response-bound.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 
 const LARGE = new Uint8Array(1_000_000);
 

@@ -1,5 +1,5 @@
-import { BoltFile } from '../../src/etcd/bolt/bolt-file.js';
-import { type BoltBucket, BoltDatabase } from '../../src/etcd/bolt/database.js';
+import { BoltFile } from '../../src/api/etcd/backup/bolt/bolt-file.js';
+import { type BoltBucket, BoltDatabase } from '../../src/api/etcd/backup/bolt/database.js';
 
 export type Entries = readonly (readonly [key: Uint8Array | string, value: Uint8Array | string])[];
 

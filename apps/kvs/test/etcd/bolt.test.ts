@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { type BoltBucket, BoltDatabase } from '../../src/etcd/bolt/database.js';
-import type { BoltEntry } from '../../src/etcd/bolt/open-page.js';
+import { type BoltBucket, BoltDatabase } from '../../src/api/etcd/backup/bolt/database.js';
+import type { BoltEntry } from '../../src/api/etcd/backup/bolt/page-builder.js';
 import { type Bucket, BoltReader } from './bolt-reader.js';
 
 /** Reuses one buffer for all keys, which the contract allows. */

@@ -12,7 +12,7 @@ import { after, before, describe, it } from 'mocha';
 import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { fileURLToPath } from 'node:url';
-import type { proto } from '../../src/etcd/wire.js';
+import type { proto } from '../../src/api/etcd/wire.js';
 import { type Served, serveKvs, skipWithout } from './support.js';
 
 const PROTO = fileURLToPath(new URL('../../../proto/etcdserverpb/rpc.proto', import.meta.url));

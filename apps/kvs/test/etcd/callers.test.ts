@@ -3,8 +3,8 @@ import type { TlsOptions } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { PeerCertificate } from 'node:tls';
-import { Authenticator } from '../../src/etcd/callers.js';
-import { Store } from '../../src/state/store.js';
+import { Authenticator } from '../../src/api/etcd/auth/authenticator.js';
+import { Store } from '../../src/machine/state/store.js';
 import { ENABLE, PEOPLE } from '../users/support.js';
 
 const DAY = 24 * 60 * 60 * 1000;

@@ -1,7 +1,7 @@
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { asEtcdError } from '../../src/etcd/failures.js';
+import { asEtcdError } from '../../src/api/etcd/failures.js';
 import { GrpcStatus } from '../../src/grpc/status.js';
 
 describe("a failure that stops one node, in etcd's API", () => {

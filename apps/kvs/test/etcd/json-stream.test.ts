@@ -3,12 +3,12 @@ import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Caller, EtcdStream } from '../../src/etcd/contract.js';
-import { asEtcdError } from '../../src/etcd/failures.js';
-import { toJson } from '../../src/etcd/json.js';
-import { JsonStream } from '../../src/etcd/json-stream.js';
-import { EventsResponse } from '../../src/etcd/watch-events.js';
-import { proto } from '../../src/etcd/wire.js';
+import type { Caller, EtcdStream } from '../../src/api/etcd/contract.js';
+import { asEtcdError } from '../../src/api/etcd/failures.js';
+import { toJson } from '../../src/api/etcd/gateway/json.js';
+import { JsonStream } from '../../src/api/etcd/gateway/json-stream.js';
+import { EventsResponse } from '../../src/api/etcd/watch/watch-events.js';
+import { proto } from '../../src/api/etcd/wire.js';
 
 const events = Array.from({ length: 1_000 }, (_, i) => ({ prev_kv: { value: Buffer.alloc(i % 200, i) } }));
 const part = encodeMessage(proto.WatchResponse, { events });

@@ -2,10 +2,10 @@ import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { fromJson, toJson } from '../../src/etcd/json.js';
-import { proto } from '../../src/etcd/wire.js';
-import { quoteLargeNumbers } from '../../src/json/large-numbers.js';
-import { parseJsonValues } from '../../src/json/scan.js';
+import { fromJson, toJson } from '../../src/api/etcd/gateway/json.js';
+import { proto } from '../../src/api/etcd/wire.js';
+import { quoteLargeNumbers } from '../../src/api/json/large-numbers.js';
+import { parseJsonValues } from '../../src/api/json/scan.js';
 
 const { RangeRequest, TxnRequest, RangeResponse } = proto;
 

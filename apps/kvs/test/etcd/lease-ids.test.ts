@@ -1,10 +1,10 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { LeaseIds } from '../../src/etcd/lease-ids.js';
-import type { LocalStore } from '../../src/api/store-calls.js';
-import { leaseIdOf } from '../../src/state/lease-aliases.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { LeaseIds } from '../../src/api/etcd/leases/lease-ids.js';
+import type { LocalStore } from '../../src/service/local-store.js';
+import { leaseIdOf } from '../../src/machine/leases/lease-aliases.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 
 describe("lease ids of etcd's API", () => {
   it('are checked after a read barrier, unless the node knows their lease', async () => {

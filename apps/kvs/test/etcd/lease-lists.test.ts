@@ -1,13 +1,13 @@
 import { type Query, putKey } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { LocalStore } from '../../src/api/store-calls.js';
+import type { LocalStore } from '../../src/service/local-store.js';
 import { Views } from '../../src/api/views.js';
-import { LeaseIds } from '../../src/etcd/lease-ids.js';
-import { list, timeToLive } from '../../src/etcd/leases.js';
-import { Pages } from '../../src/etcd/long/pages.js';
-import { runQuery, execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { LeaseIds } from '../../src/api/etcd/leases/lease-ids.js';
+import { list, timeToLive } from '../../src/api/etcd/leases/leases.js';
+import { Pages } from '../../src/api/etcd/paging/pages.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 
 const IDS = Array.from({ length: 2_500 }, (_, i) => i + 1);
 const keyOf = (id: number): string => String(10_000 + id);

@@ -8,9 +8,9 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { nativeId } from '../../src/etcd/lease-ids.js';
-import { LeaseRenewals, MAX_QUEUED_RENEWALS } from '../../src/etcd/lease-renewals.js';
-import type { proto } from '../../src/etcd/wire.js';
+import { nativeId } from '../../src/api/etcd/leases/lease-ids.js';
+import { LeaseRenewals, MAX_QUEUED_RENEWALS } from '../../src/api/etcd/leases/lease-renewals.js';
+import type { proto } from '../../src/api/etcd/wire.js';
 import { leaderOf, serveKvs } from './support.js';
 
 const PROTO = fileURLToPath(new URL('../../../proto/etcdserverpb/rpc.proto', import.meta.url));

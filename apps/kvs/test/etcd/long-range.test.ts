@@ -6,16 +6,16 @@ import { describe, it } from 'mocha';
 import { Writable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { writeChunks } from '../../src/api/write-chunks.js';
-import { toJson } from '../../src/etcd/json.js';
-import * as kv from '../../src/etcd/kv.js';
-import { jsonChunks, pagedMessage } from '../../src/etcd/long/paged-encoding.js';
-import { viewOf } from '../../src/etcd/long/pages.js';
+import { toJson } from '../../src/api/etcd/gateway/json.js';
+import * as kv from '../../src/api/etcd/methods/kv.js';
+import { jsonChunks, pagedMessage } from '../../src/api/etcd/paging/paged-encoding.js';
+import { viewOf } from '../../src/api/etcd/paging/pages.js';
 import { type View, type ViewLimits, Views } from '../../src/api/views.js';
-import { proto } from '../../src/etcd/wire.js';
-import { type KvsGroup, LocalStore } from '../../src/api/store-calls.js';
-import type { KeyRecord } from '../../src/state/records.js';
-import { runQuery, execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { proto } from '../../src/api/etcd/wire.js';
+import { type KvsGroup, LocalStore } from '../../src/service/local-store.js';
+import type { KeyRecord } from '../../src/machine/history/records.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 
 type Range = proto.RangeRequest.$Properties;
 

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { etcdError } from '../../src/etcd/errors.js';
-import { OwnerQueue, type QueueDeps } from '../../src/etcd/queue.js';
+import { etcdError } from '../../src/api/etcd/errors.js';
+import { OwnerQueue, type QueueDeps } from '../../src/api/etcd/methods/owner-queue.js';
 
 describe('the queue of a lock or an election', () => {
   it('removes a rejected caller, but not one whose call is retried under the next leader', async () => {

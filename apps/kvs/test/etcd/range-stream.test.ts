@@ -10,7 +10,7 @@ import { loadSync } from '@grpc/proto-loader';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { fileURLToPath } from 'node:url';
-import type { proto } from '../../src/etcd/wire.js';
+import type { proto } from '../../src/api/etcd/wire.js';
 import { serveKvs, type Served } from './support.js';
 
 const PROTO = fileURLToPath(new URL('../../../proto/etcdserverpb/rpc.proto', import.meta.url));

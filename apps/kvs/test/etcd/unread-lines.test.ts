@@ -2,7 +2,7 @@ import { Writable } from 'node:stream';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';
-import { countedWriter } from '../../src/etcd/unread-lines.js';
+import { countedWriter } from '../../src/api/etcd/gateway/unread-lines.js';
 
 describe('JSON streams over HTTP/1 that are not read', () => {
   it('hold the budget until they are read, and are closed beyond it', () => {

@@ -3,16 +3,16 @@ import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as turn, setTimeout } from 'node:timers/promises';
-import type { Authenticator } from '../../src/etcd/callers.js';
-import type { EtcdCall } from '../../src/etcd/contract.js';
-import { etcdError } from '../../src/etcd/errors.js';
-import { watchStreams } from '../../src/etcd/watching.js';
-import { EtcdWatches, type WatchDeps } from '../../src/etcd/watches.js';
-import { proto } from '../../src/etcd/wire.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
-import { WatchHub } from '../../src/watch/watch-hub.js';
-import type { GroupStream, WatchService } from '../../src/watch/watch-service.js';
+import type { Authenticator } from '../../src/api/etcd/auth/authenticator.js';
+import type { EtcdCall } from '../../src/api/etcd/contract.js';
+import { etcdError } from '../../src/api/etcd/errors.js';
+import { watchStreams } from '../../src/api/etcd/watch/watch-handler.js';
+import { EtcdWatches, type WatchDeps } from '../../src/api/etcd/watch/watches.js';
+import { proto } from '../../src/api/etcd/wire.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
+import { WatchHub } from '../../src/service/watch/watch-hub.js';
+import type { GroupStream, WatchService } from '../../src/service/watch/watch-service.js';
 import { bytes, compact, put } from '../support/requests.js';
 
 /** One stream on a store of its own. */

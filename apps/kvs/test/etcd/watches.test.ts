@@ -4,11 +4,11 @@ import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as turn } from 'node:timers/promises';
-import { EtcdWatches } from '../../src/etcd/watches.js';
-import { proto } from '../../src/etcd/wire.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
-import { WatchHub } from '../../src/watch/watch-hub.js';
+import { EtcdWatches } from '../../src/api/etcd/watch/watches.js';
+import { proto } from '../../src/api/etcd/wire.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
+import { WatchHub } from '../../src/service/watch/watch-hub.js';
 import { bytes, compact, del, put, text, txn } from '../support/requests.js';
 
 const { FilterType } = proto.WatchCreateRequest;

@@ -6,10 +6,10 @@ import { once } from 'node:events';
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { type ClientOptions, WebSocket } from 'ws';
-import type { Caller, EtcdSink, EtcdStream } from '../../src/etcd/contract.js';
-import { asEtcdError } from '../../src/etcd/failures.js';
-import { EtcdWebSockets } from '../../src/etcd/websocket.js';
-import { proto } from '../../src/etcd/wire.js';
+import type { Caller, EtcdSink, EtcdStream } from '../../src/api/etcd/contract.js';
+import { asEtcdError } from '../../src/api/etcd/failures.js';
+import { EtcdWebSockets } from '../../src/api/etcd/gateway/websocket.js';
+import { proto } from '../../src/api/etcd/wire.js';
 import { MemoryBudget } from '../../src/api/memory-budget.js';
 import { serveKvs, type Served } from './support.js';
 

@@ -13,7 +13,7 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { leaseIdOf } from '../../src/state/lease-aliases.js';
+import { leaseIdOf } from '../../src/machine/leases/lease-aliases.js';
 import type { Message } from './random-requests.js';
 import { etcdctl, leaderOf, type Served, serveEtcd, serveKvs, skipWithout } from './support.js';
 

@@ -11,7 +11,7 @@ import {
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { OwnWrites, type Replica } from '../../src/http/own-writes.js';
+import { OwnWrites, type Replica } from '../../src/api/http/own-writes.js';
 
 const [HERE, ELSEWHERE] = [groupId('here'), groupId('elsewhere')];
 const NOTHING = new Uint8Array(0);

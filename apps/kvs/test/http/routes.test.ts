@@ -4,10 +4,10 @@ import { type HttpRequest, HttpServer } from '@lolraft/service-kit';
 import { expect } from 'chai';
 import { after, before, beforeEach, describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';
-import { KvsApp } from '../../src/app.js';
-import { groupStores, type SessionGroup } from '../../src/http/group-store.js';
-import { kvsRoutes } from '../../src/http/routes.js';
-import type { Store } from '../../src/state/store.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { groupStores, type SessionGroup } from '../../src/api/http/group-store.js';
+import { kvsRoutes } from '../../src/api/http/routes.js';
+import type { Store } from '../../src/machine/state/store.js';
 
 /** A group of one node that applies each write at once, and records its options. */
 class OneNode implements SessionGroup {

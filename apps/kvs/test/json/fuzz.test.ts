@@ -4,10 +4,10 @@ import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { fromJson } from '../../src/etcd/json.js';
-import { proto } from '../../src/etcd/wire.js';
-import { parseJsonValues } from '../../src/json/scan.js';
-import { txnOf } from '../../src/json/txn.js';
+import { fromJson } from '../../src/api/etcd/gateway/json.js';
+import { proto } from '../../src/api/etcd/wire.js';
+import { parseJsonValues } from '../../src/api/json/scan.js';
+import { txnOf } from '../../src/api/json/txn.js';
 import { runs } from '../support/load.js';
 
 /** The soak multiplies it by 1,000. */

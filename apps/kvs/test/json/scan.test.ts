@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { parseJsonValues } from '../../src/json/scan.js';
+import { parseJsonValues } from '../../src/api/json/scan.js';
 
 const parse = (text: string): unknown[] => parseJsonValues(Buffer.from(text));
 

@@ -3,7 +3,7 @@ import { compareKey, deleteKeys, getKey, getRange, MAX_TXN_DEPTH, putKey } from 
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { txnOf } from '../../src/json/txn.js';
+import { txnOf } from '../../src/api/json/txn.js';
 
 const parse = (json: unknown) => txnOf(Fields.of(json, 'the transaction'));
 

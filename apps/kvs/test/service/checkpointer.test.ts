@@ -5,8 +5,8 @@ import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 
 const TTL = 30_000;
 const GRACE = 5_000;

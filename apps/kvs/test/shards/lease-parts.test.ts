@@ -2,7 +2,7 @@ import type { LeaseResult, LeasesResult, Query } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { runQuery } from '../../src/state/machine.js';
+import { runQuery } from '../../src/machine/state/machine.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { storeAfter } from '../support/states.js';
 

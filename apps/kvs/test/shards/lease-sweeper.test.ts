@@ -2,11 +2,11 @@ import type { Compare, KvsClient } from '@lolraft/kvs-client';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { EndedLeases } from '../../src/shards/ended-leases.js';
-import type { EndListener } from '../../src/shards/lease-end-feed.js';
-import { LeaseSweeper } from '../../src/shards/lease-sweeper.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { EndedLeases } from '../../src/shards/leases/ended-leases.js';
+import type { EndListener } from '../../src/shards/leases/lease-end-feed.js';
+import { LeaseSweeper } from '../../src/shards/leases/lease-sweeper.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 import { put } from '../support/requests.js';
 
 /** A shard whose leases are all in another one. Each lease has one key. */

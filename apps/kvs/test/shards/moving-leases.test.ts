@@ -4,7 +4,7 @@ import { VirtualClock } from '@lolraft/raft-testkit';
 import { encodeOrder, type Order, ShardApp } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { ServedGroup } from '../../src/service/site.js';
+import type { ServedGroup } from '../../src/service/store-deps.js';
 import { StoreLeases } from '../../src/service/store-leases.js';
 import { ShardedKvsApp } from '../../src/shards/sharded-app.js';
 

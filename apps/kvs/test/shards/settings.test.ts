@@ -2,8 +2,8 @@ import { checkSettings } from '@lolraft/node-kit/node';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KVS } from '../../src/node-app.js';
-import { initialSplitKeys } from '../../src/shards/first-cuts.js';
-import { FailureReporter } from '../../src/shards/troubles.js';
+import { initialSplitKeys } from '../../src/shards/initial-split-keys.js';
+import { FailureReporter } from '../../src/shards/failure-reporter.js';
 import { put } from '../support/requests.js';
 import { storeAfter } from '../support/states.js';
 

@@ -3,7 +3,7 @@ import { ShardApp } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardedKvsApp } from '../../src/shards/sharded-app.js';
-import { decodeUserResponse, encodeEnvelope } from '../../src/users/envelope.js';
+import { decodeUserResponse, encodeEnvelope } from '../../src/machine/users/envelope.js';
 import { put, range } from '../support/requests.js';
 import { ENABLE, PEOPLE } from '../users/support.js';
 

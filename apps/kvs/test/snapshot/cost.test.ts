@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { decodeState } from '../../src/snapshot/decode-state.js';
-import { execute } from '../../src/state/machine.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { decodeState } from '../../src/machine/snapshot/decode-state.js';
+import { execute } from '../../src/machine/state/machine.js';
 import { put } from '../support/requests.js';
 import { inPieces, largeStore, stateBytes } from '../support/states.js';
 

@@ -3,10 +3,10 @@ import { CorruptionError, crc32c, UnknownEntryError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { digest } from '../../src/state/digest.js';
-import { execute } from '../../src/state/machine.js';
-import type { Store } from '../../src/state/store.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { digest } from '../../src/machine/state/digest.js';
+import { execute } from '../../src/machine/state/machine.js';
+import type { Store } from '../../src/machine/state/store.js';
 import { compact, del, put, txn } from '../support/requests.js';
 import { inPieces, largeStore, stateBytes, stateOf, storeAfter, storedAs } from '../support/states.js';
 

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import type { Command } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { digest } from '../../src/state/digest.js';
-import { leaseIdOf } from '../../src/state/lease-aliases.js';
-import { runQuery, execute } from '../../src/state/machine.js';
+import { digest } from '../../src/machine/state/digest.js';
+import { leaseIdOf } from '../../src/machine/leases/lease-aliases.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
 import { compact, del, listing, put, range, text, txn } from '../support/requests.js';
-import type { Store } from '../../src/state/store.js';
+import type { Store } from '../../src/machine/state/store.js';
 import { changesOf, stateBytes, stateOf, storeAfter } from '../support/states.js';
 
 /** Reads a golden file from the source folder, not from dist. A released format never changes. */

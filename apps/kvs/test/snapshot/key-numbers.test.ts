@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { hashOf, newHashSeed } from '../../src/snapshot/key-hash.js';
-import { KeyNumbers } from '../../src/snapshot/key-numbers.js';
-import { absentVersion } from '../../src/state/history.js';
+import { hashOf, newHashSeed } from '../../src/machine/snapshot/key-hash.js';
+import { KeyNumbers } from '../../src/machine/snapshot/key-numbers.js';
+import { absentVersion } from '../../src/machine/history/history.js';
 
 describe('a hash of keys', () => {
   it('depends on every byte, the length and the seed', () => {

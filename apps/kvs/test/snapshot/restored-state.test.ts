@@ -1,11 +1,11 @@
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
+import { KvsApp } from '../../src/machine/app.js';
 import { KVS_BACKUP } from '../../src/node-app.js';
-import { runQuery, execute } from '../../src/state/machine.js';
-import { newRevisionsCommand } from '../../src/state/new-revisions.js';
-import type { Store } from '../../src/state/store.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
+import { newRevisionsCommand } from '../../src/machine/state/new-revisions.js';
+import type { Store } from '../../src/machine/state/store.js';
 import { code, compact, listing, put, range, txn, when } from '../support/requests.js';
 import { inPieces, stateBytes, stateOf, storeAfter } from '../support/states.js';
 

@@ -2,9 +2,9 @@ import { type Command, encodeCommand } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { findFault } from '../../src/state/check.js';
-import { digest } from '../../src/state/digest.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { findFault } from '../../src/machine/state/check.js';
+import { digest } from '../../src/machine/state/digest.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { runs } from '../support/load.js';
 

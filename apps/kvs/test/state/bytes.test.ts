@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { readVarint, varintLength, writeVarint } from '../../src/state/bytes.js';
+import { readVarint, varintLength, writeVarint } from '../../src/machine/tree/bytes.js';
 
 describe('varints', () => {
   it('survive a round trip at every length boundary, and around 31 and 32 bits', () => {

@@ -2,9 +2,9 @@ import { type Command, encodeCommand, MAX_RETENTION_REVISIONS } from '@lolraft/k
 import { ClusterVersionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { sinceOf } from '../../src/state/commands-since.js';
-import { execute } from '../../src/state/machine.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { sinceOf } from '../../src/machine/state/commands-since.js';
+import { execute } from '../../src/machine/state/machine.js';
 import { compact, del, put, txn } from '../support/requests.js';
 
 const guarded = (change: ReturnType<typeof put>): Command => ({

@@ -2,10 +2,10 @@ import { type Command, decodeCommand, encodeCommand, type GuardedRequest, MAX_GU
 import { CLUSTER_VERSION } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { digest } from '../../src/state/digest.js';
-import { runQuery, execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { digest } from '../../src/machine/state/digest.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 import { compact, del, listing, put, range, txn } from '../support/requests.js';
 import { stateBytes, stateOf, storeAfter } from '../support/states.js';
 

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { compareKeys, keyBytes, toKey } from '../../src/state/keys.js';
+import { compareKeys, keyBytes, toKey } from '../../src/machine/tree/keys.js';
 
 describe('keys as strings', () => {
   it('sort like their bytes, and convert back to them', () => {

@@ -1,9 +1,9 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
-import { checkReturnedKeys } from '../../src/state/large-deletes.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { checkReturnedKeys } from '../../src/machine/state/large-deletes.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 import { bytes, put, txn } from '../support/requests.js';
 
 const KEYS = 10 * 4_096;

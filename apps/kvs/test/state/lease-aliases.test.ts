@@ -1,16 +1,16 @@
 import { type Command, encodeCommand } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { AliasRewriter } from '../../src/etcd/shown-leases.js';
-import { decodeState } from '../../src/snapshot/decode-state.js';
-import { encodeState } from '../../src/snapshot/encode-state.js';
-import { sinceOf } from '../../src/state/commands-since.js';
-import { digest } from '../../src/state/digest.js';
-import { ALIAS_BYTES, leaseIdOf } from '../../src/state/lease-aliases.js';
-import { LEASE_BYTES } from '../../src/state/leases.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { AliasRewriter } from '../../src/api/etcd/leases/alias-rewriter.js';
+import { decodeState } from '../../src/machine/snapshot/decode-state.js';
+import { encodeState } from '../../src/machine/snapshot/encode-state.js';
+import { sinceOf } from '../../src/machine/state/commands-since.js';
+import { digest } from '../../src/machine/state/digest.js';
+import { ALIAS_BYTES, leaseIdOf } from '../../src/machine/leases/lease-aliases.js';
+import { LEASE_BYTES } from '../../src/machine/leases/leases.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 
 const ALIAS = 0x694d8f2a1b3c4d05n;
 const ID = leaseIdOf(ALIAS);

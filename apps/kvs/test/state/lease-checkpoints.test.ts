@@ -2,8 +2,8 @@ import { encodeCommand, type LeaseCheckpointRequest } from '@lolraft/kvs-client'
 import { ChangeInProgressError, ClusterVersionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { execute } from '../../src/state/machine.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { execute } from '../../src/machine/state/machine.js';
 import { stateBytes, storeAfter } from '../support/states.js';
 
 const GRANT = { type: 'leaseGrant', id: 7, ttl: 30_000 } as const;

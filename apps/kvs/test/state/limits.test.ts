@@ -14,10 +14,10 @@ import {
 } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { findFault } from '../../src/state/check.js';
-import { digest } from '../../src/state/digest.js';
-import { runQuery, execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { findFault } from '../../src/machine/state/check.js';
+import { digest } from '../../src/machine/state/digest.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 import { bytes, code, del, put, range, txn, when } from '../support/requests.js';
 
 const times = <T>(count: number, make: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => make(i));

@@ -2,10 +2,10 @@ import type { TxnRequest } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { ChangeLog } from '../../src/state/change-log.js';
-import { digest } from '../../src/state/digest.js';
-import { runQuery, execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { ChangeLog } from '../../src/machine/history/change-log.js';
+import { digest } from '../../src/machine/state/digest.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 import { runs } from '../support/load.js';
 import { compact, del, listing, put, range, txn } from '../support/requests.js';
 

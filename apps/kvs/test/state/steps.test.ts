@@ -2,9 +2,9 @@ import { complete, WorkBudget, type Stepwise } from '@lolraft/app-kit';
 import { decodeResponse, encodeCommand, encodeQuery, MAX_TXN_KEYS } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { runQuery, runQueryInSteps, execute, executeInSteps } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { runQuery, runQueryInSteps, execute, executeInSteps } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 import { compact, del, listing, put, range, txn } from '../support/requests.js';
 
 /** The maximum number of items that a step visits. */

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
-import { runQuery, execute } from '../../src/state/machine.js';
-import { DEFAULT_RETENTION, Store } from '../../src/state/store.js';
+import { runQuery, execute } from '../../src/machine/state/machine.js';
+import { DEFAULT_RETENTION, Store } from '../../src/machine/state/store.js';
 import { code, compact, del, listing, put, range, text, txn, when } from '../support/requests.js';
 
 let store: Store;

@@ -1,9 +1,9 @@
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { encodeVersion, MAX_INLINE_BYTES } from '../../src/state/encode-version.js';
-import { compareKeys } from '../../src/state/keys.js';
-import { VersionTree } from '../../src/state/version-tree.js';
+import { encodeVersion, MAX_INLINE_BYTES } from '../../src/machine/tree/encode-version.js';
+import { compareKeys } from '../../src/machine/tree/keys.js';
+import { VersionTree } from '../../src/machine/tree/version-tree.js';
 import { runs } from '../support/load.js';
 import { bytes, text } from '../support/requests.js';
 

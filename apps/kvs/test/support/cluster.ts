@@ -2,8 +2,8 @@ import { KvsClient } from '@lolraft/kvs-client';
 import { groupId, RaftHost, UnavailableError } from '@lolraft/raft-core';
 import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { KvsApp } from '../../src/app.js';
-import { WatchService } from '../../src/watch/watch-service.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { WatchService } from '../../src/service/watch/watch-service.js';
 import { until } from '../process/support/processes.js';
 
 const MAIN = groupId('main');

@@ -12,7 +12,7 @@ import type {
   TxnRequest,
 } from '@lolraft/kvs-client';
 
-import type { EntryPosition } from '../../src/state/machine.js';
+import type { EntryPosition } from '../../src/machine/state/machine.js';
 
 type State = ReadonlyMap<string, KeyValue>;
 

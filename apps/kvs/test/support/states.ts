@@ -1,11 +1,11 @@
 import type { Command } from '@lolraft/kvs-client';
 import type { StoredSnapshot } from '@lolraft/raft-core';
-import { decodeState } from '../../src/snapshot/decode-state.js';
-import { encodeState } from '../../src/snapshot/encode-state.js';
-import type { LoggedChange } from '../../src/state/chunk.js';
-import type { History } from '../../src/state/history.js';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
+import { decodeState } from '../../src/machine/snapshot/decode-state.js';
+import { encodeState } from '../../src/machine/snapshot/encode-state.js';
+import type { LoggedChange } from '../../src/machine/history/chunk.js';
+import type { History } from '../../src/machine/history/history.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
 import { bytes } from './requests.js';
 
 export function storeAfter(commands: readonly Command[]): Store {

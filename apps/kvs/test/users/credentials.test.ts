@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Passwords } from '../../src/users/passwords.js';
-import { Tokens } from '../../src/users/tokens.js';
-import { Users } from '../../src/users/users.js';
+import { Passwords } from '../../src/machine/users/passwords.js';
+import { Tokens } from '../../src/machine/users/tokens.js';
+import { Users } from '../../src/machine/users/users.js';
 import { addUser, ENABLE, PEOPLE, SECRET } from './support.js';
 
 const MINUTE = 60_000;

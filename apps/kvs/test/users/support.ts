@@ -6,11 +6,11 @@ import {
   type Query,
   type Response,
 } from '@lolraft/kvs-client';
-import type { KvsApp } from '../../src/app.js';
-import { proofOf } from '../../src/users/asked.js';
-import { decodeUserResponse, encodeEnvelope } from '../../src/users/envelope.js';
-import type { Permission } from '../../src/users/permissions.js';
-import type { UserChange, UserRefusal } from '../../src/users/user-change.js';
+import type { KvsApp } from '../../src/machine/app.js';
+import { proofOf } from '../../src/machine/users/requests.js';
+import { decodeUserResponse, encodeEnvelope } from '../../src/machine/users/envelope.js';
+import type { Permission } from '../../src/machine/users/permissions.js';
+import type { UserChange, UserRefusal } from '../../src/machine/users/user-change.js';
 
 export const SECRET = 'a secret that nobody guesses, of a test';
 

@@ -3,12 +3,12 @@ import { CLUSTER_VERSION } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { KvsApp } from '../../src/app.js';
-import { boundsOf, keyBytes } from '../../src/state/keys.js';
-import { encodeEnvelope } from '../../src/users/envelope.js';
-import { KeySet, type Permission } from '../../src/users/permissions.js';
-import type { UserChange } from '../../src/users/user-change.js';
-import { Users } from '../../src/users/users.js';
+import { KvsApp } from '../../src/machine/app.js';
+import { boundsOf, keyBytes } from '../../src/machine/tree/keys.js';
+import { encodeEnvelope } from '../../src/machine/users/envelope.js';
+import { KeySet, type Permission } from '../../src/machine/users/permissions.js';
+import type { UserChange } from '../../src/machine/users/user-change.js';
+import { Users } from '../../src/machine/users/users.js';
 import { bytes, compact, del, listing, put, range, txn, when } from '../support/requests.js';
 import { addRole, addUser, allow, ENABLE, grant, Log, PEOPLE } from './support.js';
 

@@ -1,12 +1,12 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { setImmediate as turn } from 'node:timers/promises';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
-import { BlockedWatches } from '../../src/watch/blocked-watches.js';
-import { WatchHub } from '../../src/watch/watch-hub.js';
-import type { WatchedRevision } from '../../src/watch/watch-sink.js';
-import type { WatchedChange } from '../../src/watch/watched-change.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
+import { BlockedWatches } from '../../src/service/watch/blocked-watches.js';
+import { WatchHub } from '../../src/service/watch/watch-hub.js';
+import type { WatchedRevision } from '../../src/service/watch/watch-sink.js';
+import type { WatchedChange } from '../../src/service/watch/watched-change.js';
 import { compact, put, text, txn } from '../support/requests.js';
 
 const bounds = { from: 'k', to: 'l' };

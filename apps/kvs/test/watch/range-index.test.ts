@@ -1,9 +1,9 @@
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import type { Bounds } from '../../src/state/keys.js';
-import { within } from '../../src/state/keys.js';
-import { RangeIndex } from '../../src/watch/range-index.js';
+import type { Bounds } from '../../src/machine/tree/keys.js';
+import { within } from '../../src/machine/tree/keys.js';
+import { RangeIndex } from '../../src/service/watch/range-index.js';
 
 const key = fc.string({ unit: fc.constantFrom('\0', 'a', 'b', 'ÿ'), minLength: 1, maxLength: 3 });
 const bounds: fc.Arbitrary<Bounds> = fc.record({ from: key, to: fc.option(key, { nil: undefined }) });

@@ -4,11 +4,11 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
-import { execute } from '../../src/state/machine.js';
-import { Store } from '../../src/state/store.js';
-import { StreamWatch } from '../../src/watch/stream-watch.js';
-import { WatchHub } from '../../src/watch/watch-hub.js';
-import { WatchStream } from '../../src/watch/watch-stream.js';
+import { execute } from '../../src/machine/state/machine.js';
+import { Store } from '../../src/machine/state/store.js';
+import { StreamWatch } from '../../src/service/watch/stream-watch.js';
+import { WatchHub } from '../../src/service/watch/watch-hub.js';
+import { WatchStream } from '../../src/service/watch/watch-stream.js';
 import { bytes, put } from '../support/requests.js';
 
 const ALL: WatchBegin = {

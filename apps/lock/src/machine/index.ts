@@ -7,5 +7,5 @@ export type * from './model/results.js';
 export { decodeCommand, encodeCommand } from './codec/command-codec.js';
 export { decodeResult, encodeResult } from './codec/result-codec.js';
 export { decodeQuery, encodeQuery } from './codec/query-codec.js';
-export { decodeQueryResponse, encodeQueryResponse } from './codec/answer-codec.js';
+export { decodeQueryResponse, encodeQueryResponse } from './codec/query-response-codec.js';
 export { LockApp, type LockAppOptions } from './lock-app.js';

@@ -11,7 +11,7 @@ import {
   UnknownEntryError,
 } from '@lolraft/raft-core';
 import { createHash } from 'node:crypto';
-import { encodeQueryResponse } from './codec/answer-codec.js';
+import { encodeQueryResponse } from './codec/query-response-codec.js';
 import { decodeCommand } from './codec/command-codec.js';
 import { decodeQuery } from './codec/query-codec.js';
 import { encodeResult } from './codec/result-codec.js';
@@ -24,7 +24,7 @@ import type { AcquireResult } from './model/results.js';
 import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
 import { decided } from './state/acquire.js';
-import { runQuery, sessionInfo } from './state/answer.js';
+import { runQuery, sessionInfo } from './state/query.js';
 import { execute } from './state/machine.js';
 import { Store } from './state/store.js';
 

@@ -9,19 +9,19 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import type { LockApp, LockEvent } from '../machine/index.js';
-import { runQuery } from '../machine/state/answer.js';
-import { AcquireHandler, type AcquireHandlerDeps } from './acquiring.js';
+import { runQuery } from '../machine/state/query.js';
+import { AcquireHandler, type AcquireHandlerDeps } from './acquire-handler.js';
 import { Commands } from './commands.js';
 import type { LockFeed } from './feed.js';
 import { ANY_QUERY, type LockGroup } from './lock-group.js';
-import { QueryHandler } from './look-ups.js';
+import { QueryHandler } from './query-handler.js';
 import { LockMethods } from './methods.js';
 import { Tally } from './metrics/tally.js';
 import { mountedService } from './mount.js';
 import { DEFAULT_LOCK_SERVICE_OPTIONS, type LockServiceOptions } from './options.js';
 import { sessionCheckpoints } from './sessions/session-checkpoints.js';
 import { SessionKeeper } from './sessions/session-keeper.js';
-import { WaitRegistry } from './waiting/wait-room.js';
+import { WaitRegistry } from './waiting/wait-registry.js';
 import { Watches } from './watching/watches.js';
 
 export interface LockServiceDeps {

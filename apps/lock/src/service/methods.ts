@@ -1,8 +1,8 @@
 import { MAX_KEPT_SESSIONS, type proto } from '@lolraft/lock-client';
 import { InvalidArgumentError, type MethodContext } from '@lolraft/raft-core';
 import type { ReleaseResult, RequestId, Token } from '../machine/index.js';
-import type { AcquireHandler, AcquireHandlerDeps } from './acquiring.js';
-import type { QueryHandler } from './look-ups.js';
+import type { AcquireHandler, AcquireHandlerDeps } from './acquire-handler.js';
+import type { QueryHandler } from './query-handler.js';
 import { rejectionError } from './messages/errors.js';
 import { isPresent, namespaceOf, quotasOf, sessionOf } from './messages/requests.js';
 

@@ -1,13 +1,13 @@
 import type { Command } from 'commander';
 import type { Calls } from '../command.js';
-import { changeCommands } from './change-commands.js';
-import { initCommand } from './init-command.js';
-import { statusCommands } from './look-commands.js';
+import { changeCommands } from './members/change-commands.js';
+import { initCommand } from './members/init-command.js';
+import { statusCommands } from './status-commands.js';
 import { metricsCommand } from './metrics-command.js';
-import { planCommands } from './plan-commands.js';
+import { planCommands } from './members/plan-commands.js';
 import { settingsCommands } from './settings-commands.js';
 import { transferCommand } from './transfer-command.js';
-import { shardsCommand } from './shards-commands.js';
+import { shardsCommand } from './shards/shards-commands.js';
 import { snapshotCommand } from './snapshot-commands.js';
 import { versionCommand } from './version-commands.js';
 

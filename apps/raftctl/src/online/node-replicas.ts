@@ -2,7 +2,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import { RaftError, type Setting, UnavailableError } from '@lolraft/raft-core';
 import { GroupClients } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
-import { isGroupElsewhere } from './group-hosts.js';
+import { isGroupElsewhere } from './shards/group-hosts.js';
 import { findNodes, type ServiceNode } from './service-nodes.js';
 
 /** An action on one replica of a node. */

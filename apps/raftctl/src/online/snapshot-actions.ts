@@ -12,7 +12,7 @@ import {
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { openShardState, saveBackup, ShardClient } from '@lolraft/sharding';
 import type { Call, OnlineCall } from '../command.js';
-import { hasShards } from './has-shards.js';
+import { hasShards } from './shards/has-shards.js';
 import { isKeyValueServer } from './key-value-server.js';
 
 /** Reads a state to its end, which verifies its checksums. raftctl does not know the app, so it only counts bytes. */

@@ -3,7 +3,7 @@ import { InvalidArgumentError, type NodeStatus, RaftError, type VersionRange } f
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { absentAdvice } from './absent-member.js';
-import { hasShards, noteOneGroup } from './has-shards.js';
+import { hasShards, noteOneGroup } from './shards/has-shards.js';
 import { surveyNodes } from './nodes.js';
 
 /** What is known of one member's build. */
@@ -98,7 +98,7 @@ async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Pr
   const wanted = text === undefined ? undefined : wholeNumber(text, 'version');
   // The index of a configuration belongs to one group.
   if (call.namedGroup === undefined && expected === undefined && (await hasShards(call.connection))) {
-    const { raiseGroups } = await import('./raise-groups.js');
+    const { raiseGroups } = await import('./shards/raise-groups.js');
     return raiseGroups(call, wanted, (from, to) => isConfirmed(call, from, to));
   }
   const { best, highest } = await survey(call);

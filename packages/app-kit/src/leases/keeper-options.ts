@@ -1,4 +1,4 @@
-import type { StallDetectionOptions } from './attentive-time.js';
+import type { StallDetectionOptions } from './stall-aware-clock.js';
 
 export interface KeeperOptions extends StallDetectionOptions {
   /** The maximum number of expiry commands in flight. */

@@ -1,5 +1,5 @@
 import { NotOnShardsError } from '../client/kvs-error.js';
-import type { MovedKeys } from './answer-codec.js';
+import type { MovedKeys } from './response-codec.js';
 
 /** Ends a feed when some of its keys move. Callers never see it, because the watch continues in the new group. */
 export class KeysMoved extends Error {

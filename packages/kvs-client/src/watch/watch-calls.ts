@@ -11,10 +11,10 @@ import {
   waitFor,
 } from '@lolraft/raft-core';
 import { asKvsError } from '../client/kvs-error.js';
-import { type WatchUpdate, WatchResponseDecoder } from './answer-codec.js';
+import { type WatchUpdate, WatchResponseDecoder } from './response-codec.js';
 import { CompactedError } from './compacted-error.js';
 import { KeysMoved, noRevisions } from './keys-moved.js';
-import { StreamWatchdog } from './patience.js';
+import { StreamWatchdog } from './stream-watchdog.js';
 import { WATCH_SERVICE } from './protocol.js';
 import { type FeedOptions, WatchFeed } from './watch-feed.js';
 import { WatchRequests } from './watch-requests.js';

@@ -1,6 +1,6 @@
 import { ProtocolError } from '@lolraft/raft-core';
 import type { KeyRange } from '../model/requests.js';
-import type { WatchUpdate } from './answer-codec.js';
+import type { WatchUpdate } from './response-codec.js';
 import type { Change, RevisionChanges } from './changes.js';
 import { creditOf } from './protocol.js';
 

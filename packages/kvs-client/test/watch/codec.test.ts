@@ -6,7 +6,7 @@ import {
   encodeWatchResponse,
   type WatchEvent,
   WatchResponseDecoder,
-} from '../../src/watch/answer-codec.js';
+} from '../../src/watch/response-codec.js';
 import { decodeWatchRequest } from '../../src/watch/request-codec.js';
 import { WatchRequests } from '../../src/watch/watch-requests.js';
 

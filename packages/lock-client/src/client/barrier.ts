@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import type { ClientSession } from './client-session.js';
+import type { ClientSession } from './sessions/client-session.js';
 import type { Hold } from './hold.js';
 import { NotHeldError } from './lock-error.js';
 import { checkWait } from './options.js';

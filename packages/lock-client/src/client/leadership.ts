@@ -1,6 +1,6 @@
 import type { CallerOptions } from '@lolraft/raft-client';
 import { PROCLAIM } from '../codec/methods.js';
-import type { ClientSession } from './client-session.js';
+import type { ClientSession } from './sessions/client-session.js';
 import type { Hold, Lock, ReleaseOptions } from './hold.js';
 import type { LockCalls } from './lock-calls.js';
 

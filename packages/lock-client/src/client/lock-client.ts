@@ -16,7 +16,7 @@ import {
 } from '../model/views.js';
 import { sessionBytes } from '../protocol/session-id.js';
 import { type Barrier, ClientBarrier } from './barrier.js';
-import { ClientSession, type Session } from './client-session.js';
+import { ClientSession, type Session } from './sessions/client-session.js';
 import { EndSignal } from './end-signal.js';
 import type { Hold, Lock } from './hold.js';
 import { HeldLeadership, type Leadership, valueBytes } from './leadership.js';
@@ -36,7 +36,7 @@ import {
   type SemaphoreOptions,
   type SessionOptions,
 } from './options.js';
-import { SessionPool } from './session-pool.js';
+import { SessionPool } from './sessions/session-pool.js';
 import { electionWant, MUTEX, permitsWant, READ, type Want, WRITE } from './wants.js';
 
 /** Options of calls that look something up or administer the service. */

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { RaftClientOptions } from '@lolraft/raft-client';
 import { DEFAULT_NAMESPACE, MAX_TTL_MS, MIN_TTL_MS } from '../protocol/limits.js';
-import type { Session } from './client-session.js';
+import type { Session } from './sessions/client-session.js';
 
 /** Options of a session. */
 export interface SessionOptions {

@@ -20,7 +20,7 @@ import { logOf, type NodeOptions } from './options.js';
 import { openBackup } from './restore.js';
 import { Shutdown } from './shutdown.js';
 import { openStores, type Stores } from './stores.js';
-import { logWarnings } from './troubles.js';
+import { logWarnings } from './log-warnings.js';
 
 /** A running node, and a client of its cluster. Nodes of every kind of app offer `health`, `metrics` and `httpUrl`. */
 export interface RunningNode<C, R, Q = C, A = R> {

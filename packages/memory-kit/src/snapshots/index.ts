@@ -1,2 +1,2 @@
-export { MemorySnapshotBucket, type SnapshotHook, type SnapshotStep } from './memory-place.js';
+export { MemorySnapshotBucket, type SnapshotHook, type SnapshotStep } from './memory-bucket.js';
 export { MemorySnapshots, type MemorySnapshotsOptions } from './memory-snapshots.js';

@@ -18,7 +18,7 @@ import {
   type SnapshotWriter,
 } from '@lolraft/raft-core';
 import { Interruption } from './interruption.js';
-import { MemorySnapshotBucket, pathOf, type SnapshotHook, type SnapshotStep } from './memory-place.js';
+import { MemorySnapshotBucket, pathOf, type SnapshotHook, type SnapshotStep } from './memory-bucket.js';
 import { MemorySnapshotWriter } from './memory-writer.js';
 
 export interface MemorySnapshotsOptions {

@@ -6,7 +6,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
-import { pathOf, type MemorySnapshotBucket } from './memory-place.js';
+import { pathOf, type MemorySnapshotBucket } from './memory-bucket.js';
 
 /** The store operations that a writer needs. */
 export interface WriterStore {

@@ -1,5 +1,5 @@
 import { changeSnapshot, RESTORE_GAP, type RestoreSource } from '@lolraft/raft-core';
-import type { Settings } from '../settings.js';
+import type { Settings } from '../settings/settings.js';
 import type { AppBackup } from './app-backup.js';
 import { asSnapshot, importFile } from './import-file.js';
 import { readFile } from './read-file.js';

@@ -5,7 +5,7 @@ import {
   type RestoreSource,
   type StoredState,
 } from '@lolraft/raft-core';
-import type { Settings } from '../settings.js';
+import type { Settings } from '../settings/settings.js';
 
 type RestoreSettings = Pick<
   Settings,

@@ -4,7 +4,7 @@ import { LocalCluster } from './local-cluster.js';
 import type { LocalApp } from './local-app.js';
 import type { LocalOptions } from './options.js';
 import { onEndingSignal } from './signals.js';
-import { EventReporter } from './story.js';
+import { EventReporter } from './event-reporter.js';
 import { clock, instructions, nodeCount, nodeTable, seconds } from './text.js';
 
 /** Starts the cluster, and prints its events until the user stops it. Resolves with the exit code. */

@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { LocalCluster } from '../../src/local/local-cluster.js';
 import type { LocalApp } from '../../src/local/local-app.js';
-import { EventReporter } from '../../src/local/story.js';
+import { EventReporter } from '../../src/local/event-reporter.js';
 
 const APP: LocalApp = { program: '', what: 'nothing', folder: '.nothing', lines: () => [] };
 const NOTHING = { data: undefined, nodes: undefined, basePort: undefined, storage: undefined };

@@ -1,6 +1,6 @@
 import type { RaftApp } from '@lolraft/raft-core';
 import type { NodeApp } from '../../src/node-app.js';
-import { text } from '../../src/given.js';
+import { text } from '../../src/settings/raw-settings.js';
 
 /** A stateless app that echoes its input. */
 const echo: RaftApp = {

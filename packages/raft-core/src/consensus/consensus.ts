@@ -12,10 +12,10 @@ import {
   onOtherCluster,
   onSmallerCluster,
   watchForCluster,
-} from './auto-bootstrap.js';
-import { advanceCommit } from './commit.js';
-import { dropStaleCompanion } from './companions.js';
-import { onCopyConfirmed, onDiverged, onRepair } from './divergence.js';
+} from './identity/auto-bootstrap.js';
+import { advanceCommit } from './replication/commit.js';
+import { dropStaleCompanion } from './quiescence/companions.js';
+import { onCopyConfirmed, onDiverged, onRepair } from './snapshots/divergence.js';
 import type { Effect, Input } from './effects.js';
 import {
   becomeFollower,
@@ -31,8 +31,8 @@ import {
   onVoteRequest,
   ownVoteWritten,
   requestPreVote,
-} from './election.js';
-import { onAppend, onHeartbeat, onLogWritten } from './follower.js';
+} from './election/election.js';
+import { onAppend, onHeartbeat, onLogWritten } from './replication/follower.js';
 import {
   trackPeerStore,
   isForeignStore,
@@ -42,13 +42,13 @@ import {
   refuseStore,
   reportMutualRefusal,
   stopPermanently,
-} from './identity.js';
+} from './identity/identity.js';
 import { leaderDeadline, leaderTick, propose, scheduleHeartbeats } from './leadership.js';
-import { dropLeavingPeers, updatePeerProgress } from './leaving.js';
-import { reportCommitConflict, onCommitConflict } from './losses.js';
-import { advanceMembership, onChangeMembership } from './membership.js';
+import { dropLeavingPeers, updatePeerProgress } from './membership/leaving.js';
+import { reportCommitConflict, onCommitConflict } from './identity/losses.js';
+import { advanceMembership, onChangeMembership } from './membership/membership.js';
 import type { ConsensusOptions } from './options.js';
-import { armElection, electionDeadline, recordVoteTime } from './patience.js';
+import { armElection, electionDeadline, recordVoteTime } from './election/election-timer.js';
 import { isVoter } from './quorum.js';
 import {
   retryReadIndexRequests,
@@ -57,12 +57,19 @@ import {
   onReadIndexReply,
   onReadIndexRequest,
   releaseReads,
-} from './reads.js';
-import { stopIfRemoved, rejectIfRemovedByRecovery, rejectIfRemoved, onMemberRemoved } from './removal.js';
-import { onAppendReply, onHeartbeatReply, onLogRead, onPeerDown, onPeerUp, sentToAll } from './replication.js';
-import { isImpostor, seatOf, takeSeat } from './seats.js';
-import { scheduleStartupElection } from './restart.js';
-import { onSnapshotReply } from './snapshot-offers.js';
+} from './reads/reads.js';
+import { stopIfRemoved, rejectIfRemovedByRecovery, rejectIfRemoved, onMemberRemoved } from './membership/removal.js';
+import {
+  onAppendReply,
+  onHeartbeatReply,
+  onLogRead,
+  onPeerDown,
+  onPeerUp,
+  sentToAll,
+} from './replication/replication.js';
+import { isImpostor, seatOf, takeSeat } from './identity/seats.js';
+import { scheduleStartupElection } from './election/restart.js';
+import { onSnapshotReply } from './snapshots/snapshot-offers.js';
 import {
   requestSnapshotIfNeeded,
   onSnapshotFailed,
@@ -71,9 +78,9 @@ import {
   onSnapshotOffer,
   onSnapshotRecorded,
   onSnapshotWritten,
-} from './snapshots.js';
+} from './snapshots/snapshots.js';
 import { BUILDS, ConsensusState, STORES, type Identity, type Leadership, type Recovered } from './state.js';
-import { advanceTransfer, onTargetDown, onTransfer } from './transfer.js';
+import { advanceTransfer, onTargetDown, onTransfer } from './election/transfer.js';
 
 /**
  * The term that a message makes the receiver adopt, or 0. A pre-vote names only a future term (rule 8), and

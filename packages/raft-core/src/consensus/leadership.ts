@@ -1,21 +1,21 @@
 import { EntryDraft } from '../model/entry-draft.js';
 import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
-import { appendAsLeader } from './append.js';
-import { abandonChange } from './change.js';
-import { firstEntries } from './first-entries.js';
-import { Progress } from './progress.js';
+import { appendAsLeader } from './replication/append.js';
+import { abandonChange } from './membership/change.js';
+import { firstEntries } from './election/first-entries.js';
+import { Progress } from './replication/progress.js';
 import { quorumValue } from './quorum.js';
-import { assignWaitingReads, failReads, confirmWithAllIfDue, readsDeadline } from './reads.js';
-import { dropCompanions } from './companions.js';
-import { dropLeavingPeers } from './leaving.js';
-import { countLeadership, nextTimeBase } from './log-time.js';
-import { RoundTimes } from './round-times.js';
-import { notifyRemovedPeers } from './removal.js';
-import { replicateAll, sendCommitNotices, sendHeartbeats } from './replication.js';
-import { isQuiet, mayRest, heartbeatStride } from './rest.js';
+import { assignWaitingReads, failReads, confirmWithAllIfDue, readsDeadline } from './reads/reads.js';
+import { dropCompanions } from './quiescence/companions.js';
+import { dropLeavingPeers } from './membership/leaving.js';
+import { countLeadership, nextTimeBase } from './log/log-time.js';
+import { RoundTimes } from './reads/round-times.js';
+import { notifyRemovedPeers } from './membership/removal.js';
+import { replicateAll, sendCommitNotices, sendHeartbeats } from './replication/replication.js';
+import { isQuiet, mayRest, heartbeatStride } from './quiescence/rest.js';
 import { VOTES, type ConsensusState, type Leadership } from './state.js';
-import { transferIfDiskFull, transferByPriority, isTransferring, transferDeadline } from './transfer.js';
+import { transferIfDiskFull, transferByPriority, isTransferring, transferDeadline } from './election/transfer.js';
 
 /** Announces the new leader and appends the no-op that commits the entries of earlier terms (Raft §8). */
 export function becomeLeader(s: ConsensusState): void {

@@ -14,18 +14,18 @@ import { SharedMaps } from '../model/shared-maps.js';
 import type { Role } from '../model/service.js';
 import type { HardState, SnapshotRecord, TaggedRecord } from '../model/state.js';
 import { BUILD_VERSIONS, type PeerBuild, type VersionRange } from '../model/versions.js';
-import { Configurations, shareConfiguration } from './configurations.js';
+import { Configurations, shareConfiguration } from './membership/configurations.js';
 import type { Effect } from './effects.js';
-import { pushCompact } from './joined.js';
-import { RaftLog, type LogBase } from './log.js';
-import type { RoundTimes } from './round-times.js';
+import { pushCompact } from './push-compact.js';
+import { RaftLog, type LogBase } from './log/log.js';
+import type { RoundTimes } from './reads/round-times.js';
 import type { ConsensusOptions } from './options.js';
-import { PeerStarts } from './peer-starts.js';
-import { PhiDetector } from './phi.js';
-import type { Progress } from './progress.js';
+import { PeerStarts } from './identity/peer-starts.js';
+import { PhiDetector } from './election/phi.js';
+import type { Progress } from './replication/progress.js';
 import { isVoter } from './quorum.js';
 import { Random } from './random.js';
-import { UncommittedTail } from './uncommitted-tail.js';
+import { UncommittedTail } from './log/uncommitted-tail.js';
 
 /** Maximum number of messages waiting for a write. */
 const MAX_HELD = 1024;

@@ -2,9 +2,9 @@ import { DEFAULT_GROUP, type ClusterId, type NodeId } from '../model/ids.js';
 import type { MemberChange } from '../model/membership.js';
 import type { NodeStatus, Setting, SettingValue, SnapshotPart } from '../model/service.js';
 import type { MountedService, Mounting } from '../ports/mounted-service.js';
-import type { AppCodec } from './codec.js';
+import type { AppCodec } from './app/codec.js';
 import type { Events, HostEvents } from './events.js';
-import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './administration.js';
+import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './group/administration.js';
 import type {
   CallerOptions,
   CommitOptions,
@@ -13,15 +13,15 @@ import type {
   ClientSessionInfo,
   ApplyOptions,
   WriteOptions,
-} from './call-options.js';
-import type { RaftGroup } from './group.js';
-import type { HostOptions } from './host-options.js';
-import { RaftHost } from './host.js';
-import type { WriteResult } from './proposals.js';
-import type { ReadResult } from './read-queue.js';
-import type { RestoreSource } from './restore.js';
-import type { TakenSnapshot } from './snapshots/taking.js';
-import type { CodedApp } from './typed-app.js';
+} from './calls/call-options.js';
+import type { RaftGroup } from './group/group.js';
+import type { HostOptions } from './host/host-options.js';
+import { RaftHost } from './host/host.js';
+import type { WriteResult } from './group/proposals.js';
+import type { ReadResult } from './group/read-queue.js';
+import type { RestoreSource } from './bootstrap/restore.js';
+import type { TakenSnapshot } from './snapshots/snapshot-creator.js';
+import type { CodedApp } from './app/typed-app.js';
 
 export interface NodeOptions<C, R, Q, A> extends Omit<HostOptions, 'groups'> {
   readonly app: CodedApp<C, R, Q, A>;

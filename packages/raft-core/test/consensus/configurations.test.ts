@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Configurations } from '../../src/consensus/configurations.js';
+import { Configurations } from '../../src/consensus/membership/configurations.js';
 import type { Configuration } from '../../src/model/configuration.js';
 import { nodeId } from '../../src/model/ids.js';
 import { storeOf } from '../support/net.js';

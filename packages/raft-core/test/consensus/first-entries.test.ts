@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { RESTORE_TERM_GAP } from '../../src/consensus/first-entries.js';
+import { RESTORE_TERM_GAP } from '../../src/consensus/election/first-entries.js';
 import { command, Net, type NetOptions } from '../support/net.js';
 
 const IDS = ['a', 'b', 'c'];

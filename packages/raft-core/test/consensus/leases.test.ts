@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { holdsLease, leaseEnd } from '../../src/consensus/lease.js';
+import { holdsLease, leaseEnd } from '../../src/consensus/reads/lease.js';
 import { encodeConfiguration, type Configuration } from '../../src/model/configuration.js';
 import { EntryKind } from '../../src/model/entry.js';
 import type { GroupSettings } from '../../src/model/group-settings.js';

@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { LogSize } from '../../src/consensus/log-size.js';
-import { RaftLog } from '../../src/consensus/log.js';
+import { LogSize } from '../../src/consensus/log/log-size.js';
+import { RaftLog } from '../../src/consensus/log/log.js';
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { command } from '../support/net.js';
 

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { RaftLog } from '../../src/consensus/log.js';
+import { RaftLog } from '../../src/consensus/log/log.js';
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { command } from '../support/net.js';
 

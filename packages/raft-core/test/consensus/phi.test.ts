@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { PhiDetector } from '../../src/consensus/phi.js';
+import { PhiDetector } from '../../src/consensus/election/phi.js';
 
 function beats(detector: PhiDetector, from: number, gaps: readonly number[]): number {
   let now = from;

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { UncommittedTail } from '../../src/consensus/uncommitted-tail.js';
+import { UncommittedTail } from '../../src/consensus/log/uncommitted-tail.js';
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { nodeId } from '../../src/model/ids.js';
 import { BUILD_VERSIONS } from '../../src/model/versions.js';

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { holdsLease } from '../../src/consensus/lease.js';
+import { holdsLease } from '../../src/consensus/reads/lease.js';
 import { nodeId } from '../../src/model/ids.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
 import { Net, voters, type NetOptions, type Wire } from '../support/net.js';

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { RoundTimes } from '../../src/consensus/round-times.js';
+import { RoundTimes } from '../../src/consensus/reads/round-times.js';
 
 const options = { heartbeatInterval: 160, electionTimeoutMin: 500 };
 

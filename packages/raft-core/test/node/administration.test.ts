@@ -7,7 +7,7 @@ import { RaftError } from '../../src/model/errors.js';
 import { groupId, nodeId } from '../../src/model/ids.js';
 import type { MemberChange } from '../../src/model/membership.js';
 import type { PeerMessage } from '../../src/model/messages.js';
-import { bootstrapConfiguration } from '../../src/node/founding.js';
+import { bootstrapConfiguration } from '../../src/node/bootstrap/bootstrap.js';
 import { peerIdentity } from '../support/test-transport.js';
 import { ListApp, SnapshotCluster, type SnapshotNode, type NodeSettings } from '../support/snapshot-cluster.js';
 

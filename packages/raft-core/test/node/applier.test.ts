@@ -4,7 +4,7 @@ import { EntryBatch } from '../../src/model/entry-batch.js';
 import { EntryKind } from '../../src/model/entry.js';
 import { AppFailedError, InvalidArgumentError, type RaftError } from '../../src/model/errors.js';
 import { DEFAULT_GROUP_SETTINGS } from '../../src/model/group-settings.js';
-import { Applier } from '../../src/node/applier.js';
+import { Applier } from '../../src/node/group/applier.js';
 import { systemClock } from '../../src/node/system-clock.js';
 import type { RaftApp } from '../../src/ports/app.js';
 import { SessionTable } from '../../src/sessions/session-table.js';

@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type RaftError, OverloadedError } from '../../src/model/errors.js';
-import { bounded } from '../../src/node/bounded-call.js';
-import { CallMeter } from '../../src/node/call-meter.js';
+import { bounded } from '../../src/node/calls/bounded-call.js';
+import { CallMeter } from '../../src/node/calls/call-meter.js';
 import { Events } from '../../src/node/events.js';
 import { ManualClock } from '../support/manual-clock.js';
 

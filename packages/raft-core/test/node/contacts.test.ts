@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupId, nodeId } from '../../src/model/ids.js';
-import { Contacts } from '../../src/node/contacts.js';
+import { Contacts } from '../../src/node/host/contacts.js';
 
 const [G, H] = [groupId('g'), groupId('h')];
 const members = (...all: string[]) =>

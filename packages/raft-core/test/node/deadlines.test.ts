@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { DeadlineHeap } from '../../src/node/deadlines.js';
+import { DeadlineHeap } from '../../src/node/deadline-heap.js';
 
 type Step = { readonly do: 'add' | 'delete' | 'change'; readonly which: number; readonly at: number };
 

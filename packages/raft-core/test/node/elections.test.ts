@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupId } from '../../src/model/ids.js';
-import { Elections, type Candidate } from '../../src/node/elections.js';
-import type { NewGroupOptions } from '../../src/node/host-options.js';
+import { Elections, type Candidate } from '../../src/node/host/elections.js';
+import type { NewGroupOptions } from '../../src/node/host/host-options.js';
 import { ListApp, SnapshotCluster } from '../support/snapshot-cluster.js';
 
 /** A group that starts an election on `tick` if it is admitted. */

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { storeId } from '../../src/model/ids.js';
-import { RaftHost } from '../../src/node/host.js';
+import { RaftHost } from '../../src/node/host/host.js';
 import type { RaftApp } from '../../src/ports/app.js';
 import { ManualClock } from '../support/manual-clock.js';
 import { TestStorage } from '../support/test-storage.js';

@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { LeadershipLostError, NotLeaderError, type RaftError, UnavailableError } from '../../src/model/errors.js';
 import { groupId, nodeId } from '../../src/model/ids.js';
 import type { ServiceRequest, ServiceResponse, WriteRequest } from '../../src/model/service.js';
-import { Forwarder } from '../../src/node/forwarder.js';
+import { Forwarder } from '../../src/node/calls/forwarder.js';
 import { DEFAULT_HOST_LIMITS } from '../../src/node/limits.js';
 import type { CallContext, CallOptions, ClientConnection, ClientTransport } from '../../src/ports/transport.js';
 import { ManualClock } from '../support/manual-clock.js';

@@ -7,7 +7,7 @@ import {
   establishIdentity,
   bootstrapConfiguration,
   type IdentityOptions,
-} from '../../src/node/founding.js';
+} from '../../src/node/bootstrap/bootstrap.js';
 import type { RaftStorage, StoreIdentity } from '../../src/ports/storage.js';
 
 describe('bootstrap', () => {

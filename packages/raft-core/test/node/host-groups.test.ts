@@ -2,8 +2,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { InvalidArgumentError, SnapshotStoreError } from '../../src/model/errors.js';
 import { groupId, nodeId, storeId } from '../../src/model/ids.js';
-import type { NewGroupOptions } from '../../src/node/host-options.js';
-import type { RaftGroup } from '../../src/node/group.js';
+import type { NewGroupOptions } from '../../src/node/host/host-options.js';
+import type { RaftGroup } from '../../src/node/group/group.js';
 import { ListApp, type NodeSettings, SnapshotCluster, type SnapshotNode, watch } from '../support/snapshot-cluster.js';
 import { TestStorage } from '../support/test-storage.js';
 

@@ -3,7 +3,7 @@ import { beforeEach, describe, it } from 'mocha';
 import { consensusOptions } from '../../src/consensus/options.js';
 import { groupId, type GroupId, type NodeId } from '../../src/model/ids.js';
 import type { GroupMessage, HostBeat } from '../../src/model/messages.js';
-import { HostLiveness, type Vouched } from '../../src/node/host-liveness.js';
+import { HostLiveness, type Vouched } from '../../src/node/host/host-liveness.js';
 import type { PeerIdentity } from '../../src/ports/transport.js';
 import { peerIdentity } from '../support/test-transport.js';
 

@@ -5,7 +5,7 @@ import { EntryBatch } from '../../src/model/entry-batch.js';
 import { EntryKind, type Proposal } from '../../src/model/entry.js';
 import { DEFAULT_GROUP_SETTINGS, type GroupSettings } from '../../src/model/group-settings.js';
 import { nodeId } from '../../src/model/ids.js';
-import { classifyBatch } from '../../src/node/judge-batch.js';
+import { classifyBatch } from '../../src/node/group/classify-batch.js';
 import { sessionPayload } from '../../src/sessions/session-payload.js';
 import { SessionTable } from '../../src/sessions/session-table.js';
 

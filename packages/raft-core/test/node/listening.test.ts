@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { storeId } from '../../src/model/ids.js';
-import { RaftHost } from '../../src/node/host.js';
+import { RaftHost } from '../../src/node/host/host.js';
 import { SumApp } from '../support/sum-app.js';
 import { TestStorage } from '../support/test-storage.js';
 import { TestTransport } from '../support/test-transport.js';

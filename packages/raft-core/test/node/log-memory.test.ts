@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { storeId } from '../../src/model/ids.js';
-import { RaftHost } from '../../src/node/host.js';
-import { LogMemory, type LogOwner } from '../../src/node/log-memory.js';
+import { RaftHost } from '../../src/node/host/host.js';
+import { LogMemory, type LogOwner } from '../../src/node/disk/log-memory.js';
 import type { RaftApp } from '../../src/ports/app.js';
 import { ManualClock } from '../support/manual-clock.js';
 import { TestStorage } from '../support/test-storage.js';

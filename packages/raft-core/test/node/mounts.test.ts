@@ -17,7 +17,7 @@ import {
   type MountedMethod,
   type MountedService,
 } from '../../src/index.js';
-import { Mounts } from '../../src/node/mounts.js';
+import { Mounts } from '../../src/node/calls/mounts.js';
 
 const NAME = 'lol.test.v1.Lock';
 const payload = Uint8Array.of(1, 2);

@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ClosedError, LeadershipLostError, type RaftError } from '../../src/model/errors.js';
-import { Proposals } from '../../src/node/proposals.js';
-import { ReadQueue, type PendingRead } from '../../src/node/read-queue.js';
+import { Proposals } from '../../src/node/group/proposals.js';
+import { ReadQueue, type PendingRead } from '../../src/node/group/read-queue.js';
 import { command } from '../support/net.js';
 
 type Ending = 'open' | 'done' | RaftError['code'];

@@ -6,8 +6,8 @@ import { EntryBatch } from '../../src/model/entry-batch.js';
 import { EntryKind } from '../../src/model/entry.js';
 import { CorruptionError } from '../../src/model/errors.js';
 import { groupId, nodeId, storeId } from '../../src/model/ids.js';
-import { initialSnapshotRecord } from '../../src/node/founding.js';
-import { recoverConsensus } from '../../src/node/recovery.js';
+import { initialSnapshotRecord } from '../../src/node/bootstrap/bootstrap.js';
+import { recoverConsensus } from '../../src/node/disk/recovery.js';
 import type { RaftStorage, StoredGroup } from '../../src/ports/storage.js';
 import { command, voters } from '../support/net.js';
 

@@ -4,7 +4,7 @@ import { afterEach, describe, it } from 'mocha';
 import { EntryKind } from '../../src/model/entry.js';
 import { NotLeaderError, OverloadedError } from '../../src/model/errors.js';
 import { DEFAULT_GROUP_SETTINGS } from '../../src/model/group-settings.js';
-import { SessionCapacity, type SessionUsage } from '../../src/node/session-room.js';
+import { SessionCapacity, type SessionUsage } from '../../src/node/group/session-capacity.js';
 import { ManualClock } from '../support/manual-clock.js';
 import { sessionPayload } from '../../src/sessions/session-payload.js';
 import { SessionTable } from '../../src/sessions/session-table.js';

@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { AppliedResponseEvictedError, type RaftError } from '../../src/model/errors.js';
-import type { ApplyOptions } from '../../src/node/call-options.js';
-import type { WriteResult } from '../../src/node/proposals.js';
+import type { ApplyOptions } from '../../src/node/calls/call-options.js';
+import type { WriteResult } from '../../src/node/group/proposals.js';
 import type { AppliedCommand } from '../../src/ports/app.js';
 import type { CallContext } from '../../src/ports/transport.js';
 import { FoldingApp, ListApp, type SnapshotCluster, type SnapshotNode, watch } from '../support/snapshot-cluster.js';

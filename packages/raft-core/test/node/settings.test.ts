@@ -3,9 +3,9 @@ import { describe, it } from 'mocha';
 import { DEFAULT_CONSENSUS_OPTIONS } from '../../src/consensus/options.js';
 import { InvalidArgumentError } from '../../src/model/errors.js';
 import type { SettingValue } from '../../src/model/service.js';
-import { bootstrapConfiguration } from '../../src/node/founding.js';
+import { bootstrapConfiguration } from '../../src/node/bootstrap/bootstrap.js';
 import { hostLimits } from '../../src/node/limits.js';
-import { changedSettings, listSettings, settingChanges, type Settings } from '../../src/node/settings.js';
+import { changedSettings, listSettings, settingChanges, type Settings } from '../../src/node/group/settings.js';
 import { DEFAULT_COMPACTION } from '../../src/node/snapshots/compaction-options.js';
 import { SnapshotCluster } from '../support/snapshot-cluster.js';
 

@@ -4,10 +4,10 @@ import { EntryBatch } from '../../src/model/entry-batch.js';
 import { EntryKind } from '../../src/model/entry.js';
 import { AppFailedError, type RaftError } from '../../src/model/errors.js';
 import { DEFAULT_GROUP_SETTINGS } from '../../src/model/group-settings.js';
-import { Applier } from '../../src/node/applier.js';
-import { GroupReads, type ReadDeps } from '../../src/node/group-reads.js';
+import { Applier } from '../../src/node/group/applier.js';
+import { GroupReads, type ReadDeps } from '../../src/node/group/group-reads.js';
 import { DEFAULT_HOST_LIMITS } from '../../src/node/limits.js';
-import type { ReadOptions } from '../../src/node/call-options.js';
+import type { ReadOptions } from '../../src/node/calls/call-options.js';
 import type { RaftApp, Steps } from '../../src/ports/app.js';
 import { SessionTable } from '../../src/sessions/session-table.js';
 

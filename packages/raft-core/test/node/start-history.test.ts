@@ -1,10 +1,10 @@
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { PeerStarts } from '../../src/consensus/peer-starts.js';
+import { PeerStarts } from '../../src/consensus/identity/peer-starts.js';
 import { CorruptionError, StorageFullError } from '../../src/model/errors.js';
 import { NO_NOTES } from '../../src/model/notes.js';
 import { decodeStoreNotes } from '../../src/model/store-notes.js';
-import { trustStore } from '../../src/node/start-history.js';
+import { trustStore } from '../../src/node/host/start-history.js';
 import type { PeerIdentity } from '../../src/ports/transport.js';
 import { ListApp, SnapshotCluster } from '../support/snapshot-cluster.js';
 import type { TestStorage } from '../support/test-storage.js';

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { systemClock } from '../../src/node/system-clock.js';
-import { Scheduler } from '../../src/node/turns.js';
+import { Scheduler } from '../../src/node/host/scheduler.js';
 import { ManualClock } from '../support/manual-clock.js';
 
 describe('a deadline that has moved earlier', () => {

@@ -1,9 +1,9 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { AppError, AppFailedError } from '../../src/model/errors.js';
-import { jsonCodec } from '../../src/node/codec.js';
+import { jsonCodec } from '../../src/node/app/codec.js';
 import { requireClusterVersion } from '../../src/model/versions.js';
-import { typedApp } from '../../src/node/typed-app.js';
+import { typedApp } from '../../src/node/app/typed-app.js';
 
 describe('typed apps', () => {
   let total = 0;

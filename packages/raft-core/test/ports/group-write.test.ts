@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { InvalidArgumentError } from '../../src/model/errors.js';
 import { groupId, nodeId } from '../../src/model/ids.js';
-import { initialSnapshotRecord } from '../../src/node/founding.js';
+import { initialSnapshotRecord } from '../../src/node/bootstrap/bootstrap.js';
 import { checkTermOrder, planGroupWrite } from '../../src/ports/group-write.js';
 import type { GroupWrite, StoredGroup } from '../../src/ports/storage.js';
 import { command, voters } from '../support/net.js';

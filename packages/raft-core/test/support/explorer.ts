@@ -1,4 +1,4 @@
-import { holdsLease } from '../../src/consensus/lease.js';
+import { holdsLease } from '../../src/consensus/reads/lease.js';
 import { Random } from '../../src/consensus/random.js';
 import { decodeConfiguration, isJoint, membersOf, type Configuration } from '../../src/model/configuration.js';
 import { EntryKind } from '../../src/model/entry.js';

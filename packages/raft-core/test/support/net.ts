@@ -9,8 +9,8 @@ import type { HardState, SnapshotRecord } from '../../src/model/state.js';
 import { BUILD_VERSIONS, type PeerBuild } from '../../src/model/versions.js';
 import { Consensus } from '../../src/consensus/consensus.js';
 import type { Effect, Input } from '../../src/consensus/effects.js';
-import { initialSnapshotRecord } from '../../src/node/founding.js';
-import type { LogBase } from '../../src/consensus/log.js';
+import { initialSnapshotRecord } from '../../src/node/bootstrap/bootstrap.js';
+import type { LogBase } from '../../src/consensus/log/log.js';
 import type { RaftApp } from '../../src/ports/app.js';
 import { consensusOptions, type ConsensusOptions } from '../../src/consensus/options.js';
 

@@ -1,10 +1,10 @@
-import { RaftHost } from '../../src/node/host.js';
+import { RaftHost } from '../../src/node/host/host.js';
 import { nodeId, storeId, type GroupId, type NodeId } from '../../src/model/ids.js';
 import type { PeerMessage } from '../../src/model/messages.js';
-import type { ClusterOption } from '../../src/node/founding.js';
+import type { ClusterOption } from '../../src/node/bootstrap/bootstrap.js';
 import type { HostLimits } from '../../src/node/limits.js';
-import type { HostOptions } from '../../src/node/host-options.js';
-import type { RaftGroup } from '../../src/node/group.js';
+import type { HostOptions } from '../../src/node/host/host-options.js';
+import type { RaftGroup } from '../../src/node/group/group.js';
 import type { CompactionOptions } from '../../src/node/snapshots/compaction-options.js';
 import type { AppliedCommand, MaybePromise, RaftApp, SnapshotSource, StoredSnapshot } from '../../src/ports/app.js';
 import type { VersionRange } from '../../src/model/versions.js';

@@ -1,11 +1,11 @@
 #!/usr/bin/env node
 import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
-import type { Kernel } from '../sim/kernel.js';
+import type { Kernel } from '../sim/kernel/kernel.js';
 import { runScenario, runSeed, type RunOptions, type SeedResult } from '../sim/run-seed.js';
-import { decodeReplay, encodeReplay } from '../sim/scenario-json.js';
+import { decodeReplay, encodeReplay } from '../sim/scenarios/scenario-json.js';
 import { shrink } from '../sim/shrink.js';
-import { steadyScenario } from '../sim/steady-scenario.js';
+import { steadyScenario } from '../sim/scenarios/steady-scenario.js';
 import { readOptions, USAGE, type SimOptions } from './options.js';
 import { Progress } from './progress.js';
 import { Summary } from './summary.js';

@@ -1,13 +1,13 @@
 import { MemorySnapshots } from '@lolraft/memory-kit';
 import { type RaftGroup, RaftHost, type TransportHandlers } from '@lolraft/raft-core';
-import { SimProcess } from './process.js';
-import { type AppWatcher, SimApp } from './sim-app.js';
-import { clockOf, type SimClock } from './sim-clock.js';
+import { SimProcess } from './kernel/process.js';
+import { type AppWatcher, SimApp } from './workload/sim-app.js';
+import { clockOf, type SimClock } from './kernel/sim-clock.js';
 import type { SimCluster } from './sim-cluster.js';
-import { QUICK_DISK, SimDisk } from './sim-disk.js';
+import { QUICK_DISK, SimDisk } from './storage/sim-disk.js';
 import type { SimNode } from './sim-node.js';
-import { SimStorage } from './sim-storage.js';
-import { SimTransport } from './sim-transport.js';
+import { SimStorage } from './storage/sim-storage.js';
+import { SimTransport } from './network/sim-transport.js';
 
 const UNWATCHED: AppWatcher = {
   onApply: () => undefined,

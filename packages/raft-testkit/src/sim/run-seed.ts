@@ -1,20 +1,20 @@
-import { Administrator } from './administrator.js';
-import { checkHistories } from './check-histories.js';
-import { DiskLosses } from './disk-losses.js';
-import { drawScenario } from './draw-scenario.js';
-import { Duplicates } from './duplicates.js';
-import { Growth } from './growth.js';
-import { checkBootstrap, checkFailover, checkLiveness } from './liveness.js';
-import { Nemesis } from './nemesis.js';
-import { bootstrapRecordOf, NewGroups } from './new-groups.js';
-import { SimRandom } from './random.js';
-import type { Scenario } from './scenario.js';
-import type { Replay } from './scenario-json.js';
+import { Administrator } from './actors/administrator.js';
+import { checkHistories } from './checks/check-histories.js';
+import { DiskLosses } from './actors/disk-losses.js';
+import { drawScenario } from './scenarios/draw-scenario.js';
+import { Duplicates } from './actors/duplicates.js';
+import { Growth } from './actors/growth.js';
+import { checkBootstrap, checkFailover, checkLiveness } from './checks/liveness.js';
+import { Nemesis } from './actors/nemesis.js';
+import { bootstrapRecordOf, NewGroups } from './actors/new-groups.js';
+import { SimRandom } from './kernel/random.js';
+import type { Scenario } from './scenarios/scenario.js';
+import type { Replay } from './scenarios/scenario-json.js';
 import { SimCluster } from './sim-cluster.js';
 import type { SimNode } from './sim-node.js';
-import { Upgrader } from './upgrader.js';
-import type { Violation } from './kernel.js';
-import { Workload } from './workload.js';
+import { Upgrader } from './actors/upgrader.js';
+import type { Violation } from './kernel/kernel.js';
+import { Workload } from './workload/workload.js';
 
 export interface SeedResult {
   readonly seed: number;

@@ -1,10 +1,10 @@
 import { DEFAULT_CONSENSUS_OPTIONS, DEFAULT_HOST_LIMITS } from '@lolraft/raft-core';
-import { QUIET_NETWORK } from './network-settings.js';
+import { QUIET_NETWORK } from './network/network-settings.js';
 import { runScenario, type RunOptions, type SeedResult } from './run-seed.js';
-import type { FaultWeights, Scenario } from './scenario.js';
-import type { Replay } from './scenario-json.js';
-import { QUICK_DISK } from './sim-disk.js';
-import { QUICK_SNAPSHOTS } from './sim-snapshots.js';
+import type { FaultWeights, Scenario } from './scenarios/scenario.js';
+import type { Replay } from './scenarios/scenario-json.js';
+import { QUICK_DISK } from './storage/sim-disk.js';
+import { QUICK_SNAPSHOTS } from './storage/sim-snapshots.js';
 
 /** One way to simplify a scenario, with a description. */
 interface Reduction {

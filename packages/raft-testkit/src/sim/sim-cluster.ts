@@ -21,21 +21,21 @@ import {
   type ApplyOptions,
   type WriteOptions,
 } from '@lolraft/raft-core';
-import { SimCalls, type CallEnd, type SimCall, type SessionWrite } from './calls.js';
+import { SimCalls, type CallEnd, type SimCall, type SessionWrite } from './workload/calls.js';
 import { checkStored, checkTruncation } from './checks/disk-checks.js';
 import { Ledger } from './checks/ledger.js';
-import { RestChecker } from './checks/rest-watch.js';
-import { RepairChecker } from './checks/repair-watch.js';
+import { RestChecker } from './checks/rest-checker.js';
+import { RepairChecker } from './checks/repair-checker.js';
 import { checkOldCopyIgnored, checkSent } from './checks/wire-checks.js';
-import type { SimCommand } from './command.js';
-import { Kernel, type Violation } from './kernel.js';
-import { QUIET_NETWORK, type NetworkSettings } from './network-settings.js';
-import type { ProcessSettings } from './process.js';
-import type { ClockSettings } from './sim-clock.js';
-import { QUICK_DISK, SimDisk, type DiskSettings } from './sim-disk.js';
-import { SimNetwork } from './sim-network.js';
+import type { SimCommand } from './workload/command.js';
+import { Kernel, type Violation } from './kernel/kernel.js';
+import { QUIET_NETWORK, type NetworkSettings } from './network/network-settings.js';
+import type { ProcessSettings } from './kernel/process.js';
+import type { ClockSettings } from './kernel/sim-clock.js';
+import { QUICK_DISK, SimDisk, type DiskSettings } from './storage/sim-disk.js';
+import { SimNetwork } from './network/sim-network.js';
 import { SimNode } from './sim-node.js';
-import { QUICK_SNAPSHOTS, SimSnapshotStorage, type SnapshotSettings } from './sim-snapshots.js';
+import { QUICK_SNAPSHOTS, SimSnapshotStorage, type SnapshotSettings } from './storage/sim-snapshots.js';
 import { MemorySnapshotBucket } from '@lolraft/memory-kit';
 import {
   hostOfReplica,

@@ -20,20 +20,20 @@ import {
   type VersionRange,
 } from '@lolraft/raft-core';
 import { numberOfReplica } from '@lolraft/raft-core/internal';
-import { GroupChecker, type ImageOf } from './checks/group-watch.js';
+import { GroupChecker, type ImageOf } from './checks/group-checker.js';
 import type { Ledger } from './checks/ledger.js';
-import { OutvotedChecker } from './checks/repair-watch.js';
-import type { SimCalls } from './calls.js';
-import type { Kernel } from './kernel.js';
-import { SimProcess, type ProcessSettings } from './process.js';
-import { SimApp, type AppWatcher } from './sim-app.js';
-import { clockOf, type ClockSettings, type SimClock } from './sim-clock.js';
-import { ServingTransport } from './serving-transport.js';
-import type { SimDisk } from './sim-disk.js';
-import type { SimNetwork } from './sim-network.js';
-import type { SimSnapshotStorage } from './sim-snapshots.js';
-import { SimStorage } from './sim-storage.js';
-import { TraceEvent } from './trace.js';
+import { OutvotedChecker } from './checks/repair-checker.js';
+import type { SimCalls } from './workload/calls.js';
+import type { Kernel } from './kernel/kernel.js';
+import { SimProcess, type ProcessSettings } from './kernel/process.js';
+import { SimApp, type AppWatcher } from './workload/sim-app.js';
+import { clockOf, type ClockSettings, type SimClock } from './kernel/sim-clock.js';
+import { ServingTransport } from './network/serving-transport.js';
+import type { SimDisk } from './storage/sim-disk.js';
+import type { SimNetwork } from './network/sim-network.js';
+import type { SimSnapshotStorage } from './storage/sim-snapshots.js';
+import { SimStorage } from './storage/sim-storage.js';
+import { TraceEvent } from './kernel/trace.js';
 
 export interface NodeSettings {
   readonly consensus: ConsensusOptions;

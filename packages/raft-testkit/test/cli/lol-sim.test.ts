@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { quickProgram } from '@lolraft/tool-process-kit';
-import { SimRandom } from '../../src/sim/random.js';
+import { SimRandom } from '../../src/sim/kernel/random.js';
 import { drawScenario, encodeReplay, runSeed } from '../../src/sim/index.js';
 
 const BIN = await quickProgram(new URL('../../src/cli/lol-sim.js', import.meta.url));

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { SimCall } from '../../src/sim/calls.js';
-import { checkHistories } from '../../src/sim/check-histories.js';
+import type { SimCall } from '../../src/sim/workload/calls.js';
+import { checkHistories } from '../../src/sim/checks/check-histories.js';
 import type { SimCluster } from '../../src/sim/index.js';
 
 describe('the check of simulated histories', () => {

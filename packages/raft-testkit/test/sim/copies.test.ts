@@ -2,7 +2,7 @@ import { EntryBatch, EntryKind, groupId, type PeerEnvelope } from '@lolraft/raft
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { copyReceivedEnvelope as copyInMemory } from '@lolraft/memory-kit/internal';
-import { copyEnvelope } from '../../src/sim/copy-envelope.js';
+import { copyEnvelope } from '../../src/sim/network/copy-envelope.js';
 
 describe('the simulated wire', () => {
   it('J1: shares no byte with the sender, however often it delivers', () => {

@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { checkTruncation } from '../../src/sim/checks/disk-checks.js';
 import { Ledger } from '../../src/sim/checks/ledger.js';
-import type { GroupImage } from '../../src/sim/disk-image.js';
-import { Kernel } from '../../src/sim/kernel.js';
+import type { GroupImage } from '../../src/sim/storage/disk-image.js';
+import { Kernel } from '../../src/sim/kernel/kernel.js';
 
 /** Entry 1 is of term 4, and the leader of term 6 has committed it. A node in `term` removes it. */
 function violationIn(term: number, refusedInTerm?: number, write: Partial<GroupWrite> = {}): string | undefined {

@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { termOf } from '../../src/sim/copy-envelope.js';
+import { termOf } from '../../src/sim/network/copy-envelope.js';
 import { SimCluster, type CrashPoint } from '../../src/sim/index.js';
-import { bootstrapRecordOf } from '../../src/sim/new-groups.js';
+import { bootstrapRecordOf } from '../../src/sim/actors/new-groups.js';
 import { agreed, hold, leaderOf, onlyCandidate, othersOf, settled, split, stateOf, untilLeads } from './support.js';
 
 describe('election scenarios', () => {

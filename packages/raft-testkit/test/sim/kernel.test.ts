@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Kernel } from '../../src/sim/kernel.js';
+import { Kernel } from '../../src/sim/kernel/kernel.js';
 
 /** Longer than any chain of promises of a host. */
 const LONG = 1_000;

@@ -12,8 +12,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Ledger } from '../../src/sim/checks/ledger.js';
 import { checkSent, type Sender } from '../../src/sim/checks/wire-checks.js';
-import type { GroupImage } from '../../src/sim/disk-image.js';
-import { Kernel } from '../../src/sim/kernel.js';
+import type { GroupImage } from '../../src/sim/storage/disk-image.js';
+import { Kernel } from '../../src/sim/kernel/kernel.js';
 
 const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
 

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { runScenario, SimRandom } from '../../src/sim/index.js';
-import { drawBasicScenario } from '../../src/sim/scenario.js';
+import { drawBasicScenario } from '../../src/sim/scenarios/scenario.js';
 
 describe('groups that are stopped and started again while their host runs', () => {
   for (const seed of [4, 7, 9, 12])

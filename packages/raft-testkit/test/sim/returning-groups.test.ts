@@ -3,9 +3,9 @@ import { REPLICA_IDS_SINCE, replicaId } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type SimCluster, type SimNode, SimRandom } from '../../src/sim/index.js';
-import { Nemesis } from '../../src/sim/nemesis.js';
-import { bootstrapRecordOf } from '../../src/sim/new-groups.js';
-import { drawBasicScenario, type FaultWeights } from '../../src/sim/scenario.js';
+import { Nemesis } from '../../src/sim/actors/nemesis.js';
+import { bootstrapRecordOf } from '../../src/sim/actors/new-groups.js';
+import { drawBasicScenario, type FaultWeights } from '../../src/sim/scenarios/scenario.js';
 import { settled } from './support.js';
 
 const SEEDS = Number(process.env['RETURNING_SEEDS'] ?? 3);

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { runScenario, runSeed, SimRandom } from '../../src/sim/index.js';
-import { drawBasicScenario } from '../../src/sim/scenario.js';
+import { drawBasicScenario } from '../../src/sim/scenarios/scenario.js';
 import { GOLDEN } from './golden.js';
 
 /** CI has time to run fresh seeds too. */

@@ -9,7 +9,7 @@ import {
   SimRandom,
   type RunOptions,
 } from '../../src/sim/index.js';
-import { drawBasicScenario } from '../../src/sim/scenario.js';
+import { drawBasicScenario } from '../../src/sim/scenarios/scenario.js';
 
 /** An artificial rule that any crash violates, to give the shrinker a failure. */
 const NO_CRASHES: RunOptions = {

@@ -9,7 +9,7 @@ import {
   type StoredSnapshot,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '../directory/directory-app.js';
-import type { ImportContext, ShardableApp } from '../group/parted-app.js';
+import type { ImportContext, ShardableApp } from '../group/shardable-app.js';
 import { openShardState } from '../group/shard-snapshot.js';
 import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';

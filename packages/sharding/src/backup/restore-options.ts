@@ -1,7 +1,7 @@
 import { groupId, type GroupOptions, type HostOptions } from '@lolraft/raft-core';
 import { wasRestored } from '@lolraft/raft-core/internal';
 import { warnings } from '../group/warnings.js';
-import type { ShardRuntimeOptions } from '../host/shard-duty-options.js';
+import type { ShardRuntimeOptions } from '../host/shard-runtime-options.js';
 import { joinShards } from './join-shards.js';
 
 /** From plain JavaScript, the resources and the members may be missing. `RaftHost.start` reports that. */

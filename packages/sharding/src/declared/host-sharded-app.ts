@@ -1,7 +1,7 @@
 import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import { ShardReplica, Workers } from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames } from '@lolraft/raft-core';
-import type { ShardableApp } from '../group/parted-app.js';
+import type { ShardableApp } from '../group/shardable-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { checkSharded, type ShardedApp } from './sharded-app.js';

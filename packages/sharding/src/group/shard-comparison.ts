@@ -1,5 +1,5 @@
 import type { AppComparison, SnapshotSource } from '@lolraft/raft-core';
-import type { StoredOwnership } from './holdings.js';
+import type { StoredOwnership } from './range-ownership.js';
 
 /** The comparison of a shard: that of its app, with the key ranges that the shard holds as part of the state. */
 export function shardComparison(app: AppComparison, ownership: () => StoredOwnership): AppComparison {

@@ -1,6 +1,6 @@
 import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { beginsFrame, decodeFrame, encodeFrame, valueEnd } from '../frame.js';
-import type { StoredOwnership } from './holdings.js';
+import type { StoredOwnership } from './range-ownership.js';
 
 /** The sharding layer's state in a group's snapshot. */
 export interface StoredShard {

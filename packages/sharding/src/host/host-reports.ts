@@ -14,7 +14,7 @@ import type { ShardSizes } from '../survey/shard-sizes.js';
 import { type SplitBy, splitKey } from '../survey/split-key.js';
 import { survey } from '../survey/survey.js';
 import type { HostNote } from './host-note.js';
-import type { HostAgent } from './steward.js';
+import type { HostAgent } from './host-agent.js';
 
 /** Milliseconds for which a survey waits for the directory, before it takes the map that the host has. */
 const MAP_WAIT = 2_000;

@@ -2,8 +2,8 @@ import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
-import { ShardRuntime } from './shard-duties.js';
-import type { HostCallOptions, ShardRuntimeOptions } from './shard-duty-options.js';
+import { ShardRuntime } from './shard-runtime.js';
+import type { HostCallOptions, ShardRuntimeOptions } from './shard-runtime-options.js';
 
 /** The options of `RaftHost`, without groups: the shard map decides which groups run here. */
 export interface ShardHostOptions

@@ -8,7 +8,7 @@ import {
 } from '@lolraft/raft-core';
 import btree from 'sorted-btree';
 import { applyError } from '../group/apply-errors.js';
-import { partedApp, type ShardableApp } from '../group/parted-app.js';
+import { partedApp, type ShardableApp } from '../group/shardable-app.js';
 import { type AppLogOptions, type Warn, warnings } from '../group/warnings.js';
 import { holdsKey, type Key, type KeyRange } from '../keys/key-range.js';
 import { describeProblem, jsonProblem } from './json-problem.js';

@@ -5,7 +5,7 @@ import { DIRECTORY } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { Warn } from '../group/warnings.js';
 import type { HostNote } from '../host/host-note.js';
-import type { HostAgent } from '../host/steward.js';
+import type { HostAgent } from '../host/host-agent.js';
 import { callRecovery } from './recovery-service.js';
 
 /** Intervals between two requests while the directory confirms the map: 10 s by default. */

@@ -18,7 +18,7 @@ import type { ShardMap } from '../directory/shard-map.js';
 import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { HostNote } from '../host/host-note.js';
-import type { HostAgent } from '../host/steward.js';
+import type { HostAgent } from '../host/host-agent.js';
 import { isBlank } from '../survey/blank-replica.js';
 import type { HostGenerations } from './generations.js';
 import type { MapClaim } from './second-map.js';

@@ -1,8 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { StoredOwnership } from '../../src/group/holdings.js';
+import type { StoredOwnership } from '../../src/group/range-ownership.js';
 import { shardComparison } from '../../src/group/shard-comparison.js';
-import { withArrival, withDeparture } from '../../src/group/stays.js';
+import { withArrival, withDeparture } from '../../src/group/ownership-periods.js';
 
 async function stateOf(holdings: StoredOwnership, app = 'state'): Promise<string> {
   const comparison = shardComparison({ state: () => ({ read: () => [Buffer.from(app)] }) }, () => holdings);

@@ -18,7 +18,7 @@ import { ALL_KEYS, blockKey, groupPrefix, parseKey } from '../log/keys.js';
 import { isSameBoot } from '../files/openings.js';
 import { checkWriteAheadLogs } from '../files/wal-check.js';
 import { Database } from '../native/database.js';
-import { claim, release } from '../open-here.js';
+import { claim, release } from '../open-directories.js';
 import { checkStoreRecord, existingDirectory, withNodeId, translate } from '../open-store.js';
 import { LogWalk, requireRecord } from './walk-log.js';
 

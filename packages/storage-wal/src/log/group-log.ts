@@ -16,7 +16,7 @@ import {
 import { BlockIndex, type Extent } from './block-index.js';
 import { packRuns } from './entry-runs.js';
 import type { GroupChange } from './group-change.js';
-import { InternCache } from './recent.js';
+import { InternCache } from './intern-cache.js';
 import type { SegmentUsage } from './segment-usage.js';
 import { Terms } from './terms.js';
 

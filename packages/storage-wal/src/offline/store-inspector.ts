@@ -21,7 +21,7 @@ import { findRecord, HEADER_BYTES, readHeader, segmentSeed } from '../log/record
 import { readChanges } from '../log/record-reader.js';
 import type { Acknowledged } from '../log/replay.js';
 import { withLocked } from '../open-store.js';
-import type { EntrySpan } from './entry-places.js';
+import type { EntrySpan } from './entry-locations.js';
 import { type Surveyed, surveyLog } from './survey.js';
 
 /** Inspects the data directory of a stopped node, even one too damaged to start. Read-only. */

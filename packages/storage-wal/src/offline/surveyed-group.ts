@@ -8,7 +8,7 @@ import {
 import type { Extent } from '../log/block-index.js';
 import type { EntryRun, GroupChange, LogBounds } from '../log/group-change.js';
 import { Terms } from '../log/terms.js';
-import { EntryLocations } from './entry-places.js';
+import { EntryLocations } from './entry-locations.js';
 
 /** The recoverable state of one group in a possibly damaged log. Like `GroupLog`, but tolerates missing changes. */
 export class SurveyedGroup implements InspectedGroup {

@@ -9,7 +9,7 @@ import {
 import type { DialTls, Opening, OpeningEvents } from '@lolraft/transport-kit';
 import type { Socket } from 'node:net';
 import { hostPort, type Destination } from '../address.js';
-import type { StreamCodec } from '../language.js';
+import type { StreamCodec } from '../stream-codec.js';
 import type { BytesMethod } from '../methods.js';
 import { StreamChannel } from '../stream-channel.js';
 import { ROUTE, targetOf, type Route } from './lol-resolver.js';

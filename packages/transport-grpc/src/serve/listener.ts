@@ -25,7 +25,7 @@ import {
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server as SocketServer, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls';
-import { LINK_CODEC, SERVER_CODEC, type StreamCodec } from '../language.js';
+import { LINK_CODEC, SERVER_CODEC, type StreamCodec } from '../stream-codec.js';
 import {
   appMethods,
   CONNECT,

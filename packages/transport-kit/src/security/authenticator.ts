@@ -1,5 +1,5 @@
 import { UnauthenticatedError, type AccessRole, type NodeId } from '@lolraft/raft-core';
-import type { ChannelSecurity } from '../channel.js';
+import type { ChannelSecurity } from '../connection/channel.js';
 import type { AccessPolicy } from './access-policy.js';
 import { isOutOfDate, namesOf } from './certificate-names.js';
 import type { NodeName } from './node-name.js';

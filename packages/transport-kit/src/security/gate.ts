@@ -14,7 +14,7 @@ import {
   type ServiceDescription,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import { duplexResponses } from '../served-duplex.js';
+import { duplexResponses } from '../server/served-duplex.js';
 import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';
 import type { NodeName } from './node-name.js';

@@ -1,13 +1,13 @@
 import type { TransportHandlers } from '@lolraft/raft-core';
-import type { Channel, ChannelEvents } from '../../src/channel.js';
-import type { ClientMemory } from '../../src/client-memory.js';
-import { ClientScheduler } from '../../src/client-share.js';
-import { Connection, NO_OWNER } from '../../src/connection.js';
-import { unfragmentedFraming } from '../../src/framing.js';
+import type { Channel, ChannelEvents } from '../../src/connection/channel.js';
+import type { ClientMemory } from '../../src/server/client-memory.js';
+import { ClientScheduler } from '../../src/server/client-scheduler.js';
+import { Connection, NO_OWNER } from '../../src/connection/connection.js';
+import { unfragmentedFraming } from '../../src/connection/framing.js';
 import { resolveLimits, resolveTimings, type TransportLimits } from '../../src/limits.js';
-import { PipelinedClient, type NodeFeatures } from '../../src/pipelined-client.js';
-import { ServedClient } from '../../src/served-client.js';
-import { FlushScheduler } from '../../src/turn.js';
+import { PipelinedClient, type NodeFeatures } from '../../src/client/pipelined-client.js';
+import { ServedClient } from '../../src/server/served-client.js';
+import { FlushScheduler } from '../../src/connection/flush-scheduler.js';
 
 /** One end of an in-process channel. Writes reach the other end in the next event loop turn. */
 class LinkedChannel implements Channel {

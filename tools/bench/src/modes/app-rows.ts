@@ -6,7 +6,7 @@ import { keyName } from '../load/workload.js';
 import type { BenchOptions } from '../options.js';
 import { median } from '../report/summary.js';
 import { significant, table } from '../report/table.js';
-import { print } from './say.js';
+import { print } from './output.js';
 
 const FEW_ROWS = 1_000;
 const FILL_BATCH = 1_000;

@@ -2,7 +2,7 @@ import { etcdVersion } from '../etcd/etcd-cluster.js';
 import type { BenchOptions, TargetName } from '../options.js';
 import { asJson, asText, machine, windowLine } from '../report/report.js';
 import { run } from '../run.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 /** Throughput and latency of each target, side by side. */
 export async function benchmark(targets: readonly TargetName[], options: BenchOptions): Promise<void> {

@@ -6,7 +6,7 @@ import type { BenchOptions } from '../options.js';
 import { profileReport } from '../profile/profile-report.js';
 import { significant, table } from '../report/table.js';
 import { workloadOf } from '../run.js';
-import { print } from './say.js';
+import { print } from './output.js';
 import { CoreCluster } from '../core/core-cluster.js';
 
 interface CoreResult extends LoadResult {

@@ -6,7 +6,7 @@ import { Operations } from '../load/workload.js';
 import type { BenchOptions } from '../options.js';
 import { failOver, type FailOver, type Failure } from '../outage/fail-over.js';
 import { significant, table } from '../report/table.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 const FAILURES: readonly Failure[] = ['SIGKILL', 'SIGSTOP'];
 /** Load before each failure. It is longer than the election timeout, in which a restarted node refuses votes. */

@@ -7,7 +7,7 @@ import type { BenchOptions, TargetName } from '../options.js';
 import { median } from '../report/summary.js';
 import { significant, table } from '../report/table.js';
 import { startTarget } from '../run.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 const SOURCE = fileURLToPath(new URL('../../../programs/load.go', import.meta.url));
 const CONNECTIONS = 8;

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { GroupsCluster } from '../groups/groups-cluster.js';
 import type { BenchOptions } from '../options.js';
 import { significant, table } from '../report/table.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 /** Groups that are busy at once, at most. */
 const BUSY = 1_000;

@@ -3,7 +3,7 @@ import { startKvs } from '../kvs/kvs-cluster.js';
 import { Latencies, type LatencySummary } from '../load/latencies.js';
 import type { BenchOptions } from '../options.js';
 import { significant, table } from '../report/table.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 const METHODS: readonly HandOverMethod[] = ['transfer', 'SIGTERM'];
 

@@ -9,7 +9,7 @@ import { median, summarize, type Summary } from '../report/summary.js';
 import { significant, table } from '../report/table.js';
 import { run, startTarget } from '../run.js';
 import { measureCore } from './core.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 import { startTimes } from './start.js';
 
 /** One row of the table. Undefined means not measured. */

@@ -8,7 +8,7 @@ import type { BenchOptions } from '../options.js';
 import { profileReport } from '../profile/profile-report.js';
 import { windowLine } from '../report/report.js';
 import { workloadOf } from '../run.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 /** Profiles the nodes and the client for each concurrency, and shows where the leader spends its time. */
 export async function profile(folder: string, options: BenchOptions): Promise<void> {

@@ -4,7 +4,7 @@ import { significant, table } from '../report/table.js';
 import { measureRepair, type Repair } from '../shards/repair.js';
 import { ShardedStore } from '../shards/sharded-store.js';
 import { measureSplit, type Split } from '../shards/split.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 const DEFAULT_SHARDS = 64;
 /** A node may hold the shard and the copy of its half at once. This is a multiple of the shard's size. */

@@ -4,7 +4,7 @@ import type { BenchOptions, TargetName } from '../options.js';
 import { windowLine } from '../report/report.js';
 import { startTarget, workloadOf } from '../run.js';
 import { ElectionCounter, watchElections, type ElectionCount } from '../soak/election-watch.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 const POLL_MS = 500;
 

@@ -7,7 +7,7 @@ import { startKvs } from '../kvs/kvs-cluster.js';
 import { Latencies } from '../load/latencies.js';
 import type { BenchOptions } from '../options.js';
 import { significant, table } from '../report/table.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
 

@@ -4,7 +4,7 @@ import { KvsApp } from '@lolraft/kvs';
 import { type Command, encodeCommand, encodeQuery, type Query } from '@lolraft/kvs-client';
 import type { BenchOptions } from '../options.js';
 import { significant, table } from '../report/table.js';
-import { print } from './say.js';
+import { print } from './output.js';
 
 /** Commands that are applied in one go. */
 const BATCH = 64;

@@ -3,7 +3,7 @@ import type { BenchOptions } from '../options.js';
 import { machine, machineLine } from '../report/report.js';
 import { significant, table } from '../report/table.js';
 import { measureWatches, type WatchMeasurement, watchScenarios } from '../watch/watch-load.js';
-import { print, logProgress } from './say.js';
+import { print, logProgress } from './output.js';
 
 /** Connections that the watchers share. */
 const CLIENTS = 100;

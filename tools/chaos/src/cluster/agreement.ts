@@ -4,7 +4,7 @@ import { RaftError, type ReadLevel } from '@lolraft/raft-core';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { NodeReader } from './node-reader.js';
 import type { ChaosCluster } from './chaos-cluster.js';
-import { keyIn, type ShardLocation, rangeIn } from './place.js';
+import { keyIn, type ShardLocation, rangeIn } from './shard-location.js';
 
 const PAUSE = 50;
 const READ_TIMEOUT = 5_000;

@@ -6,7 +6,7 @@ import { GrpcClientTransport } from '@lolraft/transport-grpc';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { Links } from '../links/links.js';
 import { NodeProxy } from '../links/node-proxy.js';
-import type { ShardLocation } from './place.js';
+import type { ShardLocation } from './shard-location.js';
 import { buildFor, engineFor, OWN_RUNTIME, type Runtimes } from './runtimes.js';
 import { type StoredReport, storedReports } from './stored-reports.js';
 

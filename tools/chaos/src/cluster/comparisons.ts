@@ -1,6 +1,6 @@
 import { until } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from './chaos-cluster.js';
-import type { ShardLocation } from './place.js';
+import type { ShardLocation } from './shard-location.js';
 import type { StoredReport } from './stored-reports.js';
 
 /** For each group, the highest index that one of its nodes had applied at some moment. */

@@ -1,7 +1,7 @@
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { ShardLocation } from '../cluster/place.js';
+import type { ShardLocation } from '../cluster/shard-location.js';
 import type { LinkState } from '../links/links.js';
-import { ExpensiveCalls } from './dear-calls.js';
+import { ExpensiveCalls } from './expensive-calls.js';
 import type { Random } from '@lolraft/tool-process-kit';
 
 /** A temporary fault. */

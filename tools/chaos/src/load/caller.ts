@@ -6,10 +6,10 @@ import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import type { Random } from '@lolraft/tool-process-kit';
 import { epochKeys, spread } from './epoch-keys.js';
 import type { Epochs } from './epochs.js';
-import type { ObservedChanges } from './told-changes.js';
+import type { ObservedChanges } from './observed-changes.js';
 import { checkLocalRead, type OwnWrites } from './local-reads.js';
 import { NodeReader } from '../cluster/node-reader.js';
-import { locateShard } from '../cluster/place.js';
+import { locateShard } from '../cluster/shard-location.js';
 import { checkWriteCount } from './write-count.js';
 
 /**

@@ -2,7 +2,7 @@ import { type Change, KvsClient } from '@lolraft/kvs-client';
 import type { Random } from '@lolraft/tool-process-kit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { LeaseTracker } from './lease-book.js';
+import type { LeaseTracker } from './lease-tracker.js';
 
 /** Milliseconds that a watch lasts: long enough to see keys move between shards. */
 const DURATION = { shortest: 5_000, longest: 60_000 };

@@ -3,8 +3,8 @@ import { RaftError } from '@lolraft/raft-core';
 import type { Random } from '@lolraft/tool-process-kit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { LeaseTracker } from './lease-book.js';
-import type { ObservedChanges } from './told-changes.js';
+import type { LeaseTracker } from './lease-tracker.js';
+import type { ObservedChanges } from './observed-changes.js';
 
 /** The prefix of keys that are attached to leases. */
 const PREFIX = 'lease-';

@@ -2,8 +2,8 @@ import { KvsClient } from '@lolraft/kvs-client';
 import type { RecordedChange } from '@lolraft/raft-testkit';
 import type { Random } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import type { LeaseTracker } from './lease-book.js';
-import { recorded, type ObservedChanges } from './told-changes.js';
+import type { LeaseTracker } from './lease-tracker.js';
+import { recorded, type ObservedChanges } from './observed-changes.js';
 
 /** Milliseconds that a watch lasts, at most. */
 const MAX_WATCH_MS = 15_000;

@@ -2,7 +2,7 @@ import { connectionOf, EXIT, type Terminal } from '@lolraft/cli-kit';
 import { run as raftctl } from '@lolraft/raftctl';
 import type { Random } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
-import { locateShard } from '../cluster/place.js';
+import { locateShard } from '../cluster/shard-location.js';
 import type { ShardedStore } from './sharded-store.js';
 
 /** The timeout of each command. A move that has begun continues after it. */

@@ -31,11 +31,11 @@ const PATCHES: readonly Patch[] = [
   { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: 'entryKinds: { 77: 6,' },
   {
     folder: CORE,
-    file: '/consensus/first-entries.js',
+    file: '/consensus/election/first-entries.js',
     from: 'record === undefined ? [NOOP] :',
     to: 'record === undefined ? [s.configuration.clusterVersion >= 6 ? { ...NOOP, kind: 77 } : NOOP] :',
   },
-  { folder: '/kvs/', file: '/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 6' },
+  { folder: '/kvs/', file: '/machine/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 6' },
 ];
 
 /** The path of the next build's `kvs`: this build with patches. It lets a cluster run two builds. */

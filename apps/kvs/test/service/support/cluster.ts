@@ -2,7 +2,7 @@ import { KvsClient } from '@lolraft/kvs-client';
 import { BUILD_VERSIONS, RaftHost, type VersionRange } from '@lolraft/raft-core';
 import { MemoryNetwork, MemorySnapshots, VirtualClock } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { KvsApp } from '../../../src/app.js';
+import { KvsApp } from '../../../src/machine/app.js';
 import { KvsService, type KvsServiceOptions } from '../../../src/service/kvs-service.js';
 
 export interface Node {

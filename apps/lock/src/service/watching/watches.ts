@@ -1,7 +1,7 @@
 import { DEFAULT_LIST, type proto } from '@lolraft/lock-client';
 import { ClosedError, InvalidArgumentError, type MethodContext, OverloadedError } from '@lolraft/raft-core';
 import { encodeQuery, type LockApp, type LockEvent, type Query, type SessionId } from '../../machine/index.js';
-import { runQuery } from '../../machine/state/answer.js';
+import { runQuery } from '../../machine/state/query.js';
 import type { LockFeed } from '../feed.js';
 import type { LockGroup } from '../lock-group.js';
 import { isPresent, namespaceOf, sessionOf } from '../messages/requests.js';

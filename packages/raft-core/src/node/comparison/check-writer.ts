@@ -1,5 +1,5 @@
 import { isVoter } from '../../consensus/quorum.js';
-import { isTransferring } from '../../consensus/transfer.js';
+import { isTransferring } from '../../consensus/election/transfer.js';
 import { EntryKind } from '../../model/entry.js';
 import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';

@@ -3,8 +3,8 @@ import type { Input } from '../../consensus/effects.js';
 import type { RaftError } from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import type { RaftApp } from '../../ports/app.js';
-import type { Applier } from '../applier.js';
-import type { HostServices } from '../host-services.js';
+import type { Applier } from '../group/applier.js';
+import type { HostServices } from '../host/host-services.js';
 import type { GroupSnapshots } from '../snapshots/group-snapshots.js';
 
 /** What the comparison needs of its group. */

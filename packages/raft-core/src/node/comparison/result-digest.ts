@@ -1,5 +1,5 @@
 import type { AppComparison } from '../../ports/app.js';
-import { comparedLength, isError } from '../app-answers.js';
+import { comparedLength, isError } from '../app/app-responses.js';
 import type { Digest } from './check-entry.js';
 import { avalanche, hashResponse, hashResponseInSteps } from './hashes.js';
 

@@ -1,6 +1,6 @@
 import type { SnapshotSource } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
-import { TimeSlicer } from '../snapshots/breath.js';
+import { TimeSlicer } from '../time-slicer.js';
 import { StreamHash } from './hashes.js';
 
 /** A larger piece is hashed in parts of this size, so that it does not block the event loop. */

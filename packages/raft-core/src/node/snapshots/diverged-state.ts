@@ -1,8 +1,8 @@
 import type { StoreId } from '../../model/ids.js';
 import { sameTag } from '../../model/snapshot-record.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
-import { makeSnapshot } from './making.js';
-import type { SnapshotDeps } from './site.js';
+import { makeSnapshot } from './make-snapshot.js';
+import type { SnapshotDeps } from './deps.js';
 
 const NO_STORE = '0'.repeat(32) as StoreId;
 

@@ -8,15 +8,15 @@ import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
 import { divergedOwnerOf, keepDivergedState } from './diverged-state.js';
-import { SnapshotInstaller } from './installing.js';
+import { SnapshotInstaller } from './snapshot-installer.js';
 import type { Job } from './job.js';
-import { SnapshotRetention } from './keeping.js';
-import { SnapshotReceiver } from './receiving.js';
-import { SnapshotReader } from './recorded.js';
-import { SnapshotServer } from './serving.js';
-import type { SnapshotDeps } from './site.js';
-import type { Semaphore } from './slots.js';
-import { SnapshotCreator, type TakenSnapshot } from './taking.js';
+import { SnapshotRetention } from './snapshot-retention.js';
+import { SnapshotReceiver } from './transfer/snapshot-receiver.js';
+import { SnapshotReader } from './snapshot-reader.js';
+import { SnapshotServer } from './transfer/snapshot-server.js';
+import type { SnapshotDeps } from './deps.js';
+import type { Semaphore } from './transfer/semaphore.js';
+import { SnapshotCreator, type TakenSnapshot } from './snapshot-creator.js';
 
 type SnapshotEffect = Extract<
   Effect,

@@ -5,11 +5,11 @@ import type { StoredSnapshot } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
 import type { SavedSnapshot, SnapshotStore, SnapshotWriter } from '../../ports/snapshots.js';
 import type { SessionTable } from '../../sessions/session-table.js';
-import { abortable } from '../abortable.js';
-import { TimeSlicer } from './breath.js';
-import { readSessionTable } from './read-table.js';
-import { openResource, type ResourceHeader } from './resource.js';
-import type { SummedBytes } from './resource-blocks.js';
+import { abortable } from '../calls/abortable.js';
+import { TimeSlicer } from '../time-slicer.js';
+import { readSessionTable } from './format/read-session-table.js';
+import { openResource, type ResourceHeader } from './format/resource.js';
+import type { SummedBytes } from './format/resource-blocks.js';
 
 /** A recorded snapshot for the app to read. It remembers read errors, to distinguish them from errors of the app. */
 export class RecordedSnapshot implements StoredSnapshot {

@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { AppError } from '../../../src/model/errors.js';
 import { nodeId } from '../../../src/model/ids.js';
-import { encodeError } from '../../../src/node/app-answers.js';
+import { encodeError } from '../../../src/node/app/app-responses.js';
 import { decodeCheck, type Digest, encodeCheck } from '../../../src/node/comparison/check-entry.js';
 import { hashBytes, StreamHash } from '../../../src/node/comparison/hashes.js';
 import { hashInSteps, ResultDigest } from '../../../src/node/comparison/result-digest.js';
 import { tally } from '../../../src/node/comparison/tally.js';
-import { bootstrapConfiguration } from '../../../src/node/founding.js';
+import { bootstrapConfiguration } from '../../../src/node/bootstrap/bootstrap.js';
 import { bytes } from '../../support/sum-app.js';
 
 function streamHash(...pieces: Uint8Array[]): number {

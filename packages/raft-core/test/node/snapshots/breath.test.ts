@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Clock } from '../../../src/ports/clock.js';
-import { TimeSlicer } from '../../../src/node/snapshots/breath.js';
+import { TimeSlicer } from '../../../src/node/time-slicer.js';
 
 describe('long work', () => {
   it('yields after each slice: for one turn if it is urgent, and otherwise for a pause', async () => {

@@ -4,7 +4,7 @@ import { crc32c } from '../../../src/model/crc32c.js';
 import { CorruptionError, SnapshotNotFoundError, SnapshotStoreError } from '../../../src/model/errors.js';
 import { clusterId, groupId, nodeId, storeId } from '../../../src/model/ids.js';
 import { MAX_CHUNK_BYTES, type SnapshotChunk, type SnapshotPull } from '../../../src/model/messages.js';
-import { Pull } from '../../../src/node/snapshots/pull.js';
+import { Pull } from '../../../src/node/snapshots/transfer/pull.js';
 import { ManualClock } from '../../support/manual-clock.js';
 import { TestSnapshots } from '../../support/test-snapshots.js';
 

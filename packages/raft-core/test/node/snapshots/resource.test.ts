@@ -6,14 +6,19 @@ import { describe, it } from 'mocha';
 import { crc32c } from '../../../src/model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../src/model/errors.js';
 import { clusterId, groupId } from '../../../src/model/ids.js';
-import { BlockBuffer } from '../../../src/node/snapshots/given-state.js';
+import { BlockBuffer } from '../../../src/node/snapshots/format/block-buffer.js';
 import {
   encodeResource,
   encodeSummedResource,
   openResource,
   type ResourceHeader,
-} from '../../../src/node/snapshots/resource.js';
-import { BlockKind, encodeBlock, encodeMagic, MAX_BLOCK_BYTES } from '../../../src/node/snapshots/resource-blocks.js';
+} from '../../../src/node/snapshots/format/resource.js';
+import {
+  BlockKind,
+  encodeBlock,
+  encodeMagic,
+  MAX_BLOCK_BYTES,
+} from '../../../src/node/snapshots/format/resource-blocks.js';
 import { voters } from '../../support/net.js';
 
 const HEADER: ResourceHeader = {

@@ -6,8 +6,8 @@ import { groupId, nodeId, type NodeId } from '../../../src/model/ids.js';
 import { MAX_CHUNK_BYTES, type TransferMessage } from '../../../src/model/messages.js';
 import type { SnapshotTag } from '../../../src/model/state.js';
 import { Events, type HostEvents } from '../../../src/node/events.js';
-import { SnapshotServer } from '../../../src/node/snapshots/serving.js';
-import type { SnapshotDeps } from '../../../src/node/snapshots/site.js';
+import { SnapshotServer } from '../../../src/node/snapshots/transfer/snapshot-server.js';
+import type { SnapshotDeps } from '../../../src/node/snapshots/deps.js';
 import { ManualClock } from '../../support/manual-clock.js';
 import { pathOf, TestSnapshots } from '../../support/test-snapshots.js';
 

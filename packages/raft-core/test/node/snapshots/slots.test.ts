@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Semaphore } from '../../../src/node/snapshots/slots.js';
+import { Semaphore } from '../../../src/node/snapshots/transfer/semaphore.js';
 
 const never = new AbortController().signal;
 

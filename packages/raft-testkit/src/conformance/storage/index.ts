@@ -5,7 +5,7 @@ import { lifecycleCases } from './cases/lifecycle.js';
 import { logCases } from './cases/log.js';
 import { modelCases } from './cases/model-based.js';
 import { readCases } from './cases/reads.js';
-import { metadataCases } from './cases/remembering.js';
+import { metadataCases } from './cases/metadata.js';
 import { refusalCases } from './cases/refusals.js';
 import type { ConformanceGroup } from '../case.js';
 import type { StorageFactory } from './suite.js';

@@ -1,5 +1,5 @@
 import type { GroupWrite } from '@lolraft/raft-core';
-import type { GroupImage } from '../disk-image.js';
+import type { GroupImage } from '../storage/disk-image.js';
 import type { Ledger } from './ledger.js';
 
 /**

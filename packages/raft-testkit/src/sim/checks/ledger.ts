@@ -1,6 +1,6 @@
 import { type Configuration, decodeConfiguration, type EntryBatch, EntryKind } from '@lolraft/raft-core';
-import { SIM_KEYS, type SimCommand, type SimResponse } from '../command.js';
-import type { Kernel } from '../kernel.js';
+import { SIM_KEYS, type SimCommand, type SimResponse } from '../workload/command.js';
+import type { Kernel } from '../kernel/kernel.js';
 import { MembershipLedger } from './membership-ledger.js';
 
 interface Effect {

@@ -8,8 +8,8 @@ import type {
   StoreId,
 } from '@lolraft/raft-core';
 import { storedMemberName } from '@lolraft/raft-core/internal';
-import type { GroupImage } from '../disk-image.js';
-import type { SimProcess } from '../process.js';
+import type { GroupImage } from '../storage/disk-image.js';
+import type { SimProcess } from '../kernel/process.js';
 import type { Ledger } from './ledger.js';
 
 /** A leader's state, to compare acknowledgements with its log. */

@@ -1,0 +1,258 @@
+import { withBackpressure } from '../../large-writes.js';
+import { WorkBudget, TimeSlicer } from '@lolraft/app-kit';
+import { decodeNamedLeases } from '@lolraft/kvs-client';
+import type { AppSecurity, HttpCaller } from '@lolraft/node-kit';
+import {
+  type AccessRole,
+  DEFAULT_GROUP,
+  InternalError,
+  RaftError,
+  type RaftGroup,
+  type WriteResult,
+} from '@lolraft/raft-core';
+import type { PeerCertificate } from 'node:tls';
+import { GrpcStatus } from '../../../grpc/status.js';
+import { type KvsGroup, type Lessor, LocalStore, retryUntilVersionRaised } from '../../../service/local-store.js';
+import { USERS_SINCE } from '../../../machine/state/commands-since.js';
+import type { Bounds } from '../../../machine/tree/keys.js';
+import type { Store } from '../../../machine/state/store.js';
+import { proofOf } from '../../../machine/users/requests.js';
+import { decodeUserResponse, encodeEnvelope, type UserProof } from '../../../machine/users/envelope.js';
+import { Passwords } from '../../../machine/users/passwords.js';
+import { mayReadLeasedKeys, mayTouchKeysOf } from '../../../machine/users/rights.js';
+import { Tokens } from '../../../machine/users/tokens.js';
+import type { UserChange } from '../../../machine/users/user-change.js';
+import { FIRST_REVISION, NODE, type Users } from '../../../machine/users/users.js';
+import { CertifiedUser, type Credential, tokenOf } from './credential.js';
+import { EtcdError, isAuthError, etcdError } from '../errors.js';
+import { asEtcdError } from '../failures.js';
+import { STATS_QUERY } from '../../../machine/state/stats-query.js';
+
+/** The maximum number of attempts of a call, if users or roles change while it is in flight. */
+const MAX_TRIES = 5;
+const CHANGE_MS = 10_000;
+
+export interface AuthenticatorDeps {
+  readonly group: RaftGroup;
+  /** The state of the group on this node. */
+  readonly state: () => Store;
+  readonly security: Pick<AppSecurity, 'hasPolicy' | 'authorize' | 'tls'>;
+  readonly lessor: (credential?: string) => Lessor;
+}
+
+/**
+ * Authenticates and authorizes the callers of etcd's API. Until etcd's users are enabled, the node's access file
+ * decides. After that the users decide, and only the administrators of the access file still count.
+ *
+ * This node's state may lag. The state machine checks again the calls that the node accepts. Before the node rejects a
+ * call, it catches up with the leader.
+ */
+export class Authenticator {
+  readonly #deps: AuthenticatorDeps;
+  readonly #group: KvsGroup;
+  readonly #tokens: Tokens;
+  /** A cache for the certificates of open connections. */
+  readonly #certified = new WeakMap<PeerCertificate, CertifiedUser>();
+  readonly passwords = new Passwords();
+  /** Shared by all callers without credentials, since creating it takes as long as a short call. */
+  readonly #anonymous: LocalStore;
+
+  constructor(deps: AuthenticatorDeps) {
+    this.#deps = deps;
+    this.#group = deps.group;
+    this.#anonymous = new LocalStore(DEFAULT_GROUP, withBackpressure(this.#group), deps.lessor());
+    this.#tokens = new Tokens(() => deps.state().users);
+  }
+
+  get users(): Users {
+    return this.#deps.state().users;
+  }
+
+  /** Whether callers have to authenticate. */
+  get requiresAuthentication(): boolean {
+    return this.users.areEnabled || this.#deps.security.hasPolicy();
+  }
+
+  /** Whether a method needs no login. Unlike etcd 3.7, this holds for the members: Patroni asks before it logs in. */
+  isOpen(method: string): boolean {
+    return method === 'MemberList' && this.users.areEnabled;
+  }
+
+  /**
+   * Compaction destroys the history of all keys, so of etcd's users only root may ask for it. The state machine lets
+   * every user compact, as older builds do. So this node first catches up with the leader.
+   * @throws {EtcdError | RaftError}
+   */
+  async checkCompaction(credential: Credential | undefined): Promise<void> {
+    if (this.#mayHaveUsers) await this.catchUp();
+    if (this.users.areEnabled && !this.users.isRoot(this.userOf(credential))) throw etcdError('permissionDenied');
+  }
+
+  /** As with etcd, a user lists leases only if it may read all keys that have one. @throws {EtcdError | RaftError} */
+  async checkLeaseList(credential: Credential | undefined): Promise<void> {
+    if (this.#mayHaveUsers) await this.catchUp();
+    if (!this.users.areEnabled) return;
+    const work = mayReadLeasedKeys(this.#deps.state().clone(), this.userOf(credential), new WorkBudget());
+    if (!(await new TimeSlicer().complete(work))) throw etcdError('permissionDenied');
+  }
+
+  /**
+   * The user that a certificate names. As in etcd, this counts only if all clients need a certificate: then the CA
+   * knows that the names it signs identify users.
+   */
+  userIn({ certificate }: Pick<HttpCaller, 'certificate'>): CertifiedUser | undefined {
+    if (this.#deps.security.tls?.require !== 'everybody' || certificate === undefined) return undefined;
+    let user = this.#certified.get(certificate);
+    if (user === undefined) {
+      user = new CertifiedUser(certificate);
+      this.#certified.set(certificate, user);
+    }
+    return user;
+  }
+
+  /** @throws {EtcdError | RaftError} @returns the caller's name in the access file, unless users are enabled. */
+  authorize(role: AccessRole, caller: HttpCaller, credential: Credential | undefined): string | undefined {
+    const { security } = this.#deps;
+    if (!this.users.areEnabled) return security.authorize(role, caller);
+    const user = this.userOf(credential);
+    if (role === 'admin' && !this.users.isRoot(user)) throw etcdError('permissionDenied');
+    return undefined;
+  }
+
+  /** The name of the caller, while users are enabled. @throws {EtcdError} */
+  userOf(credential: Credential | undefined): string {
+    if (credential === undefined) throw etcdError('userEmpty');
+    if (typeof credential !== 'string') return this.#userNamed(credential);
+    const token = credential;
+    const user = this.#tokens.userOf(token) ?? (this.#administratorOf(token) === undefined ? undefined : NODE);
+    if (user === undefined) throw etcdError('invalidToken');
+    return user;
+  }
+
+  #userNamed({ name, expiresAt }: CertifiedUser): string {
+    if (Date.now() > expiresAt) throw etcdError('userEmpty');
+    if (!this.users.users.has(name)) throw etcdError('permissionDenied');
+    return name;
+  }
+
+  /** The name of a token in the access file, if it belongs to an administrator. */
+  #administratorOf(token: string): string | undefined {
+    const { security } = this.#deps;
+    if (!security.hasPolicy()) return undefined;
+    try {
+      return security.authorize('admin', { headers: { authorization: `Bearer ${token}` }, certificate: undefined });
+    } catch (error) {
+      if (error instanceof RaftError) return undefined;
+      throw error;
+    }
+  }
+
+  /** @returns the token of a user; undefined if users are not enabled. @throws {EtcdError | RaftError} */
+  async logIn(name: string, password: string): Promise<string | undefined> {
+    if (!this.#mayHaveUsers) return undefined;
+    await this.catchUp();
+    if (!this.users.areEnabled) return undefined;
+    const user = this.users.users.get(name);
+    if (user?.password === null) throw etcdError('noPasswordUser');
+    const matches = await this.passwords.verify(password, user?.password ?? '');
+    // The password may have changed during the check.
+    if (matches && this.users.users.get(name)?.since === user?.since) return this.#tokens.issue(name);
+    if (this.#administratorOf(password) === `token ${name}`) return password;
+    throw etcdError('authenticationFailed');
+  }
+
+  /** Whether there may be users: known here, or at the leader. */
+  get #mayHaveUsers(): boolean {
+    return this.users.revision > FIRST_REVISION || this.#deps.group.status().clusterVersion >= USERS_SINCE;
+  }
+
+  /** Waits until this node has caught up with the leader. @throws {RaftError} @returns the store's revision then. */
+  async catchUp(): Promise<number> {
+    await this.#deps.group.read(STATS_QUERY);
+    return this.#deps.state().revision;
+  }
+
+  /** Whether a rejection may be caused by stale state on this node. */
+  mayBeStale(error: unknown): boolean {
+    return isAuthError(asEtcdError(error)) && this.#mayHaveUsers;
+  }
+
+  /** The store, for this caller. */
+  store(credential?: Credential): LocalStore {
+    const { lessor } = this.#deps;
+    const group = withBackpressure(this.#group);
+    // A caller without credentials can still make the requests that need no login.
+    if (credential === undefined) return this.#anonymous;
+    const token = tokenOf(credential);
+    if (!this.users.areEnabled) return new LocalStore(DEFAULT_GROUP, group, lessor(token), undefined, token);
+    const asUser: KvsGroup = {
+      write: (payload, options) =>
+        this.#sendAsUser(credential, (voucher) => group.write(encodeEnvelope({ voucher }, payload), options)),
+      read: (payload, options) =>
+        this.#sendAsUser(credential, (voucher) => group.read(encodeEnvelope({ voucher }, payload), options)),
+    };
+    return new LocalStore(DEFAULT_GROUP, asUser, this.#lessorFor(credential));
+  }
+
+  /** Whether a caller may still read a range; for watches. @throws {EtcdError} */
+  checkRead(credential: Credential | undefined, bounds: Bounds): void {
+    if (this.users.areEnabled && !this.users.permits(this.userOf(credential), 'read', bounds))
+      throw etcdError('permissionDenied');
+  }
+
+  /** Changes users or roles, for this caller. @throws {EtcdError | RaftError} @returns the store's revision. */
+  async change(credential: Credential | undefined, change: UserChange): Promise<number> {
+    const write = (payload: Uint8Array, caller?: string): Promise<WriteResult> =>
+      retryUntilVersionRaised(() => this.#group.write(payload, { credential: caller, timeout: CHANGE_MS }));
+    const { value } = this.users.areEnabled
+      ? await this.#sendAsUser(credential, (voucher) => write(encodeEnvelope({ voucher, change })))
+      : await write(encodeEnvelope({ change }), tokenOf(credential));
+    const { revision, refused } = decodeUserResponse(value) ?? unexpectedResponse();
+    if (refused !== undefined) throw etcdError(refused);
+    return revision;
+  }
+
+  /** Sends a request on behalf of a user. Retries if users or roles changed while it was in flight. */
+  async #sendAsUser<T extends { readonly value: Uint8Array }>(
+    credential: Credential | undefined,
+    send: (voucher: UserProof) => Promise<T>,
+  ): Promise<T> {
+    for (let tries = 1; ; tries++) {
+      const result = await send(proofOf(this.users, this.userOf(credential))).catch(rethrowLeaderError);
+      const refused = decodeUserResponse(result.value)?.refused;
+      if (refused === undefined) return result;
+      if (refused !== 'oldRevision' || tries === MAX_TRIES) throw etcdError(refused);
+      await this.catchUp();
+    }
+  }
+
+  /** Only a user who may write the keys of a lease may renew it. */
+  #lessorFor(credential: Credential | undefined): Lessor {
+    return async (method, request, signal) => {
+      const user = this.userOf(credential);
+      const store = this.#deps.state().clone();
+      const slicer = new TimeSlicer();
+      if (method === 'KeepAlive')
+        for (const lease of decodeNamedLeases(request).leases)
+          if (!(await slicer.complete(mayTouchKeysOf(store, user, lease, 'write', new WorkBudget()))))
+            throw etcdError('permissionDenied');
+      return this.#deps.lessor()(method, request, signal);
+    };
+  }
+}
+
+/** An UNAUTHENTICATED from the leader refers to this node, not to the user, so it gets another status and text. */
+function rethrowLeaderError(error: unknown): never {
+  if (!(error instanceof RaftError) || error.code !== 'UNAUTHENTICATED') throw error;
+  const text = 'the leader does not know who this node is: with an access file, nodes need certificates';
+  throw new EtcdError(GrpcStatus.FAILED_PRECONDITION, text, { cause: error });
+}
+
+function unexpectedResponse(): never {
+  throw new InternalError('a change of users was answered with something else');
+}
+
+/** The token of an authorization header, without the prefix `Bearer`. */
+export function tokenIn(authorization: string | readonly string[] | undefined): string | undefined {
+  return typeof authorization === 'string' ? authorization.replace(/^bearer +/i, '') : undefined;
+}

@@ -1,0 +1,125 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { MAX_KEPT_LEASES } from '@lolraft/kvs-client';
+import { RaftError, UnavailableError } from '@lolraft/raft-core';
+import type { LocalStore } from '../../../service/local-store.js';
+import type { EtcdStreamHandler, EtcdSink } from '../contract.js';
+import { etcdError } from '../errors.js';
+import { type LeaseIds, mayCollide, nativeId } from './lease-ids.js';
+import type { Int64, proto } from '../wire.js';
+
+/** Renewals that one stream may have queued. Their ids take 2 MiB, or 8 MiB as bigints. */
+export const MAX_QUEUED_RENEWALS = 2 ** 18;
+const SECOND = 1_000;
+
+export interface LeaseRenewalsDeps {
+  readonly store: Pick<LocalStore, 'renewLeases'>;
+  readonly ids: Pick<LeaseIds, 'colliding'>;
+  readonly header: () => proto.ResponseHeader.$Properties;
+  /** Repeats an attempt for a while if it fails because there is no leader. */
+  readonly retryWithoutLeader: <T>(attempt: () => Promise<T>) => Promise<T>;
+}
+
+/**
+ * A keep-alive stream: one response for each request, in order. It renews the queued leases in batches, with one call
+ * of the lessor in flight, so that a burst neither overloads the lessor nor blocks the event loop.
+ */
+export class LeaseRenewals implements EtcdStreamHandler {
+  readonly #sink: EtcdSink;
+  readonly #deps: LeaseRenewalsDeps;
+  #queue: Int64[] = [];
+  #isRunning = false;
+  #hasAllRequests = false;
+  #hasEnded = false;
+  /** Set while the client's backpressure holds the responses. */
+  #resume: (() => void) | undefined;
+
+  constructor(sink: EtcdSink, deps: LeaseRenewalsDeps) {
+    this.#sink = sink;
+    this.#deps = deps;
+  }
+
+  receive({ ID }: proto.LeaseKeepAliveRequest.$Properties): void {
+    if (this.#hasEnded) return;
+    if (this.#queue.length >= MAX_QUEUED_RENEWALS) {
+      this.#fail(etcdError('tooManyRequests'));
+      return;
+    }
+    this.#queue.push(ID ?? 0);
+    this.#start();
+  }
+
+  heardAll(): void {
+    this.#hasAllRequests = true;
+    this.#start();
+  }
+
+  drained(): void {
+    this.#resume?.();
+    this.#resume = undefined;
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    this.#queue = [];
+    this.drained();
+  }
+
+  #start(): void {
+    if (this.#isRunning) return;
+    this.#isRunning = true;
+    this.#run().catch((error: unknown) => this.#fail(error instanceof Error ? error : new Error(String(error))));
+  }
+
+  async #run(): Promise<void> {
+    while (this.#queue.length > 0) {
+      // The other requests of this turn join the batch, and other clients are served between two batches.
+      await nextTurn();
+      const ids = this.#queue.splice(0, MAX_KEPT_LEASES);
+      await this.#respond(ids, await this.#deps.retryWithoutLeader(() => this.#renew(ids)));
+    }
+    this.#isRunning = false;
+    if (!this.#hasAllRequests || this.#hasEnded) return;
+    this.end();
+    this.#sink.end();
+  }
+
+  /** @returns the milliseconds that each lease lives from now on, by its id. */
+  async #renew(ids: readonly Int64[]): Promise<ReadonlyMap<Int64, number>> {
+    try {
+      // An id that collides with that of another lease names no lease.
+      const colliding = ids.some(mayCollide) ? await this.#deps.ids.colliding(ids) : undefined;
+      const leases = [...new Set(ids)].filter((id) => id !== 0 && colliding?.has(id) !== true);
+      if (leases.length === 0 || this.#hasEnded) return new Map();
+      const ttls = await this.#deps.store.renewLeases(leases.map(nativeId));
+      return new Map(leases.map((id, at) => [id, ttls[at] ?? 0]));
+    } catch (error) {
+      // A second renewal does no harm, so a call that was lost with the leader counts as not made.
+      if (error instanceof RaftError && (error.code === 'UNAVAILABLE' || error.code === 'LEADERSHIP_LOST'))
+        throw new UnavailableError(error.message, 'not_applied', error);
+      throw error;
+    }
+  }
+
+  async #respond(ids: readonly Int64[], ttls: ReadonlyMap<Int64, number>): Promise<void> {
+    const header = this.#deps.header();
+    for (const id of ids) {
+      if (this.#hasEnded) return;
+      if (this.#sink.send({ header, ID: id, TTL: Math.floor((ttls.get(id) ?? 0) / SECOND) })) continue;
+      await this.#drain();
+    }
+  }
+
+  /** Resolves when the client has capacity again, or the stream has ended. */
+  async #drain(): Promise<void> {
+    if (this.#hasEnded) return;
+    await new Promise<void>((resolve) => {
+      this.#resume = resolve;
+    });
+  }
+
+  #fail(error: Error): void {
+    if (this.#hasEnded) return;
+    this.end();
+    this.#sink.fail(error);
+  }
+}

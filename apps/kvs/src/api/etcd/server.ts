@@ -1,0 +1,183 @@
+import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
+import { type AppSecurity, connectionLimits } from '@lolraft/node-kit';
+import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
+import { HttpServer, type HttpTls, listenAddress } from '@lolraft/service-kit';
+import { isLoopback, type TlsOptions } from '@lolraft/transport-kit';
+import type { NodeMemory } from '../node-memory.js';
+import type { Lessor } from '../../service/local-store.js';
+import { isFull, type QuotaUse } from '../../machine/quota-use.js';
+import type { Store } from '../../machine/state/store.js';
+import type { WatchService } from '../../service/watch/watch-service.js';
+import { Authenticator } from './auth/authenticator.js';
+import { checkOrigin } from './gateway/cors.js';
+import { gatewayRoutes, httpFailure } from './gateway/gateway.js';
+import type { GrpcServer } from '../../grpc/server.js';
+import { etcdGrpc } from './grpc.js';
+import { healthRoutes } from './health.js';
+import { ClientUrls } from './methods/members.js';
+import { nodeIdAt } from './methods/joining-node.js';
+import { EtcdMetrics } from './metrics.js';
+import { Readiness } from '../../service/readiness.js';
+import { EtcdService } from './service.js';
+import { EtcdWebSockets } from './gateway/websocket.js';
+
+/** The grace period of calls in progress when the server closes. */
+const CLOSE_MS = 1_000;
+
+export interface EtcdServerOptions {
+  readonly host: RaftHost;
+  /** This node's state of the default group. */
+  readonly state: () => Store;
+  readonly quotaUse: () => QuotaUse;
+  readonly memory: NodeMemory;
+  readonly security: AppSecurity;
+  readonly watches: WatchService;
+  /** Returns a lessor that calls with this token. */
+  readonly lessor: (credential?: string) => Lessor;
+  /** `host:port` or a port; a URL with both is fine too. */
+  readonly listen: string;
+  /** Where clients reach the members, if that is known. */
+  readonly members: ReadonlyMap<string, string>;
+  readonly maxValueBytes: number;
+  /** The origins of web pages that may use the port, or `*`. Default: none. */
+  readonly cors?: readonly string[] | undefined;
+}
+
+interface EtcdServerParts {
+  readonly http: HttpServer;
+  readonly grpc: GrpcServer;
+  readonly webSockets: EtcdWebSockets;
+  readonly metrics: EtcdMetrics;
+  readonly ended: AbortController;
+}
+
+/**
+ * etcd's API v3 for the default group of a node: gRPC, and JSON over HTTP/1, HTTP/2 and WebSocket, on one port.
+ *
+ *     connection ──▶ HttpServer ──HTTP/2──▶ GrpcServer ──▶ EtcdService ──▶ methods ──▶ RaftGroup
+ *                        │                     ▼ not gRPC       ▲
+ *                        └─────────HTTP/1──▶ gatewayRoutes ─────┘
+ */
+export class EtcdServer implements AsyncDisposable {
+  readonly #http: HttpServer;
+  readonly #grpc: GrpcServer;
+  readonly #webSockets: EtcdWebSockets;
+  readonly #metrics: EtcdMetrics;
+  readonly #ended: AbortController;
+
+  private constructor({ http, grpc, webSockets, metrics, ended }: EtcdServerParts) {
+    this.#http = http;
+    this.#grpc = grpc;
+    this.#webSockets = webSockets;
+    this.#metrics = metrics;
+    this.#ended = ended;
+  }
+
+  /** @throws {InvalidArgumentError | UnavailableError} if it cannot listen there. */
+  static async start({
+    host,
+    state,
+    quotaUse,
+    memory,
+    security,
+    watches,
+    lessor,
+    listen,
+    members,
+    maxValueBytes,
+    cors = [],
+  }: EtcdServerOptions): Promise<EtcdServer> {
+    const group = host.groups.get(DEFAULT_GROUP);
+    if (group === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
+    const ended = new AbortController();
+    const { tls } = security;
+    let currentTls = tls;
+    const onFault = (error: unknown): void =>
+      security.warn(
+        `a call of etcd's API failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+      );
+    const readiness = new Readiness(group, () => true);
+    readiness.follow(host.events, (text) => security.warn(text));
+    let { term } = group.status();
+    host.events.on('state', (event) => {
+      if (event.group === DEFAULT_GROUP) ({ term } = event);
+    });
+    const isStoreFull = (): boolean => isFull(quotaUse());
+    const callers = new Authenticator({ group, state, security, lessor });
+    const service = new EtcdService({
+      group,
+      state,
+      memory,
+      isFull: isStoreFull,
+      callers,
+      store: (credential) => callers.store(credential),
+      watches,
+      readiness,
+      nodeIdAt: (address, call) => nodeIdAt(address, host.clusterId, call, currentTls),
+      urls: new ClientUrls(() => new URL(http.url), members),
+      term: () => term,
+      signal: ended.signal,
+      onFault,
+    });
+    const maxRequestBytes = maxValueBytes + REQUEST_OVERHEAD_BYTES;
+    const grpc = etcdGrpc(service, maxRequestBytes, onFault);
+    const webSockets = new EtcdWebSockets(service, grpc.memory);
+    const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
+    warnIfExposed(listenAddress(address).host, security);
+    const metrics = new EtcdMetrics(host, group, quotaUse);
+    const routes = [
+      ...gatewayRoutes(service, maxRequestBytes),
+      ...healthRoutes(group, readiness, isStoreFull),
+      metrics.route,
+    ];
+    const maxBodyBytes = Math.max(...routes.map((route) => route.maxBodyBytes ?? 0));
+    const http: HttpServer = await HttpServer.start({
+      listen: address,
+      routes,
+      maxConnections: connectionLimits().app,
+      ...(tls === undefined ? undefined : { tls: httpTls(tls) }),
+      onHttp2: (socket) => grpc.accept(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
+      onWebSocket: (request, head) => webSockets.accept(request, head),
+      cors: (request) => checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(request.headers)),
+      errorAnswer: httpFailure,
+      onError: onFault,
+    });
+    security.onTls((renewed) => {
+      currentTls = renewed;
+      http.renewTls(httpTls(renewed));
+    });
+    return new EtcdServer({ http, grpc, webSockets, metrics, ended });
+  }
+
+  /** The URL of the server on this machine. */
+  get url(): string {
+    return this.#http.url;
+  }
+
+  /** Gives calls in progress a short grace period. */
+  async close(): Promise<void> {
+    this.#grpc.close(CLOSE_MS);
+    this.#webSockets.close();
+    await this.#http.close();
+    this.#ended.abort();
+    this.#grpc.destroy();
+    this.#metrics[Symbol.dispose]();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}
+
+function httpTls({ cert, key, ca, require }: TlsOptions): HttpTls {
+  const clientAuth = { requireCertificate: require === 'everybody', requestCertificate: ca !== undefined };
+  return { cert, key, ...(ca === undefined ? undefined : { ca, ...clientAuth }) };
+}
+
+function warnIfExposed(host: string, security: AppSecurity): void {
+  if (isLoopback(host)) return;
+  const where = `etcd's API listens on ${host}, beyond this machine,`;
+  if (security.tls === undefined) security.warn(`${where} without TLS: others on the network may read what is sent`);
+  if (!security.hasPolicy())
+    security.warn(`${where} without an access policy: whoever reaches the port may do everything`);
+}

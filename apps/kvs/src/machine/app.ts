@@ -1,0 +1,330 @@
+import { complete, WorkBudget, ended, type Stepwise } from '@lolraft/app-kit';
+import {
+  type Command,
+  DEFAULT_MAX_VALUE_BYTES,
+  MAX_VALUE_BYTES,
+  type Operation,
+  type Query,
+} from '@lolraft/kvs-client';
+import {
+  type AccessRole,
+  type AppComparison,
+  type AppliedCommand,
+  ClosedError,
+  type ValidationInfo,
+  InvalidArgumentError,
+  type RaftApp,
+  RaftError,
+  requireClusterVersion,
+  type RestoreCommand,
+  type SnapshotSource,
+  type StoredSnapshot,
+  UnknownEntryError,
+} from '@lolraft/raft-core';
+import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
+import { QuotaWarnings } from './quota-use.js';
+import { decodeState } from './snapshot/decode-state.js';
+import { encodeState } from './snapshot/encode-state.js';
+import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/commands-since.js';
+import { findFault } from './state/check.js';
+import { checkReturnedKeys } from './state/large-deletes.js';
+import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
+import { STATS_QUERY } from './state/stats-query.js';
+import { Store } from './state/store.js';
+import {
+  serveQuery,
+  servePlainGet,
+  type DecodedRequest,
+  checkHasUser,
+  applyPlainPut,
+  applyRequest,
+  ownCommand,
+  readCommand,
+  readQuery,
+} from './users/requests.js';
+import { openEnvelope } from './users/envelope.js';
+
+export interface KvsAppOptions {
+  /**
+   * The largest value that this node accepts into the log, in bytes; at most 32 MiB. Commands that are already in the
+   * log are always applied.
+   */
+  readonly maxValueBytes?: number;
+  /**
+   * The memory that the state may use before this node, as leader, rejects puts, in bytes. Default: less than half of
+   * the memory of the machine or container. Deletes, reads and compaction continue. Commands that are already in the
+   * log are always applied.
+   */
+  readonly quotaBytes?: number;
+  /** The bytes of the same quota that other stores on this node use. Default: 0. */
+  readonly othersBytes?: () => number;
+  /** Called when four fifths of the quota are used, and when the store is full. Default: `process.emitWarning`. */
+  readonly onWarning?: (text: string) => void;
+  /** Called when `store` has changed: after each batch of commands, and after a snapshot install. Must not throw. */
+  readonly onChange?: () => void;
+  /** Called before a command that discards history of `store`. Must not throw. */
+  readonly onCompaction?: () => void;
+  /** @internal A promise while local reads of keys have to wait: see `Readiness`. */
+  readonly whenReady?: () => Promise<void> | undefined;
+}
+
+/** Notified right after the state machine of a node grants or ends a lease. */
+export interface LeaseListener {
+  granted(id: number): void;
+  ended(id: number): void;
+  /** A snapshot has replaced the state. */
+  replaced(): void;
+  /** Records the time that leases have left, before the leadership is handed over. */
+  checkpoint?(): Promise<void>;
+}
+
+/** What the node does for its app. */
+export interface KvsAppNode {
+  readonly leases: LeaseListener;
+  /** The error for a command that has to wait for this higher cluster version. */
+  refusal(version: number): RaftError;
+  /** Compacts history for a put that lacks so many bytes of the quota. Returns whether that frees enough. */
+  makeRoom?(missing: number): boolean;
+}
+
+/** The key-value store as the app of a Raft group. */
+export class KvsApp implements RaftApp {
+  /** Change `format` if a response, or the encoding of a state, changes by a single byte. */
+  readonly comparison: AppComparison = {
+    format: 'kvs 1',
+    repair: true,
+    state: () => {
+      const view = this.snapshot();
+      // The digest needs no checksum at the end, which would take a second pass over the bytes.
+      return { read: () => view.read({ checksum: 0 }), release: () => view.release?.() };
+    },
+  };
+  readonly #maxValueBytes: number;
+  readonly #quota: Quota;
+  readonly #warnings: QuotaWarnings;
+  readonly #othersBytes: () => number;
+  readonly #onChange: () => void;
+  readonly #onCompaction: () => void;
+  readonly #whenReady: KvsAppOptions['whenReady'];
+  readonly #own = new WeakSet<Uint8Array>();
+  #store = Store.empty();
+  #node: KvsAppNode | undefined;
+
+  /** @throws {InvalidArgumentError} */
+  constructor(options: KvsAppOptions = {}) {
+    const { maxValueBytes = DEFAULT_MAX_VALUE_BYTES, quotaBytes = defaultQuotaBytes() } = options;
+    if (!Number.isSafeInteger(maxValueBytes) || maxValueBytes < 1 || maxValueBytes > MAX_VALUE_BYTES) {
+      throw new InvalidArgumentError(`maxValueBytes must be 1 to ${MAX_VALUE_BYTES}, not ${maxValueBytes}`);
+    }
+    if (!Number.isSafeInteger(quotaBytes) || quotaBytes < 1)
+      throw new InvalidArgumentError(`quotaBytes must be a whole number from 1, not ${quotaBytes}`);
+    this.#maxValueBytes = maxValueBytes;
+    const warn = options.onWarning ?? ((text: string) => process.emitWarning(text, { code: 'KVS_QUOTA' }));
+    this.#quota = new Quota(quotaBytes, (missing) => this.#node?.makeRoom?.(missing) ?? false);
+    this.#warnings = new QuotaWarnings(warn);
+    this.#othersBytes = options.othersBytes ?? (() => 0);
+    this.#onChange = options.onChange ?? (() => undefined);
+    this.#onCompaction = options.onCompaction ?? (() => undefined);
+    this.#whenReady = options.whenReady;
+    const warning = heapWarning(quotaBytes);
+    if (warning !== undefined) warn(warning);
+  }
+
+  /** Without an attached node, leases never expire, and the app does not raise the cluster version. */
+  attach(node: KvsAppNode): void {
+    this.#node = node;
+  }
+
+  /** The state as of the last command; for reading. */
+  get store(): Store {
+    return this.#store;
+  }
+
+  /** Call it after `store` has changed. */
+  protected changed(): void {
+    this.#warnings.update({ quota: this.#quota.bytes, used: this.#usedBytes, history: this.#store.history.bytes });
+    this.#onChange();
+  }
+
+  /** Whether this store decides about the lease, if there is one. A store without shards decides about all. */
+  isHomeOf(_id: number): boolean {
+    return true;
+  }
+
+  async prepareHandover(): Promise<void> {
+    await this.#node?.leases.checkpoint?.();
+  }
+
+  /** A command that this node writes by itself, as its leader. */
+  ownCommand(command: Command): Uint8Array {
+    const payload = ownCommand(this.#store.users, command);
+    this.#own.add(payload);
+    return payload;
+  }
+
+  /** Whether this array came from `ownCommand`. A client can send the same bytes, but not the same array. */
+  protected isOwn(payload: Uint8Array): boolean {
+    return this.#own.has(payload);
+  }
+
+  /** Clients may know revisions that were lost, so the store goes on above all of them. */
+  commandAfterRestore(): RestoreCommand {
+    return newRevisionsCommand(Date.now());
+  }
+
+  /** @throws {UnknownEntryError} if this build cannot decode a command: skipping it would make replicas diverge. */
+  apply(commands: readonly AppliedCommand[]): Uint8Array[] {
+    return complete(this.applyInSteps(commands));
+  }
+
+  /** @throws {UnknownEntryError} as `apply`. */
+  *applyInSteps(commands: readonly AppliedCommand[]): Stepwise<Uint8Array[]> {
+    const budget = new WorkBudget();
+    const responses: Uint8Array[] = [];
+    for (const { index, term, payload } of commands) {
+      const time = readNewRevisions(payload);
+      if (time !== undefined) {
+        yield* this.#store.advanceTo(firstNewRevision(this.#store.revision, time), budget);
+        responses.push(new Uint8Array());
+        continue;
+      }
+      const decoded = readEntry(payload, index);
+      const { request: command } = decoded;
+      if (command?.type === 'compact' || command?.type === 'setRetention') this.#onCompaction();
+      responses.push(
+        applyPlainPut(this.#store, decoded) ?? (yield* applyRequest(this.#store, decoded, { index, term }, budget)),
+      );
+      if (command !== undefined) {
+        this.#quota.applied(command);
+        this.#notifyLeaseListener(command, index);
+      }
+      if (budget.spend(payload.length)) yield;
+    }
+    yield* this.#store.tidy(budget);
+    this.changed();
+    return responses;
+  }
+
+  get #usedBytes(): number {
+    return this.#store.memoryBytes + this.#othersBytes();
+  }
+
+  #notifyLeaseListener(command: Command, index: number): void {
+    const { leases } = this.#store;
+    if (command.type === 'leaseGrant' && leases.get(command.id)?.epoch === index)
+      this.#node?.leases.granted(command.id);
+    else if (command.type === 'leaseRevoke' && !leases.has(command.id)) this.#node?.leases.ended(command.id);
+    else if (command.type === 'leaseExpire')
+      for (const { id } of command.leases) if (!leases.has(id)) this.#node?.leases.ended(id);
+  }
+
+  /** @internal The statistics show no keys, and an operator needs them most while a node catches up. */
+  beforeLocalRead(request: Uint8Array): Promise<void> | undefined {
+    const isStats = request.length === STATS_QUERY.length && Buffer.compare(request, STATS_QUERY) === 0;
+    return isStats ? undefined : this.#whenReady?.();
+  }
+
+  /**
+   * Failures other than these are encoded in the response.
+   * @throws {ProtocolError | UnknownEntryError} if the bytes are not a query.
+   * @throws {PermissionDeniedError} if etcd's users are enabled, and a query for keys names no user.
+   */
+  query(request: Uint8Array): Uint8Array {
+    const decoded = readQuery(request);
+    return servePlainGet(this.#store, decoded) ?? complete(serveQuery(this.#store, decoded, new WorkBudget()));
+  }
+
+  /** @throws {ProtocolError | UnknownEntryError | PermissionDeniedError} as `query`. */
+  queryInSteps(request: Uint8Array): Stepwise<Uint8Array> {
+    const decoded = readQuery(request);
+    const response = servePlainGet(this.#store, decoded);
+    return response === undefined ? this.#runQuery(decoded) : ended(response);
+  }
+
+  *#runQuery(decoded: DecodedRequest<Query>): Stepwise<Uint8Array> {
+    const store = this.#store;
+    const work = serveQuery(store, decoded, new WorkBudget());
+    for (;;) {
+      const step = work.next();
+      if (step.done === true) return step.value;
+      // Later commands change a clone, so the query continues on the state that it began with.
+      if (this.#store === store) this.#store = store.clone();
+      yield;
+    }
+  }
+
+  /** Captures the current state at a cost that is independent of its size. `apply` continues while it is read. */
+  snapshot(): SnapshotSource {
+    let view: Store | undefined = this.#store.clone();
+    return {
+      read: (options) => {
+        if (view === undefined) throw new ClosedError('the view of the state');
+        return encodeState(view, options);
+      },
+      release: () => {
+        view = undefined;
+      },
+    };
+  }
+
+  /**
+   * Builds the new state in slices, and replaces the old one when the new one is complete.
+   * @throws {CorruptionError | UnknownEntryError} if this build cannot decode the snapshot; the old state stays.
+   */
+  async install(snapshot: StoredSnapshot | undefined): Promise<void> {
+    this.#store = snapshot === undefined ? Store.empty() : await decodeState(snapshot.read());
+    this.changed();
+    this.#node?.leases.replaced();
+  }
+
+  /**
+   * @throws {RaftError} if this node or a member with an older build cannot decode the command, or if the state
+   * machine would reject it anyway.
+   */
+  validate(payload: Uint8Array, context: ValidationInfo): void {
+    const clusterVersion = Math.max(context.clusterVersion, versionOfState(this.#store));
+    const decoded = readCommand(payload);
+    const { voucher, request: command, change: userChange } = decoded;
+    const since = Math.max(
+      command === undefined ? USERS_SINCE : sinceOf(command),
+      voucher === undefined ? 1 : USERS_SINCE,
+    );
+    const raises = since <= RAISED_BY_USE && command?.type !== 'leaseCheckpoint';
+    if (since > clusterVersion && raises && this.#node !== undefined) throw this.#node.refusal(since);
+    requireClusterVersion(since, clusterVersion, `a command of kind ${command?.type ?? userChange?.type ?? ''}`);
+    checkHasUser(this.#store, decoded);
+    if (command === undefined) return;
+    if (command.type === 'leaseCheckpoint' && !this.isOwn(payload))
+      throw new InvalidArgumentError('only the leader writes checkpoints of leases');
+    const fault = findFault(command);
+    if (fault !== undefined) throw new InvalidArgumentError(fault);
+    const change = command.type === 'guarded' ? command.change : command;
+    if (change.type === 'put' || change.type === 'txn') this.#checkValues(change);
+    if (change.type === 'deleteRange' || change.type === 'txn') checkReturnedKeys(change, this.#store);
+    if (command.type === 'leaseGrant') this.#quota.admitLease(this.#store.leases.size);
+    this.#quota.admit(command, this.#usedBytes);
+  }
+
+  /** Until users are enabled, only an administrator may manage them. After that, the users' own permissions apply. */
+  roleOfCommand(payload: Uint8Array): AccessRole {
+    return openEnvelope(payload)?.envelope.change === undefined ? 'write' : 'admin';
+  }
+
+  #checkValues(operation: Operation): void {
+    if (operation.type === 'txn') {
+      for (const inner of [...operation.success, ...operation.failure]) this.#checkValues(inner);
+    } else if (operation.type === 'put' && operation.value.length > this.#maxValueBytes) {
+      const size = `a value of ${operation.value.length} bytes`;
+      throw new RaftError('ENTRY_TOO_LARGE', `${size} is over the limit of ${this.#maxValueBytes} bytes`);
+    }
+  }
+}
+
+function readEntry(payload: Uint8Array, index: number): DecodedRequest<Command> {
+  try {
+    return readCommand(payload);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new UnknownEntryError(`the command at index ${index} is not one of this build: ${reason}`);
+  }
+}

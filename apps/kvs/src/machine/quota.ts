@@ -1,0 +1,167 @@
+import { totalmem } from 'node:os';
+import { getHeapStatistics } from 'node:v8';
+import type { Command, Operation } from '@lolraft/kvs-client';
+import { QUOTA_EXCEEDED } from '@lolraft/kvs-client';
+import { AppError } from '@lolraft/raft-core';
+import { MAX_BUDGET_BYTES } from '../api/memory-budget.js';
+import { mebibytes } from './quota-use.js';
+import { CHANGE_BYTES } from './history/history.js';
+import { ATTACHMENT_BYTES, LEASE_BYTES } from './leases/leases.js';
+import { KEY_BYTES } from './state/store.js';
+
+/**
+ * The largest part of keys, values and history that is on the JavaScript heap. The worst case is values of just over a
+ * kilobyte, each of which has its own object.
+ */
+const HEAP_SHARE = 1 / 6;
+/** The part of the heap that the state may use. The remainder is for the node itself, and for uncollected garbage. */
+const HEAP_PART = 1 / 2;
+/** The part of the heap that leases may use. They are entirely on the heap. */
+const LEASES_PART = 1 / 4;
+/** An admitted command that is not applied keeps its reservation for one to two such periods. */
+const RESERVATION_PERIOD_MS = 10_000;
+
+/** What Node.js and the program take with an empty store. */
+const PROCESS_BYTES = 128 * 2 ** 20;
+/**
+ * Requests, responses, the log's cache and freed memory that is not collected yet: this part of the memory, but no
+ * more than their limits add up to.
+ */
+const BUFFERS_PART = 1 / 4;
+/** Even the smallest container can store something. */
+const MIN_DEFAULT_BYTES = 16 * 2 ** 20;
+
+/** What the machine or container has, in bytes. */
+function allowedMemory(): number {
+  // Systems without a limit report 0, or more than the total memory.
+  const allowed = process.constrainedMemory();
+  return Math.min(totalmem(), allowed > 0 ? allowed : Infinity);
+}
+
+/** What the default quota leaves for buffers, in a process that may use so much memory. */
+export function bufferBytes(memoryBytes = allowedMemory()): number {
+  return Math.min(memoryBytes * BUFFERS_PART, MAX_BUDGET_BYTES);
+}
+
+/**
+ * The quota, which includes history, for a process that may use so much memory. It is half of what the process does not
+ * need otherwise, because a follower that installs a snapshot has the old state and the new one for a while.
+ */
+export function quotaWithin(memoryBytes: number): number {
+  const reserved = PROCESS_BYTES + bufferBytes(memoryBytes);
+  return Math.max(MIN_DEFAULT_BYTES, (memoryBytes - reserved) / 2);
+}
+
+/**
+ * What fits the memory of the machine or container, and the heap. The system ends a process that takes more memory
+ * than there is, and it would end every node at the same size.
+ */
+export function defaultQuotaBytes(): number {
+  return Math.floor(Math.min(quotaWithin(allowedMemory()), heapQuotaBytes()));
+}
+
+/** The largest quota that fits the heap of this process, in bytes. */
+export function heapQuotaBytes(): number {
+  return (getHeapStatistics().heap_size_limit * HEAP_PART) / HEAP_SHARE;
+}
+
+/** A warning if the quota may need a larger heap; otherwise undefined. */
+export function heapWarning(quotaBytes: number): string | undefined {
+  if (quotaBytes <= heapQuotaBytes()) return undefined;
+  const needed = Math.ceil((quotaBytes * HEAP_SHARE) / HEAP_PART / 2 ** 20);
+  return `a quota of ${mebibytes(quotaBytes)} MiB may need a larger heap than Node.js has: start it with NODE_OPTIONS=--max-old-space-size=${needed}`;
+}
+
+/** The approximate bytes that a command may add to the state; 0 if it adds no key or lease. */
+export function growthOf(command: Command | Operation): number {
+  switch (command.type) {
+    case 'put':
+      return (
+        KEY_BYTES +
+        CHANGE_BYTES +
+        2 * command.key.length +
+        command.value.length +
+        (command.lease === undefined ? 0 : ATTACHMENT_BYTES + command.key.length)
+      );
+    case 'leaseGrant':
+      return LEASE_BYTES;
+    case 'txn':
+      return Math.max(sumOf(command.success), sumOf(command.failure));
+    case 'guarded':
+      return growthOf(command.change);
+    default:
+      return 0;
+  }
+}
+
+function sumOf(operations: readonly Operation[]): number {
+  return operations.reduce((sum, operation) => sum + growthOf(operation), 0);
+}
+
+/**
+ * Keeps the state of a node from filling its memory. The leader checks it before a command enters the log. Every
+ * replica applies all commands of the log, so members with different quotas, or with builds without one, still reach
+ * the same state.
+ */
+export class Quota {
+  /** The quota. The payloads of commands in flight do not count: other limits keep them small. */
+  readonly bytes: number;
+  readonly #freeSpace: (missing: number) => boolean;
+  /** The growth of commands that are admitted but not applied, in the current period and in the previous one. */
+  #reserved = 0;
+  #reservedBefore = 0;
+  #periodStart = 0;
+
+  /** @param freeSpace Tries to free so many bytes, and returns whether it could. */
+  constructor(bytes: number, freeSpace: (missing: number) => boolean) {
+    this.bytes = bytes;
+    this.#freeSpace = freeSpace;
+  }
+
+  /** @throws {AppError} with the code `QUOTA_EXCEEDED` if the heap cannot hold another lease. */
+  admitLease(leases: number): void {
+    const limit = getHeapStatistics().heap_size_limit * LEASES_PART;
+    if ((leases + 1) * LEASE_BYTES <= limit) return;
+    throw new AppError(
+      QUOTA_EXCEEDED,
+      `${leases} leases take as much as they may of the heap of Node.js: revoke some, or start all nodes with a larger --max-old-space-size (NODE_OPTIONS)`,
+    );
+  }
+
+  /**
+   * @param used The current size of the state, in bytes.
+   * @throws {AppError} with the code `QUOTA_EXCEEDED` if the growth of the command does not fit the quota.
+   */
+  admit(command: Command, used: number): void {
+    const growth = growthOf(command);
+    if (growth === 0) return;
+    this.#advancePeriod();
+    const missing = used + this.#reserved + this.#reservedBefore + growth - this.bytes;
+    if (missing > 0 && !this.#freeSpace(missing)) {
+      throw new AppError(
+        QUOTA_EXCEEDED,
+        `the keys, their values and their history take ${mebibytes(used)} MiB of the leader's memory, and may take ${mebibytes(this.bytes)}: ` +
+          'delete keys and compact, or give all nodes more memory and a larger --quota-bytes',
+      );
+    }
+    this.#reserved += growth;
+  }
+
+  /** Expires old reservations: a write may fail after it is admitted, and is then never applied. */
+  #advancePeriod(): void {
+    const now = performance.now();
+    if (now - this.#periodStart < RESERVATION_PERIOD_MS) return;
+    this.#reservedBefore = now - this.#periodStart < 2 * RESERVATION_PERIOD_MS ? this.#reserved : 0;
+    this.#reserved = 0;
+    this.#periodStart = now;
+  }
+
+  /** Releases the reservation for an applied command, whichever leader admitted it. */
+  applied(command: Command): void {
+    if (this.#reserved + this.#reservedBefore === 0) return;
+    const growth = growthOf(command);
+    const before = Math.min(growth, this.#reservedBefore);
+    this.#reservedBefore -= before;
+    this.#reserved = Math.max(0, this.#reserved - (growth - before));
+  }
+}

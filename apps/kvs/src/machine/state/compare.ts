@@ -1,0 +1,44 @@
+import type { WorkBudget, Stepwise } from '@lolraft/app-kit';
+import type { Compare, Relation } from '@lolraft/kvs-client';
+import { boundsOf } from '../tree/keys.js';
+import type { Store } from './store.js';
+import type { Version } from '../tree/version.js';
+
+/** Whether the comparison holds for every key of its range. Calls `onKey` for each key that it examines. */
+export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey: () => void): Stepwise<boolean> {
+  if (compare.rangeEnd.length === 0) {
+    onKey();
+    return holdsFor(compare, store.get(boundsOf(compare).from));
+  }
+  let seen = 0;
+  let failed = 0;
+  yield* store.visit(boundsOf(compare), budget, (found) => {
+    onKey();
+    seen++;
+    if (!holdsFor(compare, found)) failed++;
+    return failed === 0;
+  });
+  return seen === 0 ? holdsFor(compare, undefined) : failed === 0;
+}
+
+function holdsFor({ target, relation }: Compare, found: Version | undefined): boolean {
+  if (target.field === 'value') {
+    // A missing value is neither equal nor unequal to anything.
+    return found !== undefined && inRelation(found.compareValue(target.value), relation);
+  }
+  return inRelation((found?.[target.field] ?? 0) - target.number, relation);
+}
+
+/** `order` is negative, 0 or positive if the key's field is below, equal to or above the target. */
+function inRelation(order: number, relation: Relation): boolean {
+  switch (relation) {
+    case '=':
+      return order === 0;
+    case '!=':
+      return order !== 0;
+    case '<':
+      return order < 0;
+    case '>':
+      return order > 0;
+  }
+}

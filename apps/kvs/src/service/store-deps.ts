@@ -1,0 +1,17 @@
+import type { Leadership } from '@lolraft/app-kit';
+import type { Clock, RaftGroup } from '@lolraft/raft-core';
+import type { KvsApp } from '../machine/app.js';
+
+/** What the service needs of a group on its node. */
+export type ServedGroup = Pick<
+  RaftGroup,
+  'id' | 'write' | 'read' | 'consensusState' | 'failure' | 'raiseClusterVersion'
+>;
+
+/** One store on this node. */
+export interface StoreDeps {
+  readonly group: ServedGroup;
+  readonly app: KvsApp;
+  readonly leadership: Leadership;
+  readonly clock: Clock;
+}

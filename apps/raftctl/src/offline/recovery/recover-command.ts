@@ -1,0 +1,49 @@
+import { Command } from 'commander';
+import { type Calls, lazy } from '../../command.js';
+
+const HELP = `
+Without a directory, for a service with shards: each group that has lost its majority goes on from its newest replica,
+and so does the directory. The other shards go on serving. Name each lost host with --host. All other hosts must run.
+--group limits it to one group. If the command is interrupted, run it again. See docs/runbooks/losing-a-majority.md.
+
+With a directory:
+Makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
+new ids, so members of the old cluster cannot join it by mistake. The new cluster treats all other old members as removed. Members
+that --members names besides the survivor start as learners: start them with empty directories, then run \`raftctl promote\`.
+
+A damaged directory needs --damaged. Then everything before the first damage is used, and the command says what is missing. Look at the
+other members first: an undamaged directory has more.
+`;
+
+export function recoverCommand(calls: Calls): Command {
+  const offline = calls.offline(lazy(async () => (await import('./recover-cluster.js')).recoverCluster));
+  const online = calls.online(
+    lazy(async () => (await import('../../online/shards/recover-shards.js')).recoverShards),
+    { showsNodes: true },
+  );
+  return new Command('recover')
+    .description('unsafe: go on after the loss of a majority, from one data directory or from the surviving shards')
+    .argument('[dir]', 'data directory of a surviving member; the member must be stopped')
+    .option(
+      '--host <id>',
+      'with shards: a host that is lost for good; repeat it for each',
+      (id, ids: string[] | undefined) => [...(ids ?? []), id],
+    )
+    .option('--allow-empty', 'with shards: serve keys again of which no replica has survived, without their data')
+    .option('--into <dir>', 'new data directory to create')
+    .option(
+      '--members <list>',
+      'members of the new cluster, as id=address,... (default: only the survivor, at its address)',
+    )
+    .option('--snapshots <dir>', 'folder of its snapshots (default: snapshots in its data directory)')
+    .option(
+      '--new-snapshots <dir>',
+      'folder for snapshots of the new cluster (default: snapshots in the new directory)',
+    )
+    .option('--damaged', 'recover what is left in a damaged directory, and say what is missing')
+    .option('--yes-i-know', 'do not ask for confirmation')
+    .addHelpText('after', HELP)
+    .action((directory: string | undefined, ...rest: unknown[]) =>
+      directory === undefined ? online(...rest) : offline(directory, ...rest),
+    );
+}

@@ -1,0 +1,179 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { EXIT, wholeNumber } from '@lolraft/cli-kit';
+import type { RaftClient } from '@lolraft/raft-client';
+import {
+  type Configuration,
+  DeadlineExceededError,
+  goalOf,
+  type MemberChange,
+  type NodeId,
+  type NodeStatus,
+  RaftError,
+} from '@lolraft/raft-core';
+import { resolveMember } from '@lolraft/raft-core/internal';
+import type { Command } from 'commander';
+import type { OnlineCall } from '../../command.js';
+import { changeText } from '../../membership/change-text.js';
+import { configurationOf } from '../../membership/configuration.js';
+import { stepsOf, tolerance } from '../../membership/steps.js';
+
+const INTERVAL_MS = 500;
+
+export interface ChangeFlags {
+  readonly expected?: string;
+  readonly force?: true;
+  readonly yes?: true;
+}
+
+export function addChangeOptions(command: Command): Command {
+  return command
+    .option('--expected <index>', 'only if the configuration is still that of this index (see members --json)')
+    .option('--force', 'accept slow learners, and ignore voters that do not answer')
+    .option('--yes', 'do not ask for confirmation, not even if members or data are lost');
+}
+
+/** Whether the change permanently retires a member id or a data directory. */
+function isIrreversible({ type }: MemberChange): boolean {
+  return type === 'remove' || type === 'replace' || type === 'renew';
+}
+
+/**
+ * Like `makeChange`, but on an interactive terminal it first shows irreversible changes and prompts for confirmation.
+ */
+export async function confirmAndChange(
+  call: OnlineCall<ChangeFlags>,
+  changes: readonly MemberChange[],
+): Promise<number> {
+  const { client, terminal, json, options } = call;
+  const added = changes.flatMap((change) =>
+    change.type === 'add' ? [change.id] : change.type === 'replace' ? [change.by.id] : [],
+  );
+  if (added.length > 0 && call.namedGroup !== undefined)
+    await (await import('./new-members.js')).checkNewMembers(call.connection, added);
+  const isAttended = terminal.canAsk && terminal.isAttended === true;
+  if (json || options.yes === true || !isAttended || !changes.some(isIrreversible)) return makeChange(call, changes);
+  const status = await client.status();
+  const { index, joint, committed } = status.membership;
+  // During another change, the steps cannot be predicted. The leader decides whether the two are compatible.
+  const isChanging = joint || !committed;
+  const lines = isChanging ? changes.map(changeText) : linesOf(configurationOf(status), changes);
+  if (lines.length === 0) return makeChange(call, changes);
+  terminal.note(`cluster ${status.clusterId}, led by ${status.id}:`);
+  for (const line of lines) terminal.note(`  ${line}`);
+  if (!(await call.confirm('go on? [y/N] ', '--yes'))) {
+    terminal.note('raftctl: nothing was changed');
+    return EXIT.failed;
+  }
+  // The confirmation only holds for the membership that was shown.
+  return isChanging || options.expected !== undefined ? makeChange(call, changes) : makeChange(call, changes, index);
+}
+
+function linesOf(current: Configuration, changes: readonly MemberChange[]): string[] {
+  const steps = stepsOf(current, changes);
+  if (steps.length === 0) return [];
+  const after = tolerance(goalOf(current, changes).configuration);
+  return [...steps, `voters that may fail: ${tolerance(current)} before, ${after} after`];
+}
+
+/** Submits the changes to the leader as one request, and shows the progress. */
+export async function makeChange(
+  call: OnlineCall<ChangeFlags>,
+  changes: readonly MemberChange[],
+  expected = call.options.expected === undefined ? undefined : wholeNumber(call.options.expected, 'expected'),
+): Promise<number> {
+  const { client, terminal, namedTimeout } = call;
+  const force = call.options.force === true;
+  if (force)
+    terminal.note(
+      'raftctl: forced: not waiting for new voters to catch up, so the cluster may commit nothing until they have',
+    );
+  const watching = new AbortController();
+  const watch = call.json || !terminal.isWatched ? undefined : showProgress(call, changes, watching.signal);
+  try {
+    const { index } = await client.changeMembership(changes, {
+      force,
+      ...(expected === undefined ? undefined : { expected }),
+      ...(namedTimeout === undefined ? undefined : { timeout: namedTimeout }),
+    });
+    watching.abort();
+    await watch;
+    call.show(
+      () => `done: the membership is that of index ${index}`,
+      () => ({ index }),
+    );
+    return EXIT.ok;
+  } catch (error) {
+    watching.abort();
+    await watch;
+    if (error instanceof DeadlineExceededError) await explainTimeout(call, changes);
+    throw error;
+  }
+}
+
+/** The error of a timeout does not say what the change waits for. */
+async function explainTimeout({ client, terminal }: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
+  const line = await progress(client, changes);
+  if (line === undefined) return;
+  terminal.note(`raftctl: the change is not finished: ${line}`);
+  terminal.note('raftctl: if an address is wrong, correct it with "raftctl move ID ADDRESS". Then repeat this command');
+}
+
+async function showProgress(
+  { client, terminal }: OnlineCall,
+  changes: readonly MemberChange[],
+  signal: AbortSignal,
+): Promise<void> {
+  for (;;) {
+    const line = await progress(client, changes, signal);
+    if (signal.aborted) break;
+    terminal.progress(line);
+    await sleep(INTERVAL_MS, undefined, { signal }).catch(() => undefined);
+  }
+  terminal.progress(undefined);
+}
+
+/** Ignores a failed status request: the change reports its own errors. */
+async function progress(
+  client: RaftClient,
+  changes: readonly MemberChange[],
+  signal?: AbortSignal,
+): Promise<string | undefined> {
+  try {
+    return progressLine(await client.status(undefined, { ...(signal && { signal }), timeout: 2_000 }), changes);
+  } catch (error) {
+    if (error instanceof RaftError) return undefined;
+    throw error;
+  }
+}
+
+/** Describes what a change waits for, from the leader's status. Undefined if it waits for nothing. */
+export function progressLine({ membership }: NodeStatus, changes: readonly MemberChange[]): string | undefined {
+  const wanted = new Set(changes.flatMap(newVoters).map((id) => resolveMember(membership.members, id)));
+  const notStarted = membership.members.filter(({ id, store }) => wanted.has(id) && store === undefined);
+  const parts = [
+    ...notStarted.map(({ id, address }) => `waits for ${id} at ${address} to be started`),
+    ...membership.catchingUp.map(({ id, matchIndex, target, round }) => {
+      const percent = target === 0 ? 100 : Math.min(100, Math.floor((matchIndex / target) * 100));
+      return `${id} has ${percent} % of ${target} entries (round ${round})`;
+    }),
+  ];
+  return parts.length === 0 ? undefined : parts.join(', ');
+}
+
+/** The members that must catch up before the change completes. */
+function newVoters(change: MemberChange): NodeId[] {
+  switch (change.type) {
+    case 'add':
+      return change.role === 'voter' ? [change.id] : [];
+    case 'replace':
+      return [change.by.id];
+    case 'promote':
+    case 'renew':
+      return [change.id];
+    case 'remove':
+    case 'demote':
+    case 'move':
+    case 'prioritize':
+      return [];
+  }
+}

@@ -1,0 +1,207 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type NodeResponse, survey } from '@lolraft/cli-kit';
+import { RaftClient } from '@lolraft/raft-client';
+import {
+  type CallOptions,
+  type ClientConnection,
+  DeadlineExceededError,
+  MethodNotFoundError,
+  type NodeStatus,
+  RaftError,
+  RESTORE_GAP,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { describeWaitingNode, requestInit, restoreConflict, type WaitingNode } from '@lolraft/raft-core/internal';
+import type { OnlineCall } from '../../command.js';
+import { isGroupElsewhere, locateGroup } from '../shards/group-hosts.js';
+
+/** Milliseconds between two tries. */
+const RETRY_MS = 200;
+/** Milliseconds within which a first election is normal. */
+const ELECTION_TIME = 5_000;
+/** Milliseconds that a member has to say whether it waits with a backup. */
+const DESCRIBE_TIMEOUT = 2_000;
+
+export interface InitResult {
+  readonly clusterId: string;
+  /** Whether this command has created the cluster. */
+  readonly created: boolean;
+  /** Whether the cluster is known to have begun with a backup. */
+  readonly restored: boolean;
+  /** Undefined if the cluster is created, but the timeout came before its first election. */
+  readonly leader: string | undefined;
+  readonly members: readonly string[];
+}
+
+/** Whether a call has ended without a response of the node. */
+function isInterrupted(error: unknown): error is RaftError {
+  if (!(error instanceof RaftError)) return false;
+  return error.outcome === 'unknown' || ['ABORTED', 'CLOSED', 'DEADLINE_EXCEEDED'].includes(error.code);
+}
+
+/** One run of `raftctl init`. It tracks its requests, because a node may create the cluster and fail to respond. */
+export class ClusterInit {
+  readonly #call: OnlineCall;
+  readonly #signal: AbortSignal;
+  /** The nodes whose response to the request is missing, by address. */
+  readonly #unconfirmed = new Map<string, WaitingNode>();
+  /** The cluster, once it is known to exist. */
+  #result: InitResult | undefined;
+  /** Whether an endpoint has a shard map. The service then exists, even if none of its groups responds. */
+  #hasMap = false;
+  /** Why the command is not finished. */
+  #problem: RaftError | undefined;
+
+  constructor(call: OnlineCall, signal: AbortSignal) {
+    this.#call = call;
+    this.#signal = signal;
+  }
+
+  /** @throws {RaftError} with the outcome `unknown` if the cluster may have been created, else `not_applied`. */
+  async run(): Promise<InitResult> {
+    let problemSince: number | undefined;
+    let hasNoted = this.#call.json;
+    for (;;) {
+      // A last search follows the timeout, because a request may have been under way.
+      const isLast = this.#signal.aborted;
+      await this.#findCluster();
+      if (this.#result?.leader !== undefined) return this.#result;
+      if (isLast) return this.#afterTimeout();
+      if (this.#result === undefined && !this.#hasMap) await this.#send();
+      problemSince = this.#result === undefined ? undefined : (problemSince ?? performance.now());
+      const isDue = problemSince === undefined || performance.now() - problemSince >= ELECTION_TIME;
+      if (!hasNoted && isDue && this.#problem !== undefined) {
+        hasNoted = true;
+        this.#call.terminal.note(`raftctl: waiting: ${this.#problem.message}`);
+      }
+      await sleep(RETRY_MS);
+    }
+  }
+
+  #afterTimeout(): InitResult {
+    if (this.#result?.created === true) return this.#result;
+    const problem = this.#problem ?? new DeadlineExceededError('not_applied', 'no endpoint has responded in time');
+    const [node] = this.#unconfirmed.values();
+    if (node === undefined || this.#result !== undefined) throw problem;
+    throw new DeadlineExceededError(
+      'unknown',
+      `${node.id} has not responded, and may have created the cluster. Run "raftctl init" again: it creates no ` +
+        `second one. The last problem was: ${problem.message}`,
+    );
+  }
+
+  /** Checks all endpoints first. One of them may have lost its directory, and must not create a second cluster. */
+  async #findCluster(): Promise<void> {
+    const answers = await this.#survey();
+    const own = this.#result?.created === true ? this.#result : undefined;
+    const statuses = answers
+      .flatMap((response) => ('status' in response ? response.status : []))
+      .filter(({ membership }) => membership.members.some(({ store }) => store !== undefined))
+      .filter(({ clusterId }) => clusterId === (own?.clusterId ?? clusterId));
+    const status = statuses.find(({ leader }) => leader !== undefined) ?? statuses[0];
+    if (status === undefined) return;
+    const { clusterId, leader, lastIndex, membership } = status;
+    const creator = [...this.#unconfirmed.values()].find((node) =>
+      membership.members.some(({ store }) => store === node.store),
+    );
+    const created = own !== undefined || creator !== undefined;
+    if (!created)
+      await Promise.all(answers.flatMap((each) => ('error' in each ? this.#checkWaiting(each.endpoint, status) : [])));
+    const restored = own?.restored ?? (creator === undefined ? lastIndex >= RESTORE_GAP : creator.restored !== '');
+    this.#found({ clusterId, created, restored, leader, members: membership.members.map(({ id }) => id) }, status.id);
+  }
+
+  /** With shards, an endpoint may lack the group. The hosts that its map names are then asked too. */
+  async #survey(): Promise<readonly NodeResponse[]> {
+    const { client, endpoints, connection } = this.#call;
+    const { answers, best } = await survey(client, endpoints);
+    if (best?.leader !== undefined || !answers.some((each) => 'error' in each && isGroupElsewhere(each.error)))
+      return answers;
+    const { group, endpoints: hosts } = await locateGroup(connection, true);
+    if (hosts.length === 0) return answers;
+    this.#hasMap = true;
+    this.#problem = new UnavailableError(
+      `the cluster exists already, and has shards, but no host of group ${group} responds: see "raftctl status"`,
+      'not_applied',
+    );
+    await using atHosts = new RaftClient({ ...connection, group, endpoints: hosts });
+    return [...answers, ...(await survey(atHosts, hosts)).answers];
+  }
+
+  #found(result: InitResult, holder: string): void {
+    this.#result = result;
+    const problem = result.created
+      ? `cluster ${result.clusterId} is created, and has no leader yet: a majority of its members must run`
+      : `cluster ${result.clusterId} exists already at ${holder}, but has no leader: a majority of its members must ` +
+        'run. For a new cluster, start every member with an empty directory. If directories were lost, read ' +
+        'docs/runbooks/damaged-directory.md';
+    this.#problem = new UnavailableError(problem, 'not_applied');
+  }
+
+  /** @throws {IdentityMismatchError} if the node at `address` waits to restore a backup although a cluster exists. */
+  async #checkWaiting(address: string, cluster: NodeStatus): Promise<void> {
+    const signal = AbortSignal.timeout(DESCRIBE_TIMEOUT);
+    const node = await this.#connected(address, signal, describeWaitingNode).catch((error: unknown) => {
+      // The node is down, or does not wait.
+      if (error instanceof RaftError) return undefined;
+      throw error;
+    });
+    const conflict = node === undefined || node.restored === '' ? undefined : restoreConflict(node, cluster);
+    if (conflict !== undefined) throw conflict;
+  }
+
+  /** Sends the request to the first endpoint that accepts it. @throws {RaftError} if a retry cannot help. */
+  async #send(): Promise<void> {
+    let first: RaftError | undefined;
+    for (const address of this.#call.endpoints) {
+      try {
+        await this.#connected(address, this.#signal, (node, options) => this.#request(address, node, options));
+        return;
+      } catch (error) {
+        // The earlier problem says more than the timeout does.
+        if (this.#signal.aborted && isInterrupted(error)) break;
+        if (error instanceof MethodNotFoundError) {
+          first = new UnavailableError(
+            `${address} does not wait for this command: it has a cluster id already, but no leader or no part in ` +
+              'that cluster. For a new cluster, start every member with an empty directory and the manual bootstrap. ' +
+              'If directories were lost, read docs/runbooks/damaged-directory.md',
+            'not_applied',
+          );
+          break;
+        }
+        // A refusal may be caused by the cluster that an unconfirmed request has created.
+        const isTransient = error instanceof UnavailableError || isInterrupted(error) || this.#unconfirmed.size > 0;
+        if (!(error instanceof RaftError && isTransient)) throw error;
+        first ??= error;
+      }
+    }
+    this.#problem = first ?? this.#problem;
+  }
+
+  async #request(address: string, connection: ClientConnection, options: CallOptions): Promise<void> {
+    const node = await describeWaitingNode(connection, options);
+    try {
+      const clusterId = await requestInit(connection, options);
+      const restored = node.restored !== '';
+      this.#found({ clusterId, created: true, restored, leader: undefined, members: node.members }, node.id);
+    } catch (error) {
+      if (isInterrupted(error)) this.#unconfirmed.set(address, node);
+      else if (!(error instanceof MethodNotFoundError)) this.#unconfirmed.delete(address);
+      throw error;
+    }
+  }
+
+  async #connected<T>(
+    address: string,
+    signal: AbortSignal,
+    use: (connection: ClientConnection, options: CallOptions) => Promise<T>,
+  ): Promise<T> {
+    const { transport, credential } = this.#call.connection;
+    const connection = await transport.connect(address, { signal });
+    try {
+      return await use(connection, { signal, ...(credential !== undefined && { credential }) });
+    } finally {
+      await connection.close();
+    }
+  }
+}

@@ -1,0 +1,40 @@
+import { EXIT, milliseconds, table, wholeNumber } from '@lolraft/cli-kit';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { DEFAULT_POLICY, type ShardAdmin } from '@lolraft/sharding';
+import type { OnlineCall } from '../../command.js';
+import { timeoutOf } from './shard-plans.js';
+
+type Settings = Parameters<ShardAdmin['configure']>[0];
+
+const TIMES: ReadonlySet<string> = new Set(['replaceAfter', 'balanceAfter', 'mergeAfter']);
+
+/** A unit is required: `replaceAfter=10` as milliseconds would rebuild the replicas of every host that restarts. */
+function duration(text: string, name: string): number {
+  const value = milliseconds(text, name, 0);
+  if (value > 0 && /\d$/.test(text))
+    throw new InvalidArgumentError(`${name} needs a unit (ms, s, m or h), as in ${name}=${text}m`);
+  return value;
+}
+
+function parse(text: string): [string, number | boolean] {
+  const [, name, value] = /^(\w+)=(.*)$/.exec(text) ?? [];
+  if (name === undefined || value === undefined)
+    throw new InvalidArgumentError(`write a setting as NAME=VALUE, not as ${JSON.stringify(text)}`);
+  if (name !== 'automatic') return [name, TIMES.has(name) ? duration(value, name) : wholeNumber(value, name)];
+  if (value !== 'true' && value !== 'false') throw new InvalidArgumentError('automatic must be true or false');
+  return [name, value === 'true'];
+}
+
+/** Changes the settings that are given, and shows all. */
+export async function policy(admin: ShardAdmin, call: OnlineCall, texts: readonly string[]): Promise<number> {
+  const wanted = Object.fromEntries(texts.map(parse)) as Settings;
+  const current = await admin.founded(timeoutOf(call));
+  const map = texts.length === 0 ? current : await admin.configure(wanted, timeoutOf(call));
+  const all = { replicas: map.replicas, ...DEFAULT_POLICY, ...map.policy };
+  const rows = Object.entries(all).map(([name, value]) => [name, `${String(value)}${TIMES.has(name) ? 'ms' : ''}`]);
+  call.show(
+    () => table(rows),
+    () => all,
+  );
+  return EXIT.ok;
+}

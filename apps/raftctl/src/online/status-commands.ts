@@ -1,0 +1,164 @@
+import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, table } from '@lolraft/cli-kit';
+import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
+import { Command } from 'commander';
+import type { Calls, OnlineCall } from '../command.js';
+import { configurationOf } from '../membership/configuration.js';
+import { declarationOf } from '../membership/declared.js';
+import { tolerance } from '../membership/steps.js';
+import { isGroupElsewhere } from './shards/group-hosts.js';
+import { hasShards } from './shards/has-shards.js';
+import { surveyNodes, requireResponse } from './nodes.js';
+import { type Status, statusOf } from './service-nodes.js';
+
+const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
+
+/** A member's replication state. `match` and `lag` are known only from a leader's status. */
+interface Replication {
+  readonly match: number | undefined;
+  readonly lag: number | undefined;
+  readonly connected: boolean | undefined;
+}
+
+function replicationOf({ id: self, role, lastIndex, peers }: NodeStatus, id: string): Replication {
+  if (id === self)
+    return {
+      match: role === 'leader' ? lastIndex : undefined,
+      lag: role === 'leader' ? 0 : undefined,
+      connected: true,
+    };
+  const peer = peers.find((each) => each.id === id);
+  const match = peer?.replication?.matchIndex;
+  return { match, lag: match === undefined ? undefined : Math.max(0, lastIndex - match), connected: peer?.connected };
+}
+
+function memberRow(status: NodeStatus, { id, role, address, store, priority }: MemberStatus): string[] {
+  const { match, lag, connected } = replicationOf(status, id);
+  const number = (value: number | undefined): string => (value === undefined ? '-' : String(value));
+  return [
+    id,
+    status.leader === id ? `${role}, leader` : role,
+    address,
+    store?.slice(0, 8) ?? '-',
+    String(priority),
+    number(match),
+    number(lag),
+    connected === undefined ? '-' : connected ? 'yes' : 'no',
+  ];
+}
+
+async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<number> {
+  const { best } = await surveyNodes(call);
+  const { membership, leader, id } = best;
+  if (best.role !== 'leader') call.terminal.note(`raftctl: no leader answers; this is what ${id} knows`);
+  if (call.options.asFile === true) {
+    call.terminal.print(declarationOf(best.clusterId, configurationOf(best)));
+    return EXIT.ok;
+  }
+  call.show(
+    () => [
+      table([MEMBERS, ...membership.members.map((member) => memberRow(best, member))]),
+      ...(membership.joint || !membership.committed ? ['a change of membership is under way'] : []),
+      ...membership.catchingUp.map(
+        (each) => `${each.id} catches up: ${each.matchIndex} of ${each.target}, round ${each.round}`,
+      ),
+    ],
+    () => ({
+      cluster: best.clusterId,
+      ...membership,
+      leader,
+      members: membership.members.map((member) => ({ ...member, ...replicationOf(best, member.id) })),
+    }),
+  );
+  return EXIT.ok;
+}
+
+/** Drops endpoints that lack the group. With shards, that is normal and not a failure. */
+async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Status> {
+  const { answers, best } = found.nodes;
+  const own = answers.filter((each) => 'status' in each || each.id !== undefined || !isGroupElsewhere(each.error));
+  if (best === undefined || own.length === answers.length || !(await hasShards(call.connection))) return found;
+  return { ...found, nodes: { answers: own, best }, isHealthy: isGroupHealthy(own) };
+}
+
+async function status(call: OnlineCall): Promise<number> {
+  const { nodes, shards, isHealthy } = await withoutOtherHosts(call, await statusOf(call));
+  if (shards === undefined) requireResponse(nodes);
+  call.show(
+    () => [
+      ...(nodes.answers.length > 0 ? [statusTable(nodes)] : []),
+      ...(shards === undefined ? [] : ['', ...shards.lines]),
+    ],
+    () => ({ nodes: nodes.answers.map(responseToJson), shards: shards?.health }),
+  );
+  return isHealthy ? EXIT.ok : EXIT.failed;
+}
+
+async function info(call: OnlineCall): Promise<number> {
+  const { best } = await surveyNodes(call);
+  const {
+    clusterId: cluster,
+    group,
+    term,
+    leader,
+    leaderAddress,
+    clusterVersion,
+    commitIndex,
+    membership,
+    settings,
+  } = best;
+  const { index, committed, joint } = membership;
+  const count = (role: MemberStatus['role']): number => membership.members.filter((each) => each.role === role).length;
+  const isStable = committed && !joint;
+  const mayLose = isStable ? tolerance(configurationOf(best)) : undefined;
+  const rows: [string, string][] = [
+    ['cluster', cluster],
+    ['cluster version', String(clusterVersion)],
+    ['group', group],
+    ['term', String(term)],
+    ['leader', leader === undefined ? 'none' : `${leader} at ${leaderAddress ?? '?'}`],
+    ['commit index', String(commitIndex)],
+    ['configuration', `index ${index}${isStable ? '' : ', a change is under way'}`],
+    ['voters', `${count('voter') + count('incoming')}${mayLose === undefined ? '' : `, of which ${mayLose} may fail`}`],
+    ['learners', String(count('learner'))],
+    ['settings', settings.map(({ name, value }) => `${name}=${String(value)}`).join(' ') || 'all as by default'],
+  ];
+  call.show(
+    () => table(rows),
+    () => ({
+      cluster,
+      clusterVersion,
+      group,
+      term,
+      leader,
+      leaderAddress,
+      commitIndex,
+      configuration: { index, committed, joint },
+      voters: count('voter') + count('incoming'),
+      learners: count('learner'),
+      build: best.build,
+      settings,
+      mayFail: mayLose,
+    }),
+  );
+  return EXIT.ok;
+}
+
+export function statusCommands(calls: Calls): Command[] {
+  return [
+    new Command('members')
+      .description('show the members, and how much of the log each has')
+      .option('--as-file', 'print it as a file for plan and apply')
+      .action(calls.online(members, { showsNodes: true })),
+    new Command('status')
+      .description('show the status of each node')
+      .addHelpText(
+        'after',
+        '\nExit codes: 0 if there is a leader and every node answers, else 1.\n' +
+          'With shards, that must hold for all groups, unless --group names one.\n',
+      )
+      .action(calls.online(status, { showsNodes: true })),
+    new Command('info')
+      .description('show the data of the whole cluster, such as its id')
+      .action(calls.online(info, { showsNodes: true, anyGroup: true })),
+  ];
+}

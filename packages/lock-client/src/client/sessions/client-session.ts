@@ -1,0 +1,192 @@
+import { type KeepAlive, type KeptLease, LeaseTime } from '@lolraft/raft-client/leases';
+import { type Clock, ClosedError, type Timer } from '@lolraft/raft-core';
+import { CLOSE_SESSION } from '../../codec/methods.js';
+import { sessionHex } from '../../protocol/session-id.js';
+import { EndSignal } from '../end-signal.js';
+import type { LockCalls } from '../lock-calls.js';
+import { SessionExpiredError } from '../lock-error.js';
+import { Requests } from './requests.js';
+
+/** A session with the lock service. Its client keeps it alive until you close it. */
+export interface Session extends AsyncDisposable {
+  /** 32 hexadecimal digits. */
+  readonly id: string;
+  readonly namespace: string;
+  readonly owner: string;
+  /** Milliseconds. */
+  readonly ttl: number;
+  /** Whether it is still alive. */
+  readonly isAlive: boolean;
+  /** Fires when the session is over: with a `ClosedError` if you closed it, else with a `SessionExpiredError`. */
+  readonly signal: AbortSignal;
+  /**
+   * Ends the session, releasing its holds and withdrawing its requests.
+   * @throws {RaftError} if the cluster could not be notified. The session then ends after its `ttl`.
+   */
+  close(): Promise<void>;
+  /** As `close`, but never rejects. */
+  [Symbol.asyncDispose](): Promise<void>;
+}
+
+export interface SessionInfo {
+  readonly idBytes: Uint8Array;
+  readonly namespace: string;
+  readonly owner: string;
+  readonly ttl: number;
+}
+
+export interface SessionDeps {
+  readonly clock: Clock;
+  readonly calls: LockCalls;
+  readonly keepAlive: KeepAlive<ClientSession>;
+  /** Milliseconds that a call may take. */
+  readonly timeout: number;
+  /** Tracks a background task, which must not reject. */
+  readonly background: (task: Promise<void>) => void;
+  readonly onEnd: (session: ClientSession) => void;
+}
+
+export class ClientSession implements Session, KeptLease {
+  readonly idBytes: Uint8Array;
+  readonly id: string;
+  readonly namespace: string;
+  readonly owner: string;
+  readonly ttl: number;
+  readonly requests: Requests;
+  readonly #deps: SessionDeps;
+  readonly #lease: LeaseTime;
+  #timer: Timer | undefined;
+  readonly #ended = new EndSignal();
+  /** The error of the last keep-alive, if it failed. */
+  #keepAliveError: unknown;
+  #closing: Promise<void> | undefined;
+
+  /** @param sentAt When the request that opened the session was sent. The TTL counts from then. */
+  constructor(info: SessionInfo, deps: SessionDeps, sentAt: number) {
+    this.idBytes = info.idBytes;
+    this.id = sessionHex(info.idBytes);
+    this.namespace = info.namespace;
+    this.owner = info.owner;
+    this.ttl = info.ttl;
+    this.#deps = deps;
+    this.#lease = new LeaseTime(sentAt, info.ttl);
+    this.requests = new Requests(
+      {
+        idBytes: this.idBytes,
+        namespace: this.namespace,
+        ended: this.#ended,
+        check: () => this.check(),
+        gone: (error) => this.gone(error),
+        isInDoubt: () => deps.keepAlive.hurry(this),
+      },
+      deps,
+    );
+    this.#arm();
+  }
+
+  get isAlive(): boolean {
+    return this.check();
+  }
+
+  get signal(): AbortSignal {
+    this.check();
+    return this.#ended.signal;
+  }
+
+  /** Why the session has ended. */
+  get reason(): unknown {
+    return this.#ended.reason;
+  }
+
+  #arm(): void {
+    const { clock } = this.#deps;
+    this.#timer = clock.setTimer(Math.max(0, this.#lease.until - clock.now()), () => {
+      // The session may have been renewed since the timer was set.
+      if (this.check()) this.#arm();
+    });
+  }
+
+  /** Whether the session belongs to the client with these dependencies. */
+  belongsTo(deps: SessionDeps): boolean {
+    return this.#deps === deps;
+  }
+
+  /** Whether the session is still alive by the local clock. If not, ends it permanently. */
+  check(): boolean {
+    if (this.#ended.isOver) return false;
+    if (!this.#lease.isOver(this.#deps.clock.now())) return true;
+    this.#end(
+      new SessionExpiredError('no keep-alive was acknowledged within the time to live', this.#keepAliveError),
+      'expired',
+    );
+    // The session may still exist in the cluster and block other clients.
+    this.#deps.background(this.#sendClose().catch(() => undefined));
+    return false;
+  }
+
+  prolong(sentAt: number, ttl: number): void {
+    this.#keepAliveError = undefined;
+    this.#lease.extend(sentAt, ttl);
+    this.check();
+  }
+
+  gone(cause?: unknown): void {
+    this.#end(new SessionExpiredError('the session has expired', cause), 'expired');
+  }
+
+  failed(error: unknown): void {
+    this.#keepAliveError = error;
+    this.check();
+  }
+
+  /** Notifies lock holders first, then the session's listeners. */
+  #end(reason: Error, why: 'expired' | 'closed'): void {
+    if (this.#ended.isOver) return;
+    this.#timer?.cancel();
+    this.requests.loseAll(why, reason.cause);
+    this.#ended.end(reason);
+    this.#deps.keepAlive.remove(this);
+    this.#deps.onEnd(this);
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    if (this.#ended.isOver) return;
+    this.#end(new ClosedError('the session'), 'closed');
+    await this.#sendClose();
+  }
+
+  /** Ends the session locally when the client closes. @returns whether `notifyClosed` must still notify the cluster. */
+  end(): boolean {
+    if (this.#closing !== undefined || this.#ended.isOver) return false;
+    this.#end(new ClosedError('the client'), 'closed');
+    return true;
+  }
+
+  /** @returns whether the cluster acknowledged the close within `timeout` milliseconds. */
+  async notifyClosed(timeout: number): Promise<boolean> {
+    try {
+      await this.#sendClose(timeout);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  async #sendClose(timeout = this.#deps.timeout): Promise<void> {
+    const { calls } = this.#deps;
+    try {
+      await calls.call(CLOSE_SESSION, { session: this.idBytes }, { timeout });
+    } catch (error) {
+      if (!(error instanceof SessionExpiredError)) throw error;
+    }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close().catch(() => undefined);
+  }
+}

@@ -1,0 +1,142 @@
+import { KeepAlive, LeaseTime } from '@lolraft/raft-client/leases';
+import { AbortedError, type Clock, ClosedError, OverloadedError } from '@lolraft/raft-core';
+import { CLOSE_SESSION, KEEP_ALIVE, OPEN_SESSION } from '../../codec/methods.js';
+import { MAX_KEPT_SESSIONS } from '../../protocol/limits.js';
+import { SESSION_BYTES } from '../../protocol/session-id.js';
+import { ClientSession, type SessionDeps } from './client-session.js';
+import type { LockCalls } from '../lock-calls.js';
+import { SessionExpiredError } from '../lock-error.js';
+import type { CheckedSession } from '../options.js';
+import { unlessAborted } from '../pause.js';
+
+/** How long a closing client waits for each response, in milliseconds. Sessions that it cannot close will expire. */
+const CLOSE_TIMEOUT = 2_000;
+/**
+ * How many sessions are closed concurrently: enough to share disk writes, and few enough to stay within the timeout.
+ */
+const CLOSE_CONCURRENCY = 128;
+
+/** The sessions of a client, and their background tasks. */
+export class SessionPool {
+  readonly #deps: SessionDeps;
+  readonly #sessions = new Set<ClientSession>();
+  /** The sessions that the client opened for itself, by namespace and TTL. */
+  readonly #shared = new Map<string, Promise<ClientSession>>();
+  readonly #background = new Set<Promise<void>>();
+  #opening = 0;
+  #isClosed = false;
+
+  constructor(clock: Clock, calls: LockCalls, timeout: number) {
+    this.#deps = {
+      clock,
+      calls,
+      timeout,
+      keepAlive: new KeepAlive(clock, {
+        most: MAX_KEPT_SESSIONS,
+        async send(sessions, limit) {
+          const ids = sessions.map(({ idBytes }) => idBytes);
+          const { sessions: kept } = await calls.call(KEEP_ALIVE, { sessions: ids }, { timeout: limit });
+          return kept.map(({ ttl }) => ttl ?? 0);
+        },
+      }),
+      background: (task) => this.#run(task),
+      onEnd: (session) => this.#sessions.delete(session),
+    };
+  }
+
+  #isOpen(): boolean {
+    return !this.#isClosed;
+  }
+
+  has(session: ClientSession): boolean {
+    return session.belongsTo(this.#deps);
+  }
+
+  /**
+   * @throws {OverloadedError} if the client has reached its session limit.
+   * @throws {RaftError} if the cluster is not reached in time. The session may have been opened anyway, so it is
+   * closed in the background.
+   */
+  async open(options: CheckedSession, signal?: AbortSignal): Promise<ClientSession> {
+    if (!this.#isOpen()) throw new ClosedError('the client');
+    if (this.#sessions.size + this.#opening >= MAX_KEPT_SESSIONS)
+      throw new OverloadedError(`this client has ${MAX_KEPT_SESSIONS} sessions`);
+    const id = crypto.getRandomValues(new Uint8Array(SESSION_BYTES));
+    this.#opening++;
+    try {
+      return await this.#open(id, options, signal);
+    } catch (error) {
+      if (this.#isOpen()) this.#run(this.#closeAbandoned(id));
+      throw error;
+    } finally {
+      this.#opening--;
+    }
+  }
+
+  async #open(idBytes: Uint8Array, options: CheckedSession, signal: AbortSignal | undefined): Promise<ClientSession> {
+    const { clock, calls, timeout, keepAlive } = this.#deps;
+    const { namespace, owner, ttl } = options;
+    const deadline = clock.now() + timeout;
+    for (;;) {
+      const sentAt = clock.now();
+      if (sentAt >= deadline) throw new SessionExpiredError('the session could not be opened within its time to live');
+      const callOptions = { timeout: deadline - sentAt, ...(signal === undefined ? undefined : { signal }) };
+      const response = await calls.call(OPEN_SESSION, { session: idBytes, namespace, owner, ttl }, callOptions);
+      if (signal?.aborted === true) throw new AbortedError('unknown', signal.reason);
+      if (!this.#isOpen()) throw new ClosedError('the client', 'unknown');
+      // If the response took longer than the TTL, open the session again, which renews it.
+      if (new LeaseTime(sentAt, response.ttl).isOver(clock.now())) continue;
+      const session = new ClientSession({ idBytes, namespace, owner, ttl: response.ttl }, this.#deps, sentAt);
+      this.#sessions.add(session);
+      keepAlive.add(session, sentAt);
+      return session;
+    }
+  }
+
+  async #closeAbandoned(session: Uint8Array): Promise<void> {
+    const { calls, timeout } = this.#deps;
+    await calls.call(CLOSE_SESSION, { session }, { timeout }).catch(() => undefined);
+  }
+
+  /** The client's own session for this namespace and time to live; opened if there is none. */
+  async shared(options: CheckedSession, signal: AbortSignal | undefined): Promise<ClientSession> {
+    const key = `${options.ttl} ${options.namespace}`;
+    let session = this.#shared.get(key);
+    if (session === undefined) {
+      session = this.open(options);
+      this.#shared.set(key, session);
+      const drop = (): void => this.#drop(key, session);
+      // Drop the session as soon as it ends, so that the next call opens a new one.
+      session.then((opened) => {
+        if (opened.check()) opened.signal.addEventListener('abort', drop, { once: true });
+        else drop();
+      }, drop);
+    }
+    const opened = await unlessAborted(session, signal);
+    // After a process pause, only this clock check reveals that the session has expired.
+    return opened.check() ? opened : this.shared(options, signal);
+  }
+
+  #drop(key: string, session: Promise<ClientSession> | undefined): void {
+    if (this.#shared.get(key) === session) this.#shared.delete(key);
+  }
+
+  #run(task: Promise<void>): void {
+    const done = task.finally(() => this.#background.delete(done));
+    this.#background.add(done);
+  }
+
+  /**
+   * Ends all sessions and notifies lock holders immediately. Resolves when the cluster has closed all sessions or
+   * stops responding.
+   */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    const pending = [...this.#sessions].filter((session) => session.end());
+    const closePending = async (): Promise<void> => {
+      for (let next = pending.pop(); next !== undefined; next = pending.pop())
+        if (!(await next.notifyClosed(CLOSE_TIMEOUT))) pending.length = 0;
+    };
+    await Promise.all(Array.from({ length: Math.min(CLOSE_CONCURRENCY, pending.length) }, closePending));
+  }
+}

@@ -1,0 +1,139 @@
+import {
+  AbortedError,
+  ClosedError,
+  copyRequest,
+  DeadlineExceededError,
+  InvalidArgumentError,
+  OverloadedError,
+  type RaftError,
+  type ServiceRequest,
+} from '@lolraft/raft-core';
+import { Call, type CallEnd, type CallTracker, type CallParams, type Dispatcher, type ResponseTo } from './call.js';
+import { TimerWheel } from './timer-wheel.js';
+import type { CheckedOptions } from '../options.js';
+
+export interface CallerOptions {
+  /** Aborts the call. The outcome of a write that was already sent is then unknown. */
+  readonly signal?: AbortSignal;
+  /** Milliseconds for all attempts together. */
+  readonly timeout?: number;
+  /** W3C `traceparent`. */
+  readonly traceparent?: string;
+  /** W3C `tracestate`, sent along with `traceparent`. */
+  readonly tracestate?: string;
+}
+
+export type CallSelector = (request: ServiceRequest, end: object) => boolean;
+
+type CallsOptions = Pick<CheckedOptions, 'clock' | 'timeout' | 'maxPending' | 'maxPendingBytes'>;
+
+/** The pending calls of a client. Limits their number and size, and enforces their deadlines. */
+export class Calls implements CallTracker {
+  readonly #options: CallsOptions;
+  readonly #waitReason: () => RaftError | undefined;
+  readonly #pending: TimerWheel<Call>;
+  #bytes = 0;
+  /** The number of pending calls that the client made for itself. */
+  #internalCount = 0;
+  #lastNumber = 0;
+  #closed = false;
+
+  /** @param waitReason returns the reason why unsent calls are waiting, if known. */
+  constructor(options: CallsOptions, waitReason: () => RaftError | undefined) {
+    this.#options = options;
+    this.#waitReason = waitReason;
+    this.#pending = new TimerWheel(options.clock, (call) => call.reject(this.#timeoutError(call)));
+  }
+
+  /** Creates a call and hands it to `dispatcher` synchronously. Rejects if the call cannot start. */
+  make<T extends ServiceRequest>(
+    request: T,
+    options: CallerOptions,
+    repeatable: boolean,
+    dispatcher: Dispatcher,
+  ): Promise<ResponseTo<T>> {
+    return new Promise((resolve, reject) => this.begin(request, options, repeatable, dispatcher, { resolve, reject }));
+  }
+
+  /** Like `make`, but with callbacks, for a caller that creates its own promise. */
+  begin<T extends ServiceRequest>(
+    request: T,
+    { signal, timeout = this.#options.timeout, traceparent, tracestate }: CallerOptions,
+    repeatable: boolean,
+    dispatcher: Dispatcher,
+    end: CallEnd<ResponseTo<T>, T>,
+  ): void {
+    const refusal = this.#refusal(request, signal, timeout);
+    if (refusal !== undefined) {
+      end.reject(refusal, request);
+      return;
+    }
+    const params = { repeatable, signal, traceparent, tracestate };
+    // Copy the request: the caller may reuse its buffer while the call is queued or retried.
+    this.#begin(copyRequest(request), timeout, params, dispatcher, end);
+  }
+
+  #begin(request: ServiceRequest, timeout: number, params: CallParams, dispatcher: Dispatcher, end: CallEnd): void {
+    const deadline = this.#options.clock.now() + timeout;
+    const call = new Call(request, ++this.#lastNumber, deadline, params, end, this);
+    call.timerPosition = this.#pending.add(call, deadline);
+    this.#bytes += call.bytes;
+    dispatcher.dispatch(call);
+  }
+
+  settled(call: Call): void {
+    this.#pending.remove(call, call.deadline, call.timerPosition);
+    this.#bytes -= call.bytes;
+  }
+
+  /** Makes an internal call, which is exempt from the limits on pending calls. */
+  makeInternal<T extends ServiceRequest>(request: T, timeout: number, dispatcher: Dispatcher): Promise<ResponseTo<T>> {
+    if (this.#closed) return Promise.reject(new ClosedError('the client'));
+    this.#internalCount++;
+    return new Promise<ResponseTo<T>>((resolve, reject) => {
+      const params = { repeatable: true, signal: undefined, traceparent: undefined };
+      this.#begin(request, timeout, params, dispatcher, { resolve, reject } as CallEnd);
+    }).finally(() => {
+      this.#internalCount--;
+    });
+  }
+
+  #refusal(request: ServiceRequest, signal: AbortSignal | undefined, timeout: number): RaftError | undefined {
+    if (this.#closed) return new ClosedError('the client');
+    if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
+    if (Number.isNaN(timeout)) return new InvalidArgumentError('timeout must be a number of milliseconds');
+    if (timeout <= 0) return new DeadlineExceededError('not_applied');
+    const { maxPending, maxPendingBytes } = this.#options;
+    if (this.#pending.size - this.#internalCount >= maxPending)
+      return new OverloadedError(`${maxPending} calls of this client are not settled`);
+    const bytes = 'payload' in request ? request.payload.length : 0;
+    if (this.#bytes > 0 && this.#bytes + bytes > maxPendingBytes) {
+      return new OverloadedError(`calls of this client with ${this.#bytes} bytes are not settled`);
+    }
+    return undefined;
+  }
+
+  #timeoutError(call: Call): DeadlineExceededError {
+    const cause = call.lastError ?? (call.attempt === undefined ? this.#waitReason() : undefined);
+    const message = 'the deadline has passed';
+    return new DeadlineExceededError(
+      call.outcome,
+      cause === undefined ? message : `${message}; before it: ${cause.message}`,
+    );
+  }
+
+  /** Rejects the selected calls that have had no effect, and will have none. */
+  withdraw(error: RaftError, selects: CallSelector): void {
+    const calls = [...this.#pending].filter(
+      (call) => call.outcome === 'not_applied' && selects(call.request, call.end),
+    );
+    for (const call of calls.sort((a, b) => a.number - b.number)) call.reject(error);
+  }
+
+  /** Rejects all pending and future calls. */
+  close(): void {
+    this.#closed = true;
+    for (const call of [...this.#pending]) call.reject(new ClosedError('the client', call.outcome));
+    this.#pending.stop();
+  }
+}

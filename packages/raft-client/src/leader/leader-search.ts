@@ -1,0 +1,273 @@
+import {
+  type Clock,
+  type GroupId,
+  IdentityMismatchError,
+  type NodeStatus,
+  type RaftError,
+  type Timer,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import type { AddressBook } from './address-book.js';
+import { backoff, type BackoffOptions } from '../backoff.js';
+import { asRaftError, type Link } from '../connections/link.js';
+import type { Links } from '../connections/links.js';
+import { decide } from '../calls/retry.js';
+import { type LeaderRequest, StandIn } from './stand-in.js';
+
+/** The interval of the leader's status stream, and the minimum time between attempts to reopen it. */
+const WATCH_INTERVAL_MS = 30_000;
+/** The time between searches for the leader while a stand-in is in use. */
+const SEARCH_INTERVAL_MS = 30_000;
+
+/** Once a search has run this long, each further round calls `onLeaderless`. */
+const LEADERLESS_AFTER_MS = 250;
+
+export interface LeaderSearchOptions {
+  readonly clock: Clock;
+  readonly group: GroupId;
+  readonly links: Links;
+  readonly addresses: AddressBook;
+  readonly backoff: BackoffOptions;
+  /** Milliseconds that a status request may take. */
+  readonly probeTimeout: number;
+  /** Whether any call is waiting for a leader. */
+  readonly isWanted: () => boolean;
+  readonly onFound: () => void;
+  /** Calls have waited for a leader for some time. Called again in each round. */
+  readonly onLeaderless: () => void;
+  /** Called when all known addresses have failed with errors that a retry cannot fix. */
+  readonly onPermanentFailure: (error: RaftError) => void;
+}
+
+/**
+ * Tracks the leader. If it is unknown, requests the status of all known nodes until one reports that it leads in the
+ * highest term seen. Unlike a trial write, a status request is always safe.
+ *
+ * A configured address, such as a load balancer's, may reach a different node each time. It is redialled if the leader
+ * cannot be reached otherwise.
+ */
+export class LeaderSearch {
+  readonly #options: LeaderSearchOptions;
+  #leader: Link | undefined;
+  /** The highest term with a known leader since the search began. */
+  #term = 0;
+  #cluster: { readonly id: string; readonly address: string } | undefined;
+  #running = false;
+  #stopped = false;
+  /** The membership watch on the last leader found. It may outlast that node's leadership. */
+  #watch: { readonly link: Link; readonly end: AbortController } | undefined;
+  #watchStartedAt = 0;
+  #pause: { readonly timer: Timer; readonly end: () => void } | undefined;
+  /** Addresses with a status request in flight. */
+  readonly #probing = new Set<string>();
+  /** Addresses probed in this round. Prevents a loop if nodes name each other as the leader. */
+  readonly #probed = new Set<string>();
+  /** Addresses whose last error cannot be fixed by a retry. */
+  readonly #permanentErrors = new Map<string, RaftError>();
+  /** Why the last unsuccessful probe found no leader. */
+  #lastError: RaftError | undefined;
+  /** When the last search began. */
+  #searchStartedAt = 0;
+  readonly #standIn: StandIn;
+
+  constructor(options: LeaderSearchOptions) {
+    this.#options = options;
+    this.#standIn = new StandIn(options.clock);
+  }
+
+  /** The link to the leader, if the leader is known and the link is usable. */
+  get leader(): Link | undefined {
+    return this.#leader?.isUsable === true ? this.#leader : undefined;
+  }
+
+  /** Whether another node takes calls, or some of them, while the leader cannot be reached. */
+  get hasStandIn(): boolean {
+    return this.#standIn.exists;
+  }
+
+  /** The link that can take `request` while the leader is unreachable. */
+  standInFor(request: LeaderRequest): Link | undefined {
+    return this.#standIn.for(request);
+  }
+
+  /**
+   * Records that a node redirected `request` to the leader.
+   * @returns whether the node is the stand-in, in which case the refusal does not count as a failure.
+   */
+  refused(link: Link, request: LeaderRequest): boolean {
+    return this.#leader !== link && this.#standIn.refused(link, request);
+  }
+
+  /** Why no leader is known, for error messages. */
+  get lastError(): RaftError | undefined {
+    return this.#lastError;
+  }
+
+  /** Records that the node at `link` is no longer the leader, or is unreachable. */
+  lost(link: Link): void {
+    if (this.#leader === link) this.#leader = undefined;
+    this.#standIn.dismiss(link);
+  }
+
+  /** Searches for the leader unless it is known. `hint` is an address to probe at once. */
+  seek(hint?: string): void {
+    if (this.#stopped || this.leader !== undefined) return;
+    if (hint !== undefined) this.#options.addresses.learn(hint);
+    if (!this.#running) void this.#run();
+    else if (hint !== undefined) void this.#probe(hint);
+  }
+
+  /** Probes all nodes for at least `minRounds` rounds. A round does not wait for responses, because a node may hang. */
+  async #run(minRounds = 0): Promise<void> {
+    const { clock, addresses } = this.#options;
+    this.#running = true;
+    this.#term = 0;
+    this.#searchStartedAt = clock.now();
+    this.#standIn.begin(addresses.all);
+    for (let round = 1; this.#shouldContinue || round <= minRounds; round++) {
+      this.#probed.clear();
+      // The group may have moved to a node that did not have it before.
+      if (round === 1 || this.#probing.size === 0) this.#permanentErrors.clear();
+      if (this.#shouldContinue && clock.now() - this.#searchStartedAt >= LEADERLESS_AFTER_MS)
+        this.#options.onLeaderless();
+      for (const address of addresses.all) void this.#probe(address);
+      await this.#wait(backoff(this.#options.backoff, round, () => clock.random()));
+    }
+    this.#running = false;
+  }
+
+  get #shouldContinue(): boolean {
+    return !this.#stopped && this.leader === undefined && this.#options.isWanted();
+  }
+
+  #wait(delay: number): Promise<void> {
+    return new Promise((resolve) => {
+      const end = (): void => {
+        this.#pause = undefined;
+        resolve();
+      };
+      this.#pause = { timer: this.#options.clock.setTimer(delay, end), end };
+    });
+  }
+
+  /** Probes a node, unless a probe is in flight, and then the leader that it names. Never rejects. */
+  async #probe(address: string): Promise<void> {
+    if (this.#probing.has(address)) return;
+    this.#probing.add(address);
+    this.#probed.add(address);
+    let leaderHint: string | undefined;
+    try {
+      const link = await this.#connect(address);
+      const { status } = await link.status(this.#options.probeTimeout);
+      if (!this.#stopped) leaderHint = this.#learn(link, status);
+      this.#permanentErrors.delete(address);
+    } catch (error) {
+      this.#failed(address, asRaftError(error));
+    }
+    this.#probing.delete(address);
+    // Do not cut the backoff short: each redial may produce another stand-in.
+    if (this.leader === undefined && this.#standIn.choose()) this.#options.onFound();
+    if (leaderHint === undefined || this.leader !== undefined || this.#probed.has(leaderHint)) return;
+    await this.#probe(leaderHint);
+  }
+
+  async #connect(address: string): Promise<Link> {
+    const { links } = this.#options;
+    try {
+      const link = await (this.#shouldRedial(address) ? links.renew(address) : links.connect(address));
+      this.#standIn.dialled(address, true);
+      return link;
+    } catch (error) {
+      this.#standIn.dialled(address, false);
+      throw error;
+    }
+  }
+
+  /** Whether to redial a shared address to reach a different node. An election alone is no reason to. */
+  #shouldRedial(address: string): boolean {
+    const { links, addresses, clock, probeTimeout: timeout } = this.#options;
+    if (links.get(address) === undefined || !addresses.isShared(address)) return false;
+    return this.#standIn.isNeeded || clock.now() - this.#searchStartedAt >= 2 * timeout;
+  }
+
+  #failed(address: string, error: RaftError): void {
+    this.#lastError = error;
+    if (error.code === 'GROUP_NOT_FOUND' || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
+    else this.#permanentErrors.delete(address);
+    const { addresses, onPermanentFailure } = this.#options;
+    if (!this.#stopped && addresses.all.every((one) => this.#permanentErrors.has(one))) onPermanentFailure(error);
+  }
+
+  /** Processes a node's status. Returns the leader's address if the node names another node as the leader. */
+  #learn(link: Link, status: NodeStatus): string | undefined {
+    this.#cluster ??= { id: status.clusterId, address: link.address };
+    if (status.clusterId !== this.#cluster.id)
+      throw new IdentityMismatchError(`${link.address} belongs to another cluster than ${this.#cluster.address}`);
+    this.#options.addresses.learnMembers(status.membership);
+    const leads = status.role === 'leader' && status.failure === undefined;
+    if (!leads && status.leader === undefined) {
+      this.#lastError = new UnavailableError(status.failure ?? `${status.id} knows no leader`, 'not_applied');
+      return undefined;
+    }
+    if (status.term < this.#term) return undefined;
+    this.#term = status.term;
+    if (!leads) {
+      this.#standIn.onStatus(link, status);
+      return status.leaderAddress;
+    }
+    this.#setLeader(link);
+    return undefined;
+  }
+
+  #setLeader(link: Link): void {
+    if (!link.isUsable) return;
+    this.#leader = link;
+    this.#standIn.dismiss();
+    if (this.#watch?.link !== link) void this.#watchMembership(link);
+    this.#pause?.timer.cancel();
+    this.#pause?.end();
+    this.#options.onFound();
+  }
+
+  /**
+   * Watches the membership at this node until another leader is found. Otherwise all known members might have been
+   * replaced by the time this node goes away. Never rejects.
+   */
+  async #watchMembership(link: Link): Promise<void> {
+    this.#watch?.end.abort();
+    const watch = { link, end: new AbortController() };
+    this.#watch = watch;
+    this.#watchStartedAt = this.#options.clock.now();
+    const { group, addresses } = this.#options;
+    const request = { type: 'watchStatus', group, interval: WATCH_INTERVAL_MS } as const;
+    try {
+      for await (const item of link.stream(request, { signal: watch.end.signal }))
+        if (item.type === 'status' && item.status.clusterId === this.#cluster?.id)
+          addresses.learnMembers(item.status.membership);
+    } catch {
+      // The link's liveness check or the next call reports a broken connection.
+    }
+    if (this.#watch === watch) this.#watch = undefined;
+  }
+
+  /**
+   * Reopens the membership watch if it has ended, or searches for the leader if a stand-in is in use. Rate-limited.
+   */
+  refresh(): void {
+    const { leader } = this;
+    const { clock } = this.#options;
+    if (leader !== undefined) {
+      if (this.#watch === undefined && clock.now() - this.#watchStartedAt >= WATCH_INTERVAL_MS)
+        void this.#watchMembership(leader);
+    } else if (this.hasStandIn && !this.#running && clock.now() - this.#searchStartedAt >= SEARCH_INTERVAL_MS)
+      void this.#run(2);
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.#leader = undefined;
+    this.#watch?.end.abort();
+    this.#pause?.timer.cancel();
+    this.#pause?.end();
+  }
+}

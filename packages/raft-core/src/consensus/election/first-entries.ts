@@ -1,0 +1,35 @@
+import { EntryKind, type Proposal } from '../../model/entry.js';
+import { configurationEntry } from '../replication/append.js';
+import { recordToAppend } from '../identity/bootstrap.js';
+import type { ConsensusState } from '../state.js';
+
+/**
+ * A restored or recovered group begins this many terms above its last entry. Terms serve as fencing tokens, and lost
+ * nodes may have reached higher ones. At one election per second the gap lasts half a year.
+ */
+export const RESTORE_TERM_GAP = 1 << 24;
+
+const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
+
+/**
+ * The entries that a new leader appends first. The bootstrap record leads, so that a node with any entry has it (rule
+ * 21). The app's post-restore command follows directly, so no log has a client command without it.
+ */
+export function firstEntries(s: ConsensusState): Proposal[] {
+  const record = recordToAppend(s);
+  const first = isAfterRestore(s) ? s.identity.commandAfterRestore?.() : undefined;
+  if (first === undefined) return record === undefined ? [NOOP] : [configurationEntry(record), NOOP];
+  const { payload, clusterVersion } = first;
+  const base = record ?? s.configuration;
+  // The voters stay the same, so this change needs no commit before it.
+  const configuration = base.clusterVersion < clusterVersion ? { ...base, clusterVersion } : record;
+  const entries = [{ ...NOOP, kind: EntryKind.Command, payload }, NOOP];
+  return configuration === undefined ? entries : [configurationEntry(configuration), ...entries];
+}
+
+/** Whether the log has nothing of the new cluster, or only the configuration of a leader that got no further. */
+function isAfterRestore({ log, term, configurations }: ConsensusState): boolean {
+  if (term - log.lastTerm >= RESTORE_TERM_GAP) return true;
+  const before = configurations.current.index === log.lastIndex ? log.termAt(log.lastIndex - 1) : undefined;
+  return before !== undefined && log.lastTerm - before >= RESTORE_TERM_GAP;
+}

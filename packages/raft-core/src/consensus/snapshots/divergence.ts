@@ -1,0 +1,31 @@
+import { armElection } from '../election/election-timer.js';
+import { requestSnapshotIfNeeded } from './snapshots.js';
+import type { ConsensusState } from '../state.js';
+
+/**
+ * A replica whose state differs from the majority's (rule 23). Its log is right, so it goes on voting and logging. But
+ * its app counts as having no state, and it offers no snapshot, until the snapshot of a leader has replaced that state.
+ * The notes record it, because a replay need not find the difference again.
+ */
+export function onDiverged(s: ConsensusState, index: number, mark: number, expected: number): void {
+  s.divergence = { index, needed: s.commitIndex, mark, expected, isAsking: false, isReplaced: false };
+  s.writeNotes();
+  if (s.leadership !== undefined) s.leadership.priorityAt = s.now;
+}
+
+/** Starts requesting a snapshot from the leader. */
+export function onRepair(s: ConsensusState): void {
+  const { divergence } = s;
+  if (divergence === undefined) return;
+  divergence.isAsking = true;
+  divergence.needed = Math.max(divergence.needed, s.commitIndex);
+  // The request is repeated at each heartbeat, and a quiescent follower gets none.
+  if (s.atRest) armElection(s);
+  if (s.leader !== undefined && s.leadership === undefined) requestSnapshotIfNeeded(s, s.leader);
+}
+
+/** From now on the digests of this replica count towards a majority again. */
+export function onCopyConfirmed(s: ConsensusState): void {
+  s.copiedAt = undefined;
+  s.writeNotes();
+}

@@ -1,0 +1,46 @@
+import { AppError } from '../../model/errors.js';
+
+const encoder = new TextEncoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/**
+ * The prefix of an error response. It is not valid UTF-8, JSON or protobuf. The code, a line feed and the message
+ * follow.
+ */
+const ERROR_PREFIX = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol app error\n')]);
+
+/**
+ * Stands before the code if the outcome is `unknown`. It is the byte order mark, because the `TextDecoder` of older
+ * clients drops that: they read the same code and message.
+ */
+const UNKNOWN_OUTCOME = '\uFEFF';
+
+/** Encodes an app error as a command's response. The bytes are the same on every replica. */
+export function encodeError({ appCode, message, outcome }: AppError): Uint8Array {
+  const text = encoder.encode(`${outcome === 'unknown' ? UNKNOWN_OUTCOME : ''}${appCode}\n${message}`);
+  const bytes = new Uint8Array(ERROR_PREFIX.length + text.length);
+  bytes.set(ERROR_PREFIX);
+  bytes.set(text, ERROR_PREFIX.length);
+  return bytes;
+}
+
+/**
+ * The number of response bytes that replicas compare. Excludes an error's message, which may depend on the JS engine.
+ */
+export function comparedLength(response: Uint8Array): number {
+  if (!isError(response)) return response.length;
+  const codeEnd = response.indexOf(0x0a, ERROR_PREFIX.length);
+  return codeEnd < 0 ? response.length : codeEnd;
+}
+
+export function isError(bytes: Uint8Array): boolean {
+  return bytes[0] === ERROR_PREFIX[0] && ERROR_PREFIX.every((byte, i) => bytes[i] === byte);
+}
+
+/** Returns a command's response unchanged. @throws {AppError} if the response encodes an error. */
+export function unwrapResponse(bytes: Uint8Array): Uint8Array {
+  if (!isError(bytes)) return bytes;
+  const [code = '', ...message] = decoder.decode(bytes.subarray(ERROR_PREFIX.length)).split('\n');
+  const outcome = code.startsWith(UNKNOWN_OUTCOME) ? 'unknown' : 'not_applied';
+  throw new AppError(code.replace(UNKNOWN_OUTCOME, ''), message.join('\n'), { outcome });
+}

@@ -1,0 +1,131 @@
+import type { Consensus } from '../../consensus/consensus.js';
+import { membersOf } from '../../model/configuration.js';
+import { AppFailedError, NotLeaderError, type RaftError } from '../../model/errors.js';
+import type { GroupId, NodeId } from '../../model/ids.js';
+import { MAX_PEER_PAYLOAD_BYTES, PeerTopic } from '../../model/messages.js';
+import type { RaftApp } from '../../ports/app.js';
+import type { AppHost } from '../../ports/app-host.js';
+import type { Applier } from '../group/applier.js';
+import type { GroupReads } from '../group/group-reads.js';
+import type { GroupWrites } from '../group/group-writes.js';
+import type { HostServices } from '../host/host-services.js';
+
+/** What `Attachment` needs of its group. */
+export interface AttachmentDeps {
+  readonly group: GroupId;
+  readonly host: HostServices;
+  readonly app: RaftApp;
+  readonly consensus: Consensus;
+  readonly applier: Applier;
+  readonly writes: GroupWrites;
+  readonly reads: GroupReads;
+  readonly failure: RaftError | undefined;
+  /** The app's own description: see `describeApp`. */
+  describe(): Uint8Array | undefined;
+  stop(error: RaftError): void;
+}
+
+type LeaderWork = Parameters<AppHost['onLeadership']>[0];
+
+const NO_PAYLOAD = new Uint8Array(0);
+
+/** Connects the background work of an app with its group. Only a group whose app has `attachToHost` has one. */
+export class Attachment {
+  readonly #deps: AttachmentDeps;
+  readonly #stop = new AbortController();
+  readonly #work: LeaderWork[] = [];
+  /** The last start of the leader's work. */
+  #leadership: { readonly term: number; readonly end: AbortController } | undefined;
+
+  constructor(deps: AttachmentDeps) {
+    this.#deps = deps;
+  }
+
+  /** Calls `RaftApp.attachToHost`. If that throws, the group stops. */
+  start(): void {
+    const { group, host, app, consensus } = this.#deps;
+    const appHost: AppHost = {
+      node: consensus.state.identity.node,
+      group,
+      clusterName: host.clusterName,
+      clock: host.clock,
+      signal: this.#stop.signal,
+      onLeadership: (work) => this.#onLeadership(work),
+      write: (payload) => this.#write(payload),
+      read: (payload, options) => this.#read(payload, options),
+      describeMembers: () => this.#describeMembers(),
+    };
+    this.#callApp(() => app.attachToHost?.(appHost));
+  }
+
+  /** Starts or ends the leader's work. The group calls it between its steps, because that work may write at once. */
+  update(): void {
+    const { consensus, applier, failure } = this.#deps;
+    const { term, leadership, lacksState } = consensus.state;
+    const leads = failure === undefined && leadership !== undefined && !lacksState;
+    if (!leads || this.#leadership?.term !== term) this.#leadership?.end.abort();
+    const isStarted = this.#leadership?.end.signal.aborted === false;
+    if (!leads || isStarted || applier.busy || applier.applied < leadership.termStart) return;
+    const end = new AbortController();
+    this.#leadership = { term, end };
+    for (const work of [...this.#work]) if (!end.signal.aborted) this.#callApp(() => work(term, end.signal));
+  }
+
+  stop(error: RaftError): void {
+    this.#leadership?.end.abort(error);
+    this.#stop.abort(error);
+  }
+
+  #onLeadership(work: LeaderWork): void {
+    this.#work.push(work);
+    const current = this.#leadership;
+    if (current !== undefined && !current.end.signal.aborted)
+      this.#callApp(() => work(current.term, current.end.signal));
+  }
+
+  #callApp(call: () => void): void {
+    try {
+      call();
+    } catch (error) {
+      this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error));
+    }
+  }
+
+  #write(payload: Uint8Array): Promise<Uint8Array> {
+    const { consensus, writes, failure } = this.#deps;
+    const { role, leaderElsewhere } = consensus.state;
+    // `GroupWrites` would forward it.
+    if (failure === undefined && role !== 'leader') return Promise.reject(new NotLeaderError(leaderElsewhere));
+    return new Promise((resolve, reject) =>
+      writes.write(payload, {}, failure, undefined, { resolve: ({ value }) => resolve(value ?? NO_PAYLOAD), reject }),
+    );
+  }
+
+  #read(payload: Uint8Array, { signal, timeout }: Parameters<AppHost['read']>[1]): Promise<Uint8Array> {
+    const { reads, failure } = this.#deps;
+    return new Promise((resolve, reject) =>
+      reads.read(payload, { signal, timeout }, failure, { resolve: ({ value }) => resolve(value), reject }),
+    );
+  }
+
+  async #describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>> {
+    const { group, host, consensus } = this.#deps;
+    const { configuration, identity, options } = consensus.state;
+    const request = { topic: PeerTopic.Description, payload: NO_PAYLOAD };
+    const describe = async (id: NodeId): Promise<Uint8Array | undefined> =>
+      id === identity.node
+        ? this.#deps.describe()
+        : host.requests.request(id, group, request, options.electionTimeoutMin);
+    return new Map(
+      await Promise.all(membersOf(configuration).map(async ({ id }) => [id, await describe(id)] as const)),
+    );
+  }
+}
+
+/** @throws what `describeCode` throws, and `RangeError` if its result is not bytes within the limit. */
+export function describeApp(app: RaftApp): Uint8Array | undefined {
+  if (app.describeCode === undefined) return undefined;
+  const description = app.describeCode();
+  if (description instanceof Uint8Array && description.length <= MAX_PEER_PAYLOAD_BYTES) return description;
+  throw new RangeError(`describeCode() must return a Uint8Array of at most ${MAX_PEER_PAYLOAD_BYTES} bytes`);
+}

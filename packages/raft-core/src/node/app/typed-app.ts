@@ -1,0 +1,183 @@
+import { AppError, AppFailedError, InvalidArgumentError } from '../../model/errors.js';
+import type {
+  AppComparison,
+  AppliedCommand,
+  ValidationInfo,
+  MaybePromise,
+  RaftApp,
+  SnapshotSource,
+  StoredSnapshot,
+} from '../../ports/app.js';
+import type { AccessRole } from '../../model/access.js';
+import { encodeError, unwrapResponse } from './app-responses.js';
+import type { AppCodec } from './codec.js';
+
+/** A command's index, term and log time, which are the same on every replica. */
+export type CommandContext = Omit<AppliedCommand, 'payload'>;
+
+export interface TypedCommand<C> extends CommandContext {
+  readonly command: C;
+}
+
+/** A state machine over values instead of bytes. The contract of `RaftApp` applies. */
+export interface TypedApp<C, R, Q = C, A = R> {
+  /**
+   * A thrown `AppError` goes to the command's writer with its `outcome`, and the state is not rolled back. A response
+   * that cannot be encoded becomes an `AppError` with the outcome `unknown`. Any other error stops the group on this
+   * node.
+   */
+  apply(command: C, context: CommandContext): R;
+  query(query: Q): MaybePromise<A>;
+  install(snapshot: StoredSnapshot | undefined): MaybePromise<void>;
+  snapshot?(): SnapshotSource;
+  fold?(old: StoredSnapshot | undefined, commands: AsyncIterable<readonly TypedCommand<C>[]>): SnapshotSource;
+  wantsSnapshot?(): boolean;
+  /** Throw to refuse a command before it is appended. */
+  validate?(command: C, info: ValidationInfo): void;
+  /** The role that a client needs to write the command: `write` without this method. */
+  roleOfCommand?(command: C): AccessRole;
+  readonly comparison?: AppComparison;
+}
+
+/** A `RaftApp` that remembers its types, so that a node can offer typed calls. */
+export interface CodedApp<C, R, Q = C, A = R> extends RaftApp {
+  readonly codec: AppCodec<C, R, Q, A>;
+}
+
+/**
+ * Wraps a typed state machine. Commands that do not decode are refused before they are appended.
+ * @throws {InvalidArgumentError} on an app that lacks a method, or has an asynchronous one that must not be.
+ */
+export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<C, R, Q, A>): CodedApp<C, R, Q, A> {
+  checkAppMethods(app);
+  const decode = ({ payload, ...context }: AppliedCommand): TypedCommand<C> => ({
+    ...context,
+    command: codec.command.decode(payload),
+  });
+  const { command, response, query, answer } = codec;
+  return {
+    codec: {
+      command,
+      query,
+      answer,
+      response: {
+        encode: (value) => response.encode(value),
+        decode: (bytes) => response.decode(unwrapResponse(bytes)),
+      },
+    },
+    apply: (commands) =>
+      commands.map(({ payload, ...context }) => {
+        try {
+          return applyAndEncode(() => app.apply(codec.command.decode(payload), context), codec);
+        } catch (error) {
+          throw new AppFailedError(context.index, error);
+        }
+      }),
+    query: (request) => {
+      const result = app.query(codec.query.decode(request));
+      return result instanceof Promise
+        ? result.then((value) => codec.answer.encode(value))
+        : codec.answer.encode(result);
+    },
+    install: (snapshot) => app.install(snapshot),
+    validate: (payload, info) => {
+      const command = codec.command.decode(payload);
+      app.validate?.(command, info);
+    },
+    ...optionalParts(app, decode),
+    ...roles(app, codec),
+  };
+}
+
+/** `apply` has run, so the error must not claim that the command had no effect. */
+const HAS_RUN = { outcome: 'unknown' } as const;
+
+/**
+ * Applies one command and encodes its response. An invalid response becomes an error for the caller: stopping the
+ * group would repeat at every start. The text must be the same on every replica, so it does not quote the JS engine.
+ */
+function applyAndEncode<R>(apply: () => R, codec: Pick<AppCodec<unknown, R>, 'response'>): Uint8Array {
+  let result: R;
+  try {
+    result = apply();
+  } catch (error) {
+    if (error instanceof AppError) return encodeError(error);
+    throw error;
+  }
+  if (isPromise(result)) {
+    // An unhandled rejection would end the process.
+    result.then(undefined, () => undefined);
+    return encodeError(
+      new AppError('ASYNC_APPLY', 'apply gave a promise: it has to change the state at once', HAS_RUN),
+    );
+  }
+  try {
+    return codec.response.encode(result);
+  } catch {
+    return encodeError(
+      new AppError('BAD_ANSWER', 'the command was applied, but its answer cannot be encoded', HAS_RUN),
+    );
+  }
+}
+
+function isPromise(value: unknown): value is PromiseLike<unknown> {
+  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
+}
+
+/** The methods that must not be async. */
+const SYNCHRONOUS = ['apply', 'validate', 'snapshot', 'fold', 'wantsSnapshot', 'roleOfCommand'] as const;
+
+/**
+ * Checks for JavaScript users that an app has the required methods, and that its synchronous methods are not async.
+ * @throws {InvalidArgumentError}
+ */
+export function checkAppMethods(app: object, needed: readonly string[] = ['apply', 'query', 'install']): void {
+  const methods = app as Readonly<Record<string, unknown>>;
+  for (const name of needed)
+    if (typeof methods[name] !== 'function') throw new InvalidArgumentError(`the app has no method ${name}`);
+  for (const name of SYNCHRONOUS) {
+    const kind = Object.prototype.toString.call(methods[name]).slice('[object '.length, -1);
+    if (kind !== 'Function' && kind !== 'Undefined')
+      throw new InvalidArgumentError(
+        `${name} of the app is ${article(kind)}: it has to be a plain function that returns at once`,
+      );
+  }
+}
+
+function article(kind: string): string {
+  return `${/^[AEIOU]/.test(kind) ? 'an' : 'a'} ${kind}`;
+}
+
+/** The wrapper must have only the optional members that the app has, because the node checks for their presence. */
+function optionalParts<C, R, Q, A>(
+  app: TypedApp<C, R, Q, A>,
+  decode: (command: AppliedCommand) => TypedCommand<C>,
+): Pick<RaftApp, 'snapshot' | 'fold' | 'wantsSnapshot' | 'comparison'> {
+  return {
+    ...(app.comparison !== undefined && { comparison: app.comparison }),
+    ...(app.snapshot !== undefined && { snapshot: app.snapshot.bind(app) }),
+    ...(app.wantsSnapshot !== undefined && { wantsSnapshot: app.wantsSnapshot.bind(app) }),
+    ...(app.fold !== undefined && foldOver(app.fold.bind(app), decode)),
+  };
+}
+
+function roles<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<C, R, Q, A>): Pick<RaftApp, 'roleOfCommand'> {
+  const roleOfCommand = app.roleOfCommand?.bind(app);
+  return roleOfCommand === undefined
+    ? {}
+    : { roleOfCommand: (payload) => roleOfCommand(codec.command.decode(payload)) };
+}
+
+function foldOver<C>(
+  fold: NonNullable<TypedApp<C, never>['fold']>,
+  decode: (command: AppliedCommand) => TypedCommand<C>,
+): Pick<RaftApp, 'fold'> {
+  return {
+    fold: (old, commands) => {
+      async function* decoded(): AsyncGenerator<readonly TypedCommand<C>[]> {
+        for await (const batch of commands) yield batch.map(decode);
+      }
+      return fold(old, decoded());
+    },
+  };
+}

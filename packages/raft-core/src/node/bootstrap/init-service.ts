@@ -1,0 +1,88 @@
+import { ProtocolError } from '../../model/errors.js';
+import type { ClientConnection, CallOptions } from '../../ports/transport.js';
+
+/** The service of a node that waits for `raftctl init`. A node that has a cluster does not have it. */
+export const INIT_SERVICE = 'lol.bootstrap.v1.Bootstrap';
+
+/** The cluster id in the handshakes of a waiting node. */
+export const NO_CLUSTER = '0'.repeat(32);
+
+/** A waiting node's description of itself. On the wire it is JSON in UTF-8. */
+export interface WaitingNode {
+  readonly id: string;
+  readonly store: string;
+  /** The name of the cluster in its options; empty without one. */
+  readonly name: string;
+  /** The group by which it finds its cluster. */
+  readonly group: string;
+  /** The ids of the initial members in its options, sorted. */
+  readonly members: readonly string[];
+  /** The digest of the backup that it would begin with; empty without one. */
+  readonly restored: string;
+  /** The id that the cluster must have, if its options name one. */
+  readonly clusterId?: string | undefined;
+  /** The address at which it has just reached the calling member. */
+  readonly callerAddress?: string | undefined;
+}
+
+export function encodeWaitingNode(node: WaitingNode): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(node));
+}
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** @throws {ProtocolError} */
+function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
+  try {
+    const { id, store, name, group, members, restored, clusterId, callerAddress } = JSON.parse(
+      new TextDecoder().decode(bytes),
+    ) as Record<string, unknown>;
+    if (isText(id) && isText(store) && isText(name) && isText(group) && isText(restored) && Array.isArray(members))
+      return {
+        id,
+        store,
+        name,
+        group,
+        members: members.map(String),
+        restored,
+        ...(isText(clusterId) && { clusterId }),
+        ...(isText(callerAddress) && { callerAddress }),
+      };
+  } catch (error) {
+    if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
+  }
+  throw new ProtocolError('a node that waits for its bootstrap gave a description that cannot be read');
+}
+
+async function invoke(
+  connection: ClientConnection,
+  method: string,
+  options: CallOptions,
+  text = '',
+): Promise<Uint8Array> {
+  const request = { type: 'invoke', service: INIT_SERVICE, method, payload: new TextEncoder().encode(text) } as const;
+  const response = await connection.call(request, options);
+  if (response.type !== 'invoke') throw new ProtocolError(`a node gave another response than that of ${method}`);
+  return response.value;
+}
+
+/**
+ * @param caller The id of a member that the node must be able to reach.
+ * @throws {MethodNotFoundError} if the node does not wait for its bootstrap.
+ */
+export async function describeWaitingNode(
+  connection: ClientConnection,
+  options: CallOptions,
+  caller?: string,
+): Promise<WaitingNode> {
+  return decodeWaitingNode(await invoke(connection, 'Describe', options, caller));
+}
+
+/**
+ * Makes a waiting node write the bootstrap record, and returns the id of the new cluster.
+ * @throws {MethodNotFoundError} if the node does not wait for its bootstrap.
+ * @throws {RaftError} that names the member that is not ready. Nothing was done then.
+ */
+export async function requestInit(connection: ClientConnection, options: CallOptions): Promise<string> {
+  return new TextDecoder().decode(await invoke(connection, 'Init', options));
+}

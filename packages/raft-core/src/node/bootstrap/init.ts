@@ -1,0 +1,435 @@
+import type { NodeStatus } from '../../model/service.js';
+import {
+  AbortedError,
+  IdentityMismatchError,
+  InvalidArgumentError,
+  MethodNotFoundError,
+  RaftError,
+  UnavailableError,
+} from '../../model/errors.js';
+import { clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../../model/ids.js';
+import { drawIncarnation } from '../../model/incarnation.js';
+import { checkOptionNames, type OptionNames, REQUIRED } from '../../model/option-names.js';
+import { sha256Hex } from '../../model/sha256.js';
+import { BUILD_VERSIONS } from '../../model/versions.js';
+import type { Clock } from '../../ports/clock.js';
+import type { MountedService } from '../../ports/mounted-service.js';
+import type { RaftStorage, StoredGroup } from '../../ports/storage.js';
+import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../../ports/transport.js';
+import { bootstrapConfiguration, type MemberOption } from './bootstrap.js';
+import { checkAddresses } from './group-bootstrap.js';
+import { describeWaitingNode, encodeWaitingNode, INIT_SERVICE, NO_CLUSTER, type WaitingNode } from './init-service.js';
+import { Mounts } from '../calls/mounts.js';
+import { type RestoreSource, restoreDigest } from './restore.js';
+import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restore-conflict.js';
+import { systemClock } from '../system-clock.js';
+import { waitFor } from '../wait-for.js';
+
+/** The interval between searches for the cluster, and the timeout of a call to a member. Milliseconds. */
+const SEARCH_INTERVAL = 250;
+const CALL_TIMEOUT = 2_000;
+/** How many milliseconds a dial from a node of another cluster is remembered, and for how many such nodes. */
+const CALLER_TTL = 5_000;
+const MAX_CALLERS = 16;
+
+export interface InitOptions {
+  readonly id: string;
+  /** The initial members, and later the nodes that are asked for the cluster. The list may be edited afterwards. */
+  readonly members: readonly MemberOption[];
+  /** The name of the cluster or app. Initial members with different names are refused. */
+  readonly name?: string | undefined;
+  /** It stays open, for the host. */
+  readonly storage: RaftStorage;
+  /** Creates the transport that listens at the node's address during the wait. It is closed before the host starts. */
+  readonly transport: () => Transport | Promise<Transport>;
+  /** Calls the other members, which must grant this node the role `read`. */
+  readonly clients: ClientTransport;
+  readonly credential?: string | undefined;
+  /** A group that the initial members run. Default: `main`. */
+  readonly group?: string | undefined;
+  /** The id that the cluster must have, if certificates name it. Default: a random one. */
+  readonly clusterId?: string | undefined;
+  /** The backup that the host will be given. */
+  readonly restore?: RestoreSource | undefined;
+  /** Called once the node listens, if it has to wait and no member has a cluster. */
+  readonly onWaiting?: (() => void) | undefined;
+  /**
+   * Called if the node does not join a member's cluster, because that may be an earlier attempt to restore. The error
+   * says what to do. The node goes on waiting.
+   */
+  readonly onConflict?: ((error: IdentityMismatchError) => void) | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly clock?: Clock | undefined;
+}
+
+const INIT_OPTIONS: OptionNames<InitOptions> = {
+  id: REQUIRED,
+  members: REQUIRED,
+  storage: REQUIRED,
+  transport: REQUIRED,
+  clients: REQUIRED,
+  name: true,
+  onConflict: true,
+  credential: true,
+  group: true,
+  clusterId: true,
+  restore: true,
+  onWaiting: true,
+  signal: true,
+  clock: true,
+};
+
+/** The options of `RaftHost.start` or `RaftNode.start` that say which cluster the node is in. */
+export interface Initialized {
+  readonly cluster: { readonly id: string };
+  readonly initial: 'new' | 'existing';
+  readonly members: readonly MemberOption[];
+}
+
+/**
+ * The explicit bootstrap: a node with an empty storage waits until `raftctl init` is sent to it, or until one of its
+ * `members` has a cluster. It never bootstraps by itself. A node with data does not wait.
+ * @throws {AbortedError} once `signal` fires.
+ * @throws {IdentityMismatchError | InvalidArgumentError}
+ */
+export async function waitForInit(options: InitOptions): Promise<Initialized> {
+  checkOptionNames('waitForInit', options, INIT_OPTIONS);
+  const { members, restore, name = '', clock = systemClock(), group = DEFAULT_GROUP } = options;
+  const id = nodeId(options.id);
+  bootstrapConfiguration(members);
+  const { store, identity, groups, removed = [] } = await options.storage.load();
+  if (groups.length > 0 && groups.every(awaitsAutoBootstrap))
+    throw new IdentityMismatchError(
+      `the data directory of ${id} was made for an automatic bootstrap, and has no data: delete it, and start the node again`,
+    );
+  if (identity !== undefined && (groups.length + removed.length > 0 || identity.node !== id))
+    return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
+  const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
+  const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
+  return await new InitWaiter(options, clock, { ...own, clusterId: options.clusterId }).run(store);
+}
+
+/** Whether the group has members without stores, and an empty log. It would bootstrap by itself. */
+function awaitsAutoBootstrap({ lastIndex, snapshot: { configuration } }: StoredGroup): boolean {
+  return (
+    lastIndex === 0 && configuration.voters.length > 0 && configuration.voters.every(({ store }) => store === undefined)
+  );
+}
+
+/** A node without a cluster. It ends with the first of: a bootstrap record, a cluster that exists, the signal. */
+class InitWaiter {
+  readonly #options: InitOptions;
+  readonly #clock: Clock;
+  readonly #own: WaitingNode;
+  readonly #peers: readonly MemberOption[];
+  readonly #end = new AbortController();
+  /** Nodes outside `members` that have dialled this one. The cluster may have grown beyond that list. */
+  readonly #callers = new Map<string, { readonly address: string | undefined; readonly at: number }>();
+  /** The nodes whose cluster this one has refused to join, and the reason that was reported. */
+  readonly #conflicts = new Map<string, { readonly peer: MemberOption; readonly message: string }>();
+  /**
+   * Connected nodes with the wanted cluster id, and whether each was reported. Used only if this node has a backup.
+   */
+  readonly #connected = new Map<string, boolean>();
+  /** By then, the nodes of a cluster that knows this address have dialled it. */
+  #listenUntil = Infinity;
+  #result: Initialized | undefined;
+
+  constructor(options: InitOptions, clock: Clock, own: WaitingNode) {
+    this.#options = options;
+    this.#clock = clock;
+    this.#own = own;
+    this.#peers = options.members.filter(({ id }) => id !== own.id);
+  }
+
+  async run(store: StoreId): Promise<Initialized> {
+    const { signal, members, onWaiting } = this.#options;
+    const abort = (): void => this.#end.abort();
+    const transport = await this.#options.transport();
+    const ended = new Promise<void>((resolve) => this.#end.signal.addEventListener('abort', () => resolve()));
+    signal?.addEventListener('abort', abort);
+    try {
+      checkAddresses(this.#own.id, members, transport);
+      // The start may wait long for a host name. Closing the transport ends it.
+      if (signal?.aborted !== true) await Promise.race([this.#listen(transport, store), ended]);
+      this.#listenUntil = this.#clock.now() + (transport.capabilities.redialTime ?? 0);
+      for (let searches = 0; this.#result === undefined; searches++) {
+        if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+        if (searches === 1 && this.#conflicts.size === 0) onWaiting?.();
+        const callers = this.#recentCallers().flatMap(([id, { address }]) =>
+          address === undefined ? [] : { id, address },
+        );
+        const connected = [...this.#connected.keys()];
+        await Promise.all([...this.#peers, ...callers].map((peer) => this.#search(peer)));
+        for (const node of connected) this.#reportUnchecked(node);
+        await waitFor(this.#clock, SEARCH_INTERVAL, this.#end.signal);
+      }
+      // The response to `Init` leaves first.
+      await waitFor(this.#clock, 0);
+      return this.#result;
+    } finally {
+      signal?.removeEventListener('abort', abort);
+      abort();
+      await transport.close();
+    }
+  }
+
+  /** Reports a connected node that the last search could not reach: it produced neither a result nor a conflict. */
+  #reportUnchecked(node: string): void {
+    if (this.#result !== undefined || this.#conflicts.has(node) || this.#connected.get(node) !== false) return;
+    this.#connected.set(node, true);
+    this.#options.onConflict?.(uncheckedCluster(this.#own.id, node));
+  }
+
+  #dialledBy(id: string, address: string | undefined): void {
+    const hasCapacity = this.#callers.has(id) || this.#recentCallers().length < MAX_CALLERS;
+    if (hasCapacity && !this.#own.members.includes(id)) this.#callers.set(id, { address, at: this.#clock.now() });
+  }
+
+  #recentCallers(): [string, { readonly address: string | undefined }][] {
+    for (const [id, { at }] of this.#callers) if (this.#clock.now() - at > CALLER_TTL) this.#callers.delete(id);
+    return [...this.#callers];
+  }
+
+  #finish(result: Initialized): Initialized {
+    this.#result ??= result;
+    this.#end.abort();
+    return this.#result;
+  }
+
+  #listen(transport: Transport, store: StoreId): Promise<void> {
+    const { id } = this.#own;
+    const { clusterId: wanted, members } = this.#options;
+    const mounts = new Mounts([this.#service()]);
+    const waiting = (): RaftError =>
+      new UnavailableError(
+        `${id} has no cluster yet. If it has lost its data, read docs/runbooks/damaged-directory.md. ` +
+          'Only for a new cluster, run "raftctl init"',
+        'not_applied',
+      );
+    const ignore = (): void => undefined;
+    return transport.start(
+      {
+        cluster: clusterId(wanted ?? NO_CLUSTER),
+        node: nodeId(id),
+        store,
+        incarnation: drawIncarnation(undefined, () => this.#clock.random()),
+        clusterVersionMin: BUILD_VERSIONS.min,
+        clusterVersionMax: BUILD_VERSIONS.max,
+      },
+      {
+        services: mounts.services,
+        onMessages: ignore,
+        onDropped: ignore,
+        onRefused: ignore,
+        // Only a node of the cluster with the wanted id passes the handshake. Waiting nodes dial no peer.
+        onPeerUp: ({ node }) => {
+          // An earlier attempt to restore has the wanted id too. The search tells the two apart.
+          if (this.#own.restored !== '') this.#connected.set(node, false);
+          else if (wanted !== undefined) this.#finish({ cluster: { id: wanted }, initial: 'existing', members });
+        },
+        onPeerDown: ({ node }) => this.#connected.delete(node),
+        onDialledByOtherCluster: (node, address) => this.#dialledBy(node, address),
+        onCall: (request, context) =>
+          request.type === 'invoke' && request.service === INIT_SERVICE
+            ? mounts.call(request, context)
+            : Promise.reject(waiting()),
+        onStream: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(waiting()) }) }),
+      },
+    );
+  }
+
+  #service(): MountedService {
+    const init = async (): Promise<Uint8Array> => {
+      const listening = this.#listenUntil - this.#clock.now();
+      if (listening === Infinity) throw new UnavailableError(`${this.#own.id} is starting`, 'not_applied');
+      if (listening > 0) await waitFor(this.#clock, listening, this.#end.signal);
+      const { cluster, initial } = await this.#findOrCreate();
+      if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
+      return new TextEncoder().encode(cluster.id);
+    };
+    return {
+      name: INIT_SERVICE,
+      methods: {
+        Describe: {
+          kind: 'unary',
+          role: 'read',
+          handle: (request) => this.#describeOwn(new TextDecoder().decode(request)),
+        },
+        Init: { kind: 'unary', role: 'admin', handle: init },
+      },
+    };
+  }
+
+  /** A member may have got the command a moment ago, or get it while this node collects the stores. */
+  async #findOrCreate(): Promise<Initialized> {
+    const find = async (): Promise<Initialized | undefined> => {
+      const others = [...this.#conflicts.values()].flatMap(({ peer }) => (this.#peers.includes(peer) ? [] : peer));
+      const conflicts = await Promise.all([...this.#peers, ...others].map((peer) => this.#search(peer)));
+      const conflict = conflicts.find((each) => each !== undefined);
+      if (this.#result === undefined && conflict !== undefined) throw conflict;
+      return this.#result;
+    };
+    const existing = await find();
+    try {
+      return existing ?? this.#finish(await this.#record());
+    } catch (error) {
+      const found = await find();
+      if (found === undefined) throw error;
+      return found;
+    }
+  }
+
+  /** @param caller The member that has the command. This node must reach it, to find the cluster there afterwards. */
+  async #describeOwn(caller: string): Promise<Uint8Array> {
+    const member = this.#peers.find(({ id }) => id === caller);
+    if (member !== undefined) {
+      const problem = await this.#call(member, describeWaitingNode).then(
+        ({ id }) => (id === caller ? undefined : `that is ${id}`),
+        (error: unknown) => (error instanceof Error ? error.message : String(error)),
+      );
+      if (problem !== undefined)
+        throw new UnavailableError(
+          `${this.#own.id} does not reach ${caller} at ${member.address}: ${problem}`,
+          'not_applied',
+        );
+    }
+    return encodeWaitingNode({ ...this.#own, callerAddress: member?.address });
+  }
+
+  /** Joins the cluster of a member, if that has one. @returns The error, if this node must not join it. */
+  async #search(peer: MemberOption): Promise<IdentityMismatchError | undefined> {
+    const { clusterId: wanted, members, onConflict } = this.#options;
+    const status = await this.#statusOf(peer);
+    if (status === undefined) return undefined;
+    const { clusterId: id, membership } = status;
+    // A member that still waits for an automatic bootstrap has a cluster id, but no cluster.
+    if ((wanted ?? id) !== id || membership.members.every(({ store }) => store === undefined)) return undefined;
+    const conflict = restoreConflict(this.#own, status);
+    if (conflict !== undefined) {
+      if (this.#conflicts.get(peer.id)?.message !== conflict.message) onConflict?.(conflict);
+      this.#conflicts.set(peer.id, { peer, message: conflict.message });
+      return conflict;
+    }
+    const bound = membership.members.map(({ id: member, address, store }) => ({
+      id: member,
+      address,
+      initialStore: store,
+    }));
+    const isBound = bound.some(({ initialStore }) => initialStore === this.#own.store);
+    this.#finish({ cluster: { id }, initial: 'existing', members: isBound ? bound : members });
+    return undefined;
+  }
+
+  async #statusOf(peer: MemberOption): Promise<NodeStatus | undefined> {
+    try {
+      const response = await this.#call(peer, (connection, options) =>
+        connection.call({ type: 'status', group: groupId(this.#own.group) }, options),
+      );
+      return response.type === 'status' && response.status.id === peer.id ? response.status : undefined;
+    } catch (error) {
+      // The member is down, or waits too. `raftctl init` reports other causes.
+      if (error instanceof RaftError) return undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * Collects the stores of all members. The cluster id is a hash of them, so it is random, and two commands at
+   * different members write the same record.
+   */
+  async #record(): Promise<Initialized> {
+    const { members, clusterId: wanted } = this.#options;
+    const { id, restored } = this.#own;
+    if (!this.#own.members.includes(id))
+      throw new InvalidArgumentError(`${id} is not among its own members: send the command to one of those`);
+    const [connected] = this.#connected.keys();
+    if (connected !== undefined) throw uncheckedCluster(id, connected);
+    const [caller] = this.#recentCallers();
+    if (caller !== undefined)
+      throw new IdentityMismatchError(
+        `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. If ${id} has lost its data, read ` +
+          'docs/runbooks/damaged-directory.md. For a new cluster, stop the old one first',
+      );
+    const nodes = await Promise.all(
+      members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
+    );
+    // The record uses this node's address from its own list. The other members have checked only the one in their
+    // lists.
+    const own = members.find((member) => member.id === id);
+    if (own !== undefined && nodes.some(({ callerAddress = own.address }) => callerAddress !== own.address))
+      await this.#describe(own);
+    const duplicates = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
+    if (duplicates.length > 0)
+      throw new InvalidArgumentError(
+        `${duplicates.map((node) => node.id).join(' and ')} have copies of one data directory: start each with an empty one`,
+      );
+    const stores = nodes.map((node) => [node.id, node.store]).sort();
+    const cluster = wanted ?? clusterIdWithBackup(sha256Hex(JSON.stringify(['lol cluster 2', stores])), restored);
+    const record = members.map((member, i) => ({ ...member, initialStore: nodes[i]?.store }));
+    return { cluster: { id: cluster }, initial: 'new', members: record };
+  }
+
+  async #describe(peer: MemberOption): Promise<WaitingNode> {
+    const own = this.#own;
+    const node = await this.#call(peer, (connection, options) =>
+      describeWaitingNode(connection, options, own.id),
+    ).catch((error: unknown) => {
+      if (error instanceof MethodNotFoundError)
+        throw new IdentityMismatchError(
+          `${peer.id} belongs to a cluster already, or bootstraps automatically. For a new cluster, start every ` +
+            'member with an empty directory and the manual bootstrap',
+        );
+      if (!(error instanceof RaftError)) throw error;
+      if (error.code === 'UNAUTHENTICATED' || error.code === 'PERMISSION_DENIED')
+        throw new InvalidArgumentError(
+          `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
+            'that have the role read (docs/membership.md)',
+        );
+      const reason =
+        peer.id === own.id
+          ? `${own.id} does not respond at its own address in the members, ${peer.address}`
+          : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
+      const cause = error instanceof AbortedError ? `no response within ${CALL_TIMEOUT} ms` : error.message;
+      throw new UnavailableError(`${reason}: ${cause}`, 'not_applied', error);
+    });
+    if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
+    if (node.name !== own.name)
+      throw new InvalidArgumentError(`${peer.address} waits for the cluster "${node.name}", not for "${own.name}"`);
+    if (node.group !== own.group)
+      throw new InvalidArgumentError(
+        `${own.id} begins with the group ${own.group}, and ${peer.id} with ${node.group}: give all the same groups or shards`,
+      );
+    if (node.members.join() !== own.members.join())
+      throw new InvalidArgumentError(
+        `${own.id} has the members ${own.members.join(', ')}, and ${peer.id} has ${node.members.join(', ')}: give all the same`,
+      );
+    if (node.restored !== '' && node.restored !== own.restored)
+      throw new InvalidArgumentError(
+        own.restored === ''
+          ? `${peer.id} has a backup to restore, and ${own.id} has none: send the command to ${peer.address}`
+          : `${own.id} and ${peer.id} have different backups to restore: give them the same, or only one of them any`,
+      );
+    return node;
+  }
+
+  async #call<T>(
+    { address }: MemberOption,
+    call: (connection: ClientConnection, options: CallOptions) => Promise<T>,
+  ): Promise<T> {
+    const { clients, credential } = this.#options;
+    const controller = new AbortController();
+    const abort = (): void => controller.abort();
+    const timer = this.#clock.setTimer(CALL_TIMEOUT, abort);
+    this.#end.signal.addEventListener('abort', abort);
+    let connection: ClientConnection | undefined;
+    try {
+      connection = await clients.connect(address, { signal: controller.signal });
+      return await call(connection, { signal: controller.signal, ...(credential !== undefined && { credential }) });
+    } finally {
+      timer.cancel();
+      this.#end.signal.removeEventListener('abort', abort);
+      await connection?.close();
+    }
+  }
+}

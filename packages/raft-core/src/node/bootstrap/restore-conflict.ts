@@ -1,0 +1,59 @@
+import type { NodeStatus } from '../../model/service.js';
+import { IdentityMismatchError } from '../../model/errors.js';
+import { sha256Hex } from '../../model/sha256.js';
+import type { WaitingNode } from './init-service.js';
+import { RESTORE_GAP } from './restore.js';
+
+/** How many of a cluster id's 32 digits are random. The others identify the backup that the cluster began with. */
+const RANDOM_DIGITS = 24;
+
+/**
+ * The id of a cluster from `raftctl init`. A node can check it against its own backup, with no stored state.
+ * @param random At least `RANDOM_DIGITS` hexadecimal digits.
+ * @param restored The digest of the backup; empty without one.
+ */
+export function clusterIdWithBackup(random: string, restored: string): string {
+  const start = random.slice(0, RANDOM_DIGITS);
+  return (start + sha256Hex(JSON.stringify([start, restored]))).slice(0, 32);
+}
+
+/**
+ * Why a waiting node must not join the cluster of `peer`; undefined if it may. That cluster may be left over from an
+ * earlier attempt to restore. A node that joined it would drop its own backup.
+ */
+export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMismatchError | undefined {
+  const { id, restored } = node;
+  const member = peer.membership.members.find((each) => each.id === id);
+  // An operator is adding or replacing this node.
+  if (member?.role === 'learner' && member.store === undefined) return undefined;
+  const isBound = member?.store === node.store;
+  const hasLeader = peer.leader !== undefined;
+  // An id from the options says nothing about the backup.
+  const isSameBackup = node.clusterId !== undefined || clusterIdWithBackup(peer.clusterId, restored) === peer.clusterId;
+  // Only one member needs the backup, so a node without one may be part of a restore too.
+  const mayJoin =
+    restored === ''
+      ? isBound || hasLeader || peer.lastIndex < RESTORE_GAP
+      : isSameBackup && (isBound || (member === undefined && hasLeader));
+  if (mayJoin) return undefined;
+  const origin = restored === '' || isSameBackup ? '' : `, which did not begin with the backup of ${id}`;
+  const keep = isBound
+    ? `start ${id} without the backup`
+    : `run "raftctl ${member === undefined ? 'add' : 'replace'}" for ${id} once the cluster has a leader`;
+  // The advice that deletes nothing comes first.
+  return new IdentityMismatchError(
+    `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
+      `To keep that cluster, ${keep}. If it has lost directories, remove nothing, and read ` +
+      `docs/runbooks/damaged-directory.md. Only if it is an earlier attempt to restore: stop ${peer.id} and each ` +
+      'other node that has that cluster, start them with empty data directories, and run "raftctl init"',
+  );
+}
+
+/** For a node with a backup that `peer` has dialled, and that cannot ask `peer` about its cluster. */
+export function uncheckedCluster(id: string, peer: string): IdentityMismatchError {
+  return new IdentityMismatchError(
+    `${peer} has a cluster with the wanted id, and ${id} has no address at which ${peer} responds. So ${id} restores ` +
+      `nothing, and waits. To join that cluster, start ${id} without the backup, or correct its members. Only if it ` +
+      `is an earlier attempt to restore: stop ${peer}, empty its data directory, and run "raftctl init"`,
+  );
+}

@@ -1,0 +1,225 @@
+import {
+  AbortedError,
+  ClosedError,
+  InvalidArgumentError,
+  MethodNotFoundError,
+  OverloadedError,
+} from '../../model/errors.js';
+import { checkServices, findDuplex, findMethod } from '../../model/service-description.js';
+import type {
+  InvokeDuplexRequest,
+  InvokeItem,
+  InvokeRequest,
+  InvokeResponse,
+  InvokeStreamRequest,
+} from '../../model/service.js';
+import type { MethodContext, MountedService } from '../../ports/mounted-service.js';
+import type { CallContext } from '../../ports/transport.js';
+import { abortable } from './abortable.js';
+import type { Forwarder } from './forwarder.js';
+
+const DEFAULT_MAX_CALLS = 16_384;
+/** The limit on forwarded calls per method, so that long-running calls leave capacity for others, such as renewals. */
+const MAX_FORWARDED = 4_096;
+
+/** The app's services on one host. Routes each call to its method, and limits concurrent calls. */
+export class Mounts {
+  readonly services: readonly MountedService[];
+  readonly #forwarder: Pick<Forwarder, 'target'> | undefined;
+  readonly #open = new Map<string, Set<MethodCall>>();
+  readonly #forwarded = new Map<object, number>();
+  #closed = false;
+
+  /** @throws {InvalidArgumentError} if a service has an unusable name or an invalid `maxCalls`. */
+  constructor(services: readonly MountedService[], forwarder?: Pick<Forwarder, 'target'>) {
+    checkServices(services);
+    for (const { name, maxCalls = DEFAULT_MAX_CALLS } of services)
+      if (!Number.isSafeInteger(maxCalls) || maxCalls < 1)
+        throw new InvalidArgumentError(`maxCalls of ${name} must be a whole number above 0, not ${maxCalls}`);
+    this.services = services;
+    this.#forwarder = forwarder;
+  }
+
+  async call(request: InvokeRequest, context: CallContext): Promise<InvokeResponse> {
+    const method = findMethod(this.services, request, 'unary');
+    if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
+    const call = this.#begin(request.service, context);
+    try {
+      return { type: 'invoke', value: await method.handle(request.payload, call) };
+    } catch (error) {
+      const forward = method.passedOn === true ? this.#forwarder?.target(error, call) : undefined;
+      const count = this.#forwarded.get(method) ?? 0;
+      if (forward === undefined || count >= MAX_FORWARDED) throw error;
+      this.#forwarded.set(method, count + 1);
+      try {
+        return await forward(request, {});
+      } finally {
+        this.#forwarded.set(method, (this.#forwarded.get(method) ?? 1) - 1);
+      }
+    } finally {
+      this.#end(request.service, call);
+    }
+  }
+
+  stream(request: InvokeStreamRequest, context: CallContext): AsyncIterable<InvokeItem> {
+    const method = findMethod(this.services, request, 'stream');
+    if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
+    return this.#responses(request.service, context, (call) => method.handle(request.payload, call));
+  }
+
+  duplex(
+    request: InvokeDuplexRequest,
+    messages: AsyncIterable<Uint8Array>,
+    context: CallContext,
+  ): AsyncIterable<InvokeItem> {
+    const method = findDuplex(this.services, request);
+    if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
+    // A method that waits for the caller's next message must end when the node closes, which the transport cannot
+    // know.
+    return this.#responses(request.service, context, (call) =>
+      method.handle(abortable(messages, call.signal, asError), call),
+    );
+  }
+
+  #responses(
+    service: string,
+    context: CallContext,
+    handle: (call: MethodCall) => AsyncIterable<Uint8Array>,
+  ): AsyncIterable<InvokeItem> {
+    return { [Symbol.asyncIterator]: () => this.#iterate(service, context, handle) };
+  }
+
+  /** Not a generator: its `return` would wait for an item that is still being made. */
+  #iterate(
+    service: string,
+    context: CallContext,
+    handle: (call: MethodCall) => AsyncIterable<Uint8Array>,
+  ): AsyncIterator<InvokeItem> {
+    const call = this.#begin(service, context);
+    const end = (): void => this.#end(service, call);
+    let source: AsyncIterator<Uint8Array>;
+    try {
+      source = handle(call)[Symbol.asyncIterator]();
+    } catch (error) {
+      end();
+      throw error;
+    }
+    return {
+      next: async () => {
+        try {
+          const result = await source.next();
+          if (result.done !== true) return { done: false, value: { type: 'invokeItem', bytes: result.value } };
+        } catch (error) {
+          end();
+          throw error;
+        }
+        end();
+        return { done: true, value: undefined };
+      },
+      return: async () => {
+        end();
+        await source.return?.();
+        return { done: true, value: undefined };
+      },
+    };
+  }
+
+  #begin(service: string, context: CallContext): MethodCall {
+    if (this.#closed) throw new ClosedError('the node');
+    const limit = this.services.find(({ name }) => name === service)?.maxCalls ?? DEFAULT_MAX_CALLS;
+    const open = this.#open.get(service) ?? new Set();
+    if (open.size >= limit) throw new OverloadedError(`${limit} calls of ${service} are under way on this node`);
+    const call = new MethodCall(context);
+    this.#open.set(service, open.add(call));
+    return call;
+  }
+
+  #end(service: string, call: MethodCall): void {
+    call.end();
+    this.#open.get(service)?.delete(call);
+  }
+
+  /**
+   * Aborts all running calls, and refuses new ones.
+   * @returns whether any were running.
+   */
+  close(): boolean {
+    this.#closed = true;
+    const calls = [...this.#open.values()].flatMap((open) => [...open]);
+    for (const call of calls) call.abort(new ClosedError('the node', 'unknown'));
+    return calls.length > 0;
+  }
+}
+
+function asError(reason: unknown): Error {
+  return reason instanceof Error ? reason : new AbortedError('unknown', reason);
+}
+
+/** The transport's call context, with a signal that also aborts when the node closes. */
+class MethodCall implements MethodContext {
+  readonly #context: CallContext;
+  #controller: AbortController | undefined;
+  #closed: ClosedError | undefined;
+  #removeListener: (() => void) | undefined;
+
+  constructor(context: CallContext) {
+    this.#context = context;
+  }
+
+  get signal(): AbortSignal {
+    if (this.#controller === undefined) {
+      const controller = new AbortController();
+      this.#controller = controller;
+      const { signal } = this.#context;
+      const onAbort = (): void => controller.abort(signal.reason);
+      if (this.#closed !== undefined) controller.abort(this.#closed);
+      else if (signal.aborted) onAbort();
+      else {
+        signal.addEventListener('abort', onAbort, { once: true });
+        this.#removeListener = () => signal.removeEventListener('abort', onAbort);
+      }
+    }
+    return this.#controller.signal;
+  }
+
+  get remaining(): number | undefined {
+    return this.#context.remaining;
+  }
+
+  get traceparent(): string | undefined {
+    return this.#context.traceparent;
+  }
+
+  get tracestate(): string | undefined {
+    return this.#context.tracestate;
+  }
+
+  get credential(): string | undefined {
+    return this.#context.credential;
+  }
+
+  get forwarded(): boolean {
+    return this.#context.forwarded;
+  }
+
+  get isLocal(): boolean {
+    return this.#context.isLocal === true;
+  }
+
+  get remote(): string | undefined {
+    return this.#context.remote;
+  }
+
+  room(): Promise<void> | undefined {
+    return this.#context.room?.();
+  }
+
+  abort(reason: ClosedError): void {
+    this.#closed ??= reason;
+    this.#controller?.abort(reason);
+  }
+
+  end(): void {
+    this.#removeListener?.();
+  }
+}

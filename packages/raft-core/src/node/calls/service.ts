@@ -1,0 +1,214 @@
+import { ClosedError, InternalError, type RaftError } from '../../model/errors.js';
+import type { GroupId } from '../../model/ids.js';
+import type {
+  InvokeDuplexRequest,
+  InvokeItem,
+  QueryRequest,
+  ServiceRequest,
+  ServiceResponse,
+  StreamItem,
+  StreamRequest,
+  WatchStatusRequest,
+  WriteRequest,
+} from '../../model/service.js';
+import { settleEnd } from '../../ports/call-handler.js';
+import type { Clock } from '../../ports/clock.js';
+import type { CallContext, ResponseEnd } from '../../ports/transport.js';
+import type { Events, HostEvents } from '../events.js';
+import type { GroupDriver } from '../group/group-driver.js';
+import type { RaftGroup } from '../group/group.js';
+import type { Mounts } from './mounts.js';
+import type { WriteCaller, WriteResult } from '../group/proposals.js';
+import type { ReadCaller, ReadResult } from '../group/read-queue.js';
+
+const MIN_INTERVAL = 50;
+const MAX_INTERVAL = 60_000;
+
+/**
+ * Serves client requests from any transport. The transport enforces the deadlines and signals of unary calls: it stops
+ * waiting, and the call's outcome is then unknown.
+ */
+export class Service {
+  readonly #group: (id: GroupId) => RaftGroup;
+  readonly #driver: (id: GroupId) => GroupDriver;
+  readonly #events: Events<HostEvents>;
+  readonly #clock: Clock;
+  readonly #isClosed: () => boolean;
+  readonly #mounts: () => Mounts;
+
+  constructor(
+    group: (id: GroupId) => RaftGroup,
+    driver: (id: GroupId) => GroupDriver,
+    events: Events<HostEvents>,
+    clock: Clock,
+    isClosed: () => boolean,
+    mounts: () => Mounts,
+  ) {
+    this.#mounts = mounts;
+    this.#group = group;
+    this.#driver = driver;
+    this.#events = events;
+    this.#clock = clock;
+    this.#isClosed = isClosed;
+  }
+
+  /** See `CallResponder`. Writes and queries are the hot path, and allocate no promise. */
+  handle(request: ServiceRequest, context: CallContext, end: ResponseEnd): void {
+    try {
+      if (request.type === 'write') {
+        const { writes, failure } = this.#driver(request.group);
+        const { session, sequence, window, payload, acknowledge = 'apply' } = request;
+        writes.write(payload, { session, sequence, window, acknowledge }, failure, context, new Writer(end));
+      } else if (request.type === 'query') {
+        const { reads, failure } = this.#driver(request.group);
+        const options = { level: request.level, timeout: context.remaining };
+        reads.read(request.payload, options, failure, new Reader(context, end));
+      } else settleEnd(this.#call(request, context), end);
+    } catch (error) {
+      end.reject(error instanceof Error ? error : new InternalError(String(error)));
+    }
+  }
+
+  /** Not async: a suspended function would retain the request, and the frame it arrived in, until the call ends. */
+  #call(request: Exclude<ServiceRequest, WriteRequest | QueryRequest>, context: CallContext): Promise<ServiceResponse> {
+    if (request.type === 'invoke') return this.#mounts().call(request, context);
+    const group = this.#group(request.group);
+    switch (request.type) {
+      case 'session': {
+        const { operation, session, acknowledged } = request;
+        return group
+          .session(operation, session, { acknowledged }, context)
+          .then((info) => ({ type: 'session', ...info }));
+      }
+      case 'status':
+        return Promise.resolve({ type: 'status', status: group.status() });
+      case 'changeMembership': {
+        const { changes, expected, force } = request;
+        return group
+          .changeMembership(changes, { expected, force, timeout: context.remaining, signal: context.signal }, context)
+          .then(({ index }) => ({ type: 'changeMembership', index }));
+      }
+      case 'transferLeadership':
+        return group
+          .transferLeadership(request.target, { timeout: context.remaining }, context)
+          .then(({ leader, term }) => ({ type: 'transferLeadership', leader, term }));
+      case 'tune':
+        return group
+          .tune(request.settings, { expected: request.expected, timeout: context.remaining })
+          .then((settings) => ({ type: 'tune', settings }));
+      case 'raiseClusterVersion':
+        return group
+          .raiseClusterVersion(request.version, { expected: request.expected, timeout: context.remaining })
+          .then(({ index }) => ({ type: 'raiseClusterVersion', index }));
+      case 'takeSnapshot':
+        return group.takeSnapshot().then(({ index, size }) => ({ type: 'takeSnapshot', index, size }));
+    }
+  }
+
+  stream(request: StreamRequest, context: CallContext): AsyncIterable<StreamItem> {
+    switch (request.type) {
+      case 'watchStatus':
+        return this.#watch(request, context);
+      case 'readSnapshot':
+        return this.#group(request.group).readSnapshot(context.signal);
+      case 'invokeStream':
+        return this.#mounts().stream(request, context);
+    }
+  }
+
+  duplex(
+    request: InvokeDuplexRequest,
+    messages: AsyncIterable<Uint8Array>,
+    context: CallContext,
+  ): AsyncIterable<InvokeItem> {
+    return this.#mounts().duplex(request, messages, context);
+  }
+
+  /** The status now, whenever it changes, and once per interval. Only the newest is kept for a slow reader. */
+  async *#watch(request: WatchStatusRequest, context: CallContext): AsyncGenerator<StreamItem> {
+    const group = this.#group(request.group);
+    const interval = Math.min(Math.max(request.interval, MIN_INTERVAL), MAX_INTERVAL);
+    let wake: (() => void) | undefined;
+    let changed = false;
+    const notify = (): void => {
+      changed = true;
+      wake?.();
+    };
+    const unsubscribers = [
+      this.#events.on('state', (event) => {
+        if (event.group === group.id) notify();
+      }),
+      this.#events.on('configuration', (event) => {
+        if (event.group === group.id) notify();
+      }),
+      this.#events.on('stopped', (event) => {
+        if (event.group === group.id) notify();
+      }),
+      this.#events.on('groupChanged', (event) => {
+        if (event.group === group.id) notify();
+      }),
+    ];
+    const { signal } = context;
+    signal.addEventListener('abort', notify, { once: true });
+    try {
+      while (!signal.aborted) {
+        if (this.#isClosed()) throw new ClosedError('the node');
+        // The group was restarted. The client must watch again to follow the new instance.
+        if (this.#group(group.id) !== group) throw new ClosedError(`group ${group.id}`);
+        changed = false;
+        yield { type: 'status', status: group.status() };
+        const timer = this.#clock.setTimer(interval, notify);
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+          // Send at once if the status changed while the reader was busy.
+          if (changed || signal.aborted) resolve();
+        });
+        wake = undefined;
+        timer.cancel();
+      }
+    } finally {
+      signal.removeEventListener('abort', notify);
+      for (const unsubscribe of unsubscribers) unsubscribe();
+    }
+  }
+}
+
+/** A client that waits for a write. */
+class Writer implements WriteCaller {
+  readonly #end: ResponseEnd;
+
+  constructor(end: ResponseEnd) {
+    this.#end = end;
+  }
+
+  resolve({ index, value }: WriteResult<Uint8Array | undefined>): void {
+    this.#end.resolve({ type: 'write', index, value });
+  }
+
+  reject(error: RaftError): void {
+    this.#end.reject(error);
+  }
+}
+
+/** A client that waits for a read. */
+class Reader implements ReadCaller {
+  readonly #context: CallContext;
+  readonly #end: ResponseEnd;
+
+  constructor(context: CallContext, end: ResponseEnd) {
+    this.#context = context;
+    this.#end = end;
+  }
+
+  room(): Promise<void> | undefined {
+    return this.#context.room?.();
+  }
+
+  resolve({ index, value }: ReadResult): void {
+    this.#end.resolve({ type: 'query', index, value });
+  }
+
+  reject(error: RaftError): void {
+    this.#end.reject(error);
+  }
+}

@@ -1,0 +1,276 @@
+import type { Consensus } from '../../consensus/consensus.js';
+import { copyBytes } from '../../model/copy-bytes.js';
+import { AbortedError, NotLeaderError, OverloadedError, type RaftError } from '../../model/errors.js';
+import type { GroupId } from '../../model/ids.js';
+import type { ReadLevel } from '../../model/service.js';
+import type { RaftApp, Steps } from '../../ports/app.js';
+import type { Applier } from './applier.js';
+import { bounded } from '../calls/bounded-call.js';
+import { notApplied, queryFailed } from '../calls/call-errors.js';
+import { CallMeter } from '../calls/call-meter.js';
+import type { ReadOptions } from '../calls/call-options.js';
+import type { Comparison } from '../comparison/comparison.js';
+import type { HostServices } from '../host/host-services.js';
+import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from './read-queue.js';
+import { SLICE_MS, stepUntil } from '../app/steps.js';
+
+/** What `GroupReads` needs of its group. */
+export interface ReadDeps {
+  readonly group: GroupId;
+  readonly host: HostServices;
+  readonly app: RaftApp;
+  readonly consensus: Consensus;
+  readonly applier: Applier;
+  readonly comparison: Pick<Comparison, 'callRefusal' | 'isVerifying'>;
+  /** Schedules the group for the end of the turn, and updates its deadline. */
+  wake(): void;
+}
+
+/** A query that is running in steps. */
+interface SteppingRead {
+  readonly read: PendingRead;
+  readonly steps: Steps<Uint8Array>;
+  /** The applied index of the state that the query reads. */
+  readonly index: number;
+}
+
+function levelOf({ level = 'linearizable' }: ReadOptions): ReadLevel {
+  if (typeof level !== 'string') return level;
+  return level === 'local' ? { type: 'local', minIndex: 0 } : { type: level };
+}
+
+/**
+ * The reads of one group. Queries the app as soon as the requested consistency level allows. Queries run in time
+ * slices, as applying does, so that quick reads do not wait for slow ones.
+ */
+export class GroupReads {
+  readonly #deps: ReadDeps;
+  readonly #queue = new ReadQueue();
+  readonly #meters = new Map<ReadLevel['type'], CallMeter>();
+  /** Reads that may run now. The queue counts these, and those in `#stepping`, as running. */
+  #ready: PendingRead[] = [];
+  #stepping: SteppingRead[] = [];
+
+  constructor(deps: ReadDeps) {
+    this.#deps = deps;
+  }
+
+  /** Queries the app at the consistency level `options.level`. `caller` may be notified before this returns. */
+  read(payload: Uint8Array, options: ReadOptions, failure: RaftError | undefined, caller: ReadCaller): void {
+    const { host, applier } = this.#deps;
+    const level = levelOf(options);
+    const refusal = this.#refuse(level, options, failure);
+    const meter = this.#meter(level.type);
+    if (refusal !== undefined) {
+      meter.failed(refusal);
+      caller.reject(refusal);
+      return;
+    }
+    const read: PendingRead = {
+      // Copy the payload: the query may run later, and the caller may reuse its buffer at once.
+      payload: copyBytes(payload),
+      caller,
+      isLocal: level.type === 'local',
+      // No timer here: the queue tracks the deadlines of all reads.
+      settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter.begin(caller)),
+      deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
+      position: 0,
+    };
+    if (level.type !== 'local') {
+      this.#queue.queue(read, level.type);
+      this.#deps.wake();
+    } else if (level.minIndex <= applier.applied && this.#mayQuery) {
+      meter.flushSoon();
+      this.#queryOrDefer(read);
+    } else {
+      this.#queue.wait(read, level.minIndex);
+      this.#deps.wake();
+    }
+  }
+
+  #meter(level: ReadLevel['type']): CallMeter {
+    let meter = this.#meters.get(level);
+    if (meter === undefined) {
+      const { group, host } = this.#deps;
+      meter = new CallMeter(() => host.now(), {
+        isWatched: () => host.events.isWatched('readsDone') || host.events.isWatched('readFailed'),
+        onDone: (milliseconds) => {
+          host.events.emit('readsDone', { group, level, milliseconds });
+        },
+        onFailed: ({ code }) => {
+          host.events.emit('readFailed', { group, level, code });
+        },
+      });
+      this.#meters.set(level, meter);
+    }
+    return meter;
+  }
+
+  /** Reports the latencies of completed reads. */
+  #flush(): void {
+    for (const meter of this.#meters.values()) meter.flush();
+  }
+
+  /** Reads that are not settled. */
+  get count(): number {
+    return this.#queue.count;
+  }
+
+  /** See `ReadQueue.bytes`. */
+  get bytes(): number {
+    return this.#queue.bytes;
+  }
+
+  #refuse(level: ReadLevel, options: ReadOptions, failure: RaftError | undefined): RaftError | undefined {
+    const { host, consensus } = this.#deps;
+    if (failure !== undefined) return notApplied(failure);
+    const refusal = this.#deps.comparison.callRefusal;
+    if (refusal !== undefined) return refusal;
+    if (options.signal?.aborted === true) return new AbortedError('not_applied', options.signal.reason);
+    if (this.#queue.count >= host.limits.maxPendingReads) return new OverloadedError('too many reads are waiting');
+    // A follower that knows the leader requests a read index from it, and serves the read itself.
+    if (level.type !== 'local' && consensus.state.leader === undefined) return new NotLeaderError(undefined);
+    return undefined;
+  }
+
+  get deadline(): number {
+    return this.#queue.deadline;
+  }
+
+  expire(now: number): void {
+    this.#queue.expire(now);
+  }
+
+  get hasQueued(): boolean {
+    return this.#queue.hasQueued;
+  }
+
+  /** All queued reads of a level become one round, which the core confirms or fails under its number. */
+  startRounds(): { readonly id: number; readonly level: RoundLevel }[] {
+    return this.#queue.startRounds();
+  }
+
+  confirmed(id: number, index: number): void {
+    this.#queue.confirmed(id, index);
+  }
+
+  failRound(id: number, error: RaftError): void {
+    this.#queue.failRound(id, error);
+  }
+
+  failAll(error: () => RaftError): void {
+    this.#ready = [];
+    this.#stepping = [];
+    this.#queue.failAll(error);
+  }
+
+  /** Serves reads whose index is applied, for one time slice. The others continue in later turns. */
+  answer(): void {
+    const { host } = this.#deps;
+    if (this.#queue.count === 0) return;
+    if (this.#mayQuery) this.#queryReady(host.now() + SLICE_MS);
+    this.#continueStepping(host.now() + SLICE_MS);
+    if (this.#stepping.length > 0 || (this.#ready.length > 0 && this.#mayQuery)) this.#deps.wake();
+    this.#flush();
+  }
+
+  get #mayQuery(): boolean {
+    return !this.#deps.applier.busy && !this.#deps.comparison.isVerifying;
+  }
+
+  #queryReady(sliceEnd: number): void {
+    const { host, applier } = this.#deps;
+    for (const read of this.#queue.takeReady(applier.applied)) {
+      this.#queue.addRunning(read);
+      this.#ready.push(read);
+    }
+    let started = 0;
+    for (const read of this.#ready) {
+      started++;
+      if (this.#queue.takeRunning(read)) this.#queryOrDefer(read);
+      if (host.now() >= sliceEnd) break;
+    }
+    this.#ready = this.#ready.slice(started);
+  }
+
+  /**
+   * Runs the query, unless the app defers it or the caller applies backpressure. It then becomes ready again later.
+   */
+  #queryOrDefer(read: PendingRead): void {
+    const wait = (read.isLocal ? this.#deps.app.beforeLocalRead?.(read.payload) : undefined) ?? read.caller.room?.();
+    if (wait === undefined) {
+      this.#query(read);
+      return;
+    }
+    this.#queue.addRunning(read);
+    this.#deps.wake();
+    wait.then(
+      () => {
+        if (!this.#queue.isRunning(read)) return;
+        this.#ready.push(read);
+        this.#deps.wake();
+      },
+      (error: unknown) => {
+        if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
+      },
+    );
+  }
+
+  /** Continues stepwise queries one after the other, so that few partial results exist at a time. */
+  #continueStepping(sliceEnd: number): void {
+    const { host } = this.#deps;
+    let done = 0;
+    for (const { read, steps, index } of this.#stepping) {
+      if (this.#queue.isRunning(read)) {
+        try {
+          const value = stepUntil(steps, host.clock, sliceEnd);
+          if (value === undefined) break;
+          if (this.#queue.takeRunning(read)) read.settle.resolve({ index, value });
+        } catch (error) {
+          if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
+        }
+      }
+      done++;
+      if (host.now() >= sliceEnd) break;
+    }
+    this.#stepping = this.#stepping.slice(done);
+  }
+
+  #query(read: PendingRead): void {
+    const { app, applier } = this.#deps;
+    const index = applier.applied;
+    try {
+      if (app.queryInSteps !== undefined) {
+        const steps = app.queryInSteps(read.payload);
+        const first = steps.next();
+        if (first.done === true) read.settle.resolve({ index, value: first.value });
+        else {
+          this.#queue.addRunning(read);
+          this.#stepping.push({ read, steps, index });
+          this.#deps.wake();
+        }
+        return;
+      }
+      const value = app.query(read.payload);
+      if (value instanceof Promise) {
+        this.#queue.addRunning(read);
+        // Makes the scheduler track the read's deadline.
+        this.#deps.wake();
+        value.then(
+          (v) => {
+            if (!this.#queue.takeRunning(read)) return;
+            read.settle.resolve({ index, value: v });
+            this.#flush();
+          },
+          (error: unknown) => {
+            if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
+          },
+        );
+      } else {
+        read.settle.resolve({ index, value });
+      }
+    } catch (error) {
+      read.settle.reject(queryFailed(error));
+    }
+  }
+}

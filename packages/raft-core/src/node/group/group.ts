@@ -1,0 +1,320 @@
+import type { ConsensusState } from '../../consensus/state.js';
+import type { AccessRole } from '../../model/access.js';
+import { findMember, isJoint, membersOf, type Configuration } from '../../model/configuration.js';
+import { InvalidArgumentError, type RaftError } from '../../model/errors.js';
+import type { GroupId, NodeId } from '../../model/ids.js';
+import { copyChanges, type ConfigurationChange, type MemberChange } from '../../model/membership.js';
+import { resolveMember } from '../../model/replica-ids.js';
+import {
+  copyRequest,
+  type NodeStatus,
+  type SessionOperation,
+  type Setting,
+  type SettingValue,
+  type SnapshotPart,
+} from '../../model/service.js';
+import type { CallContext } from '../../ports/transport.js';
+import type { SessionTable } from '../../sessions/session-table.js';
+import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './administration.js';
+import { noSnapshots, notApplied } from '../calls/call-errors.js';
+import type {
+  CallerOptions,
+  CommitOptions,
+  ReadOptions,
+  SessionOptions,
+  ClientSessionInfo,
+  ApplyOptions,
+  WriteOptions,
+} from '../calls/call-options.js';
+import type { Forward } from '../calls/forwarder.js';
+import type { GroupDriver, PendingCalls } from './group-driver.js';
+import type { WriteResult } from './proposals.js';
+import type { ReadResult } from './read-queue.js';
+import type { CompactionOptions } from '../snapshots/compaction-options.js';
+import type { TakenSnapshot } from '../snapshots/snapshot-creator.js';
+import { changedSettings, listSettings, settingChanges, type NodeChanges, type Settings } from './settings.js';
+import { groupStatus } from './status.js';
+
+/** Whether all changes are moves to addresses that the members already have. */
+function areNoOpMoves(changes: readonly ConfigurationChange[], configuration: Configuration): boolean {
+  return (
+    changes.length > 0 &&
+    !isJoint(configuration) &&
+    changes.every(
+      (change) =>
+        change.type === 'move' &&
+        findMember(configuration, resolveMember(membersOf(configuration), change.id))?.address === change.address,
+    )
+  );
+}
+
+/** One group on this host, as its callers see it. */
+export class RaftGroup {
+  readonly id: GroupId;
+  readonly #driver: GroupDriver;
+  readonly #stop: (driver: GroupDriver) => Promise<void>;
+
+  /** Groups are made by their host, which gives the same `stop` to all. */
+  constructor(driver: GroupDriver, stop: (driver: GroupDriver) => Promise<void>) {
+    this.id = driver.id;
+    this.#driver = driver;
+    this.#stop = stop;
+  }
+
+  /**
+   * Appends a command and waits until it is applied here. With `acknowledge: 'commit'` it waits only for the commit,
+   * and returns no value. A follower forwards the write if `HostOptions.forward` is set. The payload is copied before
+   * this returns.
+   * @throws {RaftError} `outcome` says whether the command may be applied anyway.
+   */
+  write(payload: Uint8Array, options?: ApplyOptions): Promise<WriteResult>;
+  write(payload: Uint8Array, options: CommitOptions): Promise<WriteResult<undefined>>;
+  write(
+    payload: Uint8Array,
+    options?: WriteOptions,
+    origin?: CallContext,
+  ): Promise<WriteResult<Uint8Array | undefined>>;
+  write(
+    payload: Uint8Array,
+    options: WriteOptions = {},
+    origin?: CallContext,
+  ): Promise<WriteResult<Uint8Array | undefined>> {
+    const { writes, failure } = this.#driver;
+    return new Promise((resolve, reject) => writes.write(payload, options, failure, origin, { resolve, reject }));
+  }
+
+  /**
+   * The role that a client needs to write this command.
+   * @throws {RaftError} as `write` does, for an invalid command.
+   */
+  roleOfCommand(payload: Uint8Array): AccessRole {
+    return this.#driver.writes.roleOfCommand(payload);
+  }
+
+  /**
+   * Opens, keeps alive or closes a session at the leader. Pass 0 as `session` to open one. See `docs/guarantees.md`
+   * for what a session guarantees.
+   * @throws {RaftError} such as `TooManySessionsError` and `SessionExpiredError`.
+   */
+  session(
+    operation: SessionOperation,
+    session = 0,
+    options: SessionOptions = {},
+    origin?: CallContext,
+  ): Promise<ClientSessionInfo> {
+    return this.#driver.writes.operate(operation, session, options, this.#driver.failure, origin);
+  }
+
+  /** Queries the app at the consistency level `options.level`. The payload is copied before this returns. */
+  read(payload: Uint8Array, options: ReadOptions = {}): Promise<ReadResult> {
+    const { reads, failure } = this.#driver;
+    const { room } = options;
+    return new Promise((resolve, reject) => reads.read(payload, options, failure, { resolve, reject, room }));
+  }
+
+  /**
+   * Takes a snapshot of this node's applied state, and waits until it is recorded.
+   * @throws {RaftError} if it cannot be stored, or the host has no snapshot store.
+   */
+  takeSnapshot(): Promise<TakenSnapshot> {
+    if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
+    return this.#driver.snapshots?.take() ?? Promise.reject(noSnapshots());
+  }
+
+  /** The bytes of this node's newest snapshot: enough to start a new cluster from. */
+  readSnapshot(signal: AbortSignal): AsyncIterable<SnapshotPart> {
+    if (this.#driver.failure !== undefined) throw notApplied(this.#driver.failure);
+    if (this.#driver.snapshots === undefined) throw noSnapshots();
+    return this.#driver.snapshots.read(signal);
+  }
+
+  /**
+   * Changes the membership at the leader, and waits for completion. New voters first catch up as learners. After a
+   * failure, completed steps remain, and repeating the call resumes from there.
+   * @throws {RaftError} `code` says why: see the error classes.
+   */
+  changeMembership(
+    changes: readonly MemberChange[],
+    options: ChangeOptions = {},
+    origin?: CallContext,
+  ): Promise<ChangedMembership> {
+    const { expected, force = false } = options;
+    // Copy now: forwarding happens after this method has returned.
+    const request = copyRequest({ type: 'changeMembership', group: this.id, changes, expected, force } as const);
+    return this.#orForward(this.changeConfiguration(changes, options), origin, (to) =>
+      to(request, options).then(({ index }) => ({ index })),
+    );
+  }
+
+  /** Like `changeMembership`, for any kind of change. For group settings, `tune` is simpler. */
+  changeConfiguration(
+    changes: readonly ConfigurationChange[],
+    options: ChangeOptions = {},
+  ): Promise<ChangedMembership> {
+    if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
+    const { settings, role, configurations, commitIndex } = this.#driver.consensus.state;
+    const { index, configuration } = configurations.current;
+    // The leader updates the addresses of moved members by itself, so a request for the same move must still succeed.
+    if (
+      role === 'leader' &&
+      index <= commitIndex &&
+      (options.expected ?? index) === index &&
+      areNoOpMoves(changes, configuration)
+    )
+      return Promise.resolve({ index });
+    // Copy the changes: lowering `maxSessionSequences` may have to wait.
+    const copied = copyChanges(changes);
+    const change = (caller: CallerOptions): Promise<ChangedMembership> =>
+      this.#driver.administration.change(copied, { ...options, ...caller });
+    const limit = Math.min(
+      ...copied.map((each) => (each.type === 'settings' ? (each.settings.maxSessionSequences ?? Infinity) : Infinity)),
+    );
+    return role === 'leader' && limit < settings.maxSessionSequences
+      ? this.#driver.writes.sessionRoom.lower(limit, options, change)
+      : change(options);
+  }
+
+  /** Transfers leadership to `target`, by default the best-suited voter, and waits until that node leads. */
+  transferLeadership(
+    target?: NodeId,
+    options: CallerOptions = {},
+    origin?: CallContext,
+  ): Promise<TransferredLeadership> {
+    if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
+    const request = { type: 'transferLeadership', group: this.id, target } as const;
+    const transfer = (): Promise<TransferredLeadership> =>
+      this.#driver.failure === undefined
+        ? this.#driver.administration.transfer(target, options)
+        : Promise.reject(notApplied(this.#driver.failure));
+    return this.#orForward(this.#driver.prepareHandover()?.then(transfer) ?? transfer(), origin, (to) =>
+      to(request, options).then(({ leader, term }) => ({ leader, term })),
+    );
+  }
+
+  #orForward<T>(call: Promise<T>, origin: CallContext | undefined, forward: (to: Forward) => Promise<T>): Promise<T> {
+    const { forwarder } = this.#driver.host;
+    if (forwarder === undefined) return call;
+    return call.catch((error: unknown) => {
+      const to = forwarder.target(error, origin);
+      if (to === undefined) throw error;
+      return forward(to);
+    });
+  }
+
+  /** Changes when snapshots are taken and how much is retained. @throws {InvalidArgumentError} */
+  tuneCompaction(options: Partial<CompactionOptions>): void {
+    if (this.#driver.snapshots === undefined) throw noSnapshots();
+    this.#driver.snapshots.tune(options);
+  }
+
+  /**
+   * Changes settings by name, all or none, and returns all current settings. Node settings apply at once and last
+   * until a restart. Group settings (prefix `group.`) are changed at the leader through the log, and the call resolves
+   * on commit. One call cannot mix both kinds.
+   * @throws {InvalidArgumentError} if a setting is unknown or read-only, or its value is invalid.
+   * @throws {RaftError} for group settings, as `changeMembership`.
+   */
+  async tune(wanted: ReadonlyMap<string, SettingValue>, options: TuneOptions = {}): Promise<Setting[]> {
+    if (wanted.size === 0) return this.getConfig();
+    if (this.#driver.failure !== undefined) throw notApplied(this.#driver.failure);
+    const changes = settingChanges(this.#settings, wanted);
+    if (changes.scope === 'node') {
+      if (options.expected !== undefined)
+        throw new InvalidArgumentError('settings of the node depend on no configuration: leave out what is expected');
+      this.#tuneNode(changes);
+    } else await this.changeConfiguration([{ type: 'settings', settings: changes.settings }], options);
+    return this.getConfig();
+  }
+
+  /** The changes are already validated. */
+  #tuneNode({ consensus, compaction, limits }: NodeChanges): void {
+    if (limits !== undefined) this.#driver.host.tuneLimits(limits);
+    if (compaction !== undefined) this.tuneCompaction(compaction);
+    if (consensus !== undefined) this.#driver.step({ type: 'tune', now: this.#driver.host.now(), options: consensus });
+    this.#driver.host.wake(this.#driver);
+  }
+
+  /** The current settings of this node and of the group. */
+  getConfig(): Setting[] {
+    return listSettings(this.#settings);
+  }
+
+  get #settings(): Settings {
+    const { limits, maxMessageBytes } = this.#driver.host;
+    const { options: consensus, configuration } = this.#driver.consensus.state;
+    return { consensus, compaction: this.#driver.snapshots?.options, limits, configuration, maxMessageBytes };
+  }
+
+  /**
+   * Raises the cluster version at the leader, and waits for the commit. Every member must be connected and support the
+   * version. Older builds cannot participate afterwards.
+   * @throws {ClusterVersionError} if a member does not support it, or its support is unknown.
+   * @throws {RaftError} as `changeMembership`.
+   */
+  raiseClusterVersion(version: number, options: TuneOptions = {}): Promise<ChangedMembership> {
+    return this.changeConfiguration([{ type: 'clusterVersion', version }], options);
+  }
+
+  status(): NodeStatus {
+    const { writes, writeBytes, reads } = this.#driver.pending;
+    return groupStatus(this.#driver.consensus.state, {
+      group: this.id,
+      clusterId: this.#driver.host.clusterId,
+      appliedIndex: this.#driver.applier.applied,
+      snapshot: this.#driver.snapshots?.status(),
+      peersUp: this.#driver.host.peersUp,
+      pending: { writes, writeBytes, reads },
+      diskFull: this.#driver.host.diskFull(),
+      settings: changedSettings(this.#settings),
+      failure: this.#driver.failure,
+      divergence: this.#driver.comparison.status,
+      beatsOf: (peer) => this.#driver.host.beatsOf(peer),
+      now: this.#driver.host.now(),
+    });
+  }
+
+  /** @internal Ends the automatic bootstrap of this replica for good, because `peer` shows that the group exists. */
+  cancelBootstrap(peer: NodeId): void {
+    this.#driver.step({ type: 'olderCluster', now: this.#driver.host.now(), peer });
+  }
+
+  /** @internal Stops this replica, also at later starts, because it belongs to a second cluster under the same id. */
+  stopAsSecondCluster(): void {
+    this.#driver.step({ type: 'secondCluster', now: this.#driver.host.now() });
+  }
+
+  /** @internal See `NewGroupOptions.replica`. */
+  get replica(): number {
+    return this.#driver.replica;
+  }
+
+  /** The live consensus state, for tests and tools. Do not retain or modify it. */
+  get consensusState(): Readonly<ConsensusState> {
+    return this.#driver.consensus.state;
+  }
+
+  /** The pending calls, bounded by the host's limits. */
+  get pending(): PendingCalls {
+    return this.#driver.pending;
+  }
+
+  /** The sessions as of the applied index, for tests and tools. Do not retain or modify them. */
+  get sessionTable(): SessionTable {
+    return this.#driver.applier.sessions;
+  }
+
+  /** Why the group has stopped on this node. */
+  get failure(): RaftError | undefined {
+    return this.#driver.failure;
+  }
+
+  /** The group's next timer deadline, in milliseconds of the host's clock. For tests and tools. */
+  get deadline(): number {
+    return this.#driver.deadline;
+  }
+
+  /** Like `RaftHost.stopGroup`. Does nothing if this instance was already stopped. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#stop(this.#driver);
+  }
+}

@@ -1,0 +1,677 @@
+import { GroupNotFoundError, RaftError, type StorageFailedError } from '../../model/errors.js';
+import { nodeId, type ClusterId, type GroupId, type NodeId } from '../../model/ids.js';
+import { NO_GROUP, type ReceivedEnvelope } from '../../model/messages.js';
+import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '../../model/replica-ids.js';
+import { envelopeGroup, parseEnvelopeGroup } from '../../model/replica-names.js';
+import type { NodeStatus } from '../../model/service.js';
+import { BUILD_VERSIONS, type VersionRange } from '../../model/versions.js';
+import { callHandler } from '../../ports/call-handler.js';
+import type { Clock } from '../../ports/clock.js';
+import type { Mounting } from '../../ports/mounted-service.js';
+import type { SnapshotStore } from '../../ports/snapshots.js';
+import type { RaftStorage, StoredState } from '../../ports/storage.js';
+import type { CallContext, PeerIdentity, PeerTraffic, Transport, TransportHandlers } from '../../ports/transport.js';
+import { Contacts } from './contacts.js';
+import { DiskWriter } from '../disk/disk-writer.js';
+import { Elections } from './elections.js';
+import { Events, type HostEvents } from '../events.js';
+import type { GroupDriver } from '../group/group-driver.js';
+import { beganWithFewer, establishIdentity } from '../bootstrap/bootstrap.js';
+import { Forwarder } from '../calls/forwarder.js';
+import { FoundMembers } from './found-members.js';
+import type { RaftGroup } from '../group/group.js';
+import { checkAddresses } from '../bootstrap/group-bootstrap.js';
+import type { ForcedRecovery } from '../disk/forced-recovery.js';
+import { HostGroups, type GroupCallOptions, type HostedGroup } from './host-groups.js';
+import {
+  checkedOptions,
+  type CheckedHostOptions,
+  type GroupOptions,
+  type HostOptions,
+  type NewGroupOptions,
+} from './host-options.js';
+import { HostLiveness } from './host-liveness.js';
+import type { ServiceDescription } from '../../model/service-description.js';
+import type { HostServices } from './host-services.js';
+import type { HostLimits } from '../limits.js';
+import { LogMemory } from '../disk/log-memory.js';
+import { Mounts } from '../calls/mounts.js';
+import { neededRole } from '../calls/needed-role.js';
+import { Outbox } from './outbox.js';
+import { PeerRequests } from './peer-requests.js';
+import type { PendingWrite } from '../disk/pending-write.js';
+import { ReplicaStorage } from '../disk/replica-storage.js';
+import { restoreDigest, type RestoreSource } from '../bootstrap/restore.js';
+import { Service } from '../calls/service.js';
+import { Semaphore } from '../snapshots/transfer/semaphore.js';
+import { RecordedStart } from './start-history.js';
+import { Scheduler } from './scheduler.js';
+import { waitFor } from '../wait-for.js';
+
+/** The restore sources of the groups that are not in the storage yet. */
+function restoresOf(options: CheckedHostOptions, stored: StoredState): Map<GroupId, RestoreSource> {
+  const known = new Set(stored.groups.map(({ group }) => group));
+  const restores = new Map<GroupId, RestoreSource>();
+  for (const [group, { restore }] of options.groups)
+    if (restore !== undefined && !known.has(group)) restores.set(group, restore);
+  return restores;
+}
+
+/** The options of a host, plus the services to mount beside the built-in one. */
+export interface MountingHostOptions extends HostOptions {
+  /** The app's services. A function is called after the groups are loaded and before the host listens. */
+  readonly services?: Mounting<RaftHost>;
+}
+
+/**
+ * One node: a transport, a storage and any number of groups. Inputs step the groups' consensus immediately. Their
+ * effects are flushed together at the end of each turn of the event loop: one send per peer, and one disk write.
+ */
+export class RaftHost {
+  readonly id: NodeId;
+  readonly clusterId: ClusterId;
+  /** @internal The id of the data directory, also if the host has no group. */
+  readonly storeId: string;
+  readonly events = new Events<HostEvents>();
+  readonly #start: RecordedStart;
+  readonly #clock: Clock;
+  readonly #transport: Transport;
+  readonly #storage: RaftStorage;
+  readonly #replicas: ReplicaStorage;
+  readonly #snapshots: SnapshotStore | undefined;
+  readonly #outbox: Outbox;
+  readonly #requests: PeerRequests;
+  readonly #forwarder: Forwarder | undefined;
+  readonly #disk: DiskWriter;
+  readonly #scheduler: Scheduler;
+  readonly #groups: HostGroups;
+  readonly #liveness: HostLiveness;
+  readonly #contacts: Contacts;
+  /** Fallback addresses of members, from the options and from `lookFor`. */
+  readonly #fallbackAddresses: Map<NodeId, string>;
+  readonly #found: FoundMembers;
+  readonly #service: Service;
+  #mounts = new Mounts([]);
+  readonly #build: VersionRange;
+  #limits: HostLimits;
+  #peers: ReadonlyMap<NodeId, string> = new Map();
+  readonly #peersUp = new Set<NodeId>();
+  /** The message size limit that each peer announced when it connected, if any. */
+  readonly #peerMessageLimits = new Map<NodeId, number>();
+  #maxMessageBytes: number;
+  #peersChanged = false;
+  #hasSystemClock = false;
+  #closing: Promise<void> | undefined;
+  #shuttingDown: Promise<void> | undefined;
+  #closed = false;
+
+  private constructor(
+    options: CheckedHostOptions,
+    stored: StoredState,
+    replicas: ReplicaStorage,
+    clusterId: ClusterId,
+    build: VersionRange,
+    start: RecordedStart,
+  ) {
+    this.id = options.id;
+    this.#build = build;
+    this.#start = start;
+    this.#limits = options.limits;
+    this.#maxMessageBytes = options.transport.capabilities.maxMessageBytes;
+    this.clusterId = clusterId;
+    this.storeId = stored.store;
+    this.#clock = options.clock;
+    this.#transport = options.transport;
+    this.#storage = options.storage;
+    this.#replicas = replicas;
+    this.#snapshots = options.snapshots;
+    this.#outbox = new Outbox(options.transport);
+    this.#scheduler = new Scheduler(options.clock, () => {
+      if (this.#peersChanged) this.#updatePeers();
+      this.#outbox.flush();
+      this.#disk.kick();
+    });
+    this.#requests = new PeerRequests(options.clock, (to, group, message) => {
+      this.#outbox.add(to, group, message);
+      this.#scheduler.ask();
+    });
+    this.#liveness = new HostLiveness(
+      {
+        now: () => options.clock.now(),
+        scheduler: this.#scheduler,
+        send: (to, beat) => {
+          this.#outbox.add(to, NO_GROUP, beat);
+        },
+      },
+      options.consensus,
+    );
+    this.#scheduler.add(this.#liveness);
+    this.#fallbackAddresses = new Map(options.members.map(({ id, address }) => [nodeId(id), address]));
+    this.#contacts = new Contacts(options.id);
+    this.events.on('state', ({ group, role }) => {
+      if (role === 'leader') this.#found.consider(group);
+    });
+    this.events.on('otherCluster', ({ peer, cluster }) => {
+      if (beganWithFewer(cluster, options)) this.smallerClusterAt(peer);
+    });
+    if (options.forward !== undefined) this.#forwarder = new Forwarder(options.forward, options.limits, options.clock);
+    this.#service = new Service(
+      (group) => this.group(group),
+      (group) => this.#driver(group),
+      this.events,
+      options.clock,
+      () => this.#closed,
+      () => this.#mounts,
+    );
+    this.#disk = new DiskWriter(replicas, options.clock, options.consensus.electionTimeoutMin / 2, {
+      onWritten: (group, write) => {
+        this.#groups.drivers.get(group)?.written(write);
+      },
+      onHardState: (group, write) => {
+        this.#groups.drivers.get(group)?.hardStateWritten(write);
+      },
+      onFailed: (error) => {
+        this.#storageFailed(error);
+      },
+      onFull: (full) => {
+        this.events.emit('diskFull', { full });
+        if (!full) for (const group of this.#groups.drivers.values()) group.diskFull(false);
+      },
+      onNoSpace: () => {
+        for (const group of this.#groups.drivers.values()) group.diskFull(true);
+      },
+      onSlow: (milliseconds) => {
+        this.events.emit('diskSlow', { milliseconds });
+      },
+      onDone: (batch, milliseconds) => {
+        this.#diskWritten(batch, milliseconds);
+      },
+      onFree: () => {
+        this.#scheduler.ask();
+      },
+    });
+    const services = this.#services(options);
+    this.#groups = new HostGroups({ options, services, storage: replicas, disk: this.#disk, build }, stored);
+    this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
+    this.events.on('groupChanged', ({ group, change }) => {
+      if (change !== 'started') this.#found.forget(group);
+    });
+  }
+
+  /**
+   * Loads the storage, bootstraps if configured to, listens, and starts the groups. When it resolves, the node
+   * participates, but a leader may not be known yet.
+   * @param build the cluster versions that this node supports, for tests of mixed-version clusters.
+   * @throws {RaftError} that says what to do. The transport and the stores are closed then.
+   */
+  static async start(input: MountingHostOptions, build: VersionRange = BUILD_VERSIONS): Promise<RaftHost> {
+    let host: RaftHost | undefined;
+    try {
+      const options = checkedOptions(input);
+      const replicas = new ReplicaStorage(options.storage);
+      const stored = replicas.adopt(await options.storage.load());
+      if (stored.identity === undefined) checkAddresses(options.id, options.members, options.transport);
+      const restores = restoresOf(options, stored);
+      const cluster = await establishIdentity(options.storage, stored, {
+        ...options,
+        restored: restores.size === 0 ? undefined : await restoreDigest(options.clock, restores),
+        isAlreadyRestored: restores.size === 0 && [...options.groups.values()].some((g) => g.restore !== undefined),
+      });
+      const start = await RecordedStart.record(options.storage, stored, () => options.clock.random());
+      host = new RaftHost(options, stored, replicas, cluster, build, start);
+      await host.#begin(stored, input.services);
+      host.#hasSystemClock = input.clock === undefined;
+      await host.#awaitListening();
+      return host;
+    } catch (error) {
+      if (host !== undefined) await host.close();
+      else {
+        // From plain JavaScript, any of them may be missing.
+        const { transport, storage, snapshots } = (input as Partial<MountingHostOptions> | undefined) ?? {};
+        await Promise.all([transport?.close(), storage?.close(), snapshots?.close()]);
+      }
+      throw error;
+    }
+  }
+
+  async #begin(stored: StoredState, mounting: Mounting<RaftHost> = []): Promise<void> {
+    const { incarnation, shown } = this.#start;
+    const { store } = stored;
+    const identity = {
+      cluster: this.clusterId,
+      node: this.id,
+      store,
+      incarnation,
+      ...(shown !== undefined && { history: shown }),
+      clusterVersionMin: this.#build.min,
+      clusterVersionMax: this.#build.max,
+      maxMessageBytes: this.#transport.capabilities.maxMessageBytes,
+      rests: true,
+      responds: true,
+    };
+    try {
+      await this.#groups.load(stored);
+      this.#mounts = new Mounts(typeof mounting === 'function' ? mounting(this) : mounting, this.#forwarder);
+      await this.#transport.start(identity, this.#handlers());
+    } catch (error) {
+      // If the storage fails too, the history keeps a start that no peer has met. That is harmless.
+      await this.#start.undo().catch(() => undefined);
+      throw error;
+    }
+    this.#groups.begin();
+    this.#scheduler.ask();
+  }
+
+  /**
+   * Programs rely on a sole voter leading right after its start. Skipped with a custom clock, which may not advance.
+   */
+  async #awaitListening(signal?: AbortSignal): Promise<void> {
+    const listening = this.#groups.soleVoterListensUntil - this.#clock.now();
+    if (listening > 0 && this.#hasSystemClock) await waitFor(this.#clock, listening, signal);
+  }
+
+  #services(options: CheckedHostOptions): HostServices {
+    const fetches = new Semaphore(options.limits.maxFetches);
+    const limits = (): HostLimits => this.#limits;
+    const maxMessageBytes = (): number => this.#maxMessageBytes;
+    return {
+      clock: this.#clock,
+      checkAddress: (address) => this.#transport.checkAddress?.(address),
+      storage: this.#replicas,
+      snapshots: this.#snapshots,
+      fetches,
+      get limits() {
+        return limits();
+      },
+      get maxMessageBytes() {
+        return maxMessageBytes();
+      },
+      tuneLimits: (tuned) => {
+        this.#limits = tuned;
+        fetches.resize(tuned.maxFetches);
+      },
+      forwarder: this.#forwarder,
+      events: this.events,
+      clusterId: this.clusterId,
+      clusterName: 'name' in options.cluster ? options.cluster.name : undefined,
+      requests: {
+        request: (to, group, request, timeout) => {
+          const name = this.#envelopeGroup(to, group);
+          if (name === undefined) return Promise.resolve(undefined);
+          return this.#requests.request(hostOfReplica(to), name, request, timeout);
+        },
+      },
+      peersUp: { has: (member) => this.#peersUp.has(hostOfReplica(member)) },
+      peerOf: (member) => this.#groups.peerOf(member),
+      now: () => this.#clock.now(),
+      turns: this.#scheduler,
+      logMemory: new LogMemory(() => this.#limits.maxCachedLogBytes),
+      elections: new Elections(this.#scheduler, this.#clock),
+      wake: (group) => {
+        this.#scheduler.wake(group);
+      },
+      write: (group, effect) => {
+        this.#disk.add(group, effect);
+      },
+      tidy: (group, housekeeping) => {
+        this.#disk.addHousekeeping(group, housekeeping);
+        this.#scheduler.ask();
+      },
+      dropWrites: (group) => {
+        this.#disk.drop(group);
+      },
+      diskFull: () => this.#disk.full,
+      send: (member, group, message) => {
+        const to = hostOfReplica(member);
+        const name = this.#envelopeGroup(member, group);
+        if (name !== undefined) this.#outbox.add(to, name, this.#liveness.stamp(to, message));
+      },
+      companionsChanged: (group, peers) => {
+        this.#liveness.set(group, peers.map(hostOfReplica));
+      },
+      beatsOf: (peer) => this.#liveness.beatsOf(hostOfReplica(peer)),
+      contactsChanged: (group, members) => {
+        this.#contacts.set(group, members);
+        this.#peersChanged = true;
+        this.#scheduler.ask();
+      },
+    };
+  }
+
+  /** Undefined if the message cannot be sent: a build without replica ids would close the connection. */
+  #envelopeGroup(to: NodeId, group: GroupId): GroupId | undefined {
+    const name = envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
+    return name === group || (this.#groups.peerOf(to)?.build.max ?? 0) >= REPLICA_IDS_SINCE ? name : undefined;
+  }
+
+  #handlers(): TransportHandlers {
+    return {
+      services: this.#mounts.services,
+      roleOf: (request) => neededRole(request, this.#mounts.services, this.#groups.running),
+      onMessages: (from, envelopes) => {
+        this.#liveness.recordActivity(from);
+        for (const envelope of envelopes) this.#received(from, envelope);
+      },
+      knows: (peer) => [...this.#groups.drivers.values()].some((driver) => driver.knows(peer)),
+      onPeerUp: (peer) => {
+        if (peer.maxMessageBytes === undefined) this.#peerMessageLimits.delete(peer.node);
+        else this.#peerMessageLimits.set(peer.node, peer.maxMessageBytes);
+        this.#fitMessages();
+        // A message from before the handshake does not say whether the group knows this peer's store (rule 22).
+        this.#outbox.drop(peer.node);
+        this.#peersUp.add(peer.node);
+        this.#liveness.peerUp(peer);
+        this.#requests.peerUp(peer);
+        // A copied data directory without groups cannot record its refusal. The disk writer reports a failure, and
+        // stops the host.
+        if (this.#start.isUnmet && this.#groups.drivers.size > 0)
+          this.#disk.exclusively(() => this.#start.noteMet()).catch(() => undefined);
+        this.#groups.peerUp(peer);
+        this.events.emit('peerUp', { peer: peer.node });
+      },
+      onPeerDown: (peer, reason) => {
+        if (!this.#peers.has(peer.node)) this.#peerMessageLimits.delete(peer.node);
+        this.#peersUp.delete(peer.node);
+        this.#outbox.drop(peer.node);
+        this.#liveness.peerDown(peer.node);
+        this.#requests.peerDown(peer.node);
+        this.#groups.peerDown(peer.node);
+        this.events.emit('peerDown', { peer: peer.node, reason });
+      },
+      onFound: (node, address) => {
+        this.events.emit('memberFound', { node, address });
+        this.#found.add(node, address);
+      },
+      onOtherCluster: (peer, _address, cluster) => {
+        this.#groups.otherCluster(peer);
+        if (cluster !== undefined) this.events.emit('otherCluster', { peer, cluster });
+      },
+      onOriginalRunning: () => this.#groups.originalRunning(),
+      onDropped: (peer, messages) => {
+        this.events.emit('messagesDropped', { peer, messages });
+      },
+      onRefused: (reason, remote) => {
+        this.events.emit('connectionRefused', { reason, remote });
+      },
+      onCall: callHandler((request, context, end) => this.#service.handle(request, context, end)),
+      onStream: (request, context) => this.#service.stream(request, context),
+      onDuplex: (request, messages, context) => this.#service.duplex(request, messages, context),
+    };
+  }
+
+  #received(from: PeerIdentity, { group: name, message }: ReceivedEnvelope): void {
+    const route = name.includes('.') ? parseEnvelopeGroup(name) : undefined;
+    const group = route?.group ?? name;
+    const sender = route?.from ?? 0;
+    const receiver = route?.to ?? 0;
+    const running = this.#groups.drivers.get(group);
+    // A message for another replica of the group has no effect (rule 19).
+    const driver = running?.replica === receiver ? running : undefined;
+    switch (message.type) {
+      case 'hostBeat':
+        this.#liveness.received(from, message);
+        return;
+      case 'peerRequest':
+        void this.#requests.respond(
+          from.node,
+          envelopeGroup(group, receiver, sender),
+          message,
+          driver?.respond(message),
+        );
+        return;
+      case 'peerResponse':
+        this.#requests.received(from.node, message);
+        return;
+      default:
+        if (running === undefined) this.#groups.missed(group, from.node, message);
+        else driver?.received(from, this.#liveness.admit(from, message), replicaId(from.node, sender));
+    }
+  }
+
+  /** The address at which others reach this node. */
+  get address(): string {
+    return this.#transport.address;
+  }
+
+  /** @throws {GroupNotFoundError} */
+  group(id: GroupId | string): RaftGroup {
+    const group = this.#groups.running.get(id as GroupId);
+    if (group === undefined) throw new GroupNotFoundError(id);
+    return group;
+  }
+
+  #driver(id: GroupId): GroupDriver {
+    const driver = this.#groups.drivers.get(id);
+    if (driver === undefined) throw new GroupNotFoundError(id);
+    return driver;
+  }
+
+  /** The groups that run, and those that have failed. It changes as groups come and go. */
+  get groups(): ReadonlyMap<GroupId, RaftGroup> {
+    return this.#groups.running;
+  }
+
+  /**
+   * Calls a method of a mounted service as a client would. Use it to expose the service over another protocol.
+   * @throws {MethodNotFoundError | RaftError}
+   */
+  async invoke(service: string, method: string, payload: Uint8Array, caller: CallContext): Promise<Uint8Array> {
+    return (await this.#mounts.call({ type: 'invoke', service, method, payload }, caller)).value;
+  }
+
+  /** Every group that the storage of this host holds, in whatever state. */
+  listGroups(): HostedGroup[] {
+    return this.#groups.list();
+  }
+
+  /**
+   * Creates a group on this host: either a new group, on each of its initial members, or a replica of a group that
+   * runs elsewhere. Resolves when the group runs here. A leader may not be known yet.
+   * @throws {GroupExistsError} if the host already has the group, running or not.
+   * @throws {GroupRemovedError} if the group was removed from this host: group ids are never reused.
+   * @throws {StorageFullError | InvalidArgumentError} Nothing was changed.
+   */
+  createGroup(id: GroupId | string, options: NewGroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {
+    const created = this.#groups.create(id, options, call);
+    if (!this.#hasSystemClock || call.whileListening === true || options.members?.length !== 1) return created;
+    return created.then(async (group) => {
+      await this.#awaitListening(call.signal);
+      return group;
+    });
+  }
+
+  /**
+   * Starts a group that was stopped, that has failed, or that this host was started without. It goes on from its data.
+   * @param options with an app that no other group uses.
+   * @throws {GroupNotFoundError | GroupExistsError | GroupRemovedError}
+   */
+  startGroup(id: GroupId | string, options: GroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {
+    return this.#groups.start(id, options, call);
+  }
+
+  /**
+   * Transfers the group's leadership if this host has it, and stops the group here. Its data stays, and the other
+   * members continue as if this host were down. Resolves when all its work has ended. Does nothing if it is already
+   * stopped.
+   * @throws {GroupNotFoundError}
+   */
+  stopGroup(id: GroupId | string): Promise<void> {
+    return this.#groups.stop(id);
+  }
+
+  /**
+   * @internal Unsafe: makes this replica the only member of a group that has lost its majority for good. Its whole log
+   * becomes committed. One write does it, so a crash leaves the replica as it was, or recovered.
+   * @param newOptions Gives the options with which the group starts again.
+   * @throws {GroupNotFoundError | UnavailableError}
+   */
+  recoverGroup(id: string, recovery: ForcedRecovery, newOptions: () => GroupOptions): Promise<void> {
+    return this.#groups.recover(id, this.address, recovery, newOptions);
+  }
+
+  /**
+   * Stops a group on this host and permanently deletes its log, votes and snapshots. Its id cannot be used here again.
+   * If the other members should continue, remove this host from the membership first (see
+   * `RaftGroup.changeMembership`). An interrupted removal resumes at the next call or host start. Does nothing if the
+   * group is already removed.
+   * @throws {GroupNotFoundError}
+   * @throws {SnapshotStoreError} if its snapshots cannot be deleted now.
+   */
+  removeGroup(id: GroupId | string, call: GroupCallOptions = {}): Promise<void> {
+    return this.#groups.remove(id, call);
+  }
+
+  status(): NodeStatus[] {
+    return [...this.#groups.running.values()].map((group) => group.status());
+  }
+
+  /** Whether the storage has refused a write for lack of space and has not accepted one since. */
+  get diskFull(): boolean {
+    return this.#disk.full;
+  }
+
+  /** @internal The cluster at the address of `peer` began with some of this node's initial members. */
+  smallerClusterAt(peer: NodeId): void {
+    this.#groups.smallerCluster(peer);
+  }
+
+  /**
+   * @internal A text that the data directory keeps for the code that places groups on this host. A storage
+   * without `writeNotes` keeps it only until the host closes.
+   */
+  get note(): string | undefined {
+    return this.#start.note;
+  }
+
+  /**
+   * @internal Resolves when the note is durable.
+   * @throws {InvalidArgumentError} if the note has more than about 2,500 bytes as JSON.
+   * @throws {StorageFailedError | StorageFullError}
+   */
+  writeNote(note: string): Promise<void> {
+    return this.#disk.exclusively(() => this.#start.writeNote(note));
+  }
+
+  /** @internal Without a snapshot store, no log is ever compacted. */
+  get hasSnapshotStore(): boolean {
+    return this.#snapshots !== undefined;
+  }
+
+  /** @internal The services that are mounted. */
+  get services(): readonly ServiceDescription[] {
+    return this.#mounts.services;
+  }
+
+  /** The traffic to and from each peer since the start. Undefined if the transport does not count it. */
+  traffic(): ReadonlyMap<NodeId, PeerTraffic> | undefined {
+    return this.#transport.traffic?.();
+  }
+
+  /**
+   * Adds fallback addresses for members that do not respond at their configured ones, such as after a network was
+   * renumbered. The `members` option supplies the first fallbacks. A member that is found at one is moved there in the
+   * configuration.
+   */
+  lookFor(members: ReadonlyMap<NodeId, string>): void {
+    for (const [id, address] of members) this.#fallbackAddresses.set(hostOfReplica(id), address);
+    this.#peersChanged = true;
+    this.#scheduler.ask();
+  }
+
+  #updatePeers(): void {
+    this.#peersChanged = false;
+    const { peers } = this.#contacts;
+    this.#transport.setPeers(peers, this.#fallbackAddresses);
+    this.#peers = peers;
+    this.#fitMessages();
+    this.#forwarder?.keep(new Set(peers.values()));
+  }
+
+  /**
+   * Adopts the smallest message size limit of all peers. A message that a peer cannot receive would be resent forever.
+   */
+  #fitMessages(): void {
+    let limit = this.#transport.capabilities.maxMessageBytes;
+    for (const [peer, bytes] of this.#peerMessageLimits) if (this.#peers.has(peer)) limit = Math.min(limit, bytes);
+    if (limit === this.#maxMessageBytes) return;
+    this.#maxMessageBytes = limit;
+    for (const group of this.#groups.drivers.values()) group.fitMessages();
+  }
+
+  #diskWritten(batch: readonly PendingWrite[], milliseconds: number): void {
+    if (!this.events.isWatched('diskWritten')) return;
+    let entries = 0;
+    let bytes = 0;
+    for (const { size } of batch) {
+      entries += size.entries;
+      bytes += size.bytes;
+    }
+    this.events.emit('diskWritten', { milliseconds, groups: batch.length, entries, bytes });
+  }
+
+  #storageFailed(error: StorageFailedError): void {
+    for (const group of this.#groups.drivers.values()) group.stop(error);
+    this.#scheduler.ask();
+  }
+
+  /**
+   * Transfers leadership, so that the other nodes need not wait for an election timeout, and closes. A leader first
+   * has its last writes compared. Each of the two steps takes at most its group's `electionTimeoutMin`.
+   */
+  shutdown(): Promise<void> {
+    // If the host is already closing, return that promise.
+    this.#shuttingDown ??= this.#closing ?? this.#handOverAndClose();
+    return this.#shuttingDown;
+  }
+
+  async #handOverAndClose(): Promise<void> {
+    await this.handOver();
+    await this.close();
+  }
+
+  /**
+   * Transfers the leadership of all groups, as the first step of `shutdown`. The node keeps running as a follower, so
+   * pending calls can complete. It remains the leader if no other node takes over in time.
+   */
+  async handOver(): Promise<void> {
+    await Promise.all([...this.#groups.drivers.values()].map((group) => group.handOver()));
+  }
+
+  /**
+   * Settles pending calls, waits for the disk write in flight, and closes the transport and the storage. Idempotent.
+   */
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    this.#groups.close();
+    this.#closed = true;
+    this.#found.close();
+    this.#requests.close();
+    this.#scheduler.close();
+    // A group that stopped in this turn may have a final message, such as a removed leader's to its successor.
+    this.#outbox.flush();
+    // Give aborted service methods one turn to send their final responses.
+    if (this.#mounts.close()) await new Promise<void>((resolve) => this.#clock.defer(resolve));
+    const results = await Promise.allSettled([
+      this.#transport.close(),
+      this.#forwarder?.close(),
+      this.#disk.close(),
+      this.#snapshots?.close(),
+    ]);
+    await this.#groups.ended();
+    results.push(...(await Promise.allSettled([this.#storage.close()])));
+    this.events.clear();
+    for (const result of results) {
+      if (result.status === 'rejected')
+        throw result.reason instanceof Error ? result.reason : new RaftError('INTERNAL', String(result.reason));
+    }
+  }
+
+  /** As `shutdown`. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.shutdown();
+  }
+}

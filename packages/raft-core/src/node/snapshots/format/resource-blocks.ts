@@ -1,0 +1,155 @@
+import { copyBytes } from '../../../model/copy-bytes.js';
+import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
+import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
+import { SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
+
+/**
+ * A snapshot resource: eight bytes ("lolsnap" and the version of this format), then blocks. Little endian.
+ *
+ * | offset | bytes | field |
+ * |---|---|---|
+ * | 0 | 4 | length of the payload |
+ * | 4 | 4 | CRC-32C of everything from offset 8 on |
+ * | 8 | 1 | kind |
+ * | 9 | | payload |
+ *
+ * Order: one `Header`, `Sessions` up to an empty one, any number of `State`, one `End` with the state's size in bytes.
+ */
+export const BlockKind = {
+  /** The `ResourceHeader` as JSON. */
+  Header: 1,
+  /** The session table (rule 14), in parts: see `encodeSessions`. */
+  Sessions: 2,
+  /** Bytes of the app. */
+  State: 3,
+  End: 4,
+} as const;
+export type BlockKind = (typeof BlockKind)[keyof typeof BlockKind];
+
+export interface Block {
+  readonly kind: BlockKind;
+  /** A view into what was read. */
+  readonly payload: Uint8Array;
+}
+
+const BLOCK_HEADER_BYTES = 9;
+/** The maximum payload of a block, which bounds a reader's memory. */
+export const MAX_BLOCK_BYTES = 1024 * 1024;
+const MAGIC = Uint8Array.of(0x6c, 0x6f, 0x6c, 0x73, 0x6e, 0x61, 0x70, SNAPSHOT_VERSION);
+
+export function encodeMagic(): Uint8Array {
+  return copyBytes(MAGIC);
+}
+
+/** @param checksum of the payload. */
+export function encodeBlock(kind: BlockKind, payload: Uint8Array, checksum = crc32c(payload)): Uint8Array {
+  const bytes = new Uint8Array(BLOCK_HEADER_BYTES + payload.length);
+  const view = new DataView(bytes.buffer);
+  view.setUint32(0, payload.length, true);
+  view.setUint8(8, kind);
+  bytes.set(payload, BLOCK_HEADER_BYTES);
+  view.setUint32(4, combineCrc32c(crc32c(bytes, 8, BLOCK_HEADER_BYTES), checksum, payload.length), true);
+  return bytes;
+}
+
+/** Bytes of a resource with their CRC-32C. */
+export interface SummedBytes {
+  readonly bytes: Uint8Array;
+  readonly checksum: number;
+}
+
+/** Encodes a block and also returns the checksum of all its bytes. One pass over the payload serves both checksums. */
+export function encodeSummedBlock(kind: BlockKind, payload: Uint8Array, checksum = crc32c(payload)): SummedBytes {
+  const bytes = encodeBlock(kind, payload, checksum);
+  return { bytes, checksum: combineCrc32c(crc32c(bytes, 0, BLOCK_HEADER_BYTES), checksum, payload.length) };
+}
+
+function isBlockKind(kind: number): kind is BlockKind {
+  return kind >= BlockKind.Header && kind <= BlockKind.End;
+}
+
+/** Reads exact byte counts from a stream of pieces. */
+class PieceReader {
+  readonly #source: AsyncIterator<Uint8Array>;
+  #buffered: Uint8Array = new Uint8Array(0);
+
+  constructor(source: AsyncIterator<Uint8Array>) {
+    this.#source = source;
+  }
+
+  /** The next `length` bytes, or fewer if the stream ends first. */
+  async take(length: number): Promise<Uint8Array> {
+    if (this.#buffered.length < length) await this.#gather(length);
+    const taken = this.#buffered.subarray(0, length);
+    this.#buffered = this.#buffered.subarray(length);
+    return taken;
+  }
+
+  async #gather(length: number): Promise<void> {
+    const parts = [this.#buffered];
+    let size = this.#buffered.length;
+    while (size < length) {
+      const next = await this.#source.next();
+      if (next.done === true) break;
+      parts.push(next.value);
+      size += next.value.length;
+    }
+    const joined = new Uint8Array(size);
+    let at = 0;
+    for (const part of parts) {
+      joined.set(part, at);
+      at += part.length;
+    }
+    this.#buffered = joined;
+  }
+}
+
+/**
+ * Yields the verified blocks of a resource. No bytes may follow the `End` block.
+ * @throws {CorruptionError} on damage.
+ * @throws {UnknownEntryError} on a version or kind of block that this build does not know.
+ */
+export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGenerator<Block, void, undefined> {
+  const iterator = source[Symbol.asyncIterator]();
+  const reader = new PieceReader(iterator);
+  try {
+    checkMagic(await reader.take(MAGIC.length));
+    for (;;) {
+      const block = await readBlock(reader);
+      if (block.kind === BlockKind.End && (await reader.take(1)).length > 0)
+        throw new CorruptionError('a snapshot has bytes after its end');
+      yield block;
+      if (block.kind === BlockKind.End) return;
+    }
+  } finally {
+    await iterator.return?.();
+  }
+}
+
+function checkMagic(found: Uint8Array): void {
+  const name = MAGIC.length - 1;
+  for (let i = 0; i < name; i++) if (found[i] !== MAGIC[i]) throw new CorruptionError('this is no snapshot of lol');
+  const version = found[name] ?? 0;
+  if (version === 0) throw new CorruptionError('a snapshot has no version');
+  if (version > SNAPSHOT_VERSION)
+    throw new UnknownEntryError(
+      `a snapshot has version ${version}, and this build knows up to ${SNAPSHOT_VERSION}: run a newer build`,
+    );
+}
+
+async function readBlock(reader: PieceReader): Promise<Block> {
+  const header = await reader.take(BLOCK_HEADER_BYTES);
+  if (header.length < BLOCK_HEADER_BYTES) throw new CorruptionError('a snapshot is cut short');
+  const view = new DataView(header.buffer, header.byteOffset, header.byteLength);
+  const length = view.getUint32(0, true);
+  const checksum = view.getUint32(4, true);
+  const kind = view.getUint8(8);
+  if (length > MAX_BLOCK_BYTES) throw new CorruptionError(`a block of a snapshot claims ${length} bytes`);
+  const payload = await reader.take(length);
+  if (payload.length < length) throw new CorruptionError('a snapshot is cut short');
+  if (crc32c(payload, 0, length, crc32c(Uint8Array.of(kind))) !== checksum)
+    throw new CorruptionError('a block of a snapshot fails its checksum');
+  if (!isBlockKind(kind))
+    throw new UnknownEntryError(`a snapshot has a block of kind ${kind}, which this build does not know`);
+  return { kind, payload };
+}

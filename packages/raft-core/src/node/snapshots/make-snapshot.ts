@@ -1,0 +1,105 @@
+import { settingsOf } from '../../model/configuration.js';
+import { AbortedError, InvalidArgumentError } from '../../model/errors.js';
+import { drawHex128 } from '../../model/ids.js';
+import { SNAPSHOT_VERSION, tagged } from '../../model/snapshot-record.js';
+import type { SnapshotRecord, TaggedRecord } from '../../model/state.js';
+import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
+import { SessionTable, type FrozenSessions } from '../../sessions/session-table.js';
+import { encodeSessions } from '../../sessions/table-codec.js';
+import { classifyBatch } from '../group/classify-batch.js';
+import { TimeSlicer } from '../time-slicer.js';
+import { BlockBuffer } from './format/block-buffer.js';
+import { encodeSummedResource, type ResourceHeader } from './format/resource.js';
+import type { SnapshotDeps } from './deps.js';
+import { RecordedSnapshot, storePieces } from './stored.js';
+
+/**
+ * Makes a snapshot of the applied state and stores it. The view is taken synchronously, so the app must be idle.
+ * Writing runs in the background once `before` has resolved. A failure leaves nothing behind.
+ * @param isUrgent Whether the snapshot is being waited for. If not, the work is throttled.
+ */
+export function makeSnapshot(
+  deps: SnapshotDeps,
+  method: 'copy' | 'fold',
+  signal: AbortSignal,
+  before: Promise<void> | undefined,
+  isUrgent: () => boolean,
+): Promise<TaggedRecord> {
+  const { consensus, applier, owner } = deps;
+  const index = applier.applied;
+  const { term, configuration, configurationIndex } = consensus.describe(index);
+  const header: ResourceHeader = {
+    cluster: owner.cluster,
+    group: deps.group,
+    index,
+    term,
+    time: applier.appliedTime,
+    configuration,
+    configurationIndex,
+    results: deps.comparison.storeResults(),
+  };
+  let source: SnapshotSource;
+  try {
+    source = beginSource(deps, method, index, signal);
+  } catch (error) {
+    return Promise.reject(error instanceof Error ? error : new Error(String(error)));
+  }
+  return store(deps, header, applier.sessions.freeze(), source, signal, before, isUrgent);
+}
+
+function beginSource(deps: SnapshotDeps, method: 'copy' | 'fold', index: number, signal: AbortSignal): SnapshotSource {
+  const { app } = deps;
+  if (app.snapshot !== undefined && (method === 'copy' || app.fold === undefined)) return app.snapshot();
+  if (app.fold === undefined)
+    throw new InvalidArgumentError('the app makes no snapshots: it has no snapshot() and no fold()');
+  const { snapshot } = deps.consensus.state;
+  const record = tagged(snapshot);
+  const old = record === undefined ? undefined : new RecordedSnapshot(deps.store, deps.clock, record, signal);
+  return app.fold(old, commandsBetween(deps, snapshot, old, index, signal));
+}
+
+/** The commands that `apply` saw, found by replaying the log against the old snapshot's session table. */
+async function* commandsBetween(
+  deps: SnapshotDeps,
+  base: SnapshotRecord,
+  old: RecordedSnapshot | undefined,
+  to: number,
+  signal: AbortSignal,
+): AsyncGenerator<readonly AppliedCommand[], void, undefined> {
+  const table = old === undefined ? new SessionTable(settingsOf(base.configuration)) : await old.table();
+  const slicer = new TimeSlicer(deps.clock);
+  for (let next = base.index + 1; next <= to; ) {
+    if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+    const batch = await deps.entries(next, to, deps.maxReadBytes);
+    batch.verify();
+    const { commands } = classifyBatch(table, batch);
+    table.forgo(batch.lastIndex);
+    if (commands.length > 0) yield commands;
+    next = batch.lastIndex + 1;
+    await slicer.yieldIfDue();
+  }
+}
+
+async function store(
+  deps: SnapshotDeps,
+  header: ResourceHeader,
+  sessions: FrozenSessions,
+  source: SnapshotSource,
+  signal: AbortSignal,
+  before: Promise<void> | undefined,
+  isUrgent: () => boolean,
+): Promise<TaggedRecord> {
+  const { index, term, time, configuration, configurationIndex } = header;
+  try {
+    // Call the app first, so that no resource exists yet if it throws.
+    const buffer = new BlockBuffer();
+    const pieces = encodeSummedResource(header, encodeSessions(sessions), source.read(buffer), buffer);
+    await before;
+    const nonce = drawHex128(() => deps.clock.random());
+    const writer = await deps.store.create(deps.owner, { index, term, nonce }, signal);
+    const saved = await storePieces(writer, deps.clock, pieces, signal, isUrgent);
+    return { ...saved, index, term, time, configuration, configurationIndex, version: SNAPSHOT_VERSION };
+  } finally {
+    source.release?.();
+  }
+}

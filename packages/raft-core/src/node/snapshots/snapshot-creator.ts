@@ -1,0 +1,310 @@
+import { isBlank } from '../../model/configuration.js';
+import { ClosedError, OverloadedError, RaftError, UnavailableError } from '../../model/errors.js';
+import type { TaggedRecord } from '../../model/state.js';
+import { messageOf } from '../calls/call-errors.js';
+import { trailingOf, type CompactionOptions } from './compaction-options.js';
+import type { Job } from './job.js';
+import type { SnapshotRetention } from './snapshot-retention.js';
+import { makeSnapshot } from './make-snapshot.js';
+import { isDamage } from './snapshot-reader.js';
+import type { SnapshotDeps } from './deps.js';
+
+/** Callers that wait for a snapshot (rule 18). */
+const MAX_WAITERS = 1024;
+
+export interface TakenSnapshot {
+  readonly index: number;
+  readonly size: number;
+}
+
+interface Waiter {
+  /** It is satisfied by a snapshot at this index or a later one. */
+  readonly index: number;
+  readonly resolve: (taken: TakenSnapshot) => void;
+  readonly reject: (error: RaftError) => void;
+}
+
+export interface SnapshotCreatorHooks {
+  /** Whether no conflicting snapshot work is in progress. */
+  isFree(): boolean;
+  /** The snapshot is recorded, and the entries it covers may be compacted. */
+  recorded(record: TaggedRecord): void;
+}
+
+/** Takes and records snapshots of the local state when they are due or requested, one at a time. */
+export class SnapshotCreator {
+  readonly #deps: SnapshotDeps;
+  readonly #retention: SnapshotRetention;
+  readonly #options: () => CompactionOptions;
+  readonly #hooks: SnapshotCreatorHooks;
+  #making: Job | undefined;
+  /** Made, but not recorded yet: its last entry may not be durable here. */
+  #made: (TaggedRecord & { readonly begun: number }) | undefined;
+  #recording: Promise<void> | undefined;
+  #wanted = false;
+  /** Whether the recorded snapshot is damaged. It then cannot be folded, and may be replaced at the same index. */
+  #isBaseLost = false;
+  #waiters: Waiter[] = [];
+  #lastAt: number;
+  #failures = 0;
+  #failure: unknown;
+  #retryAt = -Infinity;
+  #stopped = false;
+
+  constructor(
+    deps: SnapshotDeps,
+    retention: SnapshotRetention,
+    options: () => CompactionOptions,
+    hooks: SnapshotCreatorHooks,
+  ) {
+    this.#deps = deps;
+    this.#retention = retention;
+    this.#options = options;
+    this.#hooks = hooks;
+    this.#lastAt = deps.clock.now();
+  }
+
+  get isBusy(): boolean {
+    return this.#making !== undefined || this.#made !== undefined;
+  }
+
+  get isMaking(): boolean {
+    return this.#making !== undefined;
+  }
+
+  /** The error message of the last attempt. Undefined if it succeeded. */
+  get failure(): string | undefined {
+    return this.#failure === undefined ? undefined : messageOf(this.#failure);
+  }
+
+  // ---- scheduling ----
+
+  get deadline(): number {
+    if (this.#stopped || !this.#mayTake) return Infinity;
+    const due = this.#isRequested ? this.#retryAt : this.#lastAt + this.#options().interval;
+    return Math.max(due, this.#retryAt);
+  }
+
+  get #isRequested(): boolean {
+    return this.#wanted || this.#waiters.length > 0;
+  }
+
+  /** Whether the recorded snapshot covers `index`. A damaged one does not cover its own index. */
+  #isCovered(index: number): boolean {
+    const { snapshot } = this.#deps.consensus.state;
+    return index < snapshot.index || (index === snapshot.index && !this.#isBaseLost);
+  }
+
+  /** Whether the app is idle, no conflicting work is in progress, and the recorded snapshot is out of date. */
+  get #mayTake(): boolean {
+    const { consensus, applier } = this.#deps;
+    const { state } = consensus;
+    return (
+      !applier.busy &&
+      !applier.held &&
+      !this.#isCovered(applier.applied) &&
+      !this.isBusy &&
+      this.#hooks.isFree() &&
+      state.installing === undefined &&
+      !state.unreadable &&
+      this.#knowsMembers &&
+      !this.#deps.comparison.blocksSnapshot(this.#isRequested)
+    );
+  }
+
+  /**
+   * A joining node applies its first entries before it knows a configuration. A snapshot of those would have no
+   * members. If the change that added the node is lost, it never learns one.
+   */
+  get #knowsMembers(): boolean {
+    const { consensus, applier } = this.#deps;
+    return !isBlank(consensus.state.configurations.at(applier.applied).configuration);
+  }
+
+  /** Takes a snapshot if one is due. Call it when the app becomes idle. */
+  consider(): void {
+    if (this.#stopped || !this.#mayTake) return;
+    const now = this.#deps.clock.now();
+    if (now < this.#retryAt || !(this.#isRequested || this.#isDue(now))) return;
+    this.#begin(now);
+  }
+
+  #isDue(now: number): boolean {
+    const { entries, bytes, growth, interval } = this.#options();
+    const { state } = this.#deps.consensus;
+    const { index, size } = state.snapshot;
+    const grown = state.log.bytesAfter(index);
+    const due = this.#deps.applier.applied - index >= entries || grown >= bytes;
+    return (due && grown >= growth * size) || now >= this.#lastAt + interval || this.#appWantsSnapshot();
+  }
+
+  #appWantsSnapshot(): boolean {
+    try {
+      return this.#deps.app.wantsSnapshot?.() === true;
+    } catch (error) {
+      this.#backOff(error);
+      return false;
+    }
+  }
+
+  /** Requests a snapshot as soon as one can be taken. */
+  request(): void {
+    this.#wanted = true;
+    this.consider();
+  }
+
+  /** Replaces the damaged recorded snapshot with a fresh copy, even if nothing was applied since. */
+  replace(): void {
+    this.#isBaseLost = true;
+    this.request();
+  }
+
+  /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
+  take(): Promise<TakenSnapshot> {
+    const { state } = this.#deps.consensus;
+    const { applied } = this.#deps.applier;
+    const { index, size, tag } = state.snapshot;
+    if (this.#stopped) return Promise.reject(new ClosedError('the group'));
+    const { refusal } = this.#deps.comparison;
+    if (refusal !== undefined) return Promise.reject(refusal);
+    if (state.unreadable)
+      return Promise.reject(new UnavailableError('the app has no state: its snapshot cannot be read', 'not_applied'));
+    if (tag !== undefined && this.#isCovered(applied)) return Promise.resolve({ index, size });
+    if (applied === 0)
+      return Promise.reject(
+        new UnavailableError('nothing is applied yet: there is nothing to take a snapshot of', 'not_applied'),
+      );
+    if (!this.#knowsMembers)
+      return Promise.reject(
+        new UnavailableError('this node has joined and does not know the members yet: ask another one', 'not_applied'),
+      );
+    if (this.#waiters.length >= MAX_WAITERS)
+      return Promise.reject(new OverloadedError('too many callers wait for a snapshot'));
+    return new Promise((resolve, reject) => {
+      this.#waiters.push({ index: applied, resolve, reject });
+      this.#retryAt = -Infinity;
+      this.consider();
+      this.#deps.wake();
+    });
+  }
+
+  // ---- creating ----
+
+  #begin(now: number): void {
+    const stop = new AbortController();
+    const { signal } = stop;
+    this.#wanted = false;
+    const method = this.#isBaseLost ? 'copy' : this.#options().method;
+    const made = makeSnapshot(this.#deps, method, signal, this.#retention.stopCollecting(), () => this.#isRequested);
+    const done = made.then(
+      (record) => {
+        this.#making = undefined;
+        this.#keep({ ...record, begun: now });
+      },
+      (error: unknown) => {
+        this.#making = undefined;
+        // An abort, such as in favour of a fetched snapshot, is not a failure.
+        if (signal.aborted) return;
+        if (method === 'fold' && isDamage(error)) this.#isBaseLost = true;
+        this.#failed(error);
+      },
+    );
+    this.#making = { stop, done };
+  }
+
+  #keep(made: TaggedRecord & { readonly begun: number }): void {
+    if (this.#stopped || this.#isCovered(made.index)) {
+      void this.#retention.delete(made.tag);
+      return;
+    }
+    this.#made = made;
+    this.durable();
+  }
+
+  /** Records the finished snapshot once its entries are durable. The record must not be ahead of the log. */
+  durable(): void {
+    const made = this.#made;
+    const { state } = this.#deps.consensus;
+    if (made === undefined || this.#recording !== undefined || state.log.durableIndex < made.index) return;
+    const { begun, ...record } = made;
+    this.#recording = new Promise((resolve) => {
+      this.#deps.record(record, () => {
+        this.#recording = undefined;
+        this.#made = undefined;
+        this.#finished(record, begun);
+        resolve();
+      });
+    });
+  }
+
+  #finished(record: TaggedRecord, begun: number): void {
+    const { clock, events, group } = this.#deps;
+    const { index, size } = record;
+    const now = clock.now();
+    this.#isBaseLost = false;
+    this.#failures = 0;
+    this.#failure = undefined;
+    this.#lastAt = now;
+    this.#deps.step({ type: 'snapshotRecorded', now, record, trailing: trailingOf(this.#options()) });
+    if (this.#stopped) return;
+    this.#hooks.recorded(record);
+    events.emit('snapshotTaken', { group, index, size, milliseconds: now - begun });
+  }
+
+  /** Fails the waiting callers, and retries after a backoff. */
+  #failed(error: unknown): void {
+    this.#wanted = true;
+    this.#backOff(error);
+    this.fail(error instanceof RaftError ? error : new RaftError('APP_FAILED', messageOf(error), { cause: error }));
+    this.#deps.wake();
+  }
+
+  #backOff(error: unknown): void {
+    const { clock, events, group } = this.#deps;
+    const { retryMin, retryMax } = this.#options();
+    this.#failure = error;
+    this.#retryAt = clock.now() + Math.min(retryMin * 2 ** this.#failures++, retryMax);
+    events.emit('snapshotFailed', { group, what: 'take', error });
+  }
+
+  // ---- notifications ----
+
+  /** Restarts the interval after a snapshot was installed. */
+  installed(): void {
+    this.#isBaseLost = false;
+    this.#wanted = false;
+    this.#lastAt = this.#deps.clock.now();
+  }
+
+  /** Resolves the callers that this snapshot satisfies, whether it was taken or fetched. */
+  resolveWaiters({ index, size }: TaggedRecord): void {
+    const served = this.#waiters.filter((waiter) => waiter.index <= index);
+    this.#waiters = this.#waiters.filter((waiter) => waiter.index > index);
+    for (const { resolve } of served) resolve({ index, size });
+  }
+
+  /** Rejects all waiting callers. */
+  fail(error: RaftError): void {
+    for (const { reject } of this.#waiters.splice(0)) reject(error);
+  }
+
+  /** Abandons the snapshot in progress, so that it is not recorded after a fetched one. */
+  async abort(): Promise<void> {
+    this.#making?.stop.abort();
+    await this.#making?.done;
+    await this.#recording;
+    const made = this.#made;
+    this.#made = undefined;
+    if (made !== undefined) await this.#retention.delete(made.tag);
+  }
+
+  stop(error: RaftError): void {
+    this.#stopped = true;
+    this.#making?.stop.abort();
+    this.fail(error);
+  }
+
+  async ended(): Promise<void> {
+    await this.#making?.done;
+  }
+}

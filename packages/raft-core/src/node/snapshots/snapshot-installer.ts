@@ -1,0 +1,117 @@
+import { AppFailedError, UnknownEntryError } from '../../model/errors.js';
+import { tagged } from '../../model/snapshot-record.js';
+import type { TaggedRecord } from '../../model/state.js';
+import type { SessionTable } from '../../sessions/session-table.js';
+import type { CompactionOptions } from './compaction-options.js';
+import type { Job } from './job.js';
+import type { SnapshotDeps } from './deps.js';
+import { RecordedSnapshot } from './stored.js';
+
+export interface SnapshotInstallerHooks {
+  /** Whether installing the recorded snapshot may be retried, because no other is about to replace it. */
+  mayTryAgain(): boolean;
+  /** The app has this state. */
+  installed(record: TaggedRecord): void;
+  /** The app has no state any more. */
+  unreadable(): void;
+}
+
+/** Installs recorded snapshots in the app: atomically, one at a time, and while no command or query runs. */
+export class SnapshotInstaller {
+  readonly #deps: SnapshotDeps;
+  readonly #options: () => CompactionOptions;
+  readonly #hooks: SnapshotInstallerHooks;
+  #job: Job | undefined;
+  /** When the recorded snapshot, which could not be read, is tried again. */
+  #rereadAt = Infinity;
+  #rereads = 0;
+  #stopped = false;
+
+  constructor(deps: SnapshotDeps, options: () => CompactionOptions, hooks: SnapshotInstallerHooks) {
+    this.#deps = deps;
+    this.#options = options;
+    this.#hooks = hooks;
+  }
+
+  get isBusy(): boolean {
+    return this.#job !== undefined;
+  }
+
+  get deadline(): number {
+    return this.#rereadAt;
+  }
+
+  /** The applier must be paused and idle. */
+  begin(record: TaggedRecord): void {
+    const stop = new AbortController();
+    this.#rereadAt = Infinity;
+    this.#deps.applier.replace();
+    this.#job = { stop, done: this.#install(record, stop.signal) };
+  }
+
+  async #install(record: TaggedRecord, signal: AbortSignal): Promise<void> {
+    const { app, store, clock } = this.#deps;
+    const snapshot = new RecordedSnapshot(store, clock, record, signal);
+    const startedAt = clock.now();
+    let thrown: { readonly error: unknown } | undefined;
+    let table: SessionTable | undefined;
+    try {
+      await app.install(snapshot);
+      table = await snapshot.table();
+    } catch (error) {
+      thrown = { error };
+    }
+    this.#job = undefined;
+    if (this.#stopped) return;
+    const { failure } = snapshot;
+    // A retry cannot read a snapshot from a newer build (rule 20).
+    if (failure?.error instanceof UnknownEntryError) this.#deps.stop(failure.error);
+    else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);
+    else if (table === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));
+    else this.#installed(record, table, snapshot, clock.now() - startedAt);
+  }
+
+  #installed(record: TaggedRecord, table: SessionTable, { results }: RecordedSnapshot, milliseconds: number): void {
+    const { clock, events, group, applier } = this.#deps;
+    const { index, time, size } = record;
+    this.#rereads = 0;
+    applier.replaced(index, time, table);
+    this.#deps.installed(index);
+    this.#deps.step({ type: 'snapshotInstalled', now: clock.now() });
+    if (this.#stopped) return;
+    this.#deps.comparison.installed(index, results);
+    this.#hooks.installed(record);
+    events.emit('snapshotInstalled', { group, index, size, milliseconds });
+  }
+
+  /** The node keeps voting and appending, but has no state until the snapshot is readable or another one arrives. */
+  #unreadable(error: unknown, wasAborted: boolean): void {
+    const { clock, events, group } = this.#deps;
+    const { retryMin, retryMax } = this.#options();
+    if (!wasAborted) events.emit('snapshotFailed', { group, what: 'read', error });
+    this.#rereadAt = clock.now() + Math.min(retryMin * 2 ** this.#rereads++, retryMax);
+    this.#hooks.unreadable();
+    this.#deps.step({ type: 'snapshotUnreadable', now: clock.now() });
+    this.#deps.wake();
+  }
+
+  tick(now: number): void {
+    if (now < this.#rereadAt) return;
+    const { snapshot, installing } = this.#deps.consensus.state;
+    const mayTryAgain = this.#hooks.mayTryAgain();
+    this.#rereadAt = mayTryAgain ? Infinity : now + this.#options().retryMin;
+    const record = tagged(snapshot);
+    if (mayTryAgain && installing === undefined && !this.isBusy && record !== undefined) this.begin(record);
+  }
+
+  /** Aborts the running install in favour of another snapshot. Resolves when the app's `install` has ended. */
+  async abort(): Promise<void> {
+    this.#job?.stop.abort();
+    await this.#job?.done;
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.#job?.stop.abort();
+  }
+}

@@ -1,0 +1,105 @@
+import { crc32c } from '../../model/crc32c.js';
+import { CorruptionError, SnapshotNotFoundError, UnavailableError } from '../../model/errors.js';
+import { MAX_CHUNK_BYTES } from '../../model/messages.js';
+import type { SnapshotPart } from '../../model/service.js';
+import { sameTag, tagged } from '../../model/snapshot-record.js';
+import type { SnapshotTag } from '../../model/state.js';
+import type { SnapshotRetention } from './snapshot-retention.js';
+import type { SnapshotDeps } from './deps.js';
+import { checkMeasure, measureResource } from './stored.js';
+
+/** Whether the resource itself is corrupt or missing, as opposed to a failure to access the store. */
+export function isDamage(error: unknown): boolean {
+  return error instanceof CorruptionError || error instanceof SnapshotNotFoundError;
+}
+
+/** Reads the recorded snapshot for callers, and detects if it is damaged. */
+export class SnapshotReader {
+  readonly #deps: SnapshotDeps;
+  readonly #retention: Pick<SnapshotRetention, 'pin'>;
+  readonly #onDamaged: () => void;
+  /** The last snapshot that was, or is being, verified after a peer rejected it. */
+  #verified: SnapshotTag | undefined;
+  readonly #stop = new AbortController();
+
+  constructor(deps: SnapshotDeps, retention: Pick<SnapshotRetention, 'pin'>, onDamaged: () => void) {
+    this.#deps = deps;
+    this.#retention = retention;
+    this.#onDamaged = onDamaged;
+  }
+
+  stop(): void {
+    this.#stop.abort();
+  }
+
+  /** Streams the recorded snapshot. @throws {CorruptionError} at the end, if its size or checksum is wrong. */
+  async *read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
+    this.#refuseIfDiverged();
+    const recorded = tagged(this.#deps.consensus.state.snapshot);
+    if (recorded === undefined)
+      throw new UnavailableError('this node has no snapshot yet: take one first', 'not_applied');
+    const { tag, index, size } = recorded;
+    let offset = 0;
+    let checksum = 0;
+    for await (const piece of this.#open(tag, signal)) {
+      checksum = crc32c(piece, 0, piece.length, checksum);
+      for (let at = 0; at < piece.length; at += MAX_CHUNK_BYTES) {
+        const bytes = piece.subarray(at, at + MAX_CHUNK_BYTES);
+        this.#refuseIfDiverged();
+        this.#retention.pin(tag);
+        yield { type: 'snapshotPart', index, size, offset, bytes };
+        offset += bytes.length;
+      }
+    }
+    try {
+      checkMeasure({ size: offset, checksum }, recorded);
+    } catch (error) {
+      this.onReadError(tag, error);
+      throw error;
+    }
+  }
+
+  #refuseIfDiverged(): void {
+    const { refusal } = this.#deps.comparison;
+    if (refusal !== undefined) throw refusal;
+  }
+
+  async *#open(tag: SnapshotTag, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
+    try {
+      yield* this.#deps.store.open(tag, { signal });
+    } catch (error) {
+      this.onReadError(tag, error);
+      throw error;
+    }
+  }
+
+  /** Handles a failed read of `tag`. If the recorded snapshot is damaged, requests a replacement. */
+  onReadError(tag: SnapshotTag, error: unknown): void {
+    if (!isDamage(error)) return;
+    const recorded = tagged(this.#deps.consensus.state.snapshot);
+    if (recorded !== undefined && sameTag(recorded.tag, tag)) this.#onDamaged();
+  }
+
+  /** Verifies the recorded snapshot after a peer could not use it. Each snapshot is verified once. */
+  async verify(): Promise<void> {
+    const { store, clock, consensus, events, group } = this.#deps;
+    const recorded = tagged(consensus.state.snapshot);
+    if (recorded === undefined) return;
+    const { tag } = recorded;
+    if (this.#verified !== undefined && sameTag(this.#verified, tag)) return;
+    this.#verified = tag;
+    const pin = (): void => {
+      this.#retention.pin(tag);
+    };
+    pin();
+    try {
+      checkMeasure(await measureResource(store, clock, tag, this.#stop.signal, pin), recorded);
+    } catch (error) {
+      if (this.#stop.signal.aborted) return;
+      // The check was inconclusive, so allow another.
+      if (!isDamage(error)) this.#verified = undefined;
+      events.emit('snapshotFailed', { group, what: 'read', error });
+      this.onReadError(tag, error);
+    }
+  }
+}

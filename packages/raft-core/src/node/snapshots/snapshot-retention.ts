@@ -1,0 +1,154 @@
+import { ClosedError } from '../../model/errors.js';
+import { sameTag } from '../../model/snapshot-record.js';
+import type { SnapshotTag } from '../../model/state.js';
+import { parseSnapshotTag, sameSnapshotOwner } from '../../ports/snapshot-names.js';
+import type { ListedSnapshot, SnapshotName, SnapshotOwner } from '../../ports/snapshots.js';
+import type { CompactionOptions } from './compaction-options.js';
+import type { SnapshotDeps } from './deps.js';
+
+interface Retained {
+  readonly tag: SnapshotTag;
+  /** The snapshot is not deleted before this time, because it is being read or was offered. */
+  pinnedUntil: number;
+}
+
+/** The name in the tag, if the tag belongs to `owner`. */
+function nameOf(tag: SnapshotTag, owner: SnapshotOwner): SnapshotName | undefined {
+  const named = parseSnapshotTag(tag);
+  return named !== undefined && sameSnapshotOwner(named.owner, owner) ? named.name : undefined;
+}
+
+function isOlder(a: SnapshotName, b: SnapshotName): boolean {
+  return a.index < b.index || (a.index === b.index && a.term < b.term);
+}
+
+/**
+ * Retains the recorded snapshot, some older ones, and pinned ones. Deletes all other resources of this owner,
+ * including leftovers of crashes.
+ *
+ * After a restart only the recorded snapshot is known. The others are classified by name: older ones are retained as
+ * its predecessors, newest first. The remaining ones were never recorded.
+ */
+export class SnapshotRetention {
+  readonly #deps: SnapshotDeps;
+  readonly #options: () => CompactionOptions;
+  /** Oldest first; the last one is recorded. */
+  #retained: Retained[] = [];
+  #collecting: { readonly stop: AbortController; readonly done: Promise<void> } | undefined;
+
+  constructor(deps: SnapshotDeps, options: () => CompactionOptions) {
+    this.#deps = deps;
+    this.#options = options;
+  }
+
+  /** Makes `tag` the recorded snapshot. Returns false if it was already retained. */
+  recorded(tag: SnapshotTag): boolean {
+    if (this.holds(tag)) return false;
+    this.#retained.push({ tag, pinnedUntil: -Infinity });
+    return true;
+  }
+
+  holds(tag: SnapshotTag): boolean {
+    return this.#find(tag) !== undefined;
+  }
+
+  #find(tag: SnapshotTag): Retained | undefined {
+    return this.#retained.find((retained) => sameTag(retained.tag, tag));
+  }
+
+  /** Retains a snapshot for at least `pinLimit` from now, even if newer ones are recorded. */
+  pin(tag: SnapshotTag): void {
+    const retained = this.#find(tag);
+    if (retained === undefined) return;
+    retained.pinnedUntil = Math.max(retained.pinnedUntil, this.#deps.clock.now() + this.#options().pinLimit);
+  }
+
+  /** When the next pin of a surplus snapshot expires. */
+  get deadline(): number {
+    if (this.#retained.length <= this.#options().keep) return Infinity;
+    return this.#surplus().reduce((at, { pinnedUntil }) => Math.min(at, pinnedUntil), Infinity);
+  }
+
+  #surplus(): Retained[] {
+    return this.#retained.slice(0, Math.max(0, this.#retained.length - this.#options().keep));
+  }
+
+  /** Deletes unpinned snapshots beyond the newest `keep`. */
+  prune(): void {
+    const now = this.#deps.clock.now();
+    for (const old of this.#surplus()) {
+      if (old.pinnedUntil > now) continue;
+      this.#retained = this.#retained.filter((retained) => retained !== old);
+      void this.delete(old.tag);
+    }
+  }
+
+  /** Never rejects. A failure is reported, and the next collection finds the resource again. */
+  async delete(tag: SnapshotTag): Promise<void> {
+    const { store, owner, events, group } = this.#deps;
+    try {
+      await store.delete(owner, tag);
+    } catch (error) {
+      // The next start collects it.
+      if (error instanceof ClosedError) return;
+      events.emit('snapshotFailed', { group, what: 'delete', error });
+    }
+  }
+
+  /**
+   * Garbage-collects the store. Retains the predecessors of the recorded snapshot, and deletes unrecorded resources
+   * and, if `partial`, incomplete ones. No snapshot may be written meanwhile: call `stopCollecting` before starting one.
+   */
+  collect(partial: boolean): void {
+    if (this.#collecting !== undefined) return;
+    void this.#begin((found) =>
+      found.partial ? partial : !this.holds(found.tag) && !this.#retainIfPredecessor(found.tag),
+    );
+  }
+
+  /** Deletes incomplete snapshots before `index`, which a newer fetch cannot use. Restricted like `collect`. */
+  collectPartial(index: number): Promise<void> {
+    if (this.#collecting !== undefined) return this.#collecting.done;
+    return this.#begin(({ tag, partial }) => partial && (nameOf(tag, this.#deps.owner)?.index ?? index) < index);
+  }
+
+  #begin(isUnwanted: (found: ListedSnapshot) => boolean): Promise<void> {
+    const stop = new AbortController();
+    const done = this.#collect(isUnwanted, stop.signal).catch((error: unknown) => {
+      if (!stop.signal.aborted)
+        this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'delete', error });
+    });
+    const collecting = { stop, done };
+    this.#collecting = collecting;
+    return done.then(() => {
+      if (this.#collecting === collecting) this.#collecting = undefined;
+    });
+  }
+
+  async #collect(isUnwanted: (found: ListedSnapshot) => boolean, signal: AbortSignal): Promise<void> {
+    const { store, owner } = this.#deps;
+    for await (const found of store.list(owner)) {
+      if (signal.aborted) break;
+      if (isUnwanted(found)) await this.delete(found.tag);
+    }
+  }
+
+  /** If the snapshot is older than the recorded one, adds it to the retained ones and returns true. */
+  #retainIfPredecessor(tag: SnapshotTag): boolean {
+    const { owner } = this.#deps;
+    const name = nameOf(tag, owner);
+    const names = this.#retained.map((retained) => nameOf(retained.tag, owner));
+    const recorded = names[names.length - 1];
+    if (name === undefined || recorded === undefined || name.index >= recorded.index) return false;
+    const at = names.findIndex((other) => other === undefined || !isOlder(other, name));
+    this.#retained.splice(at, 0, { tag, pinnedUntil: -Infinity });
+    this.prune();
+    return true;
+  }
+
+  /** Aborts the running collection. Returns undefined if there is none, so that the caller need not wait. */
+  stopCollecting(): Promise<void> | undefined {
+    this.#collecting?.stop.abort();
+    return this.#collecting?.done;
+  }
+}

@@ -1,0 +1,179 @@
+import {
+  CorruptionError,
+  SnapshotExistsError,
+  SnapshotNotFoundError,
+  SnapshotStoreError,
+  UnknownEntryError,
+} from '../../../model/errors.js';
+import { drawHex128, type NodeId } from '../../../model/ids.js';
+import type { TransferMessage } from '../../../model/messages.js';
+import { sameTag, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
+import { sha256Hex } from '../../../model/sha256.js';
+import type { SnapshotRecord, SnapshotTag, TaggedRecord } from '../../../model/state.js';
+import type { Timer } from '../../../ports/clock.js';
+import type { SavedSnapshot, SnapshotName, SnapshotWriter } from '../../../ports/snapshots.js';
+import { Pull } from './pull.js';
+import type { SnapshotDeps } from '../deps.js';
+import { checkMeasure, measureResource } from '../stored.js';
+
+/** How many further local names are tried for a resource whose name is taken. */
+const MAX_NAMES = 8;
+/** How many keep-alives the leader gets within its snapshot timeout. */
+const KEEP_ALIVES_PER_TIMEOUT = 6;
+
+/** A leader's snapshot offer. `record.tag` refers to the leader's store. */
+export interface Offered {
+  readonly from: NodeId;
+  readonly record: TaggedRecord;
+  readonly realm: string | undefined;
+}
+
+export interface SnapshotFetchHooks {
+  /** Bytes per second. */
+  readonly rate: number;
+  readonly onProgress: (received: number) => void;
+  /** Deletes a fetched resource that will not be used. Never rejects. */
+  readonly discard: (tag: SnapshotTag) => Promise<void>;
+}
+
+/** A fetched resource. `measure` is set if its bytes passed through this node. */
+interface Fetched {
+  readonly tag: SnapshotTag;
+  readonly measure?: SavedSnapshot;
+}
+
+/**
+ * Copies an offered snapshot into the local store and verifies it. Adopts it by tag if both stores share a realm, and
+ * otherwise pulls its bytes from the offering node.
+ */
+export class SnapshotFetch {
+  readonly offered: Offered;
+  readonly #deps: SnapshotDeps;
+  readonly #hooks: SnapshotFetchHooks;
+  readonly #stop = new AbortController();
+  #pull: Pull | undefined;
+
+  constructor(deps: SnapshotDeps, offered: Offered, hooks: SnapshotFetchHooks) {
+    this.#deps = deps;
+    this.offered = offered;
+    this.#hooks = hooks;
+  }
+
+  get signal(): AbortSignal {
+    return this.#stop.signal;
+  }
+
+  /** Aborts the fetch. Partial data is kept, so that a later fetch of the same resource can resume. */
+  cancel(): void {
+    this.#stop.abort();
+  }
+
+  /** @returns the record with the local tag. */
+  async run(): Promise<TaggedRecord> {
+    const { record, realm } = this.offered;
+    const { store, clock } = this.#deps;
+    // Refuse the snapshot before it replaces a readable state (rule 20).
+    if (record.version > SNAPSHOT_VERSION)
+      throw new UnknownEntryError(
+        `a snapshot of version ${record.version} is offered, and this build knows up to ${SNAPSHOT_VERSION}: run a newer build`,
+      );
+    const isShared = realm !== undefined && realm === store.realm;
+    const { tag, measure }: Fetched = (isShared ? await this.#adopt() : undefined) ?? (await this.#pullAll());
+    try {
+      const found = measure ?? (await measureResource(store, clock, tag, this.signal, this.#hooks.onProgress));
+      checkMeasure(found, record);
+    } catch (error) {
+      // The resource differs from the offer, or could not be verified.
+      await this.#hooks.discard(tag);
+      throw error;
+    }
+    return { ...record, tag };
+  }
+
+  /** Lets the store copy the resource. No bytes pass through the leader and, if the store can avoid it, this node. */
+  async #adopt(): Promise<Fetched | undefined> {
+    const { store, owner, clock, consensus } = this.#deps;
+    const { record } = this.offered;
+    const interval = consensus.state.options.snapshotPatience / KEEP_ALIVES_PER_TIMEOUT;
+    // A store reports no progress while it copies, and the leader times out a stalled follower. So report one more
+    // byte per interval as a keep-alive.
+    let timer: Timer | undefined;
+    let keepAlives = 0;
+    const keepAlive = (): void => {
+      timer = clock.setTimer(interval, keepAlive);
+      if (++keepAlives < record.size) this.#hooks.onProgress(keepAlives);
+    };
+    timer = clock.setTimer(interval, keepAlive);
+    try {
+      const name = { ...indexAndTerm(record), nonce: this.#drawNonce() };
+      return { tag: await store.adopt(owner, name, record.tag, this.signal) };
+    } catch (error) {
+      // The store can never adopt this resource, so fall back to pulling it.
+      if (error instanceof SnapshotStoreError && !error.retryable) return undefined;
+      throw error;
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  async #pullAll(): Promise<Fetched> {
+    const { record, from } = this.offered;
+    const { clock, consensus } = this.#deps;
+    const writer = await this.#writer();
+    let committing = false;
+    try {
+      if (writer.offset > record.size) throw new CorruptionError('a partial snapshot exceeds the offered size');
+      this.#pull = new Pull({ from, tag: record.tag, size: record.size }, writer, this.#hooks.rate, {
+        clock,
+        idleTimeout: consensus.state.options.snapshotPatience,
+        send: (to, message) => {
+          this.#deps.send(to, message);
+        },
+        onProgress: this.#hooks.onProgress,
+      });
+      await this.#pull.run(this.signal);
+      committing = true;
+      const measure = await writer.commit();
+      return { tag: measure.tag, measure };
+    } catch (error) {
+      const isCorrupt = error instanceof CorruptionError && !committing;
+      await (isCorrupt ? writer.abort() : writer.suspend()).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** Derives the name from the resource, so that a retry finds the partial data of an earlier attempt. */
+  async #writer(): Promise<SnapshotWriter> {
+    const { store, owner } = this.#deps;
+    const { record } = this.offered;
+    for (let attempt = 0; ; attempt++) {
+      const name: SnapshotName = { ...indexAndTerm(record), nonce: resourceNonce(record, attempt) };
+      try {
+        return await store.create(owner, name, this.signal);
+      } catch (error) {
+        // The resource was fetched before. That copy awaits collection, or is the one that has become unreadable.
+        if (!(error instanceof SnapshotExistsError) || attempt >= MAX_NAMES) throw error;
+      }
+    }
+  }
+
+  #drawNonce(): string {
+    return drawHex128(() => this.#deps.clock.random());
+  }
+
+  /** Handles a transfer message. Ignores messages about other resources. */
+  received(from: NodeId, message: TransferMessage): void {
+    if (from !== this.offered.from || !sameTag(message.tag, this.offered.record.tag)) return;
+    if (message.type === 'snapshotChunk') this.#pull?.received(message);
+    else if (message.type === 'snapshotGone')
+      this.#pull?.gone(new SnapshotNotFoundError(`${from} has no such snapshot any more`));
+  }
+}
+
+function indexAndTerm({ index, term }: SnapshotRecord): { index: number; term: number } {
+  return { index, term };
+}
+
+function resourceNonce({ tag, size, checksum, index, term }: TaggedRecord, attempt: number): string {
+  return sha256Hex(JSON.stringify([[...tag], size, checksum, index, term, attempt])).slice(0, 32);
+}

@@ -1,0 +1,106 @@
+import { crc32c } from '../../../model/crc32c.js';
+import { InvalidArgumentError, SnapshotNotFoundError } from '../../../model/errors.js';
+import type { NodeId } from '../../../model/ids.js';
+import { MAX_CHUNK_BYTES, type SnapshotPull } from '../../../model/messages.js';
+import { sameTag } from '../../../model/snapshot-record.js';
+import type { SnapshotTag } from '../../../model/state.js';
+import type { SnapshotRetention } from '../snapshot-retention.js';
+import type { SnapshotReader } from '../snapshot-reader.js';
+import type { SnapshotDeps } from '../deps.js';
+
+/** The limit on queued pulls. Further ones are dropped, and the peer repeats them. */
+const MAX_WAITING = 256;
+/** The limit per peer, so that one peer cannot fill the queue. A peer's window is smaller than this. */
+const MAX_WAITING_PER_PEER = 16;
+
+/**
+ * Serves this node's snapshots one chunk at a time, which bounds the memory and disk load. Pulls are stateless, except
+ * that each pins its snapshot.
+ */
+export class SnapshotServer {
+  readonly #deps: SnapshotDeps;
+  /** Knows which snapshots belong to this group. Only those may be read. */
+  readonly #retention: Pick<SnapshotRetention, 'holds' | 'pin'>;
+  readonly #reader: Pick<SnapshotReader, 'onReadError'>;
+  readonly #stop = new AbortController();
+  readonly #waiting: { from: NodeId; pull: SnapshotPull }[] = [];
+  #busy = false;
+
+  constructor(
+    deps: SnapshotDeps,
+    retention: Pick<SnapshotRetention, 'holds' | 'pin'>,
+    reader: Pick<SnapshotReader, 'onReadError'>,
+  ) {
+    this.#deps = deps;
+    this.#retention = retention;
+    this.#reader = reader;
+  }
+
+  stop(): void {
+    this.#waiting.length = 0;
+    this.#stop.abort();
+  }
+
+  pull(from: NodeId, pull: SnapshotPull): void {
+    this.#retention.pin(pull.tag);
+    if (this.#stop.signal.aborted || this.#waiting.length >= MAX_WAITING) return;
+    // Drop a repeat of a pull that is still queued.
+    const isSame = (other: { from: NodeId; pull: SnapshotPull }): boolean =>
+      other.from === from && other.pull.offset === pull.offset && sameTag(other.pull.tag, pull.tag);
+    if (this.#waiting.some(isSame)) return;
+    if (this.#waiting.filter((other) => other.from === from).length >= MAX_WAITING_PER_PEER) return;
+    this.#waiting.push({ from, pull });
+    if (!this.#busy) void this.#serve();
+  }
+
+  async #serve(): Promise<void> {
+    this.#busy = true;
+    for (;;) {
+      const next = this.#waiting.shift();
+      if (next === undefined) break;
+      await this.#respond(next.from, next.pull);
+    }
+    this.#busy = false;
+  }
+
+  async #respond(to: NodeId, { tag, offset, length }: SnapshotPull): Promise<void> {
+    if (!this.#retention.holds(tag)) {
+      this.#deps.send(to, { type: 'snapshotGone', tag });
+      return;
+    }
+    try {
+      const bytes = await this.#read(tag, offset, Math.min(length, MAX_CHUNK_BYTES));
+      if (this.#stop.signal.aborted) return;
+      // No bytes means that the peer expects a larger resource. A diverged replica serves nothing.
+      if (bytes.length === 0 || this.#deps.comparison.refusal !== undefined) {
+        this.#deps.send(to, { type: 'snapshotGone', tag });
+        return;
+      }
+      this.#deps.send(to, { type: 'snapshotChunk', tag, offset, bytes, checksum: crc32c(bytes) });
+      this.#deps.events.emit('snapshotServed', { group: this.#deps.group, peer: to, bytes: bytes.length });
+    } catch (error) {
+      if (this.#stop.signal.aborted) return;
+      // Report only a missing resource. Other errors may be transient, and the peer repeats its pull.
+      if (error instanceof SnapshotNotFoundError) this.#deps.send(to, { type: 'snapshotGone', tag });
+      this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'serve', error });
+      this.#reader.onReadError(tag, error);
+    }
+  }
+
+  async #read(tag: SnapshotTag, from: number, length: number): Promise<Uint8Array> {
+    const bytes = new Uint8Array(length);
+    let at = 0;
+    try {
+      for await (const piece of this.#deps.store.open(tag, { from, length, signal: this.#stop.signal })) {
+        const part = piece.subarray(0, length - at);
+        bytes.set(part, at);
+        at += part.length;
+        if (at === length) break;
+      }
+    } catch (error) {
+      // `from` is beyond the end.
+      if (!(error instanceof InvalidArgumentError)) throw error;
+    }
+    return bytes.subarray(0, at);
+  }
+}

@@ -1,0 +1,296 @@
+import {
+  type Clock,
+  type Configuration,
+  drawHex128,
+  groupId,
+  type MaybePromise,
+  RaftError,
+  type RaftGroup,
+  type RaftHost,
+  waitFor,
+} from '@lolraft/raft-core';
+import { OtherMapError } from '../client/errors.js';
+import type { DirectoryClient } from '../client/directory-client.js';
+import type { HostsChange } from '../directory/changes.js';
+import { MAP_ID_SINCE, STORES_SINCE } from '../directory/check-change.js';
+import { directoryCodec } from '../directory/directory-app.js';
+import type { ShardPolicy } from '../directory/policy.js';
+import type { ShardMap } from '../directory/shard-map.js';
+import type { Warn } from '../group/warnings.js';
+import type { Key } from '../keys/key-range.js';
+import { COORDINATOR_TIMES, type CoordinatorTimes } from '../moves/move-coordinator.js';
+import type { Reports } from '../survey/reports.js';
+import { raiseGroupVersions } from './group-versions.js';
+import type { HostNote } from './host-note.js';
+import type { LocalReplicas } from './local-replicas.js';
+
+export interface HostAgentOptions {
+  readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup'>;
+  readonly directory: DirectoryClient;
+  readonly note: HostNote;
+  readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
+  /** Gets each map of this service that the host reads. */
+  readonly onMap: (map: ShardMap) => void;
+  /** Fetches the report of the process at the address that the map has for this host. */
+  readonly fetchRegistered: (map: ShardMap) => Promise<Reports[string]>;
+  /** Asks the directory for its cluster id. */
+  readonly fetchClusterId: (map: ShardMap) => Promise<string>;
+  readonly warn: Warn;
+  /** The initial contents of the map. */
+  readonly bootstrap: {
+    readonly group: string;
+    readonly directory: string;
+    readonly replicas: () => MaybePromise<number>;
+    /** The initial split keys. */
+    readonly cuts?: () => MaybePromise<readonly Key[]>;
+  };
+  /** The policy of a new service. */
+  readonly policy?: Partial<ShardPolicy> | undefined;
+  readonly zone?: string;
+  readonly clock: Clock;
+  readonly times: Partial<CoordinatorTimes>;
+  readonly onTrouble?: (what: string, error: unknown) => void;
+}
+
+/** Polls the map for a host, keeps the host's record in it current, and bootstraps the map of a new service. */
+export class HostAgent {
+  readonly #options: HostAgentOptions;
+  readonly #end = new AbortController();
+  #conflict: string | undefined;
+  #removal: string | undefined;
+  #otherCluster: string | undefined;
+  /** Stays set until the host restarts. Otherwise this process could take over while the original restarts. */
+  #duplicate: string | undefined;
+  #running: Promise<void> | undefined;
+  #confirmedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(options: HostAgentOptions) {
+    this.#options = options;
+  }
+
+  /** A readable reason why the host does not follow the map. */
+  get problem(): string | undefined {
+    return this.#conflict ?? this.refusal;
+  }
+
+  /** A readable reason why the host is not part of the service. */
+  get refusal(): string | undefined {
+    return this.#exclusion ?? this.#otherCluster ?? this.#duplicate ?? this.#removal;
+  }
+
+  /** The time of the clock at which the directory last responded with the map of this host. */
+  get confirmedAt(): number {
+    return this.#confirmedAt;
+  }
+
+  start(): void {
+    this.#running ??= this.#run();
+  }
+
+  async #run(): Promise<void> {
+    const { clock, directory, times, onTrouble } = this.#options;
+    while (!this.#isClosed()) {
+      try {
+        await this.#resumeGeneration();
+        await this.#followMap(await directory.read().catch(otherMap));
+      } catch (error) {
+        if (!this.#isClosed()) onTrouble?.('the groups of this host', error);
+      }
+      await waitFor(clock, times.interval ?? COORDINATOR_TIMES.interval, this.#end.signal);
+    }
+  }
+
+  /** A recovery may be interrupted just after it has forced the directory on this host, before any host knows that. */
+  async #resumeGeneration(): Promise<void> {
+    const { note } = this.#options;
+    const own = this.#ownDirectory;
+    if (own?.consensusState.role !== 'leader' || note.generations.inspectedFor.every((each) => each <= note.generation))
+      return;
+    const { value } = await own.read(directoryCodec.query.encode({}), { level: 'local' });
+    await this.stopIfExcluded(directoryCodec.answer.decode(value)?.generation);
+  }
+
+  async #followMap(map: ShardMap): Promise<void> {
+    const { host, note, replicas } = this.#options;
+    this.#conflict = note.conflictWith(map);
+    if (this.#conflict !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#conflict);
+    this.#confirmedAt = this.#options.clock.now();
+    await this.stopIfExcluded(map.generation);
+    if (this.#exclusion !== undefined) throw new RaftError('IDENTITY_MISMATCH', this.#exclusion);
+    if (map.epoch > 0 && !note.hasSeenMap) await this.#refuseOtherCluster(map);
+    this.#removal =
+      map.forgotten?.includes(host.storeId) === true
+        ? `${host.id} was removed from the service: stop it. With an empty data directory, it joins again`
+        : undefined;
+    if (this.#removal === undefined) await this.#refuseDuplicate(map);
+    await note.record(map);
+    if (map.epoch === 0) {
+      await this.#raiseVersion();
+      await this.#createMap();
+      return;
+    }
+    this.#options.onMap(map);
+    replicas.follow(map);
+    if (this.#removal !== undefined) throw new RaftError('REMOVED', this.#removal);
+    await this.#register(map);
+    await this.#completeMap(map);
+    await raiseGroupVersions(host, map);
+  }
+
+  /**
+   * Stops all groups, and deletes nothing, if this host has missed a recovery of the directory.
+   * @param generation Must come from a map with the same id as this host's map.
+   */
+  async stopIfExcluded(generation = 0): Promise<void> {
+    const { host, note, replicas, warn } = this.#options;
+    try {
+      await note.learnGeneration(generation);
+    } finally {
+      if (this.#exclusion !== undefined) {
+        warn('excluded', this.#exclusion);
+        // A change of replicas may wait long for a leader, and may start a group before it ends.
+        const stopAll = (): Promise<unknown> => Promise.all([...host.groups.keys()].map((id) => host.stopGroup(id)));
+        await Promise.all([replicas.close(), stopAll()]);
+        await stopAll();
+      }
+    }
+  }
+
+  get #exclusion(): string | undefined {
+    const { host, note } = this.#options;
+    if (!note.isExcluded) return undefined;
+    return (
+      `the service was recovered without ${host.id}, so ${host.id} stops its groups and takes no part. ITS DATA ` +
+      'DIRECTORY MAY HAVE WRITES THAT THE SERVICE LACKS: read "Excluded hosts" in docs/runbooks/losing-a-majority.md'
+    );
+  }
+
+  /**
+   * Any client can read the map, but only hosts with the same cluster id can replicate its groups.
+   * @throws {RaftError} if the service has another cluster id than this host.
+   */
+  async #refuseOtherCluster(map: ShardMap): Promise<void> {
+    const { host, fetchClusterId, warn } = this.#options;
+    const cluster = await fetchClusterId(map);
+    this.#otherCluster =
+      cluster === host.clusterId
+        ? undefined
+        : `the service has the cluster id ${cluster}, but ${host.id} has ${host.clusterId}, so it takes no part. ` +
+          'The id depends on the name, the token, the initial members and a restored backup. To join, start it with ' +
+          `an empty data directory and --join, or with initial: 'existing' and cluster: { id: '${cluster}' }`;
+    if (this.#otherCluster === undefined) return;
+    warn('otherCluster', this.#otherCluster);
+    throw new RaftError('IDENTITY_MISMATCH', this.#otherCluster);
+  }
+
+  /** @throws {RaftError} if another process runs with this host's id, and with the store that the map has for it. */
+  async #refuseDuplicate(map: ShardMap): Promise<void> {
+    this.#duplicate ??= await this.#findOriginal(map);
+    if (this.#duplicate === undefined) return;
+    this.#options.warn('duplicate', this.#duplicate);
+    throw new RaftError('IDENTITY_MISMATCH', this.#duplicate);
+  }
+
+  async #findOriginal(map: ShardMap): Promise<string | undefined> {
+    const { host, fetchRegistered } = this.#options;
+    const known = Object.hasOwn(map.hosts, host.id) ? map.hosts[host.id] : undefined;
+    if (known === undefined) return undefined;
+    if ((known.store ?? host.storeId) === host.storeId && known.address === host.address) return undefined;
+    const report = await fetchRegistered(map);
+    if ('failure' in report || report.store !== (known.store ?? report.store)) return undefined;
+    // The former address may still lead to this process. A copy of the data directory has the same store.
+    if (report.store === host.storeId && (report.address ?? host.address) === host.address) return undefined;
+    return (
+      `another ${host.id} runs at ${known.address} with the data directory that the service knows, so this one is ` +
+      'refused. Stop it, or give it another id. To replace the other one, stop that and restart this one'
+    );
+  }
+
+  /**
+   * Gives the map its id, and a new service its policy. The administrator of an older service raises the version and
+   * sets the policy, because that ends the way back to the older build.
+   */
+  async #completeMap(map: ShardMap): Promise<void> {
+    const { directory, note, policy, clock } = this.#options;
+    if (map.id !== undefined) {
+      if (map.policy === undefined && note.isNewService)
+        await directory.change({ type: 'configure', policy: { automatic: true, ...policy }, unlessSet: true });
+    } else if ((this.#ledDirectory?.clusterVersion ?? 0) >= MAP_ID_SINCE)
+      await directory.change({ type: 'identify', id: drawHex128(() => clock.random()) });
+    else if (note.isNewService) await this.#raiseVersion();
+  }
+
+  get #ownDirectory(): RaftGroup | undefined {
+    const { host, bootstrap } = this.#options;
+    return host.groups.get(groupId(bootstrap.directory));
+  }
+
+  /** The configuration of the directory, if this host leads it. */
+  get #ledDirectory(): Configuration | undefined {
+    const state = this.#ownDirectory?.consensusState;
+    return state?.role === 'leader' ? state.configuration : undefined;
+  }
+
+  /**
+   * The leader of a new directory raises its version, unless a connected member has an older build. It waits for no
+   * member that is down: until the map has an id, no host can tell it from a second map.
+   */
+  async #raiseVersion(): Promise<void> {
+    if ((this.#ledDirectory?.clusterVersion ?? MAP_ID_SINCE) >= MAP_ID_SINCE) return;
+    try {
+      const change = { type: 'clusterVersion', version: MAP_ID_SINCE, ignoresAbsent: true } as const;
+      await this.#ownDirectory?.changeConfiguration([change]);
+    } catch (error) {
+      if (!(error instanceof RaftError) || !['CLUSTER_VERSION', 'CHANGE_IN_PROGRESS'].includes(error.code)) throw error;
+    }
+  }
+
+  /** The leader of the directory creates the map, from its members and the stores that they are bound to. */
+  async #createMap(): Promise<void> {
+    const { directory, bootstrap } = this.#options;
+    const configuration = this.#ledDirectory;
+    if (configuration === undefined) return;
+    const { voters, clusterVersion } = configuration;
+    const hosts = voters.map(({ id, address }) => ({ id, address }));
+    const change: HostsChange = {
+      type: 'found',
+      ...bootstrap,
+      hosts,
+      replicas: await bootstrap.replicas(),
+      cuts: await bootstrap.cuts?.(),
+    };
+    const stores = Object.fromEntries(voters.flatMap(({ id, store }) => (store === undefined ? [] : [[id, store]])));
+    await directory.change(clusterVersion >= STORES_SINCE ? { type: 'withStores', change, stores } : change);
+  }
+
+  async #register(map: ShardMap): Promise<void> {
+    const { host, directory, zone } = this.#options;
+    const known = map.hosts[host.id];
+    const change: HostsChange = { type: 'host', id: host.id, address: host.address, zone };
+    if (known?.store !== host.storeId && this.#takesStores(map))
+      await directory.change({ type: 'withStores', change, stores: { [host.id]: host.storeId } });
+    else if (known?.address !== host.address || known.zone !== zone) await directory.change(change);
+  }
+
+  /** Whether the directory records stores. A host without a replica of it infers that from other hosts' records. */
+  #takesStores({ hosts }: ShardMap): boolean {
+    const version = this.#ownDirectory?.consensusState.configuration.clusterVersion ?? 0;
+    return version >= STORES_SINCE || Object.values(hosts).some(({ store }) => store !== undefined);
+  }
+
+  #isClosed(): boolean {
+    return this.#end.signal.aborted;
+  }
+
+  /** Stops the loop, and waits for the current step. */
+  async close(): Promise<void> {
+    this.#end.abort();
+    await Promise.all([this.#running, this.#options.replicas.close()]);
+  }
+}
+
+/** The host has to see another map, to report the conflict with its own. */
+function otherMap(error: unknown): ShardMap {
+  if (error instanceof OtherMapError) return error.map;
+  throw error;
+}

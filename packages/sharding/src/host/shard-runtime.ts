@@ -1,0 +1,298 @@
+import {
+  type Clock,
+  groupId,
+  type GroupOptions,
+  type MountedService,
+  type RaftHost,
+  systemClock,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { joinShards } from '../backup/join-shards.js';
+import { DirectoryClient } from '../client/directory-client.js';
+import { GroupClients } from '../client/group-clients.js';
+import { GroupOrders } from '../client/group-orders.js';
+import { DIRECTORY, directoryApp } from '../directory/directory-app.js';
+import { mapService } from '../directory/map-service.js';
+import { checkPolicy } from '../directory/policy.js';
+import { isLaterGroup } from '../directory/shard-map.js';
+import type { MoveStatus } from '../group/orders.js';
+import { ShardApp } from '../group/shard-app.js';
+import { warnings } from '../group/warnings.js';
+import type { Key } from '../keys/key-range.js';
+import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
+import { MoveCoordinator, COORDINATOR_TIMES } from '../moves/move-coordinator.js';
+import { readGroupState } from '../reconcile/reconcile-group.js';
+import { compareMaps } from '../recovery/compare-maps.js';
+import { recoveryService } from '../recovery/recovery-service.js';
+import { type MapClaim, refuseSecondMap } from '../recovery/second-map.js';
+import { settleFork } from '../recovery/settle-fork.js';
+import { type RelayCaller, relayService } from '../relay/relay-service.js';
+import { relayedRole } from '../relay/relayed-role.js';
+import { healthOf, type ServiceHealth } from '../survey/health.js';
+import { ServiceView } from '../survey/service-view.js';
+import { ShardSizes } from '../survey/shard-sizes.js';
+import { surveyHost } from '../survey/survey.js';
+import { Conversion, groupsBeforeMap } from './conversion.js';
+import { HostNote } from './host-note.js';
+import { HostReports } from './host-reports.js';
+import { InitialGroups } from './initial-groups.js';
+import { LocalReplicas } from './local-replicas.js';
+import type { HostCallOptions, ShardRuntimeOptions } from './shard-runtime-options.js';
+import { HostAgent } from './host-agent.js';
+
+/** Timeout in milliseconds for checking whether a leader would refuse a replica on this host. */
+const STATUS_TIMEOUT = 1_000;
+
+/** The components of a started host. */
+interface Running {
+  readonly host: RaftHost;
+  readonly caller: RelayCaller;
+  readonly directory: DirectoryClient;
+  readonly groups: GroupClients;
+  readonly coordinator: MoveCoordinator;
+  readonly agent: HostAgent;
+  readonly note: HostNote;
+  readonly clock: Clock;
+  readonly sizes: ShardSizes;
+  /** The addresses of this host and others, as known at its start. */
+  readonly endpoints: readonly string[];
+  readonly conversion: Conversion;
+  readonly onClaim: (claim: MapClaim) => Promise<void>;
+  readonly stopListening: () => void;
+}
+
+/**
+ * Makes a `RaftHost` part of a sharded service. Start the host without groups, and with this object's `storedGroups`
+ * and `services`. Then `begin` runs the groups that the shard map places on it, and coordinates moves while the host
+ * leads the directory.
+ */
+export class ShardRuntime implements AsyncDisposable {
+  /** The options with which each group of the service starts. */
+  readonly storedGroups: (group: string) => GroupOptions;
+  readonly services: readonly MountedService[];
+  readonly #options: ShardRuntimeOptions;
+  readonly #reports: HostReports;
+  readonly #apps = new Map<string, ShardApp>();
+  #directoryApp: ReturnType<typeof directoryApp> | undefined;
+  #running: Running | undefined;
+  #monitor: SurveyMonitor | undefined;
+  #closing: Promise<void> | undefined;
+
+  constructor(options: ShardRuntimeOptions) {
+    this.#options = options;
+    checkPolicy(options.policy ?? {});
+    this.storedGroups = (group) => {
+      if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp()) };
+      const app = new ShardApp(options.app(group), {
+        begins: isLaterGroup(group) ? 'with nothing' : 'with everything',
+      });
+      this.#apps.set(group, app);
+      return { app };
+    };
+    this.#reports = new HostReports({
+      running: () => this.#running,
+      begun: () => this.#started,
+      appOf: (group) => this.#apps.get(group),
+      quota: options.quota,
+      onTrouble: options.onTrouble,
+    });
+    this.services = [
+      mapService(this.#reports),
+      recoveryService({
+        running: () => this.#started,
+        groupOptions: this.storedGroups,
+        zone: options.zone,
+        shardApp: (group) => this.#apps.get(group),
+        directoryApp: () => this.#directoryApp,
+        onClaim: (claim) => this.#started.onClaim(claim),
+      }),
+      relayService({
+        map: () => this.#reports.routes(),
+        caller: () => this.#started.caller,
+        roleOf: (request) => relayedRole(request, this.#started.host.services, this.#apps.values()),
+      }),
+      ...(options.app.services ?? []),
+    ];
+  }
+
+  /** @internal A readable reason why this host does not follow the map, if it does not. */
+  get problem(): string | undefined {
+    return this.#running?.agent.problem;
+  }
+
+  /** @internal Addresses by which clients in this process reach the service. Empty until `begin`. */
+  get endpoints(): readonly string[] {
+    return this.#running?.endpoints ?? [];
+  }
+
+  /** @internal Counts a call of a mounted service towards the load of a shard, as commands and queries count. */
+  countCall(group: string, key: Key): void {
+    this.#apps.get(group)?.calls.add(key);
+  }
+
+  /** @internal As `ShardAdmin.health`. */
+  async health(): Promise<ServiceHealth> {
+    const { map, reports } = await this.#reports.survey();
+    return healthOf(new ServiceView(map, reports));
+  }
+
+  /** The metrics of the service, and what this host needs to be ready. The first call begins surveys of all hosts. */
+  monitor(): ShardMonitor {
+    const { clock = systemClock(), times, onTrouble } = this.#options;
+    const intervalPerHost = 2 * (times?.interval ?? COORDINATOR_TIMES.interval);
+    const refusal = (): string | undefined => this.#running?.agent.refusal;
+    const sources = { health: () => this.health(), ownGroups: () => this.#ownGroups(), refusal };
+    this.#monitor ??= new SurveyMonitor({ ...sources, clock, intervalPerHost, onTrouble });
+    if (this.#running !== undefined && this.#closing === undefined) this.#monitor.start();
+    return this.#monitor;
+  }
+
+  #ownGroups(): readonly string[] | undefined {
+    if (this.#running === undefined) return undefined;
+    const { host, directory, agent, note } = this.#running;
+    // A host that does not follow the map, or has only an inferred one, goes on with the groups that it has.
+    if (agent.problem !== undefined || (note.hasSeenMap && directory.recent.isInferred === true))
+      return [...host.groups.keys()];
+    return settledGroups(directory.committed, host.id) ?? groupsBeforeMap(host, this.#options.first ?? 'main');
+  }
+
+  get #started(): Running {
+    if (this.#running === undefined) throw new UnavailableError('the host is starting', 'not_applied');
+    return this.#running;
+  }
+
+  /** The map of shards. Undefined until `begin`. */
+  get directory(): DirectoryClient | undefined {
+    return this.#running?.directory;
+  }
+
+  /** Resolves when the host has started. New groups are created later. @throws {RaftError} Close the host then. */
+  async begin(host: RaftHost, { clients: transport, credential }: HostCallOptions): Promise<DirectoryClient> {
+    const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, cuts, app } = this.#options;
+    const restore = this.#options.restore && joinShards(this.#options.restore, app);
+    const {
+      first = 'main',
+      replicas = 3,
+      endpoints: configuredEndpoints = members.map(({ address }) => address),
+      policy,
+    } = this.#options;
+    const warn = warnings(this.#options);
+    if (!host.hasSnapshotStore)
+      warn(
+        'snapshots',
+        `${host.id} has no snapshot store, so ITS LOGS GROW UNTIL THE DISK IS FULL. ` +
+          'Give the host the option `snapshots`, such as a FsSnapshots of @lolraft/snapshot-fs.',
+      );
+    const bootstrapOptions = {
+      host,
+      initial,
+      members,
+      first,
+      restore,
+      groupOptions: this.storedGroups,
+      warn,
+      onTrouble,
+    };
+    const initialGroups = new InitialGroups(bootstrapOptions);
+    const stopJoining = await initialGroups.create();
+    const stopForgetting = host.events.on('groupChanged', ({ group, change }) => {
+      if (change === 'removed') this.#apps.delete(group);
+    });
+    const end = new AbortController();
+    const sizes = new ShardSizes(clock, end.signal, (error) => onTrouble?.('the size of a shard', error));
+    const stopListening = (): void => {
+      end.abort();
+      stopJoining();
+      stopForgetting();
+    };
+    const note = new HostNote(host);
+    const endpoints = [...new Set([...configuredEndpoints, ...note.addresses, host.address])];
+    const caller = { transport, clock, ...(credential === undefined ? undefined : { credential }) };
+    const directory = new DirectoryClient({ ...caller, endpoints });
+    directory.isReplaced = (map) => map.id === note.mapId && (map.generation ?? 0) < note.generation;
+    const interval = times.interval ?? COORDINATOR_TIMES.interval;
+    const conversion = new Conversion({
+      ...bootstrapOptions,
+      caller: { ...caller, endpoints: configuredEndpoints },
+      knowsMap: () => directory.known.epoch > 0,
+      interval,
+    });
+    const groups = new GroupClients(caller);
+    const common = { directory, clock, times, ...(onTrouble === undefined ? undefined : { onTrouble }) };
+    const coordinator = new MoveCoordinator({
+      ...common,
+      groups,
+      isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
+    });
+    const localReplicas = new LocalReplicas({
+      host,
+      onTrouble,
+      groupOptions: this.storedGroups,
+      ownStanding: (group) => this.#apps.get(group)?.holdings.standing(),
+      standing: (map, group) => new GroupOrders(groups, map).standing(group),
+      members: async (map, group) =>
+        (await groups.call(group, map, (client) => readGroupState(client, map, group))).membership.members,
+      recentMembers: async (map, group) =>
+        (await groups.call(group, map, (client) => client.status(undefined, { timeout: STATUS_TIMEOUT }))).membership
+          .members,
+    });
+    const agent = new HostAgent({
+      ...common,
+      host,
+      note,
+      policy,
+      replicas: localReplicas,
+      onMap: (map) => groups.retain(map),
+      fetchRegistered: (map) => surveyHost(host.id, map, groups),
+      fetchClusterId: async (map) => (await groups.call(DIRECTORY, map, (client) => client.status())).clusterId,
+      warn,
+      bootstrap: {
+        group: first,
+        directory: DIRECTORY,
+        replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
+        ...(cuts === undefined ? undefined : { cuts: () => cuts(host) }),
+      },
+      ...(zone === undefined ? undefined : { zone }),
+    });
+    const parts = { directory, groups, conductor: coordinator, steward: agent, note, conversion, sizes };
+    const onClaim = async (claim: MapClaim): Promise<void> => {
+      await refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
+      if (claim.map !== undefined && claim.map === note.mapId) await agent.stopIfExcluded(claim.generation);
+    };
+    this.#running = { ...parts, host, caller, clock, endpoints, onClaim, stopListening };
+    await agent.stopIfExcluded();
+    conversion.start();
+    coordinator.start();
+    agent.start();
+    this.#monitor?.start();
+    compareMaps({ host, note, agent, directory, caller, interval, warn, signal: end.signal }).catch((error: unknown) =>
+      onTrouble?.('the comparison of maps with other hosts', error),
+    );
+    const standings = (): MoveStatus[] => [...this.#apps.values()].map(({ holdings }) => holdings.standing());
+    settleFork({ host, directory, standings, caller, interval, onTrouble, signal: end.signal }).catch(
+      (error: unknown) => onTrouble?.('the recovery of the shards', error),
+    );
+    return directory;
+  }
+
+  /** Stops all background work. Call it before the host closes. Idempotent. */
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    if (this.#running === undefined) return;
+    const { directory, groups, coordinator, agent, conversion, stopListening } = this.#running;
+    stopListening();
+    // Calls that are under way end with the clients.
+    const ends = [coordinator.close(), agent.close(), conversion.close()];
+    if (this.#monitor !== undefined) ends.push(this.#monitor.close());
+    await Promise.all([groups.close(), directory.close()]);
+    await Promise.all(ends);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}

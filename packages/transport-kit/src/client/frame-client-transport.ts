@@ -1,0 +1,140 @@
+import {
+  AbortedError,
+  checkOptionNames,
+  ProtocolError,
+  UnauthenticatedError,
+  UnavailableError,
+  type ClientConnection,
+  type ClientTransport,
+} from '@lolraft/raft-core';
+import { PROTOCOL_MAX, PROTOCOL_MIN, type RefusalReason } from '@lolraft/raft-wire';
+import type { Opening, OpeningEvents } from '../carrier.js';
+import { CloseCode } from '../connection/close-codes.js';
+import { Dial } from '../connection/dial.js';
+import { fragmentedFraming } from '../connection/framing.js';
+import {
+  frameLimitsOf,
+  resolveLimits,
+  resolveTimings,
+  type TimingOptions,
+  type TransportLimits,
+  type TransportTimings,
+} from '../limits.js';
+import { PipelinedClient } from './pipelined-client.js';
+import { dialTls, type ClientTlsOptions, type DialTls } from '../security/tls.js';
+import { FlushScheduler } from '../connection/flush-scheduler.js';
+
+export interface FrameClientTransportOptions {
+  /** For addresses with TLS. */
+  readonly tls?: ClientTlsOptions;
+  readonly limits?: Partial<Pick<TransportLimits, 'maxFrameBytes' | 'maxMessageBytes' | 'maxQueuedBytes'>>;
+  /** Milliseconds. */
+  readonly timings?: Pick<TimingOptions, 'handshakeTimeout' | 'keepAlive' | 'closeTimeout'>;
+}
+
+/** The options with which a carrier dials a node for a client. */
+export interface ClientOpening {
+  readonly maxFrameBytes: number;
+  /** Milliseconds that a closing handshake may take. */
+  readonly closeTimeout: number;
+  readonly tls: DialTls;
+}
+
+/** Opens channels to nodes. This is the protocol-specific part of a client transport. */
+export interface ClientCarrier {
+  /** @throws {InvalidArgumentError} if the address is invalid. */
+  checkAddress(address: string): void;
+  open(address: string, options: ClientOpening, events: OpeningEvents): Opening;
+}
+
+/** Calls nodes that are reached over a `FrameTransport` of the same carrier. */
+export class FrameClientTransport implements ClientTransport {
+  readonly #carrier: ClientCarrier;
+  readonly #limits: TransportLimits;
+  readonly #timings: TransportTimings;
+  #tls: DialTls;
+  readonly #flusher = new FlushScheduler();
+
+  /** @throws {InvalidArgumentError} if an option is invalid. */
+  constructor(carrier: ClientCarrier, options: FrameClientTransportOptions = {}) {
+    checkOptionNames('the client transport', options, { tls: true, limits: true, timings: true });
+    this.#carrier = carrier;
+    this.#limits = resolveLimits(options.limits);
+    this.#timings = resolveTimings(options.timings);
+    this.#tls = dialTls(options.tls);
+  }
+
+  checkAddress(address: string): void {
+    this.#carrier.checkAddress(address);
+  }
+
+  /**
+   * Uses these certificates for new connections. Open connections are unaffected.
+   * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
+   */
+  reload(tls: ClientTlsOptions): void {
+    this.#tls = dialTls(tls);
+  }
+
+  /**
+   * @throws {InvalidArgumentError} if the address is invalid.
+   * @throws {UnavailableError} if the node is unreachable, overloaded or closing.
+   * @throws {ProtocolError} if the server is not a compatible node.
+   * @throws {UnauthenticatedError} if the node rejects the client's identity.
+   * @throws {AbortedError} if `signal` fires first.
+   */
+  async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
+    this.checkAddress(address);
+    const { maxFrameBytes } = this.#limits;
+    const { closeTimeout, handshakeTimeout } = this.#timings;
+    if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
+    return new Promise((resolve, reject) => {
+      const settle = (): void => signal?.removeEventListener('abort', onAbort);
+      const onAbort = (): void => {
+        dial.abort(CloseCode.GoingAway, 'the client has given up');
+        reject(new AbortedError('not_applied', signal?.reason));
+      };
+      const dial = new Dial(
+        { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX },
+        this.#flusher,
+        {
+          framing: () => fragmentedFraming(frameLimitsOf(this.#limits)),
+          closeTimeout,
+          handshakeTimeout,
+          open: (events) => this.#carrier.open(address, { maxFrameBytes, closeTimeout, tls: this.#tls }, events),
+        },
+        {
+          onAccepted: (connection, reply) => {
+            settle();
+            if (reply.type === 'client') resolve(new PipelinedClient(connection, this.#limits, this.#timings, reply));
+            else {
+              connection.close(CloseCode.Refused, 'this is a client');
+              reject(new ProtocolError(`${address} took us for a peer`));
+            }
+          },
+          onFailed: (reason, refused, cause) => {
+            settle();
+            reject(failure(address, reason, refused, cause));
+          },
+        },
+      );
+      signal?.addEventListener('abort', onAbort, { once: true });
+    });
+  }
+}
+
+const RETRYABLE_REFUSALS: ReadonlySet<RefusalReason> = new Set(['overloaded', 'closing']);
+
+function failure(address: string, reason: string, refused: RefusalReason | undefined, cause: unknown): Error {
+  const message = `cannot connect to ${address}: ${reason}`;
+  if (refused === undefined ? isUnreachable(cause) : RETRYABLE_REFUSALS.has(refused))
+    return new UnavailableError(message, 'not_applied', cause);
+  return refused === 'unauthenticated' ? new UnauthenticatedError(message) : new ProtocolError(message, cause);
+}
+
+/** Whether the cause is a network error (ECONNREFUSED, ENOTFOUND, ...) or a timeout, rather than a protocol error. */
+function isUnreachable(cause: unknown): boolean {
+  if (cause === undefined) return true;
+  const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
+  return /^E(?!RR_|PROTO)/.test(code);
+}

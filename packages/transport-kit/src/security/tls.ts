@@ -1,0 +1,159 @@
+import { constants, X509Certificate } from 'node:crypto';
+import type { Socket } from 'node:net';
+import { InvalidArgumentError, type ClusterId, type PeerIdentity } from '@lolraft/raft-core';
+import {
+  createSecureContext,
+  TLSSocket,
+  type PeerCertificate,
+  type SecureContext,
+  type SecureContextOptions,
+  type TlsOptions as TlsServerOptions,
+} from 'node:tls';
+import type { ChannelSecurity } from '../connection/channel.js';
+import { namesOf } from './certificate-names.js';
+import { DEFAULT_NODE_NAME, NodeName } from './node-name.js';
+
+/** PEM text or bytes. */
+export type Pem = string | Uint8Array;
+
+/** The TLS options of a client. None is needed if a public CA has signed the server's certificate. */
+export interface ClientTlsOptions {
+  /** The CAs that are trusted to sign server certificates. Default: Node's built-in CAs. */
+  readonly ca?: Pem | readonly Pem[];
+  /** The client certificate and its key, for servers that request one. */
+  readonly cert?: Pem;
+  readonly key?: Pem;
+  readonly passphrase?: string;
+  /** The name that the server's certificate must carry. Default: the host of its address. */
+  readonly servername?: string;
+}
+
+/** What a node needs to listen with TLS and to dial its peers. */
+export interface TlsOptions extends ClientTlsOptions {
+  readonly cert: Pem;
+  readonly key: Pem;
+  /**
+   * Which connections must present a certificate signed by `ca`: `peers` (the default; optional for clients),
+   * `everybody`, or `nobody` (the network is trusted, and TLS only encrypts).
+   */
+  readonly require?: 'peers' | 'everybody' | 'nobody';
+  /**
+   * The pattern of a node's name in its certificate. Default: `URI:lol://node/{node}`. It must contain `{node}`, may
+   * contain `{cluster}` for the cluster id, and may also begin with `DNS:` or `CN:`. A peer needs a certificate with
+   * its own name. A certificate that names a node is never treated as a client's.
+   */
+  readonly nodeName?: string;
+  /**
+   * Replaces the `nodeName` check. Returns undefined if the certificate authenticates the peer, and otherwise the
+   * reason. Not called for a peer without a certificate if `require` is `nobody`.
+   */
+  readonly authorizePeer?: (peer: PeerIdentity, certificate: PeerCertificate) => string | undefined;
+}
+
+const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value : Buffer.from(value));
+
+const authorities = ({ ca }: ClientTlsOptions): (string | Buffer)[] | undefined =>
+  ca === undefined ? undefined : (Array.isArray(ca) ? (ca as readonly Pem[]) : [ca as Pem]).map(pem);
+
+function credentials(
+  tls: ClientTlsOptions,
+): Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase' | 'minVersion' | 'secureOptions'> {
+  return {
+    minVersion: 'TLSv1.2',
+    // Connections are long-lived. A session ticket would be one more secret, and could outlive its certificate.
+    secureOptions: constants.SSL_OP_NO_TICKET,
+    ca: authorities(tls),
+    cert: tls.cert === undefined ? undefined : pem(tls.cert),
+    key: tls.key === undefined ? undefined : pem(tls.key),
+    passphrase: tls.passphrase,
+  };
+}
+
+/** @throws {InvalidArgumentError} if a certificate is malformed, or certificate, key and passphrase do not match. */
+function secureContext(tls: ClientTlsOptions): SecureContext {
+  try {
+    // Node would silently skip an invalid CA, and then trust no certificate.
+    for (const ca of authorities(tls) ?? []) new X509Certificate(ca);
+    return createSecureContext(credentials(tls));
+  } catch (error) {
+    throw new InvalidArgumentError(
+      `the TLS options are not valid: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}
+
+/** @throws {InvalidArgumentError} */
+export function nodeNameOf(tls: TlsOptions | undefined, cluster: ClusterId): NodeName {
+  return new NodeName(tls?.nodeName ?? DEFAULT_NODE_NAME, cluster);
+}
+
+/**
+ * Makes a server use these certificates for new connections.
+ * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
+ */
+export function reloadServer(server: { setSecureContext(options: SecureContextOptions): void }, tls: TlsOptions): void {
+  secureContext(tls);
+  server.setSecureContext(credentials(tls));
+}
+
+export function serverTls(tls: TlsOptions): TlsServerOptions {
+  const require = tls.require ?? 'peers';
+  return {
+    ...credentials(tls),
+    requestCert: require !== 'nobody',
+    // Clients may connect without a certificate. `peerProblem` checks the peers.
+    rejectUnauthorized: require === 'everybody',
+  };
+}
+
+/**
+ * Prepares the TLS settings for dialling. Reuse the result, because parsing certificates is slow.
+ * @throws {InvalidArgumentError}
+ */
+export function dialTls(tls: ClientTlsOptions | undefined): DialTls {
+  if (tls === undefined) return {};
+  const context = secureContext(tls);
+  return tls.servername === undefined
+    ? { secureContext: context }
+    : { secureContext: context, servername: tls.servername };
+}
+
+export interface DialTls {
+  readonly secureContext?: SecureContext;
+  readonly servername?: string;
+}
+
+/** The result of a socket's TLS handshake; undefined for a plain socket. */
+export function securityOf(socket: Socket): ChannelSecurity | undefined {
+  if (!(socket instanceof TLSSocket)) return undefined;
+  const certificate = socket.getPeerCertificate();
+  return {
+    authorized: socket.authorized,
+    problem: String(socket.authorizationError),
+    certificate: Object.keys(certificate).length > 0 ? certificate : undefined,
+  };
+}
+
+/** Limit on the characters of certificate names in a refusal message. */
+const MAX_SHOWN = 256;
+
+/** The reason if the remote side of a channel is not authenticated as `peer`. */
+export function peerProblem(
+  tls: TlsOptions | undefined,
+  nodes: NodeName,
+  security: ChannelSecurity | undefined,
+  peer: PeerIdentity,
+): string | undefined {
+  if (tls === undefined) return undefined;
+  const isTrusting = tls.require === 'nobody';
+  if (security?.authorized !== true && !isTrusting)
+    return `no trusted certificate: ${security?.problem ?? 'there is no TLS'}`;
+  const certificate = security?.certificate;
+  if (certificate === undefined) return isTrusting ? undefined : 'no certificate';
+  if (tls.authorizePeer !== undefined) return tls.authorizePeer(peer, certificate);
+  if (isTrusting) return undefined;
+  const [names, expected] = [namesOf(certificate), nodes.of(peer.node)];
+  if (names.includes(expected)) return undefined;
+  const shown = names.length === 0 ? 'nobody' : names.join(', ').slice(0, MAX_SHOWN);
+  return `the certificate is of ${shown}, and not of ${expected}`;
+}
