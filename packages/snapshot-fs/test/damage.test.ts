@@ -26,8 +26,8 @@ describe('the header of a snapshot file', () => {
   });
 
   it('round-trips, and detects any flipped bit', () => {
-    for (const whole of [true, false]) {
-      const header = { whole, size: Number.MAX_SAFE_INTEGER, checksum: 0xffff_ffff };
+    for (const complete of [true, false]) {
+      const header = { complete, size: Number.MAX_SAFE_INTEGER, checksum: 0xffff_ffff };
       const bytes = encodeHeader(header);
       expect(decodeHeader(bytes)).to.deep.equal(header);
       for (let bit = 0; bit < bytes.length * 8; bit++) {

@@ -46,7 +46,7 @@ export class GrpcCarrier implements Carrier {
 
   open(address: string, dialler: string, events: OpeningEvents): Opening {
     const channel = { ...this.#channel, 'grpc.primary_user_agent': dialler };
-    const options = { method: CONNECT, language: LINK_CODEC, channel, closeTimeout: this.#closeTimeout };
+    const options = { method: CONNECT, codec: LINK_CODEC, channel, closeTimeout: this.#closeTimeout };
     return new StreamOpening({ ...options, destination: parseAddress(address), tls: this.#tls }, events);
   }
 

@@ -57,7 +57,7 @@ export const BRIDGE: readonly Mutant[] = [
     'a-fold-may-end-before-its-commands',
     'port: the next snapshot has all of the commands',
     'exchanges/fold',
-    'else if (frame.type === FrameType.end && !this.isFed)',
+    'else if (frame.type === FrameType.end && !this.hasSentInput)',
     'else if (frame.type === FrameType.end && this.id < 0)',
   ),
   bridge(
@@ -70,8 +70,8 @@ export const BRIDGE: readonly Mutant[] = [
   bridge(
     'any-app-is-let-in',
     'whoever does not know the token stays outside',
-    'entrance',
-    'digest(Buffer.from(this.#site.token))',
+    'handshake-acceptor',
+    'digest(Buffer.from(this.#deps.token))',
     'digest(token)',
   ),
   bridge(

@@ -24,8 +24,8 @@ export const DIRECTORIES: readonly Mutant[] = [
     'the-old-store-is-removed-before-the-new-one-is-there',
     'rule 16: a conversion may be interrupted at any moment',
     'convert',
-    '    await swap.decide(from);\n    return state;',
-    '    await swap.decide(from);\n    await swap.abandon();\n    return state;',
+    'await swap.commit(from);\n    return state;',
+    'await swap.commit(from);\n    await swap.cleanUp();\n    return state;',
   ),
   directory(
     'a-converted-log-loses-what-trails-its-snapshot',
@@ -45,7 +45,7 @@ export const DIRECTORIES: readonly Mutant[] = [
     'what-a-lost-truncation-removed-is-recovered',
     'rule 6, rule 16',
     'surveyed-group',
-    'return index <= this.#known && this.#terms.at(index) !== term;',
+    'return index <= this.#termsValidTo && this.#terms.at(index) !== term;',
     'return index < 0 && this.#terms.at(index) !== term;',
   ),
   wal(

@@ -106,7 +106,7 @@ export const GRPC: readonly Mutant[] = [
     'messages-over-grpc-are-not-bounded',
     'rule 18',
     'settings',
-    "'grpc.max_receive_message_length': maxMessageBytes + RESERVE,",
+    "'grpc.max_receive_message_length': maxMessageBytes + MESSAGE_OVERHEAD_BYTES,",
     "'grpc.max_receive_message_length': -1,",
   ),
   grpc(
@@ -120,7 +120,7 @@ export const GRPC: readonly Mutant[] = [
     'a-goodbye-over-grpc-is-not-heard',
     'the end of a peer is noticed',
     'stream-channel',
-    'this.#farewell = message;\n        this.#side.leave();',
+    'this.#remoteClose = message;\n        this.#side.acknowledgeClose();',
     'void message;',
   ),
   grpc(

@@ -36,7 +36,7 @@ export const HISTORIES: readonly Mutant[] = [
   core(
     'a-client-that-goes-waits-for-the-disk',
     'ends of sessions share a write',
-    'node/group-writes',
+    'node/group/group-writes',
     "operation === 'close' && origin?.forwarded === false ? 'append' : 'apply'",
     "operation === 'close' && origin?.forwarded === undefined ? 'append' : 'apply'",
   ),

@@ -2,7 +2,7 @@ import { mutantsOf, type Mutant } from './mutant.js';
 
 const kit = mutantsOf('packages/health-kit/src/http');
 const health = mutantsOf('packages/health-kit/src/health');
-const kvs = mutantsOf('apps/kvs/src/http');
+const kvs = mutantsOf('apps/kvs/src/api/http');
 const client = mutantsOf('packages/lock-client/src/client');
 const OWN_WRITES = 'HTTP: a node shows the writes that it has acknowledged';
 const READY = 'readiness: a rolling update waits for a node that cannot serve its shards';
@@ -10,7 +10,7 @@ const ROLES = 'HTTP: a caller does what its role allows, as on the Raft port';
 
 /** Faults of what apps serve over HTTP, and of locks that are held for at least some time. */
 export const HTTP: readonly Mutant[] = [
-  kvs('a-reader-writes-by-a-transaction', ROLES, 'routes', "  await needs('write');\n", ''),
+  kvs('a-reader-writes-by-a-transaction', ROLES, 'routes', "await requireRole('write');\n  ", ''),
   health('a-node-without-its-replica-is-ready', READY, 'placement', "'the node lacks its replica'", 'undefined'),
   health(
     'a-node-that-is-cut-off-is-ready',
@@ -51,8 +51,8 @@ export const HTTP: readonly Mutant[] = [
     'a-rebound-page-is-taken-for-a-program',
     'HTTP: a web page changes nothing by DNS rebinding',
     'rebinding',
-    '(site === undefined && origin === undefined) ||',
-    'site === undefined || origin === undefined ||',
+    '(fetchSite === undefined && origin === undefined) ||',
+    'fetchSite === undefined || origin === undefined ||',
   ),
   kit(
     'large-bodies-of-strangers-are-read',
@@ -64,8 +64,8 @@ export const HTTP: readonly Mutant[] = [
   client(
     'a-lock-is-free-before-its-least-time',
     'locks: nobody else gets a lock within atLeastFor of its grant',
-    'requests',
-    'return Math.max(0, keptUntil - this.#parts.clock.now());',
-    'return Math.max(0, Math.min(0, keptUntil - this.#parts.clock.now()));',
+    'sessions/requests',
+    'return Math.max(0, keptUntil - this.#deps.clock.now());',
+    'return Math.max(0, Math.min(0, keptUntil - this.#deps.clock.now()));',
   ),
 ];

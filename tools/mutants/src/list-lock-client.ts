@@ -7,15 +7,15 @@ export const LOCK_CLIENT: readonly Mutant[] = [
   client(
     'a-first-lease-counts-from-the-answer',
     'R5: a lease counts from when it was asked for',
-    'session-pool',
-    'ttl: answer.ttl }, this.#parts, sentAt);',
-    'ttl: answer.ttl }, this.#parts, clock.now());',
+    'sessions/session-pool',
+    'ttl: response.ttl }, this.#deps, sentAt);',
+    'ttl: response.ttl }, this.#deps, clock.now());',
   ),
   client(
     'a-session-is-opened-after-its-own-end',
     'R5: a lease counts from when it was asked for',
-    'session-pool',
-    'if (new LeaseTime(sentAt, answer.ttl).isOver(clock.now())) continue;',
+    'sessions/session-pool',
+    '// If the response took longer than the TTL, open the session again, which renews it.\n      if (new LeaseTime(sentAt, response.ttl).isOver(clock.now())) continue;',
     '',
   ),
   client(
@@ -45,7 +45,7 @@ export const LOCK_CLIENT: readonly Mutant[] = [
   client(
     'waiters-hear-of-the-end-before-holders',
     'C5: whoever holds something is told first',
-    'client-session',
+    'sessions/client-session',
     `    this.requests.loseAll(why, reason.cause);
     this.#ended.end(reason);`,
     `    this.#ended.end(reason);
@@ -54,28 +54,28 @@ export const LOCK_CLIENT: readonly Mutant[] = [
   client(
     'a-lease-that-was-prolonged-is-not-watched',
     'C5: the signal fires when the lease is over',
-    'client-session',
+    'sessions/client-session',
     'if (this.check()) this.#arm();',
     'this.check();',
   ),
   client(
     'a-broken-hold-is-kept',
     'C5: what an administrator breaks is lost',
-    'session-watch',
+    'sessions/session-watch',
     'if (released?.cause === proto.Released.Cause.BROKEN) this.#observer.onBroken(released.requests ?? []);',
     '',
   ),
   client(
     'a-break-that-was-missed-is-not-looked-up',
     'C5: what an administrator breaks is lost',
-    'requests',
+    'sessions/requests',
     'for (const entry of this.#entries.values()) this.#verifyIfOld(entry);',
     '',
   ),
   client(
     'a-node-that-is-behind-ends-a-session',
     'C5: a session ends by the word of whoever leads',
-    'session-watch',
+    'sessions/session-watch',
     'if (!state.session) this.#session.isInDoubt();',
     'if (!state.session) this.#session.gone();',
   ),
@@ -89,21 +89,21 @@ export const LOCK_CLIENT: readonly Mutant[] = [
   client(
     'a-request-that-was-given-up-is-not-withdrawn',
     'port: nobody waits or holds for a caller who has gone',
-    'requests',
-    'else this.#parts.background(this.#withdraw(entry));',
+    'sessions/requests',
+    'else this.#deps.background(this.#withdraw(entry));',
     '',
   ),
   client(
     'a-withdrawal-is-tried-once',
     'port: nobody waits or holds for a caller who has gone',
-    'requests',
+    'sessions/requests',
     'for (let failures = 1; !signal.aborted; failures++) {',
     'for (let failures = 1; failures < 2 && !signal.aborted; failures++) {',
   ),
   client(
     'a-request-that-goes-on-has-a-new-number',
     'rule 15',
-    'requests',
+    'sessions/requests',
     `      const message = {
         session: this.#session.idBytes,
         request,`,
@@ -114,15 +114,15 @@ export const LOCK_CLIENT: readonly Mutant[] = [
   client(
     'the-floor-passes-what-may-be-sent-again',
     'rule 15',
-    'request-numbers',
+    'sessions/request-numbers',
     'for (const first of this.#open) return first;',
     '',
   ),
   client(
     'a-name-is-free-in-its-session-before-the-release-is-known',
     'C5: two callers of one session are not granted one hold',
-    'requests',
-    'entry.givingBack ??= this.#releaseInTime(entry).then(() => this.#forget(entry));',
-    'entry.givingBack ??= this.#releaseInTime(entry).then(() => this.#forget(entry));\n    entry.leave();',
+    'sessions/requests',
+    'entry.givingBack ??= this.#releaseWhenDue(entry).then(() => this.#forget(entry));\n    ',
+    'entry.givingBack ??= this.#releaseWhenDue(entry).then(() => this.#forget(entry));\n    entry.leave();\n    ',
   ),
 ];

@@ -7,7 +7,7 @@ const LOST = 'lock run: the command ends when the lock is lost';
 
 /** Faults of `lock run` and `lock elect`. */
 export const LOCK_RUN: readonly Mutant[] = [
-  cli('an-exit-code-is-not-passed-through', CODE, 'run-holding', '  return end;\n', '  return end === 0 ? 0 : 1;\n'),
+  cli('an-exit-code-is-not-passed-through', CODE, 'run-holding', 'return end;', 'return end === 0 ? 0 : 1;'),
   cli(
     'a-command-that-a-signal-has-ended-ends-well',
     CODE,
@@ -24,7 +24,7 @@ export const LOCK_RUN: readonly Mutant[] = [
     '',
   ),
   cli('a-command-begins-after-its-signal', SIGNALS, 'run-holding', '  interruptions.signal.throwIfAborted();\n', ''),
-  cli('a-command-goes-on-without-its-lock', LOST, 'run-holding', '    await child.end(grace);\n', ''),
+  cli('a-command-goes-on-without-its-lock', LOST, 'run-holding', 'await child.terminate(grace);\n    ', ''),
   cli(
     'a-stubborn-command-goes-on-without-its-lock',
     LOST,

@@ -23,17 +23,8 @@ export const METRICS: readonly Mutant[] = [
     'a-sample-of-metrics-is-made-ahead-of-demand',
     'rule 18, port: the next item is made when the last one was taken',
     'service/metrics-service',
-    `      for (let isFirst = true, due = 0; ; isFirst = false) {
-        const wait = due - this.#clock.now();
-        if (!isFirst && wait > 0) await waitFor(this.#clock, wait, signal);`,
-    `      let ahead = this.#sample(selection, this.#clock.now(), true);
-      for (let isFirst = true, due = 0; ; isFirst = false) {
-        if (!isFirst) {
-          const kept = ahead;
-          ahead = this.#sample(selection, this.#clock.now() + interval, false);
-          yield kept;
-          await waitFor(this.#clock, due - this.#clock.now(), signal);
-        }`,
+    'for (let isFirst = true, due = 0; ; isFirst = false) {\n        const wait = due - this.#clock.now();\n        if (!isFirst && wait > 0) await waitFor(this.#clock, wait, signal);',
+    'let ahead = this.#sample(selection, this.#clock.now(), true);\n      for (let isFirst = true, due = 0; ; isFirst = false) {\n        if (!isFirst) {\n          const kept = ahead;\n          ahead = this.#sample(selection, this.#clock.now() + interval, false);\n          yield kept;\n          await waitFor(this.#clock, due - this.#clock.now(), signal);\n        }',
   ),
   metrics(
     'a-slow-reader-of-metrics-gets-all-that-it-missed',

@@ -73,8 +73,8 @@ export const RECONCILER: readonly Mutant[] = [
     'a-short-outage-counts-as-death',
     'the scheduler does not flap',
     'reconcile/durations',
-    'this.#since = this.#asked;',
-    'this.#since = new Map([...this.#since, ...this.#asked]);',
+    'this.#since = this.#checked;',
+    'this.#since = new Map([...this.#since, ...this.#checked]);',
   ),
   sharding(
     'a-malformed-change-enters-the-log',
@@ -86,8 +86,8 @@ export const RECONCILER: readonly Mutant[] = [
   sharding(
     'an-excluded-host-runs-after-a-restart',
     DELETION,
-    'host/shard-duties',
-    'await steward.stopIfExcluded();',
+    'host/shard-runtime',
+    'await agent.stopIfExcluded();',
     '',
   ),
   sharding(

@@ -4,7 +4,7 @@ const core = mutantsOf('packages/raft-core/src');
 const kit = mutantsOf('packages/node-kit/src');
 const machine = mutantsOf('apps/lock/src/machine');
 const kvs = mutantsOf('apps/kvs/src');
-const etcd = mutantsOf('apps/kvs/src/etcd');
+const etcd = mutantsOf('apps/kvs/src/api/etcd/backup');
 const IMPORTED = 'kvs: an import from etcd is complete, or is refused';
 const PROTECTED = 'kvs: a protected store stays protected over an import';
 const LEFTOVER = 'rule 19: a restore never ends with the data of an earlier attempt';
@@ -16,15 +16,15 @@ export const RESTORE: readonly Mutant[] = [
     'a-restored-cluster-gives-indexes-of-the-old-one-again',
     TOKENS,
     'backup/restore-source',
-    'restoreIndex ?? taken + RESTORE_GAP',
-    'restoreIndex ?? taken',
+    'restoreIndex ?? snapshotIndex + RESTORE_GAP',
+    'restoreIndex ?? snapshotIndex',
   ),
   kit(
     'a-restored-cluster-does-not-begin-where-it-is-told-to',
     TOKENS,
     'backup/restore-source',
-    'restoreIndex ?? taken + RESTORE_GAP',
-    'taken + RESTORE_GAP',
+    'restoreIndex ?? snapshotIndex + RESTORE_GAP',
+    'snapshotIndex + RESTORE_GAP',
   ),
   kit(
     'a-restored-cluster-has-the-state-as-it-was',
@@ -36,7 +36,7 @@ export const RESTORE: readonly Mutant[] = [
   kvs(
     'a-backup-keeps-a-failed-transfer',
     'kvs: a backup has every key once',
-    'shards/joined-store',
+    'shards/backup/joined-store',
     'this.#spool.truncate(position);',
     'this.#spool.truncate(Math.max(position, this.#spool.position));',
   ),
@@ -50,14 +50,14 @@ export const RESTORE: readonly Mutant[] = [
   core(
     'a-node-with-a-backup-joins-an-earlier-restore',
     LEFTOVER,
-    'node/restore-conflict',
+    'node/bootstrap/restore-conflict',
     'isSameBackup && (isBound || (member === undefined && hasLeader))',
     'isSameBackup',
   ),
   core(
     'a-late-member-joins-the-restore-of-another-backup',
     LEFTOVER,
-    'node/restore-conflict',
+    'node/bootstrap/restore-conflict',
     'isSameBackup && (isBound ||',
     '(isBound ||',
   ),
@@ -113,11 +113,11 @@ export const RESTORE: readonly Mutant[] = [
   kvs(
     'a-bcrypt-hash-is-written-in-an-older-state',
     'rule 20',
-    'snapshot/users-items',
+    'machine/snapshot/users-items',
     'isBcrypt(password)) return true;',
     'isBcrypt(password)) return false;',
   ),
-  kvs('bcrypt-runs-at-any-cost', PROTECTED, 'users/bcrypt', '<= MAX_BCRYPT_COST;', '<= MAX_BCRYPT_COST + 1;'),
+  kvs('bcrypt-runs-at-any-cost', PROTECTED, 'machine/users/bcrypt', '<= MAX_BCRYPT_COST;', '<= MAX_BCRYPT_COST + 1;'),
   kit(
     'a-backup-is-not-read-before-it-gets-its-name',
     'a backup is whole, or is not there',
@@ -129,17 +129,23 @@ export const RESTORE: readonly Mutant[] = [
     'a-backup-takes-the-place-of-another-one',
     'a backup is whole, or is not there',
     'backup/snapshot-file',
-    'if (replace || !(await linked(temporary, file)))',
+    'if (replace || !(await tryLink(temporary, file)))',
     'if (replace || file !== temporary)',
   ),
-  core('a-changed-snapshot-keeps-its-index', TOKENS, 'node/restore', '{ ...header, index, term,', '{ ...header, term,'),
-  core('a-cluster-begins-before-its-backup', TOKENS, 'node/restore', '|| index < header.index', ''),
+  core(
+    'a-changed-snapshot-keeps-its-index',
+    TOKENS,
+    'node/bootstrap/restore',
+    '{ ...header, index, term,',
+    '{ ...header, term,',
+  ),
+  core('a-cluster-begins-before-its-backup', TOKENS, 'node/bootstrap/restore', '|| index < header.index', ''),
   machine(
     'sessions-live-on-in-a-restored-cluster',
     'lock: sessions end with their cluster',
     'snapshot/restored-state',
     'yield* encodeState(store);',
-    'yield* encodeState(former);',
+    'yield* encodeState(backedUp);',
   ),
   machine(
     'quotas-are-not-restored',
@@ -151,22 +157,22 @@ export const RESTORE: readonly Mutant[] = [
   core(
     'an-app-is-not-told-the-cluster-version',
     'rule 20',
-    'node/group-writes',
+    'node/group/group-writes',
     'validate?.(payload, { clusterVersion: this.#clusterVersion })',
     'validate?.(payload, { clusterVersion: Infinity })',
   ),
   core(
     'what-was-let-in-under-a-newer-version-is-appended-without-it',
     'rule 20',
-    'node/group-writes',
-    'const queued = this.#stillLetIn(this.#proposals.takeQueued());',
+    'node/group/group-writes',
+    'const queued = this.#recheckClusterVersion(this.#proposals.takeQueued());',
     'const queued = this.#proposals.takeQueued();',
   ),
   machine(
     'any-command-is-let-into-an-older-lock-service',
     'rule 20',
     'lock-app',
-    'requireClusterVersion(sinceOf(command), clusterVersion, `a command of kind ${command.type}`);',
+    'requireClusterVersion(minClusterVersion(command), clusterVersion, `a command of kind ${command.type}`);',
     '',
   ),
 ];

@@ -9,14 +9,14 @@ export const SERVICES: readonly Mutant[] = [
   core(
     'calls-of-services-are-not-bounded',
     'rule 18',
-    'node/mounts',
+    'node/calls/mounts',
     'if (open.size >= limit) throw',
     'if (open.size >= 2 * limit) throw',
   ),
   core(
     'a-stream-that-failed-keeps-its-place',
     'rule 18',
-    'node/mounts',
+    'node/calls/mounts',
     `        } catch (error) {
           end();
           throw error;
@@ -30,14 +30,14 @@ export const SERVICES: readonly Mutant[] = [
   core(
     'a-method-hears-nothing-of-the-end-of-its-node',
     'section 5: everything settles, close() ends everything it began',
-    'node/mounts',
+    'node/calls/mounts',
     "for (const call of calls) call.abort(new ClosedError('the node', 'unknown'));",
     '',
   ),
   core(
     'a-method-hears-nothing-of-the-end-of-its-caller',
     'port: the signal fires when the caller gave up',
-    'node/mounts',
+    'node/calls/mounts',
     "signal.addEventListener('abort', onAbort, { once: true });",
     '',
   ),
@@ -81,28 +81,28 @@ export const SERVICES: readonly Mutant[] = [
   client(
     'calls-of-services-are-repeated-in-doubt',
     'rule 15: a retry is safe only where nothing was done',
-    'service-calls',
+    'calls/service-calls',
     'calls.make(request, options, idempotent, ',
     'calls.make(request, options, !leader || idempotent !== undefined, ',
   ),
   client(
     'streams-of-services-begin-again-in-doubt',
     'rule 15: a retry is safe only where nothing was done',
-    'service-calls',
+    'calls/service-calls',
     'const decision = decide(error, idempotent);',
     'const decision = decide(error, !hasBegun || idempotent);',
   ),
   client(
     'any-node-is-asked-again-in-doubt',
     'rule 15: a retry is safe only where nothing was done',
-    'node-calls',
+    'calls/node-calls',
     "decide(error, call.repeatable) === 'fail'",
     "decide(error, true) === 'fail'",
   ),
   client(
     'a-stream-goes-on-elsewhere-behind-its-readers-back',
     'port: a stream is pinned to a node',
-    'service-calls',
+    'calls/service-calls',
     "if (hasBegun || node !== undefined || decision === 'fail') throw error;",
     "if (node !== undefined || decision === 'fail') throw error;",
   ),
@@ -116,21 +116,21 @@ export const SERVICES: readonly Mutant[] = [
   client(
     'calls-that-wait-are-in-the-way',
     'rule 18',
-    'service-calls',
-    'const toLeader = waits ? patient : prompt;',
-    'const toLeader = waits && patient === prompt ? patient : prompt;',
+    'calls/service-calls',
+    'const toLeader = waits ? longRunning : ordinary;',
+    'const toLeader = waits && longRunning === ordinary ? longRunning : ordinary;',
   ),
   client(
     'calls-that-wait-are-not-bounded',
     'rule 18',
-    'service-calls',
+    'calls/service-calls',
     'if (this.#waiting >= maxWaiting)',
     'if (this.#waiting >= 2 * maxWaiting)',
   ),
   client(
     'an-error-of-the-app-sends-its-caller-elsewhere',
     'port: the app says itself that it does not lead',
-    'retry',
+    'calls/retry',
     "if (error.code === 'APP_ERROR') return error.retryable ? 'again' : 'fail';",
     "if (error.code === 'APP_ERROR' && !error.retryable) return 'again';",
   ),

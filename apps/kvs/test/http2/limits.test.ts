@@ -267,7 +267,7 @@ describe('the limits of an HTTP/2 connection', () => {
   it('run no more requests than their reserved responses allow, and none whose client has gone', async () => {
     const client = new RawClient();
     let runs = 0;
-    const answer: GrpcMethod['handle'] = async (_message, _caller, reserve) => {
+    const handle: GrpcMethod['handle'] = async (_message, _caller, reserve) => {
       await reserve(300_000);
       runs++;
       return Buffer.alloc(300_000);
@@ -276,7 +276,7 @@ describe('the limits of an HTTP/2 connection', () => {
     const onFault = (error: unknown): void => expect.fail(String(error));
     const server = new GrpcServer({
       ...DEPS,
-      methods: new Map([['/', { answer }]]),
+      methods: new Map([['/', { handle }]]),
       maxRequestBytes: 9,
       memory,
       onFault,
@@ -317,7 +317,7 @@ describe('the limits of an HTTP/2 connection', () => {
     async function* chunks(): AsyncGenerator<Uint8Array> {
       for (;;) yield await Promise.resolve(Buffer.alloc(2 * MIB));
     }
-    const method = { answer: () => Promise.resolve({ length: 100 * MIB, chunks, close: () => closes++ }) };
+    const method = { handle: () => Promise.resolve({ length: 100 * MIB, chunks, close: () => closes++ }) };
     const open: Http2Handler['open'] = (stream, headers) =>
       new UnaryCall(stream, method, new SocketCaller(headers, new Peer(client.socket)), DEPS);
     const handler = { open, closed: () => undefined, onFault: (error: unknown) => expect.fail(String(error)) };

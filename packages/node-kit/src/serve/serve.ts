@@ -147,7 +147,7 @@ export async function serve<Own extends object>(
       access: [(policy) => transport.reload({ access: policy }), (policy) => access.renew(policy)],
     };
     const secretsWatcher = watchSecrets(settings, secrets, reloads, problems, log);
-    const resources = { operations, metrics, follower: secretsWatcher, moved, detach };
+    const resources = { operations, metrics, secretsWatcher, moved, detach };
     const isPlaced = composition.placedGroup !== undefined;
     const knowsOthers = settings.join !== undefined || settings.members.length > 1;
     return {

@@ -59,7 +59,7 @@ describe('the identity of a store', () => {
   const cluster = { name: 'demo', token: 'blue' };
   const members = ['n1', 'n2'].map((id) => ({ id, address: `x:${id}` }));
   const demo = clusterIdOf(cluster, members);
-  const WITHOUT_SNAPSHOTS = { restored: undefined, foundedFromSnapshots: false };
+  const WITHOUT_SNAPSHOTS = { restored: undefined, isAlreadyRestored: false };
   const options: IdentityOptions = { id: nodeId('n1'), cluster, initial: 'new', members, ...WITHOUT_SNAPSHOTS };
 
   /** @returns the cluster, and what the store was bound to. */

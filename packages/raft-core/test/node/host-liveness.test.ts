@@ -24,7 +24,7 @@ class Host {
     this.identity = { ...peerIdentity(name), rests: true };
     const deps = {
       now: () => now,
-      turns: { retime: () => undefined, ask: () => undefined },
+      scheduler: { retime: () => undefined, ask: () => undefined },
       send: (_to: NodeId, beat: HostBeat) => void this.beats.push(beat),
     };
     this.liveness = new HostLiveness(deps, options);

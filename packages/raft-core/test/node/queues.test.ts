@@ -52,7 +52,7 @@ function read(deadline: number): { readonly it: PendingRead; ending: Ending } {
   };
   const record = {
     ending: 'open' as Ending,
-    it: { payload: new Uint8Array(0), deadline, isLocal: false, place: 0, caller, settle: caller },
+    it: { payload: new Uint8Array(0), deadline, isLocal: false, position: 0, caller, settle: caller },
   };
   return record;
 }

@@ -254,7 +254,7 @@ export class ShardRuntime implements AsyncDisposable {
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    const parts = { directory, groups, conductor: coordinator, steward: agent, note, conversion, sizes };
+    const parts = { directory, groups, coordinator, agent, note, conversion, sizes };
     const onClaim = async (claim: MapClaim): Promise<void> => {
       await refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
       if (claim.map !== undefined && claim.map === note.mapId) await agent.stopIfExcluded(claim.generation);

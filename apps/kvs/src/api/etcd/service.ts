@@ -28,7 +28,8 @@ function isLeaderMissing(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'UNAVAILABLE' && error.outcome === 'not_applied';
 }
 
-export interface EtcdServiceOptions extends Omit<EtcdDeps, 'watch' | 'changed' | 'patiently' | 'header' | 'views'> {
+export interface EtcdServiceOptions
+  extends Omit<EtcdDeps, 'watch' | 'changed' | 'retryWithoutLeader' | 'header' | 'views'> {
   readonly memory: NodeMemory;
   readonly watches: WatchService;
   readonly readiness: Readiness;
@@ -65,7 +66,7 @@ export class EtcdService {
       views,
       header,
       changed,
-      patiently: retryWithoutLeader,
+      retryWithoutLeader,
       watch: watchStreams(watches, callers, header),
     };
     this.methods = methodsOf(deps);

@@ -73,7 +73,7 @@ export function userMethods(callers: Authenticator, revisionOf: () => number): E
     writeMethod('AuthDisable', 'disable', () => ({ type: 'disable' })),
     authMethod('AuthStatus', 'status', undefined, () => {
       const { requiresAuthentication: enabled, users } = callers;
-      return Promise.resolve({ revision: revisionOf(), answer: { enabled, authRevision: users.revision } });
+      return Promise.resolve({ revision: revisionOf(), body: { enabled, authRevision: users.revision } });
     }),
     authMethod(
       'Authenticate',

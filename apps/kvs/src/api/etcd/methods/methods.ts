@@ -320,7 +320,7 @@ function clusterMethods({ group, urls, nodeIdAt }: EtcdDeps): EtcdMethod[] {
       '/v3/cluster/member/list',
       ['MemberListRequest', 'MemberListResponse'],
       'read',
-      () => Promise.resolve({ revision: 0, answer: { members: urls.list(group.status()) } }),
+      () => Promise.resolve({ revision: 0, body: { members: urls.list(group.status()) } }),
     ),
   ];
 }
@@ -366,7 +366,7 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdDeps):
         const type: number = request.alarm ?? ALARM.any;
         const isListed = action === ALARM.get && (type === ALARM.any || type === ALARM.noSpace) && isFull();
         const alarms = isListed ? [{ memberID: numericIdOf(group.status().id), alarm: ALARM.noSpace }] : [];
-        return Promise.resolve({ revision: state().revision, answer: { alarms } });
+        return Promise.resolve({ revision: state().revision, body: { alarms } });
       },
     ),
     // At the first path, etcd 3.5 serves HashKV. Later releases serve Hash, whose response is a subset.
@@ -386,7 +386,7 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdDeps):
       '/v3/maintenance/defragment',
       ['DefragmentRequest', 'DefragmentResponse'],
       'admin',
-      () => Promise.resolve({ revision: 0, answer: {} }),
+      () => Promise.resolve({ revision: 0, body: {} }),
     ),
     method(
       ['Maintenance', 'MoveLeader'],
