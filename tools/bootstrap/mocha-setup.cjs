@@ -1,7 +1,5 @@
 // Loaded before the tests in each test process.
 
-const { isSameData } = require('./same-data.cjs');
-
 // Source maps make stack traces name the .ts files. Using Node's flag would make mocha spawn a second process.
 process.setSourceMapsEnabled(true);
 
@@ -16,9 +14,8 @@ const { LOL_SEED: seed = '1' } = process.env;
 exports.mochaHooks = {
   // Runs for each file, because a parallel worker drops its listeners between files.
   async beforeAll() {
-    const [{ config, util }, { configureGlobal }] = await Promise.all([import('chai'), import('fast-check')]);
+    const [{ config }, { configureGlobal }] = await Promise.all([import('chai'), import('fast-check')]);
     if (seed !== 'fresh') configureGlobal({ seed: Number(seed) });
-    config.deepEqual = (expected, actual) => isSameData(expected, actual) || util.eql(expected, actual);
     // The proxy catches misspelt assertions but makes each five times slower. Compiled tests do not need it.
     config.useProxy = !this.test.parent.suites.every(({ file }) => file.endsWith('.js'));
     process.off('unhandledRejection', fail).on('unhandledRejection', fail);

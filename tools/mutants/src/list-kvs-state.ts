@@ -14,10 +14,10 @@ export const KVS_STATE: readonly Mutant[] = [
     'chunk?.isFull === true && chunk.at(chunk.size - 1).revision <= revision',
     'chunk?.isFull === true',
   ),
-  mutantsOf('apps/kvs/src/snapshot')(
+  mutantsOf('apps/kvs/src/machine/snapshot')(
     'a-key-that-is-there-counts-as-deleted-after-a-restart',
     PAST,
-    '../machine/snapshot/history-builder',
+    'history-builder',
     '      check(this.#live.get(key) === undefined, WRONG_CHANGE);\n',
     '',
   ),
