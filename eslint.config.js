@@ -100,7 +100,7 @@ export default tseslint.config(
   {
     files: ['{packages,apps,tools,examples}/**/*.{ts,js,mjs}'],
     plugins: { lol },
-    rules: { 'lol/layering': 'error', 'lol/no-cycle': 'error' },
+    rules: { 'lol/layering': 'error', 'lol/no-cycle': 'error', 'lol/comment-length': 'error' },
   },
   {
     files: ['{packages,apps}/*/src/**/*.ts'],

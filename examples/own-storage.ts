@@ -1,5 +1,6 @@
-// A storage of one's own: a journal of all writes in one file, which is read again at the start. It grows for ever, so it is to learn
-// from. The conformance suite, which runs when the program is started, tells whether it keeps what a storage promises.
+// A storage of one's own: a journal of all writes in one file, which is read again at the start. It grows for ever, so
+// it is to learn from. The conformance suite, which runs when the program is started, tells whether it keeps what a
+// storage promises.
 import { randomInt } from 'node:crypto';
 import { mkdtemp, open, rm, type FileHandle } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

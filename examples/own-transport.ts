@@ -1,5 +1,6 @@
-// A transport of one's own: plain TCP. Handshake, queues, calls and limits are those of every transport, from transport-kit; what it has
-// to bring are channels (tcp/channel.ts). The conformance suite, which runs when the program is started, tells whether it is sound.
+// A transport of one's own: plain TCP. Handshake, queues, calls and limits are those of every transport, from
+// transport-kit; what it has to bring are channels (tcp/channel.ts). The conformance suite, which runs when the
+// program is started, tells whether it is sound.
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { UnavailableError } from '@lolraft/raft-core';

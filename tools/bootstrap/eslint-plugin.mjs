@@ -238,7 +238,27 @@ const noByteSlice = {
   },
 };
 
+const MAX_LINE_LENGTH = 120;
+
+/** The formatter wraps code, but not comments. */
+const commentLength = {
+  meta: { type: 'layout', schema: [], messages: { long: `Wrap this comment at ${MAX_LINE_LENGTH} characters.` } },
+  create(context) {
+    const { sourceCode } = context;
+    return {
+      Program() {
+        for (const { loc, value } of sourceCode.getAllComments()) {
+          // A directive must stay on one line.
+          if (value.trimStart().startsWith('eslint-')) continue;
+          const lines = sourceCode.lines.slice(loc.start.line - 1, loc.end.line);
+          if (lines.some((line) => line.length > MAX_LINE_LENGTH)) context.report({ loc, messageId: 'long' });
+        }
+      },
+    };
+  },
+};
+
 export default {
   meta: { name: 'lol' },
-  rules: { layering, 'no-cycle': noCycle, 'no-byte-slice': noByteSlice },
+  rules: { layering, 'no-cycle': noCycle, 'no-byte-slice': noByteSlice, 'comment-length': commentLength },
 };

@@ -54,7 +54,7 @@ function steps(scale) {
       what: 'the checker of histories, on a hundred thousand operations of each kind',
       command: npm('packages/raft-testkit', '--grep', 'linearizability checker, under load'),
       env: { LOL_HISTORY_KEYS: count(100) },
-      resultLines: /judges|checks|passing|failing/,
+      resultLines: /checks|passing|failing/,
     },
     {
       name: 'snapshot-fs',
@@ -164,7 +164,7 @@ function steps(scale) {
       what: 'a million random inputs for each parser of network input, and damaged files of etcd',
       command: [
         ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'packages/kvs-client', '-w', 'packages/raft-wire', '--'],
-        ...['--grep', 'parsers of network input|decoders of anything|any damaged database', '--timeout', '7200000'],
+        ...['--grep', 'parsers of network input|fuzzed decoders|any damaged database', '--timeout', '7200000'],
       ],
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },
       resultLines: /passing|failing/,
@@ -199,7 +199,7 @@ function steps(scale) {
       what: '10,000 sessions with 50,000 waiters, and many seeds of the lock service in the simulator',
       command: npm('apps/lock', '--grep', 'cost of the lock service|service in the simulator', '--timeout', '3600000'),
       env: { LOL_COST_SESSIONS: count(10_000), LOL_QUIET_MS: count(60_000), LOL_LOCK_SEEDS: count(5_000) },
-      resultLines: /sessions|waiters|signs of life|keep-alives|\d+ seeds|passing|failing/,
+      resultLines: /sessions|waiters|keep-alives|\d+ seeds|passing|failing/,
     },
     {
       name: 'installs',

@@ -110,7 +110,9 @@ export class ItemSplitter {
     return 1;
   }
 
-  /** The size of the item at `offset`, including its length prefix. Only the prefix size if the prefix is incomplete. */
+  /**
+   * The size of the item at `offset`, including its length prefix. Only the prefix size if the prefix is incomplete.
+   */
   #neededAt(view: DataView, offset: number): number {
     if (offset + LENGTH_BYTES > this.#bytes.length) return LENGTH_BYTES;
     const length = view.getUint32(offset, true);

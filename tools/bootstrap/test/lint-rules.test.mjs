@@ -48,6 +48,11 @@ describe('lint rules', function () {
   const bytes = 'lol/no-byte-slice';
   const ok = undefined;
 
+  it('limit the lines of a comment to 120 characters', async () => {
+    const lint = (length) => broken('apps/kvs/src/probe.ts', `${'// '.padEnd(length, 'x')}\nexport {};\n`);
+    expect([await lint(120), await lint(121)]).to.deep.equal([[], ['lol/comment-length']]);
+  });
+
   const cases = {
     layers: [
       ['raft-core/src', `import * as long from 'long';\nexport { long };`, layering],

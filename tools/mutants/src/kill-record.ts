@@ -9,7 +9,7 @@ export interface Recorded {
   readonly milliseconds: number | undefined;
 }
 
-/** The last kill of each mutant, stored in the repository. It selects the test to run first, and feeds the report. */
+/** The last kill of each mutant, stored in the repository. It selects the test to run first. */
 export class KillRecord {
   readonly #file: string;
   readonly #mutants: Map<string, Recorded>;
@@ -38,8 +38,19 @@ export class KillRecord {
     const sorted = known.map(({ name }) => name).sort();
     const entries = sorted.flatMap((name) => {
       const recorded = this.#mutants.get(name);
-      return recorded === undefined ? [] : [[name, recorded] as const];
+      return recorded === undefined ? [] : [`${JSON.stringify(name)}:${JSON.stringify(recorded)}`];
     });
-    writeFileSync(this.#file, `${JSON.stringify(Object.fromEntries(entries), undefined, 2)}\n`);
+    writeFileSync(this.#file, `{\n${entries.join(',\n')}\n}\n`);
   }
+}
+
+/** One line that says which test or seed killed a mutant. */
+export function describeKill(kill: Kill): string {
+  if (kill.by === 'seeds') {
+    const { first, failed, of, broke } = kill;
+    if (broke) return `seed ${String(first)} brings it down`;
+    return of === first ? `seed ${String(first)}` : `${String(failed)} of ${String(of)} seeds`;
+  }
+  const { project, file, title, how } = kill;
+  return `${project.replace(/^packages\//, '')} ${file}: ${title}${how === 'fails' ? '' : ` (${how})`}`;
 }

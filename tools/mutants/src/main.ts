@@ -5,14 +5,12 @@ import { Command, InvalidArgumentError } from 'commander';
 import { changedFiles, affectedMutants, sample } from './changed.js';
 import { MUTANTS } from './list.js';
 import type { Mutant } from './mutant.js';
-import { KillRecord, type Recorded } from './kill-record.js';
-import { describeKill, updateTrackRecord } from './report.js';
+import { describeKill, KillRecord, type Recorded } from './kill-record.js';
 import { LOCK_STAGES, Simulator, Tests, type Kill, type Suite } from './suites.js';
 import { Workspace } from './workspace.js';
 
 const REPO = path.resolve(fileURLToPath(new URL('../../../../', import.meta.url)));
 const RECORD = path.join(REPO, 'tools/mutants/record.json');
-const TABLE = path.join(REPO, 'tools/mutants/README.md');
 /** Runs at a lower priority than other work on the machine. */
 const NICENESS = 10;
 
@@ -66,7 +64,7 @@ const program = new Command('mutants')
   .option('--seeds <number>', 'seeds of the simulator for each mutant', positive, 300)
   .option('--budget <seconds>', 'begin no further mutant after this time', positive)
   .option('--all', 'run every suite to its end on every mutant, not only up to the first kill', false)
-  .option('--write', 'keep what was found in record.json and README.md of tools/mutants', false)
+  .option('--write', 'store the results in tools/mutants/record.json', false)
   .option('--list', 'print the mutants and what they break, and run nothing', false)
   .option('--json', 'print what was found as JSON; progress goes to the standard error', false)
   .addHelpText(
@@ -165,7 +163,6 @@ async function main(options: Options): Promise<number> {
     );
     if (options.write) record.write(MUTANTS);
   }
-  if (options.write) updateTrackRecord(TABLE, MUTANTS, record);
   if (options.json) console.log(JSON.stringify(found, undefined, 2));
   const survivors = found.filter((each) => killsOf(each).length === 0);
   const left = chosen.length - found.length;

@@ -92,7 +92,7 @@ describe('cost of the lock service, in three processes', function () {
             await new Promise((resolve) => setTimeout(resolve, 200));
             return signs >= SESSIONS && performance.now() - start >= QUIET_MS;
           },
-          'all give signs of life',
+          'all send keep-alives',
           300_000,
         );
         const took = performance.now() - start;
@@ -142,7 +142,7 @@ describe('cost of the lock service, in three processes', function () {
       console.log(
         `      three processes: ${SESSIONS} sessions and ${WAITS * SESSIONS} waiters after ${Math.round(filledIn)} ms; resident MiB before ` +
           `${memory(before)}, full ${memory(full)} (${mib(grown)} more at most), after a change of leaders ${memory(after)}; ` +
-          `${quiet.signs} signs of life in ${Math.round(quiet.took)} ms, no entry of the log, CPU ` +
+          `${quiet.signs} keep-alives in ${Math.round(quiet.took)} ms, no entry of the log, CPU ` +
           `${quiet.busy.map((milliseconds) => share(milliseconds, quiet.took)).join(', ')}; ` +
           `all wait at another leader after ${Math.round(movedIn)} ms; all have ended after ${Math.round(endedIn)} ms`,
       );

@@ -79,7 +79,7 @@ describe('cost of the lock service', () => {
     const endedIn = performance.now() - ended;
     const signs = Math.round((4 * SESSIONS) / (keptIn / 1_000));
     console.log(
-      `      ${signs} signs of life a second; ${WAITERS} wait after ${Math.round(waitsIn)} ms, with ` +
+      `      ${signs} keep-alives a second; ${WAITERS} wait after ${Math.round(waitsIn)} ms, with ` +
         `${Math.round((after - before) / WAITERS)} bytes each, state and test included; ` +
         `one session's end: ${oneIn.toFixed(1)} ms; the end of all: ${Math.round(endedIn)} ms`,
     );

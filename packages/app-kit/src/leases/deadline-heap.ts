@@ -1,4 +1,6 @@
-/** An item with the deadline `at`. `DeadlineHeap` maintains `slot`, the item's heap index: -1 while it is in no heap. */
+/**
+ * An item with the deadline `at`. `DeadlineHeap` maintains `slot`, the item's heap index: -1 while it is in no heap.
+ */
 export interface DeadlineItem {
   at: number;
   slot: number;

@@ -277,8 +277,8 @@ export class KvsClient implements AsyncDisposable {
   }
 
   /**
-   * Reads the keys of a range at one revision, and watches them from exactly there: for a cache, say. If the changes are
-   * compacted before you read them (`CompactedError`), list the keys again.
+   * Reads the keys of a range at one revision, and watches them from exactly there: for a cache, say. If the changes
+   * are compacted before you read them (`CompactedError`), list the keys again.
    */
   async listAndWatch(range: Range, options: Omit<WatchKeysOptions, 'fromRevision'> = {}): Promise<ListedKeys> {
     const { signal } = options;

@@ -18,8 +18,8 @@ export type Query = RangeRequest | TxnRequest | StatsRequest | LeaseRequest | Le
 export type Operation = PutRequest | DeleteRangeRequest | RangeRequest | TxnRequest;
 
 /**
- * Which keys: an empty `rangeEnd` means the one key; a single zero byte means every key from `key` on; else the range is
- * from `key` on up to, but without, `rangeEnd`.
+ * Which keys: an empty `rangeEnd` means the one key; a single zero byte means every key from `key` on; else the range
+ * is from `key` on up to, but without, `rangeEnd`.
  */
 export interface KeyRange {
   readonly key: Uint8Array;

@@ -48,7 +48,9 @@ export class Watch implements AsyncIterableIterator<Change, undefined>, AsyncDis
     return feed.first - 1;
   }
 
-  /** You have read everything up to this revision; undefined before the watch has begun, and if the store has shards. */
+  /**
+   * You have read everything up to this revision; undefined before the watch has begun, and if the store has shards.
+   */
   get revision(): number | undefined {
     return this.#active?.feed.revision;
   }

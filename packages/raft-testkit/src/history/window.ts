@@ -58,8 +58,8 @@ export interface ViolationWindow {
  *    needed ones can be ordered without them too.
  *
  * The result is minimal, not minimum: no operation can be omitted, but another choice of operations might be smaller.
- * @param candidates Maximum search steps (see `checkLinearizability`), and as many again to minimize the window. If those
- * run out, the window has the latest start and only shows that one operation contradicts the states before it.
+ * @param candidates Maximum search steps (see `checkLinearizability`), and as many again to minimize the window. If
+ * those run out, the window has the latest start and only shows that one operation contradicts the states before it.
  */
 export function violationWindow<State extends string | number, Input, Output>(
   model: Model<State, Input, Output>,

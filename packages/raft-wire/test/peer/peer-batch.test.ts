@@ -170,7 +170,7 @@ describe('peer batches', function () {
       const bytes = new Uint8Array(40 * 1024 * 1024);
       for (let i = 0; i < bytes.length; i += 2) bytes[i] = 0x0a;
       expect(() => decodePeerBatch(bytes.subarray(0, 2))).to.throw(ProtocolError, /group/);
-      for (let i = 0; i < bytes.length; i += 2) bytes[i] = 0x12; // of an unknown field, so that nothing else refuses first
+      for (let i = 0; i < bytes.length; i += 2) bytes[i] = 0x12; // an unknown field passes the other checks
       expect(() => decodePeerBatch(bytes)).to.throw(ProtocolError, /more than 65536/);
     });
 

@@ -64,7 +64,9 @@ export class RangeMoves {
     return this.#moveBy(options, () => ({ range, to }));
   }
 
-  /** Calls `requestOf` again whenever the map has changed concurrently. If it returns undefined, nothing has to move. */
+  /**
+   * Calls `requestOf` again whenever the map has changed concurrently. If it returns undefined, nothing has to move.
+   */
   async #moveBy(
     options: AdminCallOptions,
     requestOf: (map: ShardMap) => MaybePromise<MoveRequest | undefined>,

@@ -157,7 +157,9 @@ function applyChecked<C, V, R>(
   }
 }
 
-/** A replacer for `JSON.stringify`. A snapshot drops undefined fields, so correct replicas may differ in their order. */
+/**
+ * A replacer for `JSON.stringify`. A snapshot drops undefined fields, so correct replicas may differ in their order.
+ */
 function sortFields(_: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -32,7 +32,10 @@ export class KeyedClient<C, V, R> implements AsyncDisposable {
     this.#codec = keyedCodec<C, V, R>();
   }
 
-  /** Applies a command once, wherever its key is. @throws {RaftError} `outcome` says whether it may have been applied. */
+  /**
+   * Applies a command once, wherever its key is.
+   * @throws {RaftError} `outcome` says whether it may have been applied.
+   */
   async write(command: C, options?: ShardCallOptions): Promise<R> {
     const key = this.#keyOf(command);
     if (!isKeys(key)) throw notKeys(key);

@@ -46,8 +46,8 @@ function isAcquireResult(result: { readonly type: string }): result is AcquireRe
 }
 
 /**
- * Whether a stake with `existing` satisfies a request for `wanted` on the same object. Candidate values are not compared,
- * because a later request with another value may have joined the stake.
+ * Whether a stake with `existing` satisfies a request for `wanted` on the same object. Candidate values are not
+ * compared, because a later request with another value may have joined the stake.
  */
 function covers(existing: Want, wanted: Want): boolean {
   switch (wanted.kind) {

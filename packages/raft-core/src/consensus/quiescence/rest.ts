@@ -84,7 +84,9 @@ function isRestOffered(s: ConsensusState, l: Leadership): boolean {
   return mayRest(s, l);
 }
 
-/** Whether all reachable followers have acknowledged the final commit index. With `orNotified`, sending it is enough. */
+/**
+ * Whether all reachable followers have acknowledged the final commit index. With `orNotified`, sending it is enough.
+ */
 function areAllSettled(s: ConsensusState, l: Leadership, orNotified = false): boolean {
   for (const [id, p] of l.peers)
     if (!p.isSettled && !(orNotified && p.settledRound !== undefined) && isReachable(s, id, p)) return false;

@@ -102,7 +102,8 @@ export class Comparison implements DigestListener {
   /**
    * Whether no snapshot may be taken now. To a peer, a snapshot after a report implies that this replica agreed with
    * it. And a snapshot of a wrong replay would prevent a rollback to the previous code.
-   * @param isRequested whether a caller requested the snapshot. It must not wait for reports that may never be committed.
+   * @param isRequested whether a caller requested the snapshot. It must not wait for reports that may never be
+   * committed.
    */
   blocksSnapshot(isRequested: boolean): boolean {
     const { applier, consensus } = this.#deps;

@@ -97,7 +97,8 @@ export class SnapshotRetention {
 
   /**
    * Garbage-collects the store. Retains the predecessors of the recorded snapshot, and deletes unrecorded resources
-   * and, if `partial`, incomplete ones. No snapshot may be written meanwhile: call `stopCollecting` before starting one.
+   * and, if `partial`, incomplete ones. No snapshot may be written meanwhile: call `stopCollecting` before starting
+   * one.
    */
   collect(partial: boolean): void {
     if (this.#collecting !== undefined) return;
