@@ -1,2 +1,3 @@
+// Runs raftctl inside another program.
 export { run } from './run.js';
 export type { Context } from './context.js';

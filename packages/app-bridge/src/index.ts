@@ -1,12 +1,16 @@
+// Replicates an app that runs in another process.
 export { AppBridge, type AppBridgeOptions, type BridgeEvents } from './app-bridge.js';
-export type { AppCommand } from './app-process.js';
 export type { BridgedApp } from './bridged-app.js';
+export type { AppCommand } from './app-process.js';
 export type { ListenOption } from './endpoint.js';
-export { AppLostError, AppReportedError, type LossReason } from './errors.js';
+export type { BridgeLimits, BridgeTimings } from './options.js';
+
+// Restarts a node that has lost its app.
 export { keepNode, KeptNode, type KeepOptions, type KeepEvents, type Restartable } from './keep-node.js';
-export {
-  DEFAULT_BRIDGE_LIMITS,
-  DEFAULT_BRIDGE_TIMINGS,
-  type BridgeLimits,
-  type BridgeTimings,
-} from './options.js';
+
+// Errors.
+export { AppLostError, AppReportedError, type LossReason } from './errors.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { DEFAULT_BRIDGE_LIMITS, DEFAULT_BRIDGE_TIMINGS } from './options.js';

@@ -1,13 +1,19 @@
+// Declares an app.
 export { defineApp } from './define-app.js';
 export { effect } from './schema.js';
-export { type Range, Table } from './state/table.js';
-export type { Key } from './state/keys.js';
 export type { AppDefinition, ClassVersion, Context, DeclaredApp, QueryContext, StateOf } from './declaration.js';
+export { Table, type Range } from './state/table.js';
+export type { Key } from './state/keys.js';
+export { AppError } from '@lolraft/raft-core';
+
+// Runs it on a node.
 export { hostApp, type HostAppOptions, type HostedApp } from './host/host-app.js';
 export type { Background, CronOptions, CronRun, EffectOptions, Lead, RetryOptions, Run } from './host/workers.js';
+export type { AppStatus, Failure } from './status.js';
+
+// Calls it from a client.
 export { DeclaredClient, type DeclaredClientOptions } from './client/declared-client.js';
 export type { WatchOptions } from './client/watch.js';
-export type { AppStatus, Failure } from './status.js';
+
 // An app's type refers to this one, so programs that emit declarations must be able to import it.
 export type { StandardSchemaV1 } from '@standard-schema/spec';
-export { AppError } from '@lolraft/raft-core';

@@ -1,22 +1,48 @@
-export { addConnectionOptions, connectionOf, type Connection, type ConnectionOptions } from './connection.js';
-export { AnyClientTransport, isGrpcAddress, SCHEMES } from './client-transport.js';
-export { fromEnvironment } from './environment.js';
-export { callProgram, commandProcess, type CommandProcess, type CommandResult } from './command-process.js';
-export { commaList } from './comma-list.js';
+// Runs a command-line program.
+export { runToExit, EXIT } from './exit.js';
+export { callProgram, type CommandResult } from './command-process.js';
 export { completionCommand } from './completion/command.js';
-export { EXIT, runToExit } from './exit.js';
-export { runCommand } from './run-command.js';
-export { milliseconds, missingUnitNote, wholeNumber } from './numbers.js';
-export { addCommands, appProgram, isCalled, type ProgramText, runIfCalled } from './program.js';
-export { describeFailure, isUserFacing, type UserFacingError } from './failure.js';
-export { table } from './table.js';
-export { exitOnOutputError, print, processTerminal, type Terminal } from './terminal.js';
-export { isHealthy, responseToJson, statusTable } from './status-table.js';
-export { survey, type NodeResponse, type StatusClient, type Survey } from './survey.js';
+export type { Terminal } from './terminal.js';
+
+// The options that locate a cluster.
+export { addConnectionOptions, connectionOf, type Connection, type ConnectionOptions } from './connection.js';
+
+// Reads files and JSON.
+export { readTextFile, parseJson, readPemFile, readTokenFile } from './text-file.js';
 export { Fields } from './fields.js';
-export { bytesFromJson, bytesToJson, type JsonBytes } from './json-bytes.js';
+export { bytesToJson, type JsonBytes } from './json-bytes.js';
 export { LocalFileError } from './local-file-error.js';
-export { appendLine, decodeText, fileNamed, parseJson, readPemFile, readTextFile, readTokenFile } from './text-file.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { AnyClientTransport, isGrpcAddress, SCHEMES } from './client-transport.js';
+/** @internal */
+export { fromEnvironment } from './environment.js';
+/** @internal */
+export { commandProcess, type CommandProcess } from './command-process.js';
+/** @internal */
+export { commaList } from './comma-list.js';
+/** @internal */
+export { runCommand } from './run-command.js';
+/** @internal */
+export { milliseconds, missingUnitNote, wholeNumber } from './numbers.js';
+/** @internal */
+export { addCommands, appProgram, isCalled, runIfCalled, type ProgramText } from './program.js';
+/** @internal */
+export { describeFailure, isUserFacing, type UserFacingError } from './failure.js';
+/** @internal */
+export { table } from './table.js';
+/** @internal */
+export { exitOnOutputError, print, processTerminal } from './terminal.js';
+/** @internal */
+export { isHealthy, responseToJson, statusTable } from './status-table.js';
+/** @internal */
+export { survey, type NodeResponse, type StatusClient, type Survey } from './survey.js';
+/** @internal */
+export { bytesFromJson } from './json-bytes.js';
+/** @internal */
+export { appendLine, decodeText, fileNamed } from './text-file.js';
+/** @internal */
 export { withWaitReports, waitingFor, type WaitingClient } from './waits.js';
 /** @internal */
 export { serviceStatus } from './service-status.js';

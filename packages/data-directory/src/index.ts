@@ -1,5 +1,13 @@
-export { type ConvertedDirectory, type ConvertedGroup, convertDirectory } from './convert.js';
-export { existingFormat, formatNamed } from './formats.js';
-export { DEFAULT_STORAGE, STORAGE_NAMES, type StorageName } from './names.js';
+// Opens the storage of a data directory.
 export { openStorage, type StorageOptions } from './open-storage.js';
+export { DEFAULT_STORAGE, STORAGE_NAMES, type StorageName } from './names.js';
+export { existingFormat } from './formats.js';
+
+// Converts a directory to another storage.
+export { convertDirectory, type ConvertedDirectory, type ConvertedGroup } from './convert.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { formatNamed } from './formats.js';
+/** @internal */
 export { syncDirectory } from './sync-directory.js';

@@ -1,27 +1,39 @@
-export { listenAddress, localUrl, type ListenAddress } from './http/address.js';
+// Health checks and their HTTP routes.
+export { Health, type HealthOptions } from './health/health.js';
+export { healthRoutes } from './health/routes.js';
+export type { Barrier } from './health/catch-up.js';
+export type { Check, CheckResult } from './health/check.js';
+export type { Placement } from './health/placement.js';
+
+// The HTTP server.
+export { HttpServer, type HttpServerOptions } from './http/server.js';
 export {
-  HttpError,
   jsonHttpResponse,
+  HttpError,
   type HttpResponse,
   type HttpMethod,
   type HttpRequest,
   type Route,
 } from './http/route.js';
+export type { HttpTls, Pem } from './http/tls.js';
+export type { RawHttpRequest, RawHttpResponse } from './http/responder.js';
+
+// Calls to an app over HTTP.
 export {
   handleAppCall,
   json,
-  refuseAppCall,
   type AppCallOptions,
   type AppRequest,
   type FailureBody,
   type JsonResponse,
 } from './http/app-call.js';
-export type { RawHttpRequest, RawHttpResponse } from './http/responder.js';
-export { HttpServer, type HttpServerOptions } from './http/server.js';
-export type { HttpTls, Pem } from './http/tls.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { listenAddress, localUrl, type ListenAddress } from './http/address.js';
+/** @internal */
+export { refuseAppCall } from './http/app-call.js';
+/** @internal */
 export { probeHealth, type HealthProbeOptions, type HealthProbeTls } from './health/probe.js';
-export type { Barrier } from './health/catch-up.js';
-export { checkReport, isPassed, type Check, type CheckResult } from './health/check.js';
-export { Health, type HealthOptions } from './health/health.js';
-export type { Placement } from './health/placement.js';
-export { healthRoutes } from './health/routes.js';
+/** @internal */
+export { checkReport, isPassed } from './health/check.js';

@@ -1,25 +1,6 @@
 // The entry point for browsers: all exports that do not need Node.
-export type * from './model/key-value.js';
-export type * from './model/requests.js';
-export type * from './model/responses.js';
-export * from './model/limits.js';
-export { findTxnExcess } from './model/txn-bounds.js';
-export { decodeCommand, encodeCommand, lendCommand } from './codec/command-codec.js';
-export {
-  decodeLeaseTimes,
-  decodeNamedLeases,
-  decodeTtls,
-  encodeLeaseTimes,
-  encodeNamedLeases,
-  encodeTtls,
-  type LeaseTime,
-  type NamedLeases,
-} from './codec/lessor-codec.js';
-export { LESSOR_METHODS, LESSOR_SERVICE } from './model/lessor.js';
-export { SHARD_METHODS, SHARD_SERVICE } from './model/shard-service.js';
-export { decodeQuery, encodeQuery } from './codec/query-codec.js';
-export { encodeResponseInSteps } from './codec/long-response.js';
-export { decodeResponse, encodeResponse, lendResponse } from './codec/response-codec.js';
+
+// The client.
 export {
   KvsClient,
   type CasResult,
@@ -32,45 +13,115 @@ export {
   type WatchedKeys,
   type WatchKeysOptions,
 } from './client/kvs-client.js';
-export {
-  asOfNow,
-  countKeys,
-  type GetOptions,
-  type RangeOptions,
-  readPage,
-  type ReadPage,
-} from './client/range-pages.js';
+export type { GetOptions, RangeOptions } from './client/range-pages.js';
 export type { PartResponse, PartStats, RangePage, StoreCalls } from './client/store-calls.js';
+export type { ResultOf, StoreResponse } from './client/result-of.js';
+
+// Keys and values.
+export type * from './model/key-value.js';
+export { prefixEnd, nextKey, type Bytes, type Range } from './client/keys.js';
+export { asJson, asText } from '@lolraft/raft-client';
+
+// Transactions.
+export { compareKey, deleteKey, deleteKeys, getRange, getKey, putKey } from './client/operations.js';
+
+// Watches.
+export type { Watch } from './watch/watch.js';
+export type * from './watch/changes.js';
+
+// Leases.
 export type { Lease } from './client/lease.js';
 export type { GrantOptions, Leases } from './client/leases.js';
-export { firstKeyFrom, firstLeaseFrom, keysOf, leaseRoutingKey } from './shards/shard-keys.js';
-export { CrossShardError } from '@lolraft/sharding/client';
-export { resultInSteps, resultOf, type ResultOf, type StoreResponse } from './client/result-of.js';
+export type { LeaseTime } from './codec/lessor-codec.js';
+export { leaseRoutingKey } from './shards/shard-keys.js';
+
+// Errors.
 export {
-  asKvsError,
   KvsError,
-  type KvsErrorCode,
   NOT_ON_SHARDS,
   NotOnShardsError,
   QUOTA_EXCEEDED,
   LeaseLostError,
   QuotaExceededError,
   StaleTokenError,
+  type KvsErrorCode,
 } from './client/kvs-error.js';
-export { nextKey, prefixEnd, rangeOf, singleKey, type Bytes, type Range } from './client/keys.js';
-export { compareKey, deleteKey, deleteKeys, getKey, getRange, putKey } from './client/operations.js';
-export type * from './watch/changes.js';
 export { CompactedError } from './watch/compacted-error.js';
-export type { Watch } from './watch/watch.js';
-export { eventCredit, WATCH_METHODS, WATCH_SERVICE } from './watch/protocol.js';
-export { WATCH_DESCRIPTORS } from './watch/descriptors.js';
+export { CrossShardError } from '@lolraft/sharding/client';
+
+// Requests, results and their limits.
+export type * from './model/requests.js';
+export type {
+  Result,
+  OperationResult,
+  FailureCode,
+  StaleTokens,
+  PutResult,
+  DeleteRangeResult,
+  RangeResult,
+  TxnResult,
+  CompactResult,
+  SetRetentionResult,
+  StatsResult,
+  LeaseGrantResult,
+  LeaseRevokeResult,
+  LeaseExpireResult,
+  LeaseCheckpointResult,
+  LeaseInfo,
+  LeaseResult,
+  LeasesResult,
+} from './model/responses.js';
+export * from './model/limits.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { findTxnExcess } from './model/txn-bounds.js';
+/** @internal */
+export { decodeCommand, encodeCommand, lendCommand } from './codec/command-codec.js';
+/** @internal */
 export {
-  type EncodedUpdate,
+  decodeLeaseTimes,
+  decodeNamedLeases,
+  decodeTtls,
+  encodeLeaseTimes,
+  encodeNamedLeases,
+  encodeTtls,
+  type NamedLeases,
+} from './codec/lessor-codec.js';
+/** @internal */
+export { LESSOR_METHODS, LESSOR_SERVICE } from './model/lessor.js';
+/** @internal */
+export { SHARD_METHODS, SHARD_SERVICE } from './model/shard-service.js';
+/** @internal */
+export { decodeQuery, encodeQuery } from './codec/query-codec.js';
+/** @internal */
+export { encodeResponseInSteps } from './codec/long-response.js';
+/** @internal */
+export { decodeResponse, encodeResponse, lendResponse } from './codec/response-codec.js';
+/** @internal */
+export { asOfNow, countKeys, readPage, type ReadPage } from './client/range-pages.js';
+/** @internal */
+export { firstKeyFrom, firstLeaseFrom, keysOf } from './shards/shard-keys.js';
+/** @internal */
+export { resultInSteps, resultOf } from './client/result-of.js';
+/** @internal */
+export { asKvsError } from './client/kvs-error.js';
+/** @internal */
+export { rangeOf, singleKey } from './client/keys.js';
+/** @internal */
+export { eventCredit, WATCH_METHODS, WATCH_SERVICE } from './watch/protocol.js';
+/** @internal */
+export { WATCH_DESCRIPTORS } from './watch/descriptors.js';
+/** @internal */
+export {
   encodeEvent,
   encodeWatchResponse,
+  type EncodedUpdate,
   type MovedKeys,
   type WatchEnd,
   type WatchEvent,
 } from './watch/response-codec.js';
+/** @internal */
 export { decodeWatchRequest, type WatchBegin, type WatchRequest } from './watch/request-codec.js';
-export { asJson, asText } from '@lolraft/raft-client';
+/** @internal */
+export type { Response, Failure } from './model/responses.js';

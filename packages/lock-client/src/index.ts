@@ -1,5 +1,8 @@
-export * from './portable.js';
+// Connects to a cluster from Node.
 export { connect, type ConnectOptions } from './connect.js';
+
+// The client, and all other exports that also work in browsers.
+export * from './portable.js';
 
 // Former names.
 export type {

@@ -1,7 +1,6 @@
 // The entry point for browsers: all exports that do not need Node.
-export { proto } from './codec/generated.js';
-export * from './protocol/index.js';
-export type * from './model/views.js';
+
+// The client.
 export { LockClient, type NamespaceOptions } from './client/lock-client.js';
 export type {
   AcquireOptions,
@@ -13,16 +12,29 @@ export type {
   SessionOptions,
 } from './client/options.js';
 export type { Session } from './client/sessions/client-session.js';
+
+// Locks, elections and barriers.
 export type { Lock, ReleaseOptions } from './client/hold.js';
 export type { Leadership } from './client/leadership.js';
 export type { Barrier, BarrierWait } from './client/barrier.js';
+
+// Query results and value decoders.
+export type {
+  Quotas,
+  NamespaceView,
+  ObjectView,
+  StakeView,
+  ObjectDetails,
+  SessionView,
+  Leader,
+} from './model/views.js';
+export { asJson, asText } from '@lolraft/raft-client';
+
+// Errors.
 export {
-  KindMismatchError,
   LockError,
-  type LockErrorOptions,
-  type LockFailureCode,
+  KindMismatchError,
   LockLostError,
-  type LossCause,
   NotAcquiredError,
   NotHeldError,
   QuotaExceededError,
@@ -31,5 +43,49 @@ export {
   SessionExpiredError,
   SizeMismatchError,
   UpgradeRefusedError,
+  type LockErrorOptions,
+  type LockFailureCode,
+  type LossCause,
 } from './client/lock-error.js';
-export { asJson, asText } from '@lolraft/raft-client';
+
+// The messages and error codes of the protocol.
+export { proto } from './codec/generated.js';
+export {
+  decodeMessage,
+  encodeMessage,
+  LOCK_ERROR_CODES,
+  type MessageType,
+  type LockErrorCode,
+  type KindName,
+} from './protocol/index.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export {
+  LOCK_DESCRIPTORS,
+  lockErrorCode,
+  lockErrorDetails,
+  KIND_NAMES,
+  kindName,
+  kindNumber,
+  LOCK_PROTO,
+  LOCK_METHODS,
+  LOCK_SERVICE,
+  SESSION_BYTES,
+  sessionBytes,
+  sessionHex,
+  requestTooLong,
+  MIN_TTL_MS,
+  MAX_TTL_MS,
+  MAX_KEPT_SESSIONS,
+  MAX_LIST,
+  DEFAULT_LIST,
+  DEFAULT_NAMESPACE,
+  MAX_REQUEST_BYTES,
+  MAX_UINT32,
+  MAX_PARTIES,
+  type RequestEnding,
+  type LockMethod,
+} from './protocol/index.js';
+/** @internal */
+export type { objectView, stakeView, sessionView, leaderOf, quotasView, namespaceView } from './model/views.js';

@@ -1,12 +1,15 @@
-export type { AppHttp, AppSecurity, Composition, NodeApp } from './node-app.js';
-export { type ConnectionLimits, connectionLimits } from './serve/descriptors.js';
-export type { HttpCaller } from './http/http-access.js';
-export { HTTP_MEMBERS, httpMembersOf, leaderAccess, type LeaderAccess, memberUrlsOf } from './http/http-members.js';
-export { environmentName, type Setting, type SettingAlias, type Settings } from './settings/settings.js';
-export { settingsOf } from './settings/setting-list.js';
-export { choice, text, integer, type RawSettings } from './settings/raw-settings.js';
+// Makes a `serve` command from an app.
 export { serveCommand } from './serve/command.js';
+export type { NodeApp, AppHttp, AppSecurity, Composition } from './node-app.js';
+export type { HttpCaller } from './http/http-access.js';
 export { healthCommand } from './http/health-command.js';
+
+// The app's own settings.
+export type { Setting, SettingAlias, Settings } from './settings/settings.js';
+export { text, choice, integer, type RawSettings } from './settings/raw-settings.js';
+
+// Backup and restore.
+export { snapshotCommand } from './backup/snapshot-command.js';
 export type {
   AppBackup,
   SnapshotCollector,
@@ -15,7 +18,17 @@ export type {
   StateCounts,
   StateReader,
 } from './backup/app-backup.js';
-export { snapshotCommand } from './backup/snapshot-command.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { connectionLimits, type ConnectionLimits } from './serve/descriptors.js';
+/** @internal */
+export { HTTP_MEMBERS, httpMembersOf, leaderAccess, memberUrlsOf, type LeaderAccess } from './http/http-members.js';
+/** @internal */
+export { environmentName } from './settings/settings.js';
+/** @internal */
+export { settingsOf } from './settings/setting-list.js';
+/** @internal */
 export { MAX_RESTORE_INDEX, RESTORE_GAP, restoreSource } from './backup/restore-source.js';
 
 // Former names.

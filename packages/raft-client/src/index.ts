@@ -1,3 +1,4 @@
+// The client.
 export {
   RaftClient,
   type Answer,
@@ -10,10 +11,14 @@ export {
   type WatchOptions,
   type WriteOptions,
 } from './raft-client.js';
+export type { RaftClientOptions } from './options.js';
+export type { BackoffOptions } from './backoff.js';
+
+// The options of its calls.
 export type { ChangeOptions, RaiseOptions, TuneOptions } from './administration.js';
 export type { CallEnd } from './calls/call.js';
 export type { CallerOptions } from './calls/calls.js';
 export type { ServiceCallOptions, ServiceStreamOptions } from './calls/service-calls.js';
-export type { RaftClientOptions } from './options.js';
-export type { BackoffOptions } from './backoff.js';
+
+// Decodes responses.
 export { asJson, asText } from './decode.js';

@@ -1,3 +1,10 @@
+// Collects the metrics of a host, and formats them for Prometheus.
+export { CountedMetrics } from './counted-metrics.js';
+export { HostMetrics } from './host-metrics.js';
+export { prometheusText } from './prometheus-text.js';
+
+// Metric definitions.
+export { METRICS, ALL_METRICS } from './definition/metrics.js';
 export type {
   CounterDefinition,
   GaugeDefinition,
@@ -6,22 +13,20 @@ export type {
   MetricDefinition,
   Unit,
 } from './definition/metric.js';
-export { ALL_METRICS, METRICS } from './definition/metrics.js';
-export { BucketCounts } from './bucket-counts.js';
-export { CountedMetrics } from './counted-metrics.js';
+
+// Collected values.
 export type {
+  MetricSource,
   HistogramDescription,
   HistogramFamily,
   HistogramSeries,
   MetricDescription,
   MetricFamily,
-  MetricSource,
   ValueDescription,
   ValueFamily,
   ValueSeries,
 } from './family.js';
-export { HostMetrics } from './host-metrics.js';
-export { prometheusText } from './prometheus-text.js';
+export { BucketCounts } from './bucket-counts.js';
 export type { Distribution } from './recorder.js';
 export type { Sample, Samples } from './sample.js';
 export type { Labels } from './series.js';

@@ -1,49 +1,16 @@
-export * from './keys/key-range.js';
-export { RangeOwnership, type OrderContext, type StoredOwnership } from './group/range-ownership.js';
-export * from './group/orders.js';
+// Runs a host of a sharded service.
+export { ShardHost, type ShardHostOptions } from './host/shard-host.js';
+export { ShardRuntime } from './host/shard-runtime.js';
+export type { HostCallOptions, ShardRuntimeOptions } from './host/shard-runtime-options.js';
+
+// Makes an app shardable.
+export { keyedApp, type Applied, type KeyedApp } from './keyed/keyed-app.js';
 export * from './group/shardable-app.js';
-export type { AppLogOptions } from './group/warnings.js';
-export {
-  type Departure,
-  type Position,
-  type Serving,
-  type WatchCoverage,
-  watchCoverageOf,
-  type OwnershipPeriod,
-} from './group/ownership-periods.js';
-export { GROUP_ELSEWHERE, NOT_HERE } from './group/not-here.js';
 export { ShardApp, type ShardAppOptions } from './group/shard-app.js';
-export { openShardState, type OpenedState, type StoredShard } from './group/shard-snapshot.js';
-export {
-  EMPTY_MAP,
-  groupOfEpoch,
-  hostsOf,
-  isLaterGroup,
-  isRetired,
-  type Move,
-  type MovePhase,
-  type Shard,
-  type ShardGroup,
-  type ShardHostRecord,
-  type ShardMap,
-  type ShardRange,
-  shardsOf,
-  shardsWith,
-  withRangeIn,
-} from './directory/shard-map.js';
-export type * from './directory/changes.js';
-export { DEFAULT_POLICY, type ShardPolicy } from './directory/policy.js';
-export type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from './survey/health.js';
-export type { HostQuota } from './survey/reports.js';
-export type { ShardMetrics } from './monitor/shard-metrics.js';
-export type { ShardMonitor } from './monitor/shard-monitor.js';
-export { BUSY, changeMap, REFUSED, STALE } from './directory/change-map.js';
-export { DIRECTORY, directoryApp, directoryCodec, type MapQuery } from './directory/directory-app.js';
-export { CrossShardError } from './client/errors.js';
-export { DirectoryClient, type DirectoryClientOptions } from './client/directory-client.js';
-export { GroupClients, type GroupClientOptions } from './client/group-clients.js';
-export { GroupOrders, type FetchedPiece } from './client/group-orders.js';
-export { SharedConnections } from './client/shared-connections.js';
+export { keyOfBytes, type Key, type KeyRange, type Keys } from './keys/key-range.js';
+
+// Clients.
+export { KeyedClient } from './keyed/keyed-client.js';
 export {
   ShardClient,
   type PartResponse,
@@ -52,27 +19,93 @@ export {
   type ShardReadOptions,
   type ShardWriteOptions,
 } from './client/shard-client.js';
-export { nextStep, type MoveStep } from './moves/next-step.js';
-export { advanceMove, type MoveDeps } from './moves/advance-move.js';
-export {
-  MoveCoordinator,
-  COORDINATOR_TIMES,
-  type MoveCoordinatorOptions,
-  type CoordinatorTimes,
-} from './moves/move-coordinator.js';
-export { ShardRuntime } from './host/shard-runtime.js';
-export type { HostCallOptions, ShardRuntimeOptions } from './host/shard-runtime-options.js';
-export { ShardHost, type ShardHostOptions } from './host/shard-host.js';
-export { nextInitialSplit } from './moves/next-initial-split.js';
-export { placeNew, plan, planLeaders, type PlannedChange, type PlannedLeader } from './planner/plan.js';
-export type { GroupWeights } from './planner/placement.js';
-export { keyedApp, type Applied, type KeyedApp } from './keyed/keyed-app.js';
-export { KeyedClient } from './keyed/keyed-client.js';
+export { CrossShardError } from './client/errors.js';
+export { DirectoryClient, type DirectoryClientOptions } from './client/directory-client.js';
+export { GroupClients, type GroupClientOptions } from './client/group-clients.js';
+
+// Administration, monitoring and recovery.
 export { ShardAdmin } from './admin/shard-admin.js';
 export type { AdminCallOptions } from './admin/admin-client.js';
-export { type LeftChange, UnfinishedPlanError } from './admin/unfinished-plan.js';
+export { UnfinishedPlanError, type LeftChange } from './admin/unfinished-plan.js';
+export type { ShardMetrics } from './monitor/shard-metrics.js';
+export type { ShardMonitor } from './monitor/shard-monitor.js';
+export type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from './survey/health.js';
+export type { HostQuota } from './survey/reports.js';
 export type { RecoveryOptions, RecoveryResult } from './recovery/recover.js';
 export type { RecoveredGroup } from './recovery/recovered-groups.js';
+
+// The directory, which stores the shard map.
+export { directoryApp, DIRECTORY, type MapQuery } from './directory/directory-app.js';
+export type {
+  Move,
+  MovePhase,
+  Shard,
+  ShardGroup,
+  ShardHostRecord,
+  ShardMap,
+  ShardRange,
+} from './directory/shard-map.js';
+export type { ShardPolicy } from './directory/policy.js';
+export { BUSY, changeMap } from './directory/change-map.js';
+export type * from './directory/changes.js';
+
+// Placement, moves and range ownership.
+export { plan, placeNew, planLeaders, type PlannedChange, type PlannedLeader } from './planner/plan.js';
+export type { GroupWeights } from './planner/placement.js';
+export { MoveCoordinator, type MoveCoordinatorOptions, type CoordinatorTimes } from './moves/move-coordinator.js';
+export { nextStep, type MoveStep } from './moves/next-step.js';
+export { RangeOwnership, type OrderContext, type StoredOwnership } from './group/range-ownership.js';
+export type { AppLogOptions } from './group/warnings.js';
+export {
+  watchCoverageOf,
+  type Departure,
+  type Position,
+  type Serving,
+  type WatchCoverage,
+  type OwnershipPeriod,
+} from './group/ownership-periods.js';
+export type {
+  CopiedRange,
+  CopiedPiece,
+  Order,
+  RecoveryRecord,
+  MoveStatus,
+  OutgoingStatus,
+  IncomingStatus,
+} from './group/orders.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { GROUP_ELSEWHERE, NOT_HERE } from './group/not-here.js';
+/** @internal */
+export { openShardState, type OpenedState, type StoredShard } from './group/shard-snapshot.js';
+/** @internal */
+export {
+  EMPTY_MAP,
+  groupOfEpoch,
+  hostsOf,
+  isLaterGroup,
+  isRetired,
+  shardsOf,
+  shardsWith,
+  withRangeIn,
+} from './directory/shard-map.js';
+/** @internal */
+export { DEFAULT_POLICY } from './directory/policy.js';
+/** @internal */
+export { REFUSED, STALE } from './directory/change-map.js';
+/** @internal */
+export { directoryCodec } from './directory/directory-app.js';
+/** @internal */
+export { GroupOrders, type FetchedPiece } from './client/group-orders.js';
+/** @internal */
+export { SharedConnections } from './client/shared-connections.js';
+/** @internal */
+export { advanceMove, type MoveDeps } from './moves/advance-move.js';
+/** @internal */
+export { COORDINATOR_TIMES } from './moves/move-coordinator.js';
+/** @internal */
+export { nextInitialSplit } from './moves/next-initial-split.js';
 /** @internal */
 export { recoveryAdvice, serviceLines } from './admin/health-text.js';
 /** @internal */
@@ -85,6 +118,30 @@ export { saveBackup } from './backup/save-backup.js';
 export { withRelay } from './relay/relay-transport.js';
 /** @internal */
 export { forkCommands, type ForkedHost } from './recovery/fork-map.js';
+/** @internal */
+export {
+  keyAfter,
+  rangeOf,
+  rangesOf,
+  endsAfter,
+  earlierEnd,
+  isEmptyRange,
+  holdsKey,
+  commonRange,
+  sameRange,
+  describeRange,
+  ALL_KEYS,
+} from './keys/key-range.js';
+/** @internal */
+export {
+  decodeOrder,
+  decodeShardQuery,
+  decodeShardResponse,
+  RECOVERY_SINCE,
+  encodeOrder,
+  encodeShardQuery,
+  type ShardQuery,
+} from './group/orders.js';
 
 // Former names.
 export type {

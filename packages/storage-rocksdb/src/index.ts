@@ -1,7 +1,17 @@
+// The storage.
 export { RocksStorage } from './rocks-storage.js';
 export type { RocksStorageOptions } from './options.js';
+export type { TornEnd } from './files/wal-check.js';
+
+// Errors.
+export { DamagedDirectoryError } from '@lolraft/raft-core';
+
+// Inspects and repairs the directory of a stopped node.
 export { rocksdbFormat } from './offline/directory-format.js';
 export { StoreInspector } from './offline/store-inspector.js';
 export { replaceEntry } from './offline/replace-entry.js';
-export type { TornEnd } from './files/wal-check.js';
-export { damageAdvice, DamagedDirectoryError, type InspectedEntry, type InspectedGroup } from '@lolraft/raft-core';
+export type { InspectedEntry, InspectedGroup } from '@lolraft/raft-core';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { damageAdvice } from '@lolraft/raft-core';

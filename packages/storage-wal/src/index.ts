@@ -1,6 +1,15 @@
+// The storage.
 export { WalStorage } from './wal-storage.js';
 export type { WalStorageOptions } from './options.js';
-export { walFormat } from './offline/directory-format.js';
 export type { TornEnd } from './log/replay.js';
-export { damageAdvice, DamagedDirectoryError } from '@lolraft/raft-core';
+
+// Errors.
+export { DamagedDirectoryError } from '@lolraft/raft-core';
 export { NoSocketsError } from './files/directory-lock.js';
+
+// Offline access to the directory of a stopped node.
+export { walFormat } from './offline/directory-format.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { damageAdvice } from '@lolraft/raft-core';

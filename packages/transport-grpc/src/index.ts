@@ -1,8 +1,9 @@
+// The transports for nodes and for clients.
 export { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.js';
 export { GrpcClientTransport, type GrpcClientTransportOptions } from './grpc-client-transport.js';
-export { readDescriptors } from './descriptors.js';
 export type { GrpcOptions } from './settings.js';
-export { ERROR_TRAILER, LEADER_ADDRESS_TRAILER, LEADER_ID_TRAILER } from './status.js';
+
+// Security, limits and timeouts.
 export {
   createToken,
   parseAccessFile,
@@ -22,3 +23,7 @@ export {
   type TransportLimits,
   type TransportTimings,
 } from '@lolraft/transport-kit';
+
+// Service descriptors and error trailers.
+export { readDescriptors } from './descriptors.js';
+export { ERROR_TRAILER, LEADER_ADDRESS_TRAILER, LEADER_ID_TRAILER } from './status.js';

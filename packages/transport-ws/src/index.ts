@@ -1,5 +1,8 @@
+// The transports for nodes and for clients.
 export { WsTransport, type WsTransportOptions } from './ws-transport.js';
 export { WsClientTransport, type WsClientTransportOptions } from './ws-client-transport.js';
+
+// Security, limits and timeouts.
 export {
   createToken,
   parseAccessFile,

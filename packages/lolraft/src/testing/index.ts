@@ -1,3 +1,8 @@
-export { AppTestError, type ReplayDifference } from './errors.js';
+// Tests an app on a cluster in one process.
+export { testCluster, type ClassTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.js';
+
+// Replays the commands of an app.
 export { replay, type ReplayOptions, type ReplayResult } from './replay.js';
-export { type ClassTestCluster, type TestCluster, testCluster, type TestClusterOptions } from './test-cluster.js';
+
+// Errors.
+export { AppTestError, type ReplayDifference } from './errors.js';

@@ -1,4 +1,8 @@
+// Keeps a client's leases alive.
 export { KeepAlive, type KeptLease, type KeepAliveSender } from './keep-alive.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
 export { DRIFT_MARGIN, LeaseTime } from './lease-time.js';
 
 // Former names.

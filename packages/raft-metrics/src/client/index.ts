@@ -1,3 +1,4 @@
+// Reads or watches the metrics of a node.
 export {
   readMetrics,
   watchMetrics,
@@ -6,7 +7,9 @@ export {
   type ServiceCaller,
   type WatchMetricsOptions,
 } from './metrics-calls.js';
-export { SampleDecoder, type MetricsSample } from '../protocol/sample-decoder.js';
+
+// The samples that these calls return.
+export type { MetricsSample } from '../protocol/sample-decoder.js';
 export type {
   HistogramDescription,
   HistogramFamily,
@@ -17,3 +20,7 @@ export type {
   ValueFamily,
   ValueSeries,
 } from '../family.js';
+
+// For lol's own packages, tools and tests.
+/** @internal */
+export { SampleDecoder } from '../protocol/sample-decoder.js';

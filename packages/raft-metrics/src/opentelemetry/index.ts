@@ -7,8 +7,6 @@ import type { Distribution } from '../recorder.js';
 import type { Labels } from '../series.js';
 import { nameOf, unitOf } from './names.js';
 
-export { nameOf, unitOf } from './names.js';
-
 export interface OpenTelemetryOptions {
   /** From the application's own provider. */
   readonly meter: Meter;
@@ -81,3 +79,6 @@ export class OpenTelemetryMetrics implements Disposable {
     this.detach();
   }
 }
+
+/** @internal */
+export { nameOf, unitOf } from './names.js';
