@@ -79,7 +79,7 @@ function steps(scale) {
     },
     {
       name: 'chaos',
-      what: 'kvs processes under kills, pauses and cuts; every answer is checked',
+      what: 'kvs processes under kills, pauses and partitions; every response is checked',
       command: ['node', 'tools/chaos/chaos.mjs', '--seconds', count(3_600)],
       resultLines: /everything held|FAILED/,
     },
@@ -210,7 +210,7 @@ function steps(scale) {
     },
     {
       name: 'load',
-      what: 'three kvs processes at full load; nobody may call an election',
+      what: 'three kvs processes at full load; no node may start an election',
       command: [
         'node',
         'tools/bench/bench.mjs',

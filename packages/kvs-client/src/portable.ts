@@ -125,3 +125,21 @@ export {
 export { decodeWatchRequest, type WatchBegin, type WatchRequest } from './watch/request-codec.js';
 /** @internal */
 export type { Response, Failure } from './model/responses.js';
+
+// Former names.
+export type {
+  /** @deprecated Use `StoreResponse`. */
+  StoreResponse as StoreAnswer,
+} from './client/result-of.js';
+export type {
+  /** @deprecated Use `PartResponse`. */
+  PartResponse as PartAnswer,
+} from './client/store-calls.js';
+export {
+  /** @deprecated Use `leaseRoutingKey`. */
+  leaseRoutingKey as placeOfLease,
+} from './shards/shard-keys.js';
+export {
+  /** @deprecated Use `encodeWatchResponse`. */
+  encodeWatchResponse as encodeWatchAnswer,
+} from './watch/response-codec.js';

@@ -3,9 +3,3 @@ export { connect, type ConnectOptions } from './connect.js';
 
 // The client, and all other exports that also work in browsers.
 export * from './portable.js';
-
-// Former names.
-export type {
-  /** @deprecated Use `LockErrorOptions`. */
-  LockErrorOptions as LockErrorTerms,
-} from './client/lock-error.js';

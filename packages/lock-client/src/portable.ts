@@ -89,3 +89,9 @@ export {
 } from './protocol/index.js';
 /** @internal */
 export type { objectView, stakeView, sessionView, leaderOf, quotasView, namespaceView } from './model/views.js';
+
+// Former names.
+export type {
+  /** @deprecated Use `LockErrorOptions`. */
+  LockErrorOptions as LockErrorTerms,
+} from './client/lock-error.js';
