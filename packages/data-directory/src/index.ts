@@ -2,4 +2,3 @@ export { type ConvertedDirectory, type ConvertedGroup, convertDirectory } from '
 export { existingFormat, formatNamed } from './formats.js';
 export { DEFAULT_STORAGE, STORAGE_NAMES, type StorageName } from './names.js';
 export { openStorage, type StorageOptions } from './open-storage.js';
-export { syncDirectory } from './sync-directory.js';

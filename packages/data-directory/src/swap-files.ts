@@ -1,7 +1,7 @@
 import { mkdir, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { DirectoryFormat } from '@lolraft/raft-core';
-import { syncDirectory } from './sync-directory.js';
+import { syncDirectory } from '@lolraft/storage-kit';
 
 /** Storages reject a directory that has this folder but no store, and name the command that resumes the conversion. */
 const FOLDER = 'conversion';

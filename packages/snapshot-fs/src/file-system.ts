@@ -1,6 +1,6 @@
-import type { StatsFs } from 'node:fs';
 import { constants, type Stats } from 'node:fs';
 import * as fs from 'node:fs/promises';
+import { freeBytes, syncDirectory } from '@lolraft/storage-kit';
 
 /** The part of a file handle that is used here. */
 export type File = Pick<fs.FileHandle, 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
@@ -33,25 +33,12 @@ export const nodeFileSystem: FileSystem = {
     // Owner only: snapshots contain all of the application's data.
     await fs.mkdir(directory, { mode: 0o700 });
   },
-  async syncDirectory(directory) {
-    // Windows cannot sync a directory. Its file systems journal directory entries.
-    if (process.platform === 'win32') return;
-    const handle = await fs.open(directory, 'r');
-    try {
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-  },
+  syncDirectory,
   rename: (from, to) => fs.rename(from, to),
   link: (from, to) => fs.link(from, to),
   unlink: (file) => fs.unlink(file),
   readdir: (directory) => fs.readdir(directory),
   lstat: (file) => fs.lstat(file),
   realpath: (file) => fs.realpath(file),
-  async freeBytes(directory) {
-    const stats: StatsFs & { readonly frsize?: number } = await fs.statfs(directory);
-    // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
-    return stats.bavail * (stats.frsize ?? stats.bsize);
-  },
+  freeBytes,
 };

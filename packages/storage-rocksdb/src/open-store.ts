@@ -10,9 +10,9 @@ import {
   type StoreId,
   type StoreOrigin,
 } from '@lolraft/raft-core';
+import { syncDirectory } from '@lolraft/storage-kit';
 import { damage, mixed } from './damage.js';
 import { DataDirectory, explain } from './files/directory.js';
-import { syncDirectory } from './files/durable.js';
 import { HardStateFile, type SlotChange } from './files/hard-state-file.js';
 import { isSameBoot } from './files/openings.js';
 import { readStoreFile, writeStoreFile, type StoreFile } from './files/store-file.js';

@@ -19,7 +19,7 @@ import {
 } from '@lolraft/raft-core';
 import type { SlotChange } from './files/hard-state-file.js';
 import { readNotesFile, writeNotesFile } from './files/notes-file.js';
-import { SpaceGuard } from './files/space.js';
+import { RocksSpaceGuard } from './files/space.js';
 import type { TornEnd } from './files/wal-check.js';
 import { writeStoreFile } from './files/store-file.js';
 import { GroupLog, type WritePlan } from './log/group-log.js';
@@ -57,7 +57,7 @@ export class RocksStorage implements RaftStorage {
     this.#groups = store.groups;
     this.#identity = store.file.identity;
     const onFailure = (error: unknown): void => void this.#poison(error);
-    const guard = new SpaceGuard(store.directory.root, options.reserveBytes);
+    const guard = new RocksSpaceGuard(store.directory.root, options.reserveBytes);
     this.#space = new SpaceKeeper(store.database, guard, onFailure);
     this.#bounds = new LowerBounds(store.hardStates, store.groups, options.boundIntervalMs, onFailure);
   }

@@ -1,5 +1,5 @@
 import { ClosedError, StorageFullError } from '@lolraft/raft-core';
-import type { SpaceGuard } from './files/space.js';
+import type { RocksSpaceGuard } from './files/space.js';
 import type { GroupLog, WritePlan } from './log/group-log.js';
 import { blockKey } from './log/keys.js';
 import type { Database, Operation } from './native/database.js';
@@ -11,14 +11,14 @@ const GARBAGE_PER_SHORT_WRITE = 65_536;
 /** Rejects entries once free space is down to the reserve, and reclaims the space of compacted entries. */
 export class SpaceKeeper {
   readonly #database: Database;
-  readonly #guard: SpaceGuard;
+  readonly #guard: RocksSpaceGuard;
   readonly #onFailure: (error: unknown) => void;
   /** Groups with entries that were compacted since space was last reclaimed. */
   readonly #compacted = new Set<GroupLog>();
   #reclaiming = false;
   #isStopped = false;
 
-  constructor(database: Database, guard: SpaceGuard, onFailure: (error: unknown) => void) {
+  constructor(database: Database, guard: RocksSpaceGuard, onFailure: (error: unknown) => void) {
     this.#database = database;
     this.#guard = guard;
     this.#onFailure = onFailure;

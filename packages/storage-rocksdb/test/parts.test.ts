@@ -4,9 +4,8 @@ import { type EntryBatch, groupId, type GroupId } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { ByteReader, ByteWriter } from '../src/files/bytes.js';
 import { HardStateFile } from '../src/files/hard-state-file.js';
-import { SpaceGuard } from '../src/files/space.js';
+import { RocksSpaceGuard } from '../src/files/space.js';
 import { checkTables } from '../src/files/table-check.js';
 import { checkWriteAheadLogs } from '../src/files/wal-check.js';
 import { RocksStorage } from '../src/index.js';
@@ -50,30 +49,6 @@ describe('keys', () => {
     }
     sound[2] = 0;
     expect(parseKey(sound)).to.equal(undefined);
-  });
-});
-
-describe('bytes', () => {
-  it('round-trip, and cannot be read past their end', () => {
-    const written = new ByteWriter()
-      .u8(255)
-      .u32(2 ** 32 - 1)
-      .u64(Number.MAX_SAFE_INTEGER)
-      .text('é')
-      .bytes(new Uint8Array(1000))
-      .finish();
-    const reader = new ByteReader(written);
-    expect([reader.u8(), reader.u32(), reader.u64(), reader.text()]).to.deep.equal([
-      255,
-      2 ** 32 - 1,
-      Number.MAX_SAFE_INTEGER,
-      'é',
-    ]);
-    expect(reader.bytes()).to.have.length(1000);
-    reader.end();
-    expect(() => reader.u8()).to.throw(RangeError);
-    expect(() => new ByteReader(Buffer.from([255, 255, 255, 255])).bytes()).to.throw(RangeError);
-    expect(() => new ByteReader(Buffer.alloc(8, 255)).u64()).to.throw(RangeError);
   });
 });
 
@@ -217,7 +192,7 @@ describe('files', function () {
   });
 
   it('the space guard refreshes before it refuses, and counts the bytes written meanwhile', async () => {
-    const roomy = new SpaceGuard(folder.path, 0);
+    const roomy = new RocksSpaceGuard(folder.path, 0);
     await roomy.admit(1000);
     expect(roomy.admit(1000), 'known to have room').to.equal(undefined);
     const error = await refusal(roomy.admit(Number.MAX_SAFE_INTEGER / 8) ?? Promise.resolve(), 'STORAGE_FULL');

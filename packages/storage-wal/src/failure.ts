@@ -1,7 +1,7 @@
 import { StorageFailedError } from '@lolraft/raft-core';
+import { isDiskFull } from '@lolraft/storage-kit';
 import { isOutOfDescriptors } from './files/descriptors.js';
 import { LockRemovedError } from './files/directory-lock.js';
-import { isDiskFull } from './files/durable.js';
 
 /**
  * Remembers the first failed write or sync. Nothing is written after it, because the state on disk is unknown: a

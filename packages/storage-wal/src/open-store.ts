@@ -10,10 +10,11 @@ import {
   type StoreId,
   type StoreOrigin,
 } from '@lolraft/raft-core';
+import { errorCode, isDiskFull } from '@lolraft/storage-kit';
 import { damage } from './damage.js';
 import { DataDirectory, explain } from './files/directory.js';
 import { DirectoryLock } from './files/directory-lock.js';
-import { errorCode, isDiskFull, syncDirectory } from './files/durable.js';
+import { syncDirectory } from './files/durable.js';
 import { type IdentityFile, readIdentityFile, writeIdentityFile } from './files/identity-file.js';
 import { MarkFile } from './files/mark-file.js';
 import { SegmentFolder } from './files/segment-folder.js';

@@ -17,13 +17,13 @@ import {
   type StoredState,
   type StoreIdentity,
 } from '@lolraft/raft-core';
+import { SpaceGuard } from '@lolraft/storage-kit';
 import { DelayedTask } from './delayed-task.js';
 import { adviceFor, Failure } from './failure.js';
 import { isOutOfDescriptors } from './files/descriptors.js';
 import { LockRemovedError } from './files/directory-lock.js';
 import { writeIdentityFile } from './files/identity-file.js';
 import { readNotesFile, writeNotesFile } from './files/notes-file.js';
-import { SpaceGuard } from './files/space.js';
 import { GroupLog, type StoredChange } from './log/group-log.js';
 import type { TornEnd } from './log/replay.js';
 import { closeStore, openStore, type OpenStore } from './open-store.js';

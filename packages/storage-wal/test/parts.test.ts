@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { EntryBatch, groupId, type GroupWrite } from '@lolraft/raft-core';
+import { ByteReader, ByteWriter } from '@lolraft/storage-kit';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { ByteReader, ByteWriter } from '../src/files/bytes.js';
 import { WalStorage } from '../src/index.js';
 import { BlockIndex } from '../src/log/block-index.js';
 import { decodeChange, encodeChange, type GroupChange } from '../src/log/group-change.js';

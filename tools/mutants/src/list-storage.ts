@@ -1,6 +1,7 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
 const core = mutantsOf('packages/raft-core/src');
+const kit = mutantsOf('packages/storage-kit/src');
 const rocks = mutantsOf('packages/storage-rocksdb/src');
 const memory = mutantsOf('packages/storage-memory/src');
 
@@ -140,20 +141,14 @@ export const ROCKSDB: readonly Mutant[] = [
     'error instanceof InvalidArgumentError || error instanceof StorageFullError || error instanceof IdentityMismatchError',
     'error instanceof InvalidArgumentError || error instanceof IdentityMismatchError',
   ),
-  rocks(
+  kit(
     'the-reserve-is-ignored',
     'rule 17',
-    'files/space',
-    'return this.#free - this.#spent - cost >= this.#reserve;',
-    'return this.#free - this.#spent - cost >= 0;',
+    'space',
+    'const fits = this.#free - this.#spent - bytes >= this.#reserve;',
+    'const fits = this.#free - this.#spent - bytes >= 0;',
   ),
-  rocks(
-    'what-was-written-since-is-not-counted',
-    'rule 17',
-    'files/space',
-    'if (this.#hasSpace(cost)) {\n      this.#spent += cost;\n      ',
-    'if (this.#hasSpace(cost)) {\n      ',
-  ),
+  kit('what-was-written-since-is-not-counted', 'rule 17', 'space', 'if (fits) this.#spent += bytes;', ''),
   rocks(
     'compaction-needs-room',
     'rule 17: compaction goes on',
@@ -351,11 +346,11 @@ export const ROCKSDB: readonly Mutant[] = [
     'garbage.add(blocks.last(position), blocks.epoch(position));',
     'void garbage;',
   ),
-  rocks(
+  kit(
     'the-new-name-of-a-file-is-not-synced',
     'D2',
-    'files/durable',
-    'await rename(tempFile, file);\n  await syncDirectory(path.dirname(file));\n',
+    'durable',
+    'await rename(tempFile, file);\n  await syncDirectory(path.dirname(file), openFile);\n',
     'await rename(tempFile, file);\n',
   ),
 ];

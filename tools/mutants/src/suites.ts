@@ -92,6 +92,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/proto-kit': [{ project: 'packages/proto-kit' }],
   'packages/raft-wire': [{ project: 'packages/raft-wire', except: /^docs\b/ }, WS],
   'packages/storage-memory': [{ project: 'packages/storage-memory', except: /^suite-bites\b/ }],
+  'packages/storage-kit': [{ project: 'packages/storage-kit' }, { project: 'packages/storage-rocksdb' }],
   'packages/storage-rocksdb': [{ project: 'packages/storage-rocksdb' }],
   'packages/storage-wal': [{ project: 'packages/storage-wal' }],
   'packages/data-directory': [{ project: 'packages/data-directory' }],

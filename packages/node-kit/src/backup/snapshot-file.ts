@@ -9,6 +9,7 @@ import {
   type SnapshotPart,
 } from '@lolraft/raft-core';
 import { LocalFileError } from '@lolraft/cli-kit';
+import { syncDirectory } from '@lolraft/storage-kit';
 import type { StateCounts, StateReader } from './app-backup.js';
 import { withFileError, readFile } from './read-file.js';
 import { statIfExists, streamTarget, type StreamTarget, resolveLinks } from './stream-target.js';
@@ -132,12 +133,7 @@ const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']);
 async function commitFile(temporary: string, file: string, replace: boolean): Promise<void> {
   const context = `${file} cannot be written`;
   if (replace || !(await tryLink(temporary, file))) await withFileError(context, rename(temporary, file));
-  const folder = await withFileError(context, open(path.dirname(file), 'r'));
-  try {
-    await withFileError(context, folder.sync());
-  } finally {
-    await folder.close();
-  }
+  await withFileError(context, syncDirectory(path.dirname(file)));
 }
 
 /** Unlike a rename, a link never replaces a file created meanwhile. Returns false if hard links are unsupported. */

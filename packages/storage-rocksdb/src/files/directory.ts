@@ -1,8 +1,8 @@
 import { chmod, mkdir, open, readdir, realpath, stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { type CorruptionError, StorageFailedError, StorageFormatError } from '@lolraft/raft-core';
+import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import { damage } from '../damage.js';
-import { errorCode, syncDirectory } from './durable.js';
 import { NOTES_FILE } from './notes-file.js';
 
 const OWNER_ONLY = 0o700;

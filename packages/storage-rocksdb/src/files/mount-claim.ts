@@ -3,7 +3,7 @@ import { readdir, readFile, rm, stat, statfs, writeFile } from 'node:fs/promises
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { StorageLockedError } from '@lolraft/raft-core';
-import { errorCode } from './durable.js';
+import { errorCode } from '@lolraft/storage-kit';
 
 /** RocksDB ignores files with such names. */
 const PREFIX = 'LOCK-';

@@ -1,7 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { StorageFailedError, StorageFullError } from '@lolraft/raft-core';
-import { errorCode, replaceFile } from './durable.js';
+import { errorCode, replaceFile } from '@lolraft/storage-kit';
 
 /** Both storages use this file, in the same format, so a conversion does not touch it. */
 export const NOTES_FILE = 'notes';

@@ -1,6 +1,6 @@
 import { crc32c, groupId, nodeId, StorageFormatError, type GroupId, type HardState } from '@lolraft/raft-core';
+import { ByteReader, ByteWriter } from '@lolraft/storage-kit';
 import type { LogPosition } from '../log/group-log.js';
-import { ByteReader, ByteWriter } from './bytes.js';
 import { decodeSlotNotes, encodeSlotNotes, SLOT_BYTES } from './slot-notes.js';
 
 /**
@@ -43,7 +43,7 @@ export function encodeSlot(slotNumber: number, slot: Slot): Buffer {
     .text(slot.group)
     // Older builds ignore this field and write zeros.
     .u64(slot.commitIndex)
-    .finish();
+    .view();
   const bytes = Buffer.alloc(SLOT_BYTES);
   bytes.set(body, 4);
   bytes.writeUInt32LE(crc32c(bytes, 4), 0);

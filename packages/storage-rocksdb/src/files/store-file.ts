@@ -9,8 +9,8 @@ import {
   type StoreId,
   type StoreIdentity,
 } from '@lolraft/raft-core';
+import { replaceFile } from '@lolraft/storage-kit';
 import { damage } from '../damage.js';
-import { replaceFile } from './durable.js';
 
 /** The format of the whole directory that this build writes and reads. */
 export const STORE_FORMAT = 1;

@@ -1,8 +1,8 @@
 import { open, readdir, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { type CorruptionError, crc32c } from '@lolraft/raft-core';
+import { errorCode } from '@lolraft/storage-kit';
 import { damage } from '../damage.js';
-import { errorCode } from './durable.js';
 import { unmasked } from './masked-crc.js';
 
 /**

@@ -5,8 +5,8 @@ import {
   RaftError,
   type SnapshotRecord,
 } from '@lolraft/raft-core';
+import { ByteReader, ByteWriter } from '@lolraft/storage-kit';
 import { damage } from '../damage.js';
-import { ByteReader, ByteWriter } from '../files/bytes.js';
 import { seal, unseal } from './sealed.js';
 
 const VERSION = 1;
@@ -40,7 +40,7 @@ export function encodeGroupRecord(key: Buffer, record: GroupRecord): Buffer {
     .bytes(encodeConfiguration(snapshot.configuration))
     .u8(tag === undefined ? 0 : 1);
   if (tag !== undefined) writer.bytes(tag);
-  return seal(key, VERSION, writer.finish());
+  return seal(key, VERSION, writer.view());
 }
 
 /**

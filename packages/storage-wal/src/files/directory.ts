@@ -1,8 +1,9 @@
 import { chmod, mkdir, readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { StorageFailedError, StorageFormatError } from '@lolraft/raft-core';
+import { errorCode } from '@lolraft/storage-kit';
 import { damage } from '../damage.js';
-import { errorCode, syncDirectory } from './durable.js';
+import { syncDirectory } from './durable.js';
 import { NOTES_FILE } from './notes-file.js';
 
 const OWNER_ONLY = 0o700;

@@ -1,38 +1,14 @@
-import { open, rename } from 'node:fs/promises';
-import path from 'node:path';
+// The durable file operations of storage-kit, made to wait for a free descriptor. See `retryOpen`.
+import { open } from 'node:fs/promises';
+import * as kit from '@lolraft/storage-kit';
 import { retryOpen } from './descriptors.js';
 
-/** Makes the names in a directory durable: files made, renamed and removed there. */
-export async function syncDirectory(directory: string): Promise<void> {
-  // Windows cannot sync a directory. Its file systems journal directory entries.
-  if (process.platform === 'win32') return;
-  const handle = await retryOpen(() => open(directory, 'r'));
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+const openWithRetry: kit.OpenFile = (file, flags) => retryOpen(() => open(file, flags));
+
+export function syncDirectory(directory: string): Promise<void> {
+  return kit.syncDirectory(directory, openWithRetry);
 }
 
-/** Replaces a small file atomically: a crash leaves the old or the new content. Durable once it resolves. */
-export async function replaceFile(file: string, content: Uint8Array): Promise<void> {
-  const tempFile = `${file}.new`;
-  const handle = await retryOpen(() => open(tempFile, 'w'));
-  try {
-    await handle.writeFile(content);
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
-  await rename(tempFile, file);
-  await syncDirectory(path.dirname(file));
-}
-
-/** The `code` of an error from the file system (`ENOENT`, ...). */
-export function errorCode(error: unknown): string | undefined {
-  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
-}
-
-export function isDiskFull(error: unknown): boolean {
-  return ['ENOSPC', 'EDQUOT'].includes(errorCode(error) ?? '');
+export function replaceFile(file: string, content: Uint8Array): Promise<void> {
+  return kit.replaceFile(file, content, openWithRetry);
 }

@@ -1,10 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import type { StoreId } from '@lolraft/raft-core';
+import { ByteWriter, errorCode } from '@lolraft/storage-kit';
 import { damage } from '../damage.js';
 import type { Acknowledged } from '../log/replay.js';
-import { ByteWriter } from './bytes.js';
-import { errorCode } from './durable.js';
 import { SyncedFile } from './synced-file.js';
 
 /** The unit that a disk writes or loses at once. Two copies never share a page. */

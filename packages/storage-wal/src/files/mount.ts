@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, stat, statfs } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { errorCode } from './durable.js';
+import { errorCode } from '@lolraft/storage-kit';
 
 const LOCAL = 'l';
 const SHARED = 's';

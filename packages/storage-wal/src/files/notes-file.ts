@@ -1,7 +1,8 @@
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { StorageFailedError, StorageFullError } from '@lolraft/raft-core';
-import { errorCode, isDiskFull, replaceFile } from './durable.js';
+import { errorCode, isDiskFull } from '@lolraft/storage-kit';
+import { replaceFile } from './durable.js';
 
 /** Both storages use this file, in the same format, so a conversion does not touch it. */
 export const NOTES_FILE = 'notes';

@@ -1,5 +1,5 @@
 import { type GroupId, type HardState, nodeId } from '@lolraft/raft-core';
-import type { ByteReader, ByteWriter } from '../files/bytes.js';
+import type { ByteReader, ByteWriter } from '@lolraft/storage-kit';
 import type { TermList } from './terms.js';
 
 /** Consecutive entries, stored in a record directly after their change. */

@@ -1,4 +1,4 @@
-import { ByteReader } from '../files/bytes.js';
+import { ByteReader } from '@lolraft/storage-kit';
 import { decodeChange, type GroupChange } from './group-change.js';
 import { HEADER_BYTES, type RecordHeader } from './record.js';
 

@@ -1,8 +1,9 @@
 import { open } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import { type EntryBatch, invariant } from '@lolraft/raft-core';
+import { isDiskFull } from '@lolraft/storage-kit';
 import type { Failure } from '../failure.js';
-import { isDiskFull, syncDirectory } from '../files/durable.js';
+import { syncDirectory } from '../files/durable.js';
 import { PREAMBLE_BYTES, type SegmentFolder } from '../files/segment-folder.js';
 import { SyncedFile } from '../files/synced-file.js';
 import type { GroupLog, StoredChange } from './group-log.js';

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { ByteWriter } from '../files/bytes.js';
+import { ByteWriter } from '@lolraft/storage-kit';
 import type { Extent } from './block-index.js';
 import { encodeChange, type GroupChange } from './group-change.js';
 import type { StoredChange } from './group-log.js';

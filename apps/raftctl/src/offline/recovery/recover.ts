@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { lstat, mkdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { SCHEMES } from '@lolraft/cli-kit';
-import { existingFormat, syncDirectory } from '@lolraft/data-directory';
+import { existingFormat } from '@lolraft/data-directory';
 import {
   BUILD_VERSIONS,
   checkVersion,
@@ -32,6 +32,7 @@ import {
   validateConfiguration,
 } from '@lolraft/raft-core';
 import { hostOfReplica, replicaId, resolveMember, storedMemberName } from '@lolraft/raft-core/internal';
+import { syncDirectory } from '@lolraft/storage-kit';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from '../replicas.js';

@@ -42,11 +42,10 @@ export class SpaceGuard {
     return this.#free - this.#spent;
   }
 
+  /** The error for bytes that were not admitted. */
   refusal(): StorageFullError {
-    return new StorageFullError(
-      `${inMiB(this.#free)} are free on the disk of ${this.#path}, and ${inMiB(this.#reserve)} are kept in reserve: ` +
-        'free some space, let the log be compacted, or lower reserveBytes',
-    );
+    const advice = 'free some space, let the log be compacted, or lower reserveBytes';
+    return reserveError(this.#path, this.#free, this.#reserve, advice);
   }
 
   #refreshOnce(): Promise<void> {
@@ -58,9 +57,21 @@ export class SpaceGuard {
 
   async #refresh(): Promise<void> {
     this.#refreshedAt = performance.now();
-    const stats: StatsFs & { readonly frsize?: number } = await statfs(this.#path);
-    // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
-    this.#free = stats.bavail * (stats.frsize ?? stats.bsize);
+    this.#free = await freeBytes(this.#path);
     this.#spent = 0;
   }
+}
+
+/** The bytes that this process may still write to the disk of `path`. */
+export async function freeBytes(path: string): Promise<number> {
+  const stats: StatsFs & { readonly frsize?: number } = await statfs(path);
+  // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
+  return stats.bavail * (stats.frsize ?? stats.bsize);
+}
+
+/** The error for a write that would use the reserved space. */
+export function reserveError(path: string, free: number, reserve: number, advice: string): StorageFullError {
+  return new StorageFullError(
+    `${inMiB(free)} are free on the disk of ${path}, and ${inMiB(reserve)} are kept in reserve: ${advice}`,
+  );
 }

@@ -5,7 +5,7 @@ export class ByteWriter {
   #buffer: Buffer;
   #length = 0;
 
-  constructor(capacity: number) {
+  constructor(capacity = 256) {
     this.#buffer = Buffer.allocUnsafeSlow(capacity);
   }
 
@@ -49,6 +49,11 @@ export class ByteWriter {
     return this.u32(value.length).raw(value);
   }
 
+  /** A length-prefixed UTF-8 string. */
+  text(value: string): this {
+    return this.bytes(Buffer.from(value, 'utf8'));
+  }
+
   /** A length-prefixed string of at most 255 ASCII characters. */
   name(value: string): this {
     this.u8(value.length);
@@ -85,8 +90,8 @@ export class ByteReader {
   readonly #end: number;
   offset: number;
 
-  constructor(buffer: Buffer, from: number, to: number) {
-    this.#buffer = buffer;
+  constructor(bytes: Uint8Array, from = 0, to = bytes.length) {
+    this.#buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
     this.offset = from;
     this.#end = to;
   }
@@ -116,10 +121,19 @@ export class ByteReader {
     return this.#buffer.subarray(offset, offset + length);
   }
 
+  text(): string {
+    return this.bytes().toString('utf8');
+  }
+
   name(): string {
     const length = this.u8();
     const offset = this.skip(length);
     return this.#buffer.toString('latin1', offset, offset + length);
+  }
+
+  /** @throws {RangeError} if bytes are left. */
+  end(): void {
+    if (!this.isAtEnd) throw new RangeError('there is more than the format has');
   }
 
   /** Skips bytes, and returns their offset. */

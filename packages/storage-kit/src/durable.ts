@@ -1,11 +1,14 @@
-import { open, rename } from 'node:fs/promises';
+import { type FileHandle, open, rename } from 'node:fs/promises';
 import path from 'node:path';
 
+/** Opens a file, as `open` of `node:fs/promises` does. A caller may add retries. */
+export type OpenFile = (file: string, flags: string) => Promise<FileHandle>;
+
 /** Makes the names in a directory durable: files made, renamed and removed there. */
-export async function syncDirectory(directory: string): Promise<void> {
+export async function syncDirectory(directory: string, openFile: OpenFile = open): Promise<void> {
   // Windows cannot sync a directory. Its file systems journal directory entries.
   if (process.platform === 'win32') return;
-  const handle = await open(directory, 'r');
+  const handle = await openFile(directory, 'r');
   try {
     await handle.sync();
   } finally {
@@ -14,9 +17,9 @@ export async function syncDirectory(directory: string): Promise<void> {
 }
 
 /** Replaces a small file atomically: a crash leaves the old or the new content. Durable once it resolves. */
-export async function replaceFile(file: string, content: Uint8Array): Promise<void> {
+export async function replaceFile(file: string, content: Uint8Array, openFile: OpenFile = open): Promise<void> {
   const tempFile = `${file}.new`;
-  const handle = await open(tempFile, 'w');
+  const handle = await openFile(tempFile, 'w');
   try {
     await handle.writeFile(content);
     await handle.sync();
@@ -24,10 +27,5 @@ export async function replaceFile(file: string, content: Uint8Array): Promise<vo
     await handle.close();
   }
   await rename(tempFile, file);
-  await syncDirectory(path.dirname(file));
-}
-
-/** The `code` of an error from the file system (`ENOENT`, ...). */
-export function errorCode(error: unknown): string | undefined {
-  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
+  await syncDirectory(path.dirname(file), openFile);
 }
