@@ -69,6 +69,11 @@ export class LowerBounds {
     this.schedule();
   }
 
+  /** Drops the commit index of a removed group, so that a new group with its name does not inherit it. */
+  forget(group: GroupId): void {
+    this.#commits.delete(group);
+  }
+
   cancel(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;

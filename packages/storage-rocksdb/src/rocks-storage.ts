@@ -163,6 +163,7 @@ export class RocksStorage implements RaftStorage {
       if (log === undefined) return;
       const { database, hardStates } = this.#store;
       this.#groups.delete(group);
+      this.#bounds.forget(group);
       const { blocks, garbage, prefix } = log;
       const keys = [log.recordKey, ...garbage.take(prefix, garbage.length)];
       for (let at = 0; at < blocks.length; at++) keys.push(blockKey(prefix, blocks.last(at), blocks.epoch(at)));
