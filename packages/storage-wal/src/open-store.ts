@@ -56,11 +56,13 @@ export function openStore(
   });
 }
 
-/** Closes the files and releases the lock. */
+/** Closes the files and releases the lock, even if a file fails to close. */
 export async function closeStore({ log, marks, lock }: OpenStore): Promise<void> {
-  await log.close();
-  await marks.close();
-  await lock.release();
+  try {
+    await log.close().finally(() => marks.close());
+  } finally {
+    await lock.release();
+  }
 }
 
 /**

@@ -6,8 +6,10 @@ import path from 'node:path';
 import { refusal } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
+import { MarkFile } from '../src/files/mark-file.js';
 import { mountOf } from '../src/files/mount.js';
 import { WalStorage } from '../src/index.js';
+import { SegmentedLog } from '../src/log/segmented-log.js';
 import { QUIET } from './support/damaged-store.js';
 import { temporaryFolder } from './support/folder.js';
 import { A, entries, bootstrapWrite } from './support/sample.js';
@@ -69,6 +71,23 @@ describe('the lock of a directory', () => {
       expect((await refusal(open(), 'STORAGE_LOCKED')).message).to.include(`remove ${socket} and start again`);
       expect(await readdir(lock)).to.deep.equal([name]);
       await rm(socket);
+      await openAndClose();
+    });
+  }
+
+  for (const part of [SegmentedLog, MarkFile]) {
+    it(`is released even if ${part.name} fails to close`, async () => {
+      const storage = await open();
+      const prototype: { close: () => Promise<void> } = part.prototype;
+      const { close } = prototype;
+      const failure = new Error('EIO: i/o error, close');
+      prototype.close = async function () {
+        await close.call(this);
+        throw failure;
+      };
+      const thrown = await storage.close().catch((error: unknown) => error);
+      prototype.close = close;
+      expect(thrown).to.equal(failure);
       await openAndClose();
     });
   }
