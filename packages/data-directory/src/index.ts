@@ -9,5 +9,3 @@ export { convertDirectory, type ConvertedDirectory, type ConvertedGroup } from '
 // For lol's own packages, tools and tests.
 /** @internal */
 export { formatNamed } from './formats.js';
-/** @internal */
-export { syncDirectory } from './sync-directory.js';
