@@ -6,6 +6,7 @@ import {
   type CodedApp,
   type RaftApp,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { AppConnection } from './connection.js';
 import type { AppLostError } from './errors.js';
 import { apply } from './exchanges/apply.js';
@@ -31,7 +32,7 @@ export interface BridgedApp<C = Uint8Array, R = Uint8Array, Q = C, A = R> extend
 
 function asRaftError(error: unknown): RaftError {
   if (error instanceof RaftError) return error;
-  return new RaftError('APP_FAILED', `a fold failed: ${error instanceof Error ? error.message : String(error)}`, {
+  return new RaftError('APP_FAILED', `a fold failed: ${errorMessage(error)}`, {
     cause: error,
   });
 }

@@ -1,3 +1,5 @@
+import { errorMessage } from '@lolraft/raft-core/internal';
+
 /**
  * A command cannot read or write a local file. The cluster is not at fault, and a retry fails until the file problem
  * is fixed.
@@ -9,7 +11,7 @@ export class LocalFileError extends Error {
   readonly retryable = false;
 
   constructor(what: string, cause: unknown) {
-    super(`${what}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    super(`${what}: ${errorMessage(cause)}`, { cause });
     this.name = 'LocalFileError';
   }
 }

@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, readFileSync, statSync } from 'node:fs';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 
 function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   const mark = Buffer.from(bytes.subarray(0, 2)).toString('hex');
@@ -34,7 +35,7 @@ export function readTextFile(file: string, name = file): string {
   try {
     return decodeText(readFileSync(fileNamed(file)));
   } catch (error) {
-    throw new InvalidArgumentError(`${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidArgumentError(`${name} cannot be read: ${errorMessage(error)}`);
   }
 }
 

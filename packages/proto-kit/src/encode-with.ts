@@ -1,4 +1,5 @@
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type protobuf from 'protobufjs/minimal.js';
 import { WireWriter } from './wire-writer.js';
 
@@ -29,7 +30,7 @@ export function lendEncoded<T>(encode: (writer: protobuf.Writer) => void, use: (
   } catch (error) {
     // Wrap the encoder's own errors, such as excessive nesting, which have no code.
     if (error instanceof RaftError) throw error;
-    throw new InvalidArgumentError(`it cannot be encoded: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidArgumentError(`it cannot be encoded: ${errorMessage(error)}`);
   }
   try {
     return use(writer.take());

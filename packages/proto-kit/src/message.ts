@@ -1,4 +1,5 @@
 import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type protobuf from 'protobufjs/minimal.js';
 import { asReader, WireReader, type WireReaderOptions } from './wire-reader.js';
 import { encodeWith } from './encode-with.js';
@@ -33,7 +34,7 @@ export function decodeWith<T>(
   try {
     return decode(asReader(new WireReader(bytes, options)));
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     if (error instanceof UnknownEntryError) throw new UnknownEntryError(`${what} cannot be read: ${reason}`);
     throw new ProtocolError(`${what} cannot be read: ${reason}`, error);
   }

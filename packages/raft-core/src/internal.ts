@@ -27,3 +27,4 @@ export {
   storedMemberName,
 } from './model/replica-names.js';
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
+export { errorMessage } from './internal/error-message.js';

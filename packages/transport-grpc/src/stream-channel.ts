@@ -1,3 +1,4 @@
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { securityOf, type Channel, type ChannelEvents, type ChannelSecurity } from '@lolraft/transport-kit';
 import type { Socket } from 'node:net';
 import type { StreamCodec } from './stream-codec.js';
@@ -128,7 +129,7 @@ export class StreamChannel implements Channel {
         this.#side.acknowledgeClose();
       }
     } catch (error) {
-      this.#events?.onViolation(error instanceof Error ? error.message : String(error));
+      this.#events?.onViolation(errorMessage(error));
     }
   }
 

@@ -1,4 +1,5 @@
 import { UnavailableError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   Admission,
   reloadServer,
@@ -70,7 +71,7 @@ export class Listener implements CarrierListener {
     try {
       await once(this.#server.listen(port, host), 'listening');
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
     // Such as EMFILE at accept: the connection is lost, the listener is not.

@@ -127,7 +127,7 @@ export const GRPC: readonly Mutant[] = [
     'a-malformed-message-over-grpc-closes-nothing',
     'port: a connection that broke the protocol is over',
     'stream-channel',
-    'this.#events?.onViolation(error instanceof Error ? error.message : String(error));',
+    'this.#events?.onViolation(errorMessage(error));',
     'void error;',
   ),
   grpc(

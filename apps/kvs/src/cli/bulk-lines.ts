@@ -1,6 +1,7 @@
 import { bytesFromJson, bytesToJson } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { KeyValue } from '@lolraft/kvs-client';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { linesOf } from './text-lines.js';
 
 /** The key and value in one line of a dump. */
@@ -34,7 +35,7 @@ function parsePair(line: Buffer, where: string): Pair | undefined {
     if (text.trim() === '') return undefined;
     parsed = JSON.parse(text);
   } catch (error) {
-    throw new InvalidArgumentError(`${where} is no JSON: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidArgumentError(`${where} is no JSON: ${errorMessage(error)}`);
   }
   if (typeof parsed !== 'object' || parsed === null || !('key' in parsed) || !('value' in parsed))
     throw new InvalidArgumentError(`${where} has no "key" and "value"`);

@@ -2,6 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { commandProcess, EXIT, Fields, parseJson, print, processTerminal } from '@lolraft/cli-kit';
 import { MAX_RESPONSE_BYTES, type OperationResult } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import { type TxnForm, txnOf } from '../api/json/txn.js';
 import { txnView } from '../api/json/views.js';
@@ -45,9 +46,7 @@ async function read(file: string | undefined): Promise<TxnForm> {
   try {
     value = parseJson(new TextDecoder().decode(bytes));
   } catch (error) {
-    throw new InvalidArgumentError(
-      `the transaction is no JSON (kvs txn --help shows one): ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new InvalidArgumentError(`the transaction is no JSON (kvs txn --help shows one): ${errorMessage(error)}`);
   }
   return txnOf(Fields.of(value, 'the transaction'));
 }

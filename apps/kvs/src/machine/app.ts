@@ -21,6 +21,7 @@ import {
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
 import { QuotaWarnings } from './quota-use.js';
 import { decodeState } from './snapshot/decode-state.js';
@@ -324,7 +325,7 @@ function readEntry(payload: Uint8Array, index: number): DecodedRequest<Command> 
   try {
     return readCommand(payload);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     throw new UnknownEntryError(`the command at index ${index} is not one of this build: ${reason}`);
   }
 }

@@ -11,6 +11,7 @@ import {
   UnknownEntryError,
 } from '@lolraft/raft-core';
 import { createHash } from 'node:crypto';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { encodeQueryResponse } from './codec/query-response-codec.js';
 import { decodeCommand } from './codec/command-codec.js';
 import { decodeQuery } from './codec/query-codec.js';
@@ -139,7 +140,7 @@ function readCommand(payload: Uint8Array, index: number): Command {
   try {
     return decodeCommand(payload);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = errorMessage(error);
     throw new UnknownEntryError(`the command at index ${index} is not one of this build: ${why}`);
   }
 }

@@ -11,6 +11,7 @@ import {
   requestTooLong,
 } from '@lolraft/lock-client';
 import { InvalidArgumentError, type MethodContext, type MountedMethod, type MountedService } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { LockMethods } from './methods.js';
 import type { LockServiceOptions } from './options.js';
 import type { Watches } from './watching/watches.js';
@@ -22,7 +23,7 @@ function decodeRequest<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
   try {
     return decodeMessage('the request', type, bytes);
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error));
+    throw new InvalidArgumentError(errorMessage(error));
   }
 }
 

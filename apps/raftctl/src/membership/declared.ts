@@ -1,6 +1,6 @@
 import { parseJson } from '@lolraft/cli-kit';
 import { clusterId, type Configuration, InvalidArgumentError, MAX_PRIORITY, type NodeId } from '@lolraft/raft-core';
-import { memberId } from '@lolraft/raft-core/internal';
+import { errorMessage, memberId } from '@lolraft/raft-core/internal';
 
 export interface DeclaredMember {
   readonly id: NodeId;
@@ -50,7 +50,7 @@ export function parseDeclared(text: string): DeclaredMembership {
   try {
     value = parseJson(text);
   } catch (error) {
-    throw new InvalidArgumentError(`it is no JSON: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidArgumentError(`it is no JSON: ${errorMessage(error)}`);
   }
   const { cluster, members } = fields(value, 'the file', ['cluster', 'members'], STATUS_FIELDS.file);
   if (cluster !== undefined) withLocation('cluster', () => clusterId(cluster as string));

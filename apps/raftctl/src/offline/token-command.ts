@@ -1,5 +1,6 @@
 import { appendLine, EXIT } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { checkRole, createToken, formatToken } from '@lolraft/transport-kit';
 import { Command } from 'commander';
 import type { Call, Calls } from '../command.js';
@@ -60,6 +61,6 @@ function append(file: string, line: string): void {
   try {
     appendLine(file, line, 0o600);
   } catch (error) {
-    throw new InvalidArgumentError(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidArgumentError(`${file}: ${errorMessage(error)}`);
   }
 }

@@ -1,6 +1,7 @@
 import { request as plainRequest } from 'node:http';
 import { request as tlsRequest } from 'node:https';
 import { UnavailableError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 
 export interface HealthProbeTls {
   readonly ca?: string;
@@ -33,7 +34,7 @@ export async function probeHealth({
   const request = url.startsWith('https:') ? tlsRequest : plainRequest;
   return new Promise((resolve, reject) => {
     const fail = (error: unknown): void => {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       reject(new UnavailableError(`${url} does not answer: ${reason}`, 'not_applied', error));
     };
     const outgoing = request(

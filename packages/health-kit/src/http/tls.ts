@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import { errorMessage } from '@lolraft/raft-core/internal';
 
 /** PEM text or bytes. */
 export type Pem = string | Uint8Array;
@@ -31,9 +32,7 @@ export function secureOptions({ cert, key, ca, requireCertificate }: HttpTls): S
   try {
     createSecureContext(options);
   } catch (error) {
-    throw new InvalidArgumentError(
-      `the TLS options of the HTTP server are not valid: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new InvalidArgumentError(`the TLS options of the HTTP server are not valid: ${errorMessage(error)}`);
   }
   return options;
 }

@@ -1,5 +1,6 @@
 import { decodeWith, ownBytes, scalars } from '@lolraft/proto-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { proto } from '../codec/generated.js';
 import type { KeyRange } from '../model/requests.js';
 
@@ -41,7 +42,7 @@ export function decodeWatchRequest(bytes: Uint8Array): WatchRequest {
       };
     });
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error));
+    throw new InvalidArgumentError(errorMessage(error));
   }
 }
 

@@ -1,5 +1,5 @@
 import { AppError, InvalidArgumentError, jsonCodec, RaftError } from '@lolraft/raft-core';
-import { errorMessage } from '../error-message.js';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { findJsonChange, pathText } from './values.js';
 import type { Warn } from './warnings.js';
 

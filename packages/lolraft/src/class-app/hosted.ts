@@ -10,7 +10,7 @@ import {
   type ValidationInfo,
   type TypedApp,
 } from '@lolraft/raft-core';
-import { errorMessage } from '../error-message.js';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { PROBE_QUERY } from '../node/monitoring.js';
 import type { AppLifecycle } from '../node/start-node.js';
 import { CANONICAL_FORMAT } from './canonical.js';

@@ -1,5 +1,5 @@
 import { AppError } from '@lolraft/raft-core';
-import { errorMessage } from '../error-message.js';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { FieldWatch, privateFields } from './fields.js';
 import type { InitialState } from './initial-state.js';
 import { scanInSteps, type Scan } from './scan.js';

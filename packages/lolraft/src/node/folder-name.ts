@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { IdentityMismatchError, RaftError } from '@lolraft/raft-core';
-import { errorMessage } from '../error-message.js';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Stores } from './stores.js';
 
 /** The id of a restored cluster, or of one from `raftctl init`, does not show its name. So its folders record it. */

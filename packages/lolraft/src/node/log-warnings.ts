@@ -1,4 +1,5 @@
 import type { RaftNode } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 
 /** How long a node has no leader before it logs a warning. */
 const NO_LEADER_WARNING_MS = 5_000;
@@ -33,7 +34,7 @@ export function logWarnings(
       log(`this node has stopped: ${error.message}`);
     }),
     events.on('snapshotFailed', ({ what, error }) => {
-      log(`a snapshot failed (${what}), and is tried again: ${error instanceof Error ? error.message : String(error)}`);
+      log(`a snapshot failed (${what}), and is tried again: ${errorMessage(error)}`);
     }),
     events.on('diverged', ({ message }) => log(message)),
     events.on('repaired', ({ message }) => log(message)),

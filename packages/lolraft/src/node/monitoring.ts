@@ -1,8 +1,8 @@
 import { Health, healthRoutes, HttpServer, isPassed, type Barrier } from '@lolraft/health-kit';
 import { RaftError, type ErrorCode, type MountedService, type RaftHost } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
 import { MetricsService } from '@lolraft/raft-metrics/service';
-import { errorMessage } from '../error-message.js';
 
 /** The results of a node's `/livez` and `/readyz`. */
 export interface NodeHealth {

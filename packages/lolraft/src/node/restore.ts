@@ -8,7 +8,7 @@ import {
   type RestoreSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { errorMessage } from '../error-message.js';
+import { errorMessage } from '@lolraft/raft-core/internal';
 
 /**
  * The gap between the term of a backup and that of the restored cluster. Terms serve as fencing tokens, so no term of

@@ -1,6 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import type { RaftNode } from '@lolraft/raft-core';
-import { errorMessage } from '../error-message.js';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { endOnSignal } from './end-on-signal.js';
 import type { Monitoring } from './monitoring.js';
 import type { Stores } from './stores.js';

@@ -6,9 +6,9 @@ import {
   type RestoreSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { clusterNameService, onlyClusterWithId } from '../cluster-check.js';
-import { errorMessage } from '../error-message.js';
 import { abortOnSignal } from './end-on-signal.js';
 import { checkFolderName, recordFolderName } from './folder-name.js';
 import { ClusterIdentity, type Membership } from './identity.js';

@@ -1,6 +1,7 @@
 import { type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import { UnavailableError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { HttpResponse, HttpRequest } from '@lolraft/service-kit';
 import type { TlsOptions } from '@lolraft/transport-ws';
 
@@ -37,7 +38,7 @@ export class HttpForwarder {
     try {
       return await readResponse(await response);
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       throw new UnavailableError(
         `the leader at ${url} does not answer: ${reason}`,
         isSent() ? 'unknown' : 'not_applied',

@@ -1,5 +1,6 @@
 import { EXIT, milliseconds, print, processTerminal, readPemFile, runToExit } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { probeHealth, type HealthProbeTls, listenAddress, localUrl } from '@lolraft/service-kit';
 import { type Options, mergeWithFile, readConfig } from '../settings/config-file.js';
 import { choice, type RawSettings, pathOf, text } from '../settings/raw-settings.js';
@@ -30,7 +31,7 @@ function readRawSettings(options: Options, report: (line: string) => void): RawS
   } catch (error) {
     // A probe need not be able to read the node's file if the environment has the remaining settings.
     if (httpListen === undefined || !options.environment.includes('config')) throw error;
-    report(error instanceof Error ? error.message : String(error));
+    report(errorMessage(error));
     return options.values;
   }
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import process from 'node:process';
 import { fileNamed, readPemFile, readTextFile } from '@lolraft/cli-kit';
 import { InvalidArgumentError, type Transport, UnavailableError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { type ClientTlsOptions, dialTls, narrowPolicy, parseAccessFile, WatchedFiles } from '@lolraft/transport-kit';
 import type { AccessPolicy, ReloadOptions, TlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
@@ -143,7 +144,7 @@ export function watchSecrets(
       return Promise.resolve();
     },
     (error) => {
-      const why = error instanceof Error ? error.message : String(error);
+      const why = errorMessage(error);
       log.error({ files, why }, 'certificates and access file cannot be used: the node goes on with what it had');
     },
   );
@@ -162,6 +163,6 @@ function problemOf(reload: () => void): string | undefined {
     reload();
     return undefined;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return errorMessage(error);
   }
 }

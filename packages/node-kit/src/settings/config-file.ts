@@ -1,5 +1,6 @@
 import { parseJson, readTextFile } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Command } from 'commander';
 import type { RawSettings } from './raw-settings.js';
 
@@ -24,7 +25,7 @@ export function readConfig(file: string): RawSettings {
       throw new InvalidArgumentError('it holds no object');
     return Object.fromEntries(Object.entries(parsed).filter(([, value]) => value !== null));
   } catch (error) {
-    throw new InvalidArgumentError(`${name} cannot be used: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidArgumentError(`${name} cannot be used: ${errorMessage(error)}`);
   }
 }
 

@@ -18,6 +18,7 @@ import {
   type Timer,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { Attempt, type AttemptLink } from '../calls/attempt.js';
 
 export interface LinkOptions {
@@ -82,7 +83,7 @@ export class Link implements AttemptLink {
     this.#options = options;
     connection.closed.then(
       () => this.#end('the connection has ended'),
-      (error: unknown) => this.#end(messageOf(error)),
+      (error: unknown) => this.#end(errorMessage(error)),
     );
   }
 
@@ -284,9 +285,5 @@ function ignoreError(): void {
 
 /** Converts a transport error. An unrecognized error has the outcome `unknown`. */
 export function asRaftError(error: unknown): RaftError {
-  return error instanceof RaftError ? error : new InternalError(`the transport failed: ${messageOf(error)}`, error);
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return error instanceof RaftError ? error : new InternalError(`the transport failed: ${errorMessage(error)}`, error);
 }

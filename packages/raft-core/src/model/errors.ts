@@ -1,3 +1,4 @@
+import { errorMessage } from '../internal/error-message.js';
 import { copyBytes } from './copy-bytes.js';
 
 /**
@@ -419,7 +420,7 @@ export class UnknownEntryError extends RaftError {
 export class AppFailedError extends RaftError {
   readonly index: number;
   constructor(index: number, cause: unknown) {
-    super('APP_FAILED', `the app failed at index ${index}: ${cause instanceof Error ? cause.message : String(cause)}`, {
+    super('APP_FAILED', `the app failed at index ${index}: ${errorMessage(cause)}`, {
       outcome: 'unknown',
       cause,
     });

@@ -10,6 +10,7 @@ import {
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { CountedMetrics } from '../counted-metrics.js';
 import type { MetricDescription, MetricSource } from '../family.js';
 import { descriptors } from '../protocol/descriptors.js';
@@ -147,6 +148,6 @@ function decoded<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
   try {
     return decodeMessage('the request', type, bytes);
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error));
+    throw new InvalidArgumentError(errorMessage(error));
   }
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../sim/kernel/kernel.js';
 import { runScenario, runSeed, type RunOptions, type SeedResult } from '../sim/run-seed.js';
 import { decodeReplay, encodeReplay } from '../sim/scenarios/scenario-json.js';
@@ -103,7 +104,7 @@ async function main(): Promise<number> {
   try {
     options = readOptions(process.argv.slice(2));
   } catch (error) {
-    process.stderr.write(`lol-sim: ${error instanceof Error ? error.message : String(error)}\n\n${USAGE}`);
+    process.stderr.write(`lol-sim: ${errorMessage(error)}\n\n${USAGE}`);
     return 2;
   }
   if (options === 'help') process.stdout.write(USAGE);
@@ -130,7 +131,7 @@ async function main(): Promise<number> {
     return await runAll(options, run);
   } catch (error) {
     progress.clear();
-    process.stderr.write(`lol-sim: ${error instanceof Error ? error.message : String(error)}\n`);
+    process.stderr.write(`lol-sim: ${errorMessage(error)}\n`);
     return 2;
   } finally {
     progress.clear();

@@ -1,4 +1,5 @@
 import { AppError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Warn } from './warnings.js';
 
 /** The messages of these errors differ between versions of Node, and a response must be equal on all replicas. */
@@ -13,7 +14,7 @@ const OUT_OF_MEMORY = /call stack|allocation/i;
 export function applyError(error: unknown, index: number, outcome: 'not_applied' | 'unknown', warn: Warn): Error {
   if (error instanceof AppError || (error instanceof RangeError && OUT_OF_MEMORY.test(error.message))) return error;
   const engine = ENGINE_ERRORS.find((type) => error instanceof type);
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorMessage(error);
   const details = error instanceof Error ? (error.stack ?? message) : message;
   const effect = outcome === 'unknown' ? 'Changes that it made before the throw stay.' : 'The key keeps its value.';
   warn(engine?.name ?? 'throw', `apply threw at index ${index}. ${effect} ${details}`);

@@ -7,6 +7,7 @@ import {
   type UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import { UnavailableError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   Admission,
   reloadServer,
@@ -115,7 +116,7 @@ export class GrpcListener implements CarrierListener {
     try {
       await once(this.#listener.listen(port, host), 'listening');
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
+      const reason = errorMessage(error);
       throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
     // Such as EMFILE at accept: the connection is lost, the listener is not.

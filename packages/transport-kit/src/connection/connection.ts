@@ -1,3 +1,4 @@
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Allocate, FrameClass, FrameType } from '@lolraft/raft-wire';
 import type { Channel, ChannelEvents } from './channel.js';
 import { CloseCode, fitReason } from './close-codes.js';
@@ -192,7 +193,7 @@ export class Connection implements Flushable, ChannelEvents {
       this.owner.onUnfinished?.(this.#reader.heldBytes ?? 0);
     } catch (error) {
       // An error caused by input closes only this connection.
-      this.fail(CloseCode.Protocol, error instanceof Error ? error.message : String(error));
+      this.fail(CloseCode.Protocol, errorMessage(error));
     }
   }
 

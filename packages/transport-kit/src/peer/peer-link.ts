@@ -1,4 +1,5 @@
 import type { LocalIdentity, NodeId, PeerEnvelope, ReceivedEnvelope, PeerIdentity } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type HelloReply, type PeerHello, type RefusalReason } from '@lolraft/raft-wire';
 import { Backoff } from '../connection/backoff.js';
 import { CloseCode } from '../connection/close-codes.js';
@@ -171,7 +172,7 @@ export class PeerLink implements PeerSessionEvents {
       });
     } catch (error) {
       this.#backoff.exhaust();
-      this.#onDialFailed(error instanceof Error ? error.message : String(error), address);
+      this.#onDialFailed(errorMessage(error), address);
     }
   }
 

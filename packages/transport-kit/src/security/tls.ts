@@ -9,6 +9,7 @@ import {
   type SecureContextOptions,
   type TlsOptions as TlsServerOptions,
 } from 'node:tls';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { ChannelSecurity } from '../connection/channel.js';
 import { namesOf } from './certificate-names.js';
 import { DEFAULT_NODE_NAME, NodeName } from './node-name.js';
@@ -76,9 +77,7 @@ function secureContext(tls: ClientTlsOptions): SecureContext {
     for (const ca of authorities(tls) ?? []) new X509Certificate(ca);
     return createSecureContext(credentials(tls));
   } catch (error) {
-    throw new InvalidArgumentError(
-      `the TLS options are not valid: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new InvalidArgumentError(`the TLS options are not valid: ${errorMessage(error)}`);
   }
 }
 

@@ -18,6 +18,7 @@ import {
   type StreamRequest,
   type WriteRequest,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   creditFor,
   decodeClientFrame,
@@ -168,7 +169,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
       this.#hasBacklog = this.#handleSome();
     } catch (error) {
       this.#dropBacklog();
-      this.connection.fail(CloseCode.Protocol, error instanceof Error ? error.message : String(error));
+      this.connection.fail(CloseCode.Protocol, errorMessage(error));
     }
     if (this.#hasBacklog) return true;
     this.#applyBackpressure();

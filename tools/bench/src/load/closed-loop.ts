@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { BenchClient } from './client.js';
 import type { ReadLevel } from '../options.js';
 import { Latencies, type LatencySummary } from './latencies.js';
@@ -96,7 +97,7 @@ export class Lanes {
         this.latencies?.record(ended - startedAt);
         startedAt = ended;
       } catch (error) {
-        const name = error instanceof Error ? error.message : String(error);
+        const name = errorMessage(error);
         this.errors[name] = (this.errors[name] ?? 0) + 1;
         await pause(PAUSE_AFTER_ERROR_MS);
         startedAt = performance.now();

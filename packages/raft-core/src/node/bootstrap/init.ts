@@ -1,3 +1,4 @@
+import { errorMessage } from '../../internal/error-message.js';
 import type { NodeStatus } from '../../model/service.js';
 import {
   AbortedError,
@@ -286,7 +287,7 @@ class InitWaiter {
     if (member !== undefined) {
       const problem = await this.#call(member, describeWaitingNode).then(
         ({ id }) => (id === caller ? undefined : `that is ${id}`),
-        (error: unknown) => (error instanceof Error ? error.message : String(error)),
+        errorMessage,
       );
       if (problem !== undefined)
         throw new UnavailableError(

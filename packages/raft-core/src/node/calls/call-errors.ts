@@ -1,13 +1,10 @@
 import type { Refusal } from '../../consensus/effects.js';
+import { errorMessage } from '../../internal/error-message.js';
 import { InternalError, InvalidArgumentError, NotLeaderError, OverloadedError, RaftError } from '../../model/errors.js';
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
 
 /** Wraps an unexpected error as an `InternalError`, with `context` as the prefix of its message. */
 export function asRaftError(error: unknown, context: string): RaftError {
-  return error instanceof RaftError ? error : new InternalError(`${context}: ${messageOf(error)}`, error);
+  return error instanceof RaftError ? error : new InternalError(`${context}: ${errorMessage(error)}`, error);
 }
 
 /** The error for a call that consensus refused. `overload` is the message to use if a limit was reached. */
@@ -26,13 +23,13 @@ export function refusalError(refusal: Refusal, overload: string): RaftError {
 export function commandRefused(error: unknown): RaftError {
   return error instanceof RaftError
     ? error
-    : new RaftError('INVALID_ARGUMENT', `the command was refused: ${messageOf(error)}`, { cause: error });
+    : new RaftError('INVALID_ARGUMENT', `the command was refused: ${errorMessage(error)}`, { cause: error });
 }
 
 export function queryFailed(error: unknown): RaftError {
   return error instanceof RaftError
     ? error
-    : new RaftError('APP_FAILED', `the query failed: ${messageOf(error)}`, { cause: error });
+    : new RaftError('APP_FAILED', `the query failed: ${errorMessage(error)}`, { cause: error });
 }
 
 /** The same error with the outcome `not_applied`, for a call that had no effect. */

@@ -1,3 +1,4 @@
+import { errorMessage } from '../../internal/error-message.js';
 import {
   AbortedError,
   ClosedError,
@@ -22,7 +23,7 @@ import type {
 import type { Clock, Timer } from '../../ports/clock.js';
 import type { CallContext, ClientConnection, ClientTransport } from '../../ports/transport.js';
 import { errorBeforeStart } from './bounded-call.js';
-import { asRaftError, messageOf, notApplied } from './call-errors.js';
+import { asRaftError, notApplied } from './call-errors.js';
 import type { CallerOptions } from './call-options.js';
 import type { HostLimits } from '../limits.js';
 
@@ -291,7 +292,7 @@ export class Forwarder {
             reject(
               error instanceof Error && 'code' in error
                 ? error
-                : new UnavailableError(`${address} cannot be reached: ${messageOf(error)}`, 'not_applied', error),
+                : new UnavailableError(`${address} cannot be reached: ${errorMessage(error)}`, 'not_applied', error),
             );
           });
         },

@@ -1,10 +1,10 @@
 import type { Effect } from '../../consensus/effects.js';
+import { errorMessage } from '../../internal/error-message.js';
 import { ClosedError, InvalidArgumentError, StorageFailedError, StorageFullError } from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import type { HardState } from '../../model/state.js';
 import type { Clock, Timer } from '../../ports/clock.js';
 import type { RaftStorage } from '../../ports/storage.js';
-import { messageOf } from '../calls/call-errors.js';
 import { PendingWrite, type Housekeeping } from './pending-write.js';
 
 const FULL_RETRY_MS = 250;
@@ -115,7 +115,7 @@ export class DiskWriter {
           resolve(await task());
           return undefined;
         } catch (error) {
-          reject(error instanceof Error ? error : new StorageFailedError(messageOf(error), error));
+          reject(error instanceof Error ? error : new StorageFailedError(errorMessage(error), error));
           return isRefusal(error) ? undefined : error;
         }
       };
@@ -337,7 +337,7 @@ export class DiskWriter {
     const failure =
       error instanceof StorageFailedError
         ? error
-        : new StorageFailedError(`a write failed: ${messageOf(error)}`, error);
+        : new StorageFailedError(`a write failed: ${errorMessage(error)}`, error);
     this.#failure = failure;
     this.#refuseTasks(failure);
     this.#handlers.onFailed(failure);

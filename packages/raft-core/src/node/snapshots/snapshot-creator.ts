@@ -1,7 +1,7 @@
+import { errorMessage } from '../../internal/error-message.js';
 import { isBlank } from '../../model/configuration.js';
 import { ClosedError, OverloadedError, RaftError, UnavailableError } from '../../model/errors.js';
 import type { TaggedRecord } from '../../model/state.js';
-import { messageOf } from '../calls/call-errors.js';
 import { trailingOf, type CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
 import type { SnapshotRetention } from './snapshot-retention.js';
@@ -74,7 +74,7 @@ export class SnapshotCreator {
 
   /** The error message of the last attempt. Undefined if it succeeded. */
   get failure(): string | undefined {
-    return this.#failure === undefined ? undefined : messageOf(this.#failure);
+    return this.#failure === undefined ? undefined : errorMessage(this.#failure);
   }
 
   // ---- scheduling ----
@@ -255,7 +255,7 @@ export class SnapshotCreator {
   #failed(error: unknown): void {
     this.#wanted = true;
     this.#backOff(error);
-    this.fail(error instanceof RaftError ? error : new RaftError('APP_FAILED', messageOf(error), { cause: error }));
+    this.fail(error instanceof RaftError ? error : new RaftError('APP_FAILED', errorMessage(error), { cause: error }));
     this.#deps.wake();
   }
 

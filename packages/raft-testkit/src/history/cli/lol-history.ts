@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { drawSvg } from '../draw-svg.js';
 import { drawText } from '../draw-text.js';
 import { explainWindow } from '../explain.js';
@@ -121,7 +122,7 @@ function main(): number {
     if (values.model === 'lock') return check(locksModel(), lockNotation, settings);
     throw new Error(`there is no model ${JSON.stringify(values.model)}: map or lock`);
   } catch (error) {
-    process.stderr.write(`lol-history: ${error instanceof Error ? error.message : String(error)}\n`);
+    process.stderr.write(`lol-history: ${errorMessage(error)}\n`);
     return 2;
   }
 }

@@ -1,3 +1,4 @@
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { LockInput, LockOutput } from '../locks.js';
 import type { Operation } from '../model.js';
 import type { MapInput, MapOutput } from '../registers.js';
@@ -60,7 +61,7 @@ function parseLine<Input, Output>(
   try {
     json = JSON.parse(text);
   } catch (error) {
-    throw new FormatError(line, `no JSON: ${error instanceof Error ? error.message : String(error)}`);
+    throw new FormatError(line, `no JSON: ${errorMessage(error)}`);
   }
   const fields = new Fields(line, 'the operation', json);
   const inputs = fields.object('input');

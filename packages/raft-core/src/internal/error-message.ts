@@ -1,3 +1,4 @@
+/** The message of an error, or any other thrown value as a string. */
 export function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
