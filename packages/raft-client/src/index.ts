@@ -15,5 +15,5 @@ export type { CallEnd } from './calls/call.js';
 export type { CallerOptions } from './calls/calls.js';
 export type { ServiceCallOptions, ServiceStreamOptions } from './calls/service-calls.js';
 export type { RaftClientOptions } from './options.js';
-export type { BackoffOptions } from './backoff.js';
+export type { BackoffOptions } from './options.js';
 export { asJson, asText } from './decode.js';

@@ -10,7 +10,12 @@ import {
   REQUIRED,
   systemClock,
 } from '@lolraft/raft-core';
-import type { BackoffOptions } from './backoff.js';
+
+/** Milliseconds. */
+export interface BackoffOptions {
+  readonly min: number;
+  readonly max: number;
+}
 
 /** Times are milliseconds. */
 export interface RaftClientOptions {

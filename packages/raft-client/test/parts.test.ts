@@ -1,9 +1,9 @@
 import { DEFAULT_GROUP, type MembershipStatus, nodeId } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { AddressBook } from '../src/leader/address-book.js';
-import { backoff } from '../src/backoff.js';
 import { CallQueue } from '../src/calls/call-queue.js';
 import { Call } from '../src/calls/call.js';
 import { TimerWheel } from '../src/calls/timer-wheel.js';

@@ -28,3 +28,4 @@ export {
 } from './model/replica-names.js';
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { errorMessage } from './internal/error-message.js';
+export { backoff } from './internal/backoff.js';

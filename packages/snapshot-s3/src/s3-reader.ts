@@ -6,14 +6,14 @@ import {
   SnapshotStoreError,
   type OpenOptions,
 } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import type { Bucket } from './bucket.js';
 import { failure, isNotFound, statusOf } from './failures.js';
 import type { Interruptible } from './interruptible.js';
 import { TimeSlicer } from './time-slicer.js';
 
 const MAX_CHUNK_BYTES = 1024 * 1024;
-const BACKOFF_MS = 200;
-const MAX_BACKOFF_MS = 5_000;
+const BACKOFF = { min: 200, max: 5_000 };
 
 /** The response to one GET: its body, the object's ETag, and the offset at which the body ends. */
 interface Download {
@@ -68,7 +68,7 @@ export async function* readObject(
       const isRetryable = described instanceof SnapshotStoreError && described.retryable;
       if (!isRetryable || failures === maxResumes) throw described;
       failures++;
-      await work.sleep(Math.min(MAX_BACKOFF_MS, BACKOFF_MS * 2 ** failures) * (0.5 + Math.random() / 2));
+      await work.sleep(backoff(BACKOFF, failures + 1, Math.random));
     } finally {
       download?.body.destroy();
     }

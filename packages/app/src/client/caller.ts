@@ -8,6 +8,7 @@ import {
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { VERSION_PENDING } from '../errors.js';
@@ -34,8 +35,7 @@ export interface DeclaredClientOptions {
 }
 
 /** The initial and maximum retry delay of a call that waits for a deploy. */
-const MIN_RETRY_DELAY_MS = 25;
-const MAX_RETRY_DELAY_MS = 400;
+const BACKOFF = { min: 25, max: 400 };
 /**
  * The maximum number of open streams per client, across all shards. Streams share a connection with calls, and a node
  * allows 4,096 of both together. Further watches poll.
@@ -107,17 +107,15 @@ export class Caller<K extends string | undefined> {
   /** Retries a call that the cluster has rejected because the client's version is not active yet. */
   async #call<O extends CallerOptions>(options: O, send: (options: O) => Promise<Uint8Array>): Promise<Uint8Array> {
     const deadline = clock.now() + (options.timeout ?? this.#timeout);
-    let delay = MIN_RETRY_DELAY_MS;
+    let failures = 0;
     for (let attempt = options; ; attempt = { ...options, timeout: deadline - clock.now() }) {
       try {
         return await send(attempt);
       } catch (error) {
         const isPending = error instanceof AppError && error.appCode === VERSION_PENDING;
         // The last attempt gets enough time for a response, so that the caller learns the outcome.
-        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 2 * MAX_RETRY_DELAY_MS)
-          throw error;
-        await waitFor(clock, delay, options.signal);
-        delay = Math.min(2 * delay, MAX_RETRY_DELAY_MS);
+        if (!isPending || error.outcome !== 'not_applied' || deadline - clock.now() < 2 * BACKOFF.max) throw error;
+        await waitFor(clock, backoff(BACKOFF, ++failures), options.signal);
       }
     }
   }

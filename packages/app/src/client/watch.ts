@@ -1,4 +1,5 @@
 import { AppError, type ErrorCode, RaftError, systemClock, waitFor } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import { VERSION_PENDING } from '../errors.js';
 import { textOf } from '../machine/messages.js';
 import { decode } from '../state/codec.js';
@@ -19,8 +20,7 @@ const PERMANENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 
 /** The initial and maximum delay before a broken stream is reopened, without jitter. */
-const MIN_RETRY_DELAY_MS = 100;
-const MAX_RETRY_DELAY_MS = 1_000;
+const BACKOFF = { min: 100, max: 1_000 };
 const clock = systemClock();
 
 function isPermanent(error: unknown): boolean {
@@ -84,7 +84,7 @@ async function* latestResults(
   };
   const receive = async (): Promise<void> => {
     onResult(await source.read(signal));
-    for (let delay = MIN_RETRY_DELAY_MS; !signal.aborted; delay = Math.min(2 * delay, MAX_RETRY_DELAY_MS)) {
+    for (let failures = 1; !signal.aborted; failures++) {
       let results = 0;
       try {
         for await (const bytes of source.stream(signal)) {
@@ -94,9 +94,9 @@ async function* latestResults(
       } catch (error) {
         if (isPermanent(error)) throw error;
       }
-      if (results > 0) delay = MIN_RETRY_DELAY_MS;
+      if (results > 0) failures = 1;
       else await poll();
-      await waitFor(clock, delay * (1 + clock.random()), signal);
+      await waitFor(clock, backoff(BACKOFF, failures) * (1 + clock.random()), signal);
     }
   };
   receive().catch((error: unknown) => {

@@ -1,4 +1,5 @@
 import { AppError, type Timer } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
 import { errorMessage, errorStack } from '../errors.js';
 import type { Settlement } from '../machine/messages.js';
@@ -28,12 +29,11 @@ const MAX_STARTS = 9;
 const SUSPECT_DELAY = 10_000;
 /** A suspect may run for hours. After this many milliseconds, other tasks overtake the suspects that wait for it. */
 const LONG_SUSPECT = 60_000;
-const MIN_RETRY_DELAY_MS = 1_000;
-const MAX_RETRY_DELAY_MS = 300_000;
+const BACKOFF = { min: 1_000, max: 300_000 };
 
 /** Milliseconds to wait after this many failures. */
 export function retryDelay(failures: number): number {
-  return Math.min(MAX_RETRY_DELAY_MS, MIN_RETRY_DELAY_MS * 2 ** Math.min(failures - 1, 20));
+  return backoff(BACKOFF, failures);
 }
 
 function isSuspect({ starts = 0 }: Task): boolean {

@@ -1,4 +1,5 @@
 import { waitFor } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
 import { TIMERS } from '../machine/tasks.js';
@@ -11,8 +12,7 @@ const POLL_INTERVAL = 250;
 /** The poll interval if no deploy seems to be in progress. */
 const SLOW_POLL_INTERVAL = 5_000;
 /** Milliseconds before a failed migration is tried again. Each attempt pauses commands, so the wait doubles. */
-const MIN_RETRY_DELAY_MS = 60_000;
-const MAX_RETRY_DELAY_MS = 3_600_000;
+const BACKOFF = { min: 60_000, max: 3_600_000 };
 /** Milliseconds for which a pause waits for a member that does not respond, beyond the time of a migration. */
 const MEMBER_GRACE = 2_000;
 /** The maximum number of trials in one pause. Each member needs at most one, unless its process crashes. */
@@ -154,7 +154,7 @@ function awaitedMembers(members: readonly Member[], target: Manifest, failure: U
 
 function mayRetry({ starts, date, count }: UpgradeFailure, members: readonly Member[], now: number): boolean {
   const isNewCode = members.every(([, code]) => starts?.includes(code?.start ?? '') === false);
-  return isNewCode || now >= date + Math.min(MAX_RETRY_DELAY_MS, MIN_RETRY_DELAY_MS * 2 ** Math.min(count - 1, 10));
+  return isNewCode || now >= date + backoff(BACKOFF, count);
 }
 
 function newFailure(

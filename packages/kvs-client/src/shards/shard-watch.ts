@@ -1,4 +1,5 @@
 import { type Clock, RaftError, waitFor } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import { commonRange, isEmptyRange, type KeyRange as ShardKeys } from '@lolraft/sharding/client';
 import type { KeyRange } from '../model/requests.js';
 import type { RevisionChanges } from '../watch/changes.js';
@@ -9,8 +10,7 @@ import { type GroupWatches, isGone } from './group-watches.js';
 import { rangeOfKeys, shardKeys } from './shard-keys.js';
 
 /** Bounds of the backoff before a group that has moved is looked up again. */
-const FIRST_PAUSE_MS = 10;
-const LAST_PAUSE_MS = 1_000;
+const BACKOFF = { min: 10, max: 1_000 };
 
 /** The part of a watch that one group serves. */
 export interface WatchPart {
@@ -101,8 +101,8 @@ export class ShardWatch implements ChangeSource {
         const fatal = await this.#fatalErrorOf(part, error);
         if (fatal !== undefined) this.#fail(fatal);
       }
-      const pause = Math.min(LAST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** Math.min(failures, 10));
-      await waitFor(this.#deps.clock, pause * (0.5 + this.#deps.clock.random() / 2), this.#ended.signal);
+      const pause = backoff(BACKOFF, failures + 1, () => this.#deps.clock.random());
+      await waitFor(this.#deps.clock, pause, this.#ended.signal);
     }
   }
 

@@ -10,6 +10,7 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import { asKvsError } from '../client/kvs-error.js';
 import { type WatchUpdate, WatchResponseDecoder } from './response-codec.js';
 import { CompactedError } from './compacted-error.js';
@@ -24,11 +25,10 @@ const STATUS_MS = 5_000;
 /** After a stream starts, the member list is refreshed at a random time within this window, to spread the load. */
 const SPREAD_MS = 5_000;
 /** Bounds of the backoff between failed attempts. */
-const MIN_PAUSE_MS = 20;
-const MAX_PAUSE_MS = 1_000;
+const BACKOFF = { min: 20, max: 1_000 };
 /** An attempt that takes this long suggests an overloaded node, as when many clients reconnect at once. */
 const SLOW_MS = 1_000;
-const MAX_SLOW_PAUSE_MS = 16_000;
+const SLOW_BACKOFF = { min: SLOW_MS, max: 16_000 };
 /** If no node knows a leader, the client stays at each for this long. The node reports a new leader immediately. */
 const STAY_MS = 10_000;
 
@@ -158,10 +158,9 @@ export class WatchCalls {
       if (this.#feeds.size === 0) break;
       // Back off longer from a busy node: immediate retries would keep it overloaded.
       const isSlow = this.#clock.now() - since >= SLOW_MS;
-      const pause = isSlow
-        ? Math.min(MAX_SLOW_PAUSE_MS, SLOW_MS * 2 ** slow++)
-        : Math.min(MAX_PAUSE_MS, MIN_PAUSE_MS * 2 ** Math.min(failures++, 10));
-      await waitFor(this.#clock, pause * (0.5 + this.#clock.random() / 2), this.#closed.signal);
+      const random = (): number => this.#clock.random();
+      const pause = isSlow ? backoff(SLOW_BACKOFF, ++slow, random) : backoff(BACKOFF, ++failures, random);
+      await waitFor(this.#clock, pause, this.#closed.signal);
     }
     this.#isRunning = false;
   }

@@ -1,12 +1,12 @@
 import { AbortedError, type Clock, waitFor } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 
-const MIN_PAUSE = 20;
-const MAX_PAUSE = 1_000;
+const BACKOFF = { min: 20, max: 1_000 };
 
 /** Waits before a retry, with exponential backoff up to a second and jitter. Resolves early if `signal` fires. */
 export function pause(clock: Clock, failures: number, signal: AbortSignal | undefined): Promise<void> {
-  const maxDelay = Math.min(MAX_PAUSE, MIN_PAUSE * 2 ** Math.min(failures, 10));
-  return waitFor(clock, maxDelay * (0.5 + clock.random() / 2), signal);
+  const delay = backoff(BACKOFF, failures + 1, () => clock.random());
+  return waitFor(clock, delay, signal);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { ErrorCode, RaftError } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import type { AddressBook } from '../leader/address-book.js';
-import { backoff } from '../backoff.js';
 import type { Call, AttemptCallback } from './call.js';
 import { asRaftError, type Link } from '../connections/link.js';
 import type { Links } from '../connections/links.js';

@@ -13,8 +13,8 @@ import {
   type StreamItem,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import type { AddressBook } from '../leader/address-book.js';
-import { backoff } from '../backoff.js';
 import type { Call } from './call.js';
 import type { CallerOptions, Calls } from './calls.js';
 import { OutgoingMessages } from './outgoing-messages.js';

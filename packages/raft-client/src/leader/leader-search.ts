@@ -7,8 +7,9 @@ import {
   type Timer,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import type { AddressBook } from './address-book.js';
-import { backoff, type BackoffOptions } from '../backoff.js';
+import type { BackoffOptions } from '../options.js';
 import { asRaftError, type Link } from '../connections/link.js';
 import type { Links } from '../connections/links.js';
 import { decide } from '../calls/retry.js';

@@ -12,6 +12,7 @@ import {
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
 import { type ShardMap, type ShardRange, shardsOf, shardsWith } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 import { type Key, type KeyRange, type Keys, rangesOf } from '../keys/key-range.js';
@@ -49,7 +50,7 @@ export interface PartResponse extends Answer {
 }
 
 /** Bounds of the backoff while a group does not serve the keys yet, in milliseconds. */
-const BACKOFF = { first: 2, last: 100 };
+const BACKOFF = { min: 2, max: 100 };
 /** Milliseconds after which the map is refreshed in the background, so that clients of removed groups are closed. */
 const STALE_AFTER = 30_000;
 /** Minimum milliseconds between background refreshes, which a stale map or an unreachable host triggers. */
@@ -254,8 +255,8 @@ export class ShardClient implements AsyncDisposable {
   }
 
   #pause(call: PendingCall, attempt: number): Promise<void> {
-    const full = Math.min(BACKOFF.last, BACKOFF.first * 2 ** Math.min(attempt, 20));
-    return waitFor(this.#clock, full * (0.5 + this.#clock.random() / 2), call.signal);
+    const delay = backoff(BACKOFF, attempt + 1, () => this.#clock.random());
+    return waitFor(this.#clock, delay, call.signal);
   }
 
   /** Races a promise against the call's deadline and signal. The call has had no effect so far. */

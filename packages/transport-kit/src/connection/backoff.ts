@@ -1,3 +1,5 @@
+import { backoff } from '@lolraft/raft-core/internal';
+
 export interface BackoffOptions {
   /** Milliseconds: the longest wait before the first retry. */
   readonly first: number;
@@ -22,9 +24,7 @@ export class Backoff {
   /** The next delay, in milliseconds. */
   next(): number {
     const { first, cap } = this.#options;
-    const bound = Math.min(cap, first * 2 ** Math.min(this.#failures, 30));
-    this.#failures++;
-    return this.#random() * bound;
+    return this.#random() * backoff({ min: first, max: cap }, ++this.#failures);
   }
 
   /** Raises the bound to the cap at once, for a peer that has explicitly refused. */

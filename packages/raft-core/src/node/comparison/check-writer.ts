@@ -1,5 +1,6 @@
 import { isVoter } from '../../consensus/quorum.js';
 import { isTransferring } from '../../consensus/election/transfer.js';
+import { backoff } from '../../internal/backoff.js';
 import { EntryKind } from '../../model/entry.js';
 import type { NodeId } from '../../model/ids.js';
 import { PeerTopic } from '../../model/messages.js';
@@ -128,7 +129,7 @@ export class CheckWriter {
   }
 
   #scheduleRecheck(): void {
-    const delay = Math.min(this.#interval * 2 ** (this.#rechecks + 1), MAX_RECHECK_DELAY);
+    const delay = backoff({ min: 2 * this.#interval, max: MAX_RECHECK_DELAY }, this.#rechecks + 1);
     this.#recheckAt = Math.min(this.#recheckAt, this.#deps.host.now() + delay);
   }
 

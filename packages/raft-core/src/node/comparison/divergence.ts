@@ -1,3 +1,4 @@
+import { backoff } from '../../internal/backoff.js';
 import type { DivergenceStatus } from '../../model/service.js';
 import { snapshotOwnerPath } from '../../ports/snapshot-names.js';
 import { type Digest, fingerprint } from './check-entry.js';
@@ -136,7 +137,7 @@ export class Divergence {
     // Code that differs for good diverges after each repair.
     const { retryMin, retryMax } = snapshots.options;
     if (host.now() - this.#repairedAt > 2 * retryMax) this.#repairs = 0;
-    this.#repairAt = host.now() + (this.#repairs === 0 ? 0 : Math.min(retryMin * 2 ** (this.#repairs - 1), retryMax));
+    this.#repairAt = host.now() + (this.#repairs === 0 ? 0 : backoff({ min: retryMin, max: retryMax }, this.#repairs));
     this.#deps.wake();
   }
 

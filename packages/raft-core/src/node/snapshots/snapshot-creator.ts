@@ -1,3 +1,4 @@
+import { backoff } from '../../internal/backoff.js';
 import { errorMessage } from '../../internal/error-message.js';
 import { isBlank } from '../../model/configuration.js';
 import { ClosedError, OverloadedError, RaftError, UnavailableError } from '../../model/errors.js';
@@ -263,7 +264,7 @@ export class SnapshotCreator {
     const { clock, events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
     this.#failure = error;
-    this.#retryAt = clock.now() + Math.min(retryMin * 2 ** this.#failures++, retryMax);
+    this.#retryAt = clock.now() + backoff({ min: retryMin, max: retryMax }, ++this.#failures);
     events.emit('snapshotFailed', { group, what: 'take', error });
   }
 

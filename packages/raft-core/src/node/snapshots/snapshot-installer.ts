@@ -1,3 +1,4 @@
+import { backoff } from '../../internal/backoff.js';
 import { AppFailedError, UnknownEntryError } from '../../model/errors.js';
 import { tagged } from '../../model/snapshot-record.js';
 import type { TaggedRecord } from '../../model/state.js';
@@ -89,7 +90,7 @@ export class SnapshotInstaller {
     const { clock, events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
     if (!wasAborted) events.emit('snapshotFailed', { group, what: 'read', error });
-    this.#rereadAt = clock.now() + Math.min(retryMin * 2 ** this.#rereads++, retryMax);
+    this.#rereadAt = clock.now() + backoff({ min: retryMin, max: retryMax }, ++this.#rereads);
     this.#hooks.unreadable();
     this.#deps.step({ type: 'snapshotUnreadable', now: clock.now() });
     this.#deps.wake();
