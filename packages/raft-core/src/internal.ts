@@ -29,3 +29,4 @@ export {
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { errorMessage } from './internal/error-message.js';
 export { backoff } from './internal/backoff.js';
+export { linkSignal, raceAbort } from './internal/abort.js';

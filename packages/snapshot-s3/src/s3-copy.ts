@@ -1,5 +1,6 @@
 import { SnapshotNotFoundError, SnapshotStoreError } from '@lolraft/raft-core';
 import type { CompletedPart } from '@aws-sdk/client-s3';
+import { linkSignal } from '@lolraft/raft-core/internal';
 import type { Bucket, ObjectInfo, Upload } from './bucket.js';
 import { failure, isNotFound } from './failures.js';
 
@@ -49,8 +50,7 @@ async function copyInParts(
   const partBytes = Math.max(bucket.settings.copyPartBytes, Math.ceil(size / MAX_PARTS));
   const upload = await bucket.begin(to, undefined, { signal });
   const controller = new AbortController();
-  const onAbort = (): void => controller.abort(signal?.reason);
-  signal?.addEventListener('abort', onAbort, { once: true });
+  const unlink = linkSignal(signal, controller);
   const parts: CompletedPart[] = [];
   let next = 0;
   const copySome = async (): Promise<void> => {
@@ -70,7 +70,7 @@ async function copyInParts(
     await abortQuietly(bucket, upload);
     throw error;
   } finally {
-    signal?.removeEventListener('abort', onAbort);
+    unlink();
   }
 }
 

@@ -1,3 +1,5 @@
+import { linkSignal } from '@lolraft/raft-core/internal';
+
 const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 
 /**
@@ -15,12 +17,8 @@ export class CancellableGenerator<T> implements AsyncGenerator<T, void, undefine
    * @param signal The reader's signal, which also aborts the generator's.
    */
   constructor(make: (signal: AbortSignal) => AsyncGenerator<T, void, undefined>, signal: AbortSignal | undefined) {
-    const controller = this.#controller;
-    const onAbort = (): void => controller.abort(signal?.reason);
-    if (signal?.aborted === true) onAbort();
-    else signal?.addEventListener('abort', onAbort, { once: true });
-    this.#release = () => signal?.removeEventListener('abort', onAbort);
-    this.#items = make(controller.signal);
+    this.#release = linkSignal(signal, this.#controller);
+    this.#items = make(this.#controller.signal);
   }
 
   [Symbol.asyncIterator](): this {

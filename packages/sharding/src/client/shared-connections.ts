@@ -1,13 +1,13 @@
-import {
-  AbortedError,
-  type CallOptions,
-  type ClientConnection,
-  type ClientTransport,
-  type ServiceRequest,
-  type ServiceResponse,
-  type StreamItem,
-  type StreamRequest,
+import type {
+  CallOptions,
+  ClientConnection,
+  ClientTransport,
+  ServiceRequest,
+  ServiceResponse,
+  StreamItem,
+  StreamRequest,
 } from '@lolraft/raft-core';
+import { raceAbort } from '@lolraft/raft-core/internal';
 
 /** A connection, or one that is being made. */
 interface Shared {
@@ -38,7 +38,7 @@ export class SharedConnections implements ClientTransport {
     shared.users++;
     const release = (): Promise<void> => this.#release(address, shared);
     try {
-      return new ConnectionHandle(await unlessAborted(shared.connection, signal), release);
+      return new ConnectionHandle(await raceAbort(shared.connection, signal), release);
     } catch (error) {
       await release();
       throw error;
@@ -68,20 +68,6 @@ export class SharedConnections implements ClientTransport {
     const connection = await shared.connection.catch(() => undefined);
     await connection?.close();
   }
-}
-
-function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
-  if (signal === undefined) return promise;
-  return new Promise((resolve, reject) => {
-    const onAbort = (): void => {
-      reject(new AbortedError('not_applied', signal.reason));
-    };
-    if (signal.aborted) onAbort();
-    signal.addEventListener('abort', onAbort, { once: true });
-    promise.then(resolve, reject).finally(() => {
-      signal.removeEventListener('abort', onAbort);
-    });
-  });
 }
 
 /** One user's view of a connection. */

@@ -6,6 +6,7 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
+import { linkSignal } from '@lolraft/raft-core/internal';
 import { RelayedConnection } from './relayed-connection.js';
 
 /** The default `connectTimeout` of `RaftClient`, in milliseconds. */
@@ -47,11 +48,7 @@ export class RelayTransport implements ClientTransport {
   /** Resolves with the first connection that opens. If neither does, it rejects as the direct dial has. */
   async connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
     const [directEnd, relayEnd] = [new AbortController(), new AbortController()];
-    const abort = (): void => {
-      for (const end of [directEnd, relayEnd]) end.abort(signal?.reason);
-    };
-    if (signal?.aborted === true) abort();
-    signal?.addEventListener('abort', abort);
+    const unlink = linkSignal(signal, directEnd, relayEnd);
     const direct = this.#dial(address, directEnd.signal);
     const relayed = this.#dialRelay(address, direct, relayEnd.signal);
     try {
@@ -64,7 +61,7 @@ export class RelayTransport implements ClientTransport {
     } catch {
       return await direct;
     } finally {
-      signal?.removeEventListener('abort', abort);
+      unlink();
     }
   }
 

@@ -1,5 +1,6 @@
 import { KeepAlive, LeaseTime } from '@lolraft/raft-client/leases';
 import { AbortedError, type Clock, ClosedError, OverloadedError } from '@lolraft/raft-core';
+import { raceAbort } from '@lolraft/raft-core/internal';
 import { CLOSE_SESSION, KEEP_ALIVE, OPEN_SESSION } from '../../codec/methods.js';
 import { MAX_KEPT_SESSIONS } from '../../protocol/limits.js';
 import { SESSION_BYTES } from '../../protocol/session-id.js';
@@ -7,7 +8,6 @@ import { ClientSession, type SessionDeps } from './client-session.js';
 import type { LockCalls } from '../lock-calls.js';
 import { SessionExpiredError } from '../lock-error.js';
 import type { CheckedSession } from '../options.js';
-import { unlessAborted } from '../pause.js';
 
 /** How long a closing client waits for each response, in milliseconds. Sessions that it cannot close will expire. */
 const CLOSE_TIMEOUT = 2_000;
@@ -112,7 +112,7 @@ export class SessionPool {
         else drop();
       }, drop);
     }
-    const opened = await unlessAborted(session, signal);
+    const opened = await raceAbort(session, signal);
     // After a process pause, only this clock check reveals that the session has expired.
     return opened.check() ? opened : this.shared(options, signal);
   }

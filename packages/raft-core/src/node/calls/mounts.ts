@@ -1,3 +1,4 @@
+import { linkSignal } from '../../internal/abort.js';
 import {
   AbortedError,
   ClosedError,
@@ -171,13 +172,8 @@ class MethodCall implements MethodContext {
       const controller = new AbortController();
       this.#controller = controller;
       const { signal } = this.#context;
-      const onAbort = (): void => controller.abort(signal.reason);
       if (this.#closed !== undefined) controller.abort(this.#closed);
-      else if (signal.aborted) onAbort();
-      else {
-        signal.addEventListener('abort', onAbort, { once: true });
-        this.#removeListener = () => signal.removeEventListener('abort', onAbort);
-      }
+      else this.#removeListener = linkSignal(signal, controller);
     }
     return this.#controller.signal;
   }
