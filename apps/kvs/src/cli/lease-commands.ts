@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { EXIT, milliseconds, missingUnitNote, print, processTerminal, table, wholeNumber } from '@lolraft/cli-kit';
 import type { KvsClient } from '@lolraft/kvs-client';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError, systemClock, waitFor } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import { hasShards } from '../shards/backup/backup-source.js';
 import { countOnShards } from '../shards/leases/revoked-keys.js';
@@ -81,7 +81,8 @@ async function keepAlive(
       if (ttl === 0) return false;
       onRenewed(ttl);
       if (once) return true;
-      await pause(ttl / 3, interrupted.signal);
+      await waitFor(systemClock(), ttl / 3, interrupted.signal);
+      if (interrupted.signal.aborted) return true;
     }
   } catch (error) {
     if (interrupted.signal.aborted) return true;
@@ -90,16 +91,6 @@ async function keepAlive(
     process.off('SIGINT', end);
     process.off('SIGTERM', end);
   }
-}
-
-function pause(time: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(resolve, Math.min(time, 2 ** 31 - 1));
-    signal.addEventListener('abort', () => {
-      clearTimeout(timer);
-      reject(new Error('interrupted'));
-    });
-  });
 }
 
 function keep(): Command {
