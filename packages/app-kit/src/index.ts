@@ -2,7 +2,7 @@ export { ByteReader } from './byte-reader.js';
 export { itemPieces, PIECE_BYTES } from './item-pieces.js';
 export { ItemSplitter, LENGTH_BYTES } from './item-splitter.js';
 export type { StallDetectionOptions } from './leases/stall-aware-clock.js';
-export { type DeadlineItem, DeadlineHeap } from './leases/deadline-heap.js';
+export { type DeadlineItem, DeadlineHeap } from '@lolraft/raft-core/internal';
 export type { CheckpointDeps, LeaseCheckpoints } from './leases/checkpointer.js';
 export { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './leases/keeper-options.js';
 export { Leadership, type LeadershipGroup } from './leases/leadership.js';
@@ -22,7 +22,7 @@ export {
   type DeadlineItem as Dated,
   /** @deprecated Use `DeadlineHeap`. */
   DeadlineHeap as Deadlines,
-} from './leases/deadline-heap.js';
+} from '@lolraft/raft-core/internal';
 export type {
   /** @deprecated Use `LeadershipGroup`. */
   LeadershipGroup as LedGroup,

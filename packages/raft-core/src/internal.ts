@@ -30,3 +30,4 @@ export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { errorMessage } from './internal/error-message.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, raceAbort } from './internal/abort.js';
+export { DeadlineHeap, type DeadlineItem } from './internal/deadline-heap.js';

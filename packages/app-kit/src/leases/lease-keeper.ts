@@ -1,7 +1,7 @@
 import { type Clock, RaftError, type Timer } from '@lolraft/raft-core';
+import { DeadlineHeap } from '@lolraft/raft-core/internal';
 import { StallAwareClock } from './stall-aware-clock.js';
 import { Checkpointer, type CheckpointDeps } from './checkpointer.js';
-import { DeadlineHeap } from './deadline-heap.js';
 import { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './keeper-options.js';
 
 /** A lease in the replicated state: a session, or anything else that lives only while its owner renews it. */

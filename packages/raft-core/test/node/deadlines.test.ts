@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { DeadlineHeap } from '../../src/node/deadline-heap.js';
+import { LazyDeadlineHeap } from '../../src/node/lazy-deadline-heap.js';
 
 type Step = { readonly do: 'add' | 'delete' | 'change'; readonly which: number; readonly at: number };
 
@@ -14,7 +14,7 @@ describe('deadlines', () => {
     });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-        const deadlines = new DeadlineHeap<{ deadline: number }>();
+        const deadlines = new LazyDeadlineHeap<{ deadline: number }>();
         const all = new Map<number, { deadline: number }>();
         for (const { do: what, which, at } of steps) {
           const member = all.get(which);
@@ -39,7 +39,7 @@ describe('deadlines', () => {
   });
 
   it('that are postponed cost nothing until they reach the top', () => {
-    const deadlines = new DeadlineHeap<{ readonly deadline: number }>();
+    const deadlines = new LazyDeadlineHeap<{ readonly deadline: number }>();
     let looks = 0;
     const at = Array.from({ length: 10_000 }, (_, i) => 1000 + i);
     const members = at.map((_, i) => ({

@@ -1,5 +1,5 @@
 import type { Clock } from '../../ports/clock.js';
-import { DeadlineHeap, type Timed } from '../deadline-heap.js';
+import { LazyDeadlineHeap, type Timed } from '../lazy-deadline-heap.js';
 import type { Scheduler, Wakeable } from './scheduler.js';
 
 /** A group that may need an election. */
@@ -51,7 +51,7 @@ export class Elections implements Wakeable {
   /** The sequence number of the last election that started before the limit was halved. */
   #lastBeforeDecrease = 0;
   readonly #entries = new Map<Candidate, QueueEntry>();
-  readonly #waiting = new DeadlineHeap<QueueEntry>();
+  readonly #waiting = new LazyDeadlineHeap<QueueEntry>();
   /** The group that `takeQueued` is ticking right now. */
   #admitted: Candidate | undefined;
 

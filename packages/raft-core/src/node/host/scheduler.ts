@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '../../ports/clock.js';
-import { DeadlineHeap, type Timed } from '../deadline-heap.js';
+import { LazyDeadlineHeap, type Timed } from '../lazy-deadline-heap.js';
 import { SLICE_MS } from '../app/steps.js';
 
 /** A component that the scheduler calls at the end of a turn, and at its deadline. */
@@ -16,7 +16,7 @@ export interface Wakeable extends Timed {
 export class Scheduler {
   readonly #clock: Clock;
   readonly #flush: () => void;
-  readonly #deadlines = new DeadlineHeap<Wakeable>();
+  readonly #deadlines = new LazyDeadlineHeap<Wakeable>();
   /** Groups whose deadline may have moved earlier since the timer was set. */
   readonly #retimed = new Set<Wakeable>();
   #awake = new Set<Wakeable>();
@@ -106,7 +106,7 @@ export class Scheduler {
   };
 
   /** The deadline heap, with all pending updates applied. */
-  get #currentDeadlines(): DeadlineHeap<Wakeable> {
+  get #currentDeadlines(): LazyDeadlineHeap<Wakeable> {
     for (const group of this.#retimed) this.#deadlines.update(group);
     this.#retimed.clear();
     return this.#deadlines;

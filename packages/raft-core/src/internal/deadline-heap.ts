@@ -1,4 +1,4 @@
-/** An item with the deadline `at`. `DeadlineHeap` maintains `slot`, the item's heap index: -1 while it is in no heap. */
+/** An item with the deadline `at`. `DeadlineHeap` maintains `slot`, its heap index: -1 while it is in no heap. */
 export interface DeadlineItem {
   at: number;
   slot: number;
@@ -40,16 +40,30 @@ export class DeadlineHeap<T extends DeadlineItem> {
     this.#siftDown(last);
   }
 
+  /** The items with a deadline of `now` or earlier, in no particular order. They stay in the heap. */
+  due(now: number): T[] {
+    const due: T[] = [];
+    const visit = (slot: number): void => {
+      const item = this.#heap[slot];
+      if (item === undefined || item.at > now) return;
+      due.push(item);
+      visit(2 * slot + 1);
+      visit(2 * slot + 2);
+    };
+    visit(0);
+    return due;
+  }
+
   #setSlot(item: T, slot: number): void {
     this.#heap[slot] = item;
     item.slot = slot;
   }
 
   #siftUp(item: T): void {
-    for (;;) {
+    while (item.slot > 0) {
       const { slot } = item;
       const parent = this.#heap[(slot - 1) >> 1];
-      if (slot === 0 || parent === undefined || parent.at <= item.at) return;
+      if (parent === undefined || parent.at <= item.at) return;
       this.#setSlot(item, parent.slot);
       this.#setSlot(parent, slot);
     }
