@@ -1,4 +1,5 @@
-import { setImmediate } from 'node:timers/promises';
+import { systemClock } from '@lolraft/raft-core';
+import { TimeSlicer as CoreTimeSlicer } from '@lolraft/raft-core/internal';
 import type { Stepwise } from './stepwise.js';
 
 /** How long work runs before it yields to the event loop. */
@@ -12,7 +13,7 @@ const STEPS_PER_CLOCK_CHECK = 64;
  */
 export class TimeSlicer {
   #steps = 0;
-  #sliceStart = performance.now();
+  readonly #slicer = new CoreTimeSlicer(systemClock(), { sliceMs: SLICE_MS });
 
   areDue(): boolean {
     if (++this.#steps < STEPS_PER_CLOCK_CHECK) return false;
@@ -22,12 +23,11 @@ export class TimeSlicer {
 
   /** Like `areDue`, but always reads the clock. Use it after long steps. */
   areOver(): boolean {
-    return performance.now() - this.#sliceStart >= SLICE_MS;
+    return this.#slicer.isDue();
   }
 
-  async pause(): Promise<void> {
-    await setImmediate();
-    this.#sliceStart = performance.now();
+  pause(): Promise<void> {
+    return this.#slicer.yield();
   }
 
   /** Runs all steps, yielding to the event loop after each slice. */

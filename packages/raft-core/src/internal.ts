@@ -31,3 +31,4 @@ export { errorMessage } from './internal/error-message.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, raceAbort } from './internal/abort.js';
 export { DeadlineHeap, type DeadlineItem } from './internal/deadline-heap.js';
+export { TimeSlicer } from './internal/time-slicer.js';

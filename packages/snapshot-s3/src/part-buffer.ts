@@ -1,7 +1,8 @@
 import { createHash, type Hash } from 'node:crypto';
 import { crc32c } from '@lolraft/raft-core';
+import type { TimeSlicer } from '@lolraft/raft-core/internal';
 import type { Body } from './bucket.js';
-import { SLICE_BYTES, type TimeSlicer } from './time-slicer.js';
+import { SLICE_BYTES } from './time-slicer.js';
 
 /** Collects the bytes of one part from chunks of any size, and hashes them incrementally. */
 export class PartBuffer {

@@ -10,7 +10,7 @@ import { backoff } from '@lolraft/raft-core/internal';
 import type { Bucket } from './bucket.js';
 import { failure, isNotFound, statusOf } from './failures.js';
 import type { Interruptible } from './interruptible.js';
-import { TimeSlicer } from './time-slicer.js';
+import { newTimeSlicer } from './time-slicer.js';
 
 const MAX_CHUNK_BYTES = 1024 * 1024;
 const BACKOFF = { min: 200, max: 5_000 };
@@ -34,7 +34,7 @@ export async function* readObject(
     throw new InvalidArgumentError(`no range from ${from} of ${location}`);
   }
   const { maxResumes, idleTimeoutMs } = bucket.settings;
-  const slicer = new TimeSlicer();
+  const slicer = newTimeSlicer();
   let offset = from;
   let end: number | undefined;
   let etag: string | undefined;

@@ -14,7 +14,7 @@ import {
 import type { Bucket, Upload } from './bucket.js';
 import { failure, isNoSuchUpload, statusOf } from './failures.js';
 import { PartBuffer } from './part-buffer.js';
-import { TimeSlicer } from './time-slicer.js';
+import { newTimeSlicer } from './time-slicer.js';
 
 /** S3's limit. */
 const MAX_PARTS = 10_000;
@@ -37,7 +37,7 @@ export interface S3WriterDeps {
 export class S3Writer implements SnapshotWriter {
   readonly offset = 0;
   readonly #deps: S3WriterDeps;
-  readonly #slicer = new TimeSlicer();
+  readonly #slicer = newTimeSlicer();
   /** Aborts the requests in flight. */
   readonly #controller = new AbortController();
   readonly #onAbort = (): void => this.#controller.abort(this.#deps.signal?.reason);

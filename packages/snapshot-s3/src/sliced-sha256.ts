@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import { SLICE_BYTES, TimeSlicer } from './time-slicer.js';
+import { SLICE_BYTES, newTimeSlicer } from './time-slicer.js';
 
 type Data = string | ArrayBuffer | ArrayBufferView;
 
@@ -22,7 +22,7 @@ export class SlicedSha256 {
 
   async digest(): Promise<Uint8Array> {
     const hash = this.#key === undefined ? createHash('sha256') : createHmac('sha256', this.#key);
-    const slicer = new TimeSlicer();
+    const slicer = newTimeSlicer();
     for (const piece of this.#pieces) {
       for (let at = 0; at < piece.length; at += SLICE_BYTES) {
         hash.update(piece.subarray(at, at + SLICE_BYTES));

@@ -1,4 +1,5 @@
-import { setImmediate } from 'node:timers/promises';
+import { systemClock } from '@lolraft/raft-core';
+import { TimeSlicer } from '@lolraft/raft-core/internal';
 
 /** Bytes that are hashed at a time. */
 export const SLICE_BYTES = 256 * 1024;
@@ -6,13 +7,6 @@ export const SLICE_BYTES = 256 * 1024;
 const SLICE_MS = 4;
 
 /** Keeps long work from holding up the event loop. */
-export class TimeSlicer {
-  #since = performance.now();
-
-  /** Yields to the event loop if the time slice is used up. */
-  async yieldIfDue(): Promise<void> {
-    if (performance.now() - this.#since < SLICE_MS) return;
-    await setImmediate();
-    this.#since = performance.now();
-  }
+export function newTimeSlicer(): TimeSlicer {
+  return new TimeSlicer(systemClock(), { sliceMs: SLICE_MS });
 }

@@ -1,3 +1,4 @@
+import { TimeSlicer } from '../../internal/time-slicer.js';
 import { crc32c } from '../../model/crc32c.js';
 import type { Configuration } from '../../model/configuration.js';
 import { InvalidArgumentError } from '../../model/errors.js';
@@ -7,7 +8,6 @@ import type { SnapshotRecord } from '../../model/state.js';
 import type { Clock } from '../../ports/clock.js';
 import type { SnapshotOwner, SnapshotStore } from '../../ports/snapshots.js';
 import type { StoredState } from '../../ports/storage.js';
-import { TimeSlicer } from '../time-slicer.js';
 import { encodeResource, encodeSummedResource, openResource } from '../snapshots/format/resource.js';
 import { storePieces } from '../snapshots/stored.js';
 

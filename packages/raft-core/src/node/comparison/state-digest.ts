@@ -1,6 +1,6 @@
+import { TimeSlicer } from '../../internal/time-slicer.js';
 import type { SnapshotSource } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
-import { TimeSlicer } from '../time-slicer.js';
 import { StreamHash } from './hashes.js';
 
 /** A larger piece is hashed in parts of this size, so that it does not block the event loop. */
@@ -25,7 +25,7 @@ export async function digestState(
   const view = takeView();
   try {
     const hash = new StreamHash();
-    const slicer = new TimeSlicer(clock, isUrgent);
+    const slicer = new TimeSlicer(clock, { isUrgent });
     for await (const piece of view.read()) {
       for (let at = 0; at < piece.length; at += PART_BYTES) {
         hash.add(piece.subarray(at, at + PART_BYTES));

@@ -1,3 +1,4 @@
+import { TimeSlicer } from '../../internal/time-slicer.js';
 import { settingsOf } from '../../model/configuration.js';
 import { AbortedError, InvalidArgumentError } from '../../model/errors.js';
 import { drawHex128 } from '../../model/ids.js';
@@ -7,7 +8,6 @@ import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
 import { SessionTable, type FrozenSessions } from '../../sessions/session-table.js';
 import { encodeSessions } from '../../sessions/table-codec.js';
 import { classifyBatch } from '../group/classify-batch.js';
-import { TimeSlicer } from '../time-slicer.js';
 import { BlockBuffer } from './format/block-buffer.js';
 import { encodeSummedResource, type ResourceHeader } from './format/resource.js';
 import type { SnapshotDeps } from './deps.js';

@@ -1,3 +1,4 @@
+import { TimeSlicer } from '../../internal/time-slicer.js';
 import { CorruptionError } from '../../model/errors.js';
 import { crc32c } from '../../model/crc32c.js';
 import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
@@ -6,7 +7,6 @@ import type { Clock } from '../../ports/clock.js';
 import type { SavedSnapshot, SnapshotStore, SnapshotWriter } from '../../ports/snapshots.js';
 import type { SessionTable } from '../../sessions/session-table.js';
 import { abortable } from '../calls/abortable.js';
-import { TimeSlicer } from '../time-slicer.js';
 import { readSessionTable } from './format/read-session-table.js';
 import { openResource, type ResourceHeader } from './format/resource.js';
 import type { SummedBytes } from './format/resource-blocks.js';
@@ -105,7 +105,7 @@ export async function storePieces(
 ): Promise<SavedSnapshot> {
   let committing = false;
   try {
-    const slicer = new TimeSlicer(clock, isUrgent);
+    const slicer = new TimeSlicer(clock, { isUrgent });
     for await (const { bytes, checksum } of abortable(pieces, signal)) {
       await writer.write(bytes, checksum);
       await slicer.yieldIfDue();

@@ -1,8 +1,8 @@
+import { TimeSlicer } from '../../../internal/time-slicer.js';
 import { settingsOf, type Configuration } from '../../../model/configuration.js';
 import type { Clock } from '../../../ports/clock.js';
 import { SessionTable } from '../../../sessions/session-table.js';
 import { decodeSessions } from '../../../sessions/table-codec.js';
-import { TimeSlicer } from '../../time-slicer.js';
 
 /**
  * Decodes a snapshot's session table, with the settings of the snapshot's configuration.

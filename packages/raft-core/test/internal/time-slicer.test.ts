@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import type { Clock } from '../../../src/ports/clock.js';
-import { TimeSlicer } from '../../../src/node/time-slicer.js';
+import { TimeSlicer } from '../../src/internal/time-slicer.js';
+import type { Clock } from '../../src/ports/clock.js';
 
 describe('long work', () => {
   it('yields after each slice: for one turn if it is urgent, and otherwise for a pause', async () => {
@@ -21,15 +21,15 @@ describe('long work', () => {
         return { cancel: () => undefined };
       },
     };
-    const breath = new TimeSlicer(clock as Clock, () => isUrgent);
+    const slicer = new TimeSlicer(clock as Clock, { isUrgent: () => isUrgent });
     for (let step = 0; step < 4; step++) {
       now += 1;
-      await breath.yieldIfDue();
+      await slicer.yieldIfDue();
     }
     isUrgent = false;
     for (let step = 0; step < 5; step++) {
       now += 1;
-      await breath.yieldIfDue();
+      await slicer.yieldIfDue();
     }
     expect(left).to.deep.equal(['a turn', 'a turn', '6 ms', '6 ms']);
   });
