@@ -14,6 +14,5 @@ export type { ChangeOptions, RaiseOptions, TuneOptions } from './administration.
 export type { CallEnd } from './calls/call.js';
 export type { CallerOptions } from './calls/calls.js';
 export type { ServiceCallOptions, ServiceStreamOptions } from './calls/service-calls.js';
-export type { RaftClientOptions } from './options.js';
-export type { BackoffOptions } from './options.js';
+export type { BackoffOptions, RaftClientOptions } from './options.js';
 export { asJson, asText } from './decode.js';

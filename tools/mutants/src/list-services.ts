@@ -38,7 +38,7 @@ export const SERVICES: readonly Mutant[] = [
     'a-method-hears-nothing-of-the-end-of-its-caller',
     'port: the signal fires when the caller gave up',
     'node/calls/mounts',
-    "signal.addEventListener('abort', onAbort, { once: true });",
+    'else this.#removeListener = linkSignal(signal, controller);',
     '',
   ),
   core(
