@@ -23,7 +23,7 @@ export { PIECE_BYTES } from './item-pieces.js';
 /** @internal */
 export { LENGTH_BYTES } from './item-splitter.js';
 /** @internal */
-export { DeadlineHeap, type DeadlineItem } from './leases/deadline-heap.js';
+export { DeadlineHeap, type DeadlineItem } from '@lolraft/raft-core/internal';
 /** @internal */
 export { DEFAULT_KEEPER_OPTIONS } from './leases/keeper-options.js';
 /** @internal */
@@ -41,7 +41,7 @@ export {
   type DeadlineItem as Dated,
   /** @deprecated Use `DeadlineHeap`. */
   DeadlineHeap as Deadlines,
-} from './leases/deadline-heap.js';
+} from '@lolraft/raft-core/internal';
 export type {
   /** @deprecated Use `LeadershipGroup`. */
   LeadershipGroup as LedGroup,

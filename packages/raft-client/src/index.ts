@@ -11,8 +11,7 @@ export {
   type WatchOptions,
   type WriteOptions,
 } from './raft-client.js';
-export type { RaftClientOptions } from './options.js';
-export type { BackoffOptions } from './backoff.js';
+export type { BackoffOptions, RaftClientOptions } from './options.js';
 
 // The options of its calls.
 export type { ChangeOptions, RaiseOptions, TuneOptions } from './administration.js';
