@@ -27,9 +27,12 @@ function optionsFor(paths) {
   };
 }
 
-/** @throws {Error} that says what does not compile. */
-export function compilePackages() {
-  const folders = publishedFolders();
+/**
+ * @param extra Absolute folders of projects to compile too.
+ * @throws {Error} that says what does not compile.
+ */
+export function compilePackages(extra = []) {
+  const folders = [...new Set([...publishedFolders(), ...extra])];
   const options = optionsFor(sourcesByName(folders));
   const files = folders.flatMap((folder) =>
     ts.sys.readDirectory(path.join(folder, 'src'), ['.ts', '.cts'], undefined, ['**/*']),

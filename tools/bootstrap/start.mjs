@@ -8,13 +8,17 @@ import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
 import { root } from './projects.mjs';
 
+/** `launcher` is the project whose `main` starts the cluster. */
 const app = process.argv.includes('--lock')
-  ? { name: 'lock', main: 'local-cluster.js', what: 'the lock service' }
-  : { name: 'kvs', main: 'local-cluster/main.js', what: 'the key-value server' };
-const main = path.join(root, 'apps', app.name, 'dist/src', app.main);
+  ? { name: 'lock', launcher: 'apps/lock', main: 'local-cluster.js', what: 'the lock service' }
+  : { name: 'kvs', launcher: 'tools/demo', main: 'main.js', what: 'the key-value server' };
+const appFolder = path.join(root, 'apps', app.name);
+const launcher = path.join(root, app.launcher);
+const projects = [...new Set([appFolder, launcher])];
+const main = path.join(launcher, 'dist/src', app.main);
 const stamp = path.join(root, 'node_modules/.cache/lol', `start-${app.name}`);
 
-/** Changes whenever a source of the packages or of the app changes. */
+/** Changes whenever a source of the packages, the app or its launcher changes. */
 function sourceState() {
   const hash = createHash('sha256');
   const add = (file) => {
@@ -29,7 +33,7 @@ function sourceState() {
       else add(name);
     }
   };
-  for (const folder of ['packages', `apps/${app.name}`]) walk(path.join(root, folder));
+  for (const folder of [path.join(root, 'packages'), ...projects]) walk(folder);
   for (const file of ['package-lock.json', 'tsconfig.base.json']) add(path.join(root, file));
   return hash.digest('hex');
 }
@@ -38,21 +42,22 @@ function sourceState() {
  * Uses the incremental build if the checkout has been built before. A new clone skips tests and type checks, which
  * would take minutes.
  */
-async function compile(folder) {
-  if (existsSync(path.join(folder, 'dist/tsconfig.tsbuildinfo'))) return build([folder]);
+async function compile() {
+  if (existsSync(path.join(appFolder, 'dist/tsconfig.tsbuildinfo'))) return build(projects);
   const { compilePackages } = await import('./compile-packages.mjs');
-  compilePackages();
+  compilePackages(projects);
   const { bundlePrograms } = await import('./programs/bundle.mjs');
-  await bundlePrograms([folder]);
+  await bundlePrograms([appFolder]);
   return 0;
 }
 
 installIfNeeded();
 const state = sourceState();
-if (!existsSync(main) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== state) {
+const isBuilt = existsSync(main) && existsSync(path.join(appFolder, 'dist/src'));
+if (!isBuilt || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== state) {
   // Write to standard error, so that standard output has only the cluster's output.
   console.error(`building ${app.what}`);
-  const status = await compile(path.join(root, 'apps', app.name));
+  const status = await compile();
   if (status !== 0) process.exit(status);
   mkdirSync(path.dirname(stamp), { recursive: true });
   writeFileSync(stamp, state);

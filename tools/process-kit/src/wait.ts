@@ -1,16 +1,20 @@
 /** Initial and maximum poll interval, in milliseconds. */
 const PAUSE = { first: 4, last: 40 };
 
-/** Polls with a growing interval until `condition` holds. @throws after `timeout` milliseconds. */
+/**
+ * Polls with a growing interval until `condition` holds. If `what` is a function, it is called at the timeout.
+ * @throws after `timeout` milliseconds.
+ */
 export async function until(
   condition: () => boolean | Promise<boolean>,
-  what: string,
+  what: string | (() => string),
   timeout = 120_000,
 ): Promise<void> {
   const end = performance.now() + timeout;
   let pause = PAUSE.first;
   while (!(await condition())) {
-    if (performance.now() >= end) throw new Error(`after ${timeout} ms still not: ${what}`);
+    if (performance.now() >= end)
+      throw new Error(`after ${timeout} ms still not: ${typeof what === 'string' ? what : what()}`);
     await new Promise((resolve) => setTimeout(resolve, pause));
     pause = Math.min(PAUSE.last, pause * 1.2);
   }

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { put } from '../../src/local-cluster/store-calls.js';
+import { put } from '@lolraft/tool-demo';
 import { withEnvironment } from './support/resources.js';
 import { SingleNode } from './support/serve.js';
 

@@ -3,7 +3,7 @@ import { type MemberChange, nodeId, type NodeStatus, RaftError } from '@lolraft/
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'chai';
 import { after, before, beforeEach, describe, it } from 'mocha';
-import { NumberedWrites } from '../../src/local-cluster/numbered-writes.js';
+import { NumberedWrites } from '@lolraft/tool-demo';
 import { LOAD } from '../support/load.js';
 import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';

@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { NumberedWrites } from '../../src/local-cluster/numbered-writes.js';
+import { NumberedWrites } from '@lolraft/tool-demo';
 import { put } from '../support/requests.js';
 import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';

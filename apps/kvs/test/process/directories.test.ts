@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, truncateSync, writeFile
 import path from 'node:path';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { put } from '../../src/local-cluster/store-calls.js';
+import { put } from '@lolraft/tool-demo';
 import { SingleNode } from './support/serve.js';
 
 describe('kvs serve and its directory', function () {

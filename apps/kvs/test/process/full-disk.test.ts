@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { get, put } from '../../src/local-cluster/store-calls.js';
+import { get, put } from '@lolraft/tool-demo';
 import { until } from './support/processes.js';
 import { SingleNode } from './support/serve.js';
 

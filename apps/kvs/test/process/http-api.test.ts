@@ -1,4 +1,4 @@
-import { LOCAL_KVS } from '../../src/local-cluster/local-kvs.js';
+import { LOCAL_KVS } from '@lolraft/tool-demo';
 import { findFreePorts, NodeProcess } from '@lolraft/node-kit/local';
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

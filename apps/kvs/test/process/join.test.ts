@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { nodeId } from '@lolraft/raft-core';
-import { put } from '../../src/local-cluster/store-calls.js';
+import { put } from '@lolraft/tool-demo';
 import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';
 import { withEnvironment } from './support/resources.js';

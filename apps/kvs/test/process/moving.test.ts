@@ -1,7 +1,7 @@
 import { type MemberChange, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { NumberedWrites } from '../../src/local-cluster/numbered-writes.js';
+import { NumberedWrites } from '@lolraft/tool-demo';
 import { LOAD } from '../support/load.js';
 import { Fleet } from './support/fleet.js';
 import { RecordedLoad } from './support/recorded-load.js';

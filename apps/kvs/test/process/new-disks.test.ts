@@ -1,8 +1,7 @@
 import { type MemberChange, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { NumberedWrites } from '../../src/local-cluster/numbered-writes.js';
-import { put } from '../../src/local-cluster/store-calls.js';
+import { NumberedWrites, put } from '@lolraft/tool-demo';
 import { withBucket } from './support/bucket.js';
 import { Fleet } from './support/fleet.js';
 import { retryUnavailable, LARGE_VALUE, until } from './support/processes.js';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { LOCAL_KVS } from '../../src/local-cluster/local-kvs.js';
+import { LOCAL_KVS } from '@lolraft/tool-demo';
 import { copyDirectory, Processes, until } from './support/processes.js';
 
 /** Writes by which one state is newer than another. */

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { Counters } from '../../src/local-cluster/counters.js';
+import { Counters } from '@lolraft/tool-demo';
 import { kvs, output } from '../support/call.js';
 import { failure } from '../support/failure.js';
 import { Fleet } from './support/fleet.js';

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { ShardClient } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Counters } from '../../src/local-cluster/counters.js';
+import { Counters } from '@lolraft/tool-demo';
 import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';
 import { RecordedLoad } from './support/recorded-load.js';

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Counters } from '../../src/local-cluster/counters.js';
+import { Counters } from '@lolraft/tool-demo';
 import { more, ShardedStore } from './support/sharded-store.js';
 import { WatchReader } from './support/watch-reader.js';
 

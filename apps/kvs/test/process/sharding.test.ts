@@ -3,7 +3,7 @@ import { nodeId, TransferFailedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import path from 'node:path';
-import { Counters } from '../../src/local-cluster/counters.js';
+import { Counters } from '@lolraft/tool-demo';
 import { kvs, output } from '../support/call.js';
 import { Fleet } from './support/fleet.js';
 import { gone, present } from './support/leased-keys.js';

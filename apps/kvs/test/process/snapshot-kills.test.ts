@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { get } from '../../src/local-cluster/store-calls.js';
+import { get } from '@lolraft/tool-demo';
 import { LARGE_VALUE, Processes, until } from './support/processes.js';
 import { isPartial, resources, withEnvironment } from './support/resources.js';
 

@@ -6,7 +6,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { put, readNode } from '../../src/local-cluster/store-calls.js';
+import { put, readNode } from '@lolraft/tool-demo';
 import { LOAD } from '../support/load.js';
 import { PROGRAM } from '../support/program.js';
 import { Processes, until } from './support/processes.js';

@@ -2,7 +2,7 @@ import { encodeCommand } from '@lolraft/kvs-client';
 import { type NodeStatus, nodeId, RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { NumberedWrites } from '../../src/local-cluster/numbered-writes.js';
+import { NumberedWrites } from '@lolraft/tool-demo';
 import { del } from '../support/requests.js';
 import { Fleet, type FleetNode } from './support/fleet.js';
 import { until } from './support/processes.js';

@@ -1,4 +1,4 @@
-import { LOCAL_KVS } from '../../src/local-cluster/local-kvs.js';
+import { LOCAL_KVS } from '@lolraft/tool-demo';
 
 /** The path of the `kvs` script. */
 export const PROGRAM = LOCAL_KVS.program;

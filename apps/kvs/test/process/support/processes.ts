@@ -5,9 +5,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftClient } from '@lolraft/raft-client';
 import { type NodeStatus, RaftError, type TakenSnapshot } from '@lolraft/raft-core';
-import { NumberedWrites } from '../../../src/local-cluster/numbered-writes.js';
-import { put } from '../../../src/local-cluster/store-calls.js';
-import { LOCAL_KVS } from '../../../src/local-cluster/local-kvs.js';
+import { LOCAL_KVS, NumberedWrites, put } from '@lolraft/tool-demo';
 import { LOAD } from '../../support/load.js';
 
 /** A million bytes: a large state takes few writes. */

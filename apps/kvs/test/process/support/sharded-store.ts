@@ -1,7 +1,7 @@
 import { KvsClient } from '@lolraft/kvs-client';
 import { type ClientConnection, GroupNotFoundError, groupId } from '@lolraft/raft-core';
 import { ShardAdmin, type ShardMap } from '@lolraft/sharding';
-import type { Counters } from '../../../src/local-cluster/counters.js';
+import type { Counters } from '@lolraft/tool-demo';
 import { Fleet } from './fleet.js';
 import { until } from './processes.js';
 import { withEnvironment } from './resources.js';

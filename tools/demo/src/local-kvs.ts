@@ -3,7 +3,7 @@ import { type LocalApp, localCommand, type LocalOptions, integerParser } from '@
 
 /** Describes the key-value server for a local trial cluster. */
 export const LOCAL_KVS: LocalApp = {
-  program: fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url)),
+  program: fileURLToPath(new URL('../../../../apps/kvs/bin/kvs.cjs', import.meta.url)),
   what: 'a replicated key-value cluster',
   folder: '.lol-data',
   lines: (endpoints) => [

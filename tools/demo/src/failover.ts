@@ -1,4 +1,4 @@
-// npm run failover -w apps/kvs -- --times 20
+// npm run failover -w tools/demo -- --times 20
 // Repeatedly kills the leader, and measures the time until the next acknowledged write.
 import { LOCAL_KVS } from './local-kvs.js';
 import { LocalCluster, LocalFailure, seconds } from '@lolraft/node-kit/local';

@@ -5,14 +5,13 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { RaftClient } from '@lolraft/raft-client';
-import { quickProgram } from '@lolraft/tool-process-kit';
+import { quickProgram, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { get, put } from '../../src/local-cluster/store-calls.js';
-import { until } from './support/processes.js';
+import { get, put } from '../src/store-calls.js';
 
-const PROGRAM = await quickProgram(new URL('../../src/local-cluster/main.js', import.meta.url));
+const PROGRAM = await quickProgram(new URL('../src/main.js', import.meta.url));
 
 /** `npm start` while it runs, without npm. */
 class Start {
