@@ -163,7 +163,8 @@ function steps(scale) {
       name: 'kvs-fuzz',
       what: 'a million random inputs for each parser of network input, and damaged files of etcd',
       command: [
-        ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'packages/kvs-client', '-w', 'packages/raft-wire', '--'],
+        ...['npm', 'test', '--silent', '-w', 'apps/kvs', '-w', 'packages/service-kit'],
+        ...['-w', 'packages/kvs-client', '-w', 'packages/raft-wire', '--'],
         ...['--grep', 'parsers of network input|decoders of anything|any damaged database', '--timeout', '7200000'],
       ],
       env: { LOL_KVS_RUNS: count(1_000), LOL_SEED: 'fresh' },

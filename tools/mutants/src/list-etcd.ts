@@ -1,6 +1,7 @@
 import { mutantsOf, type Mutant } from './mutant.js';
 
 const kvs = mutantsOf('apps/kvs/src');
+const kit = mutantsOf('packages/service-kit/src');
 
 const COMPLETE = "etcd's API: a result is complete and right, or an error";
 const READY = 'kvs: a node does not serve the states that it passes while it catches up';
@@ -73,61 +74,73 @@ export const ETCD: readonly Mutant[] = [
     'readYourWrites: true',
     'readYourWrites: false',
   ),
-  kvs(
+  kit(
     'a-stream-that-is-not-read-is-read-from',
     BOUNDED,
     'http2/connection',
     'input.isPending && !stream.isWaiting &&',
     'input.isPending &&',
   ),
-  kvs(
+  kit(
     'a-request-beyond-the-budget-runs',
     BOUNDED,
     'http2/connection',
     'input.isAtEnd && !input.charge()',
     'input.isAtEnd && !input.isPending',
   ),
-  kvs(
+  kit(
     'a-connection-has-no-backpressure',
     BOUNDED,
     'http2/backpressure',
     'this.#waiting.size > 1 &&',
     'this.#waiting.size < 0 &&',
   ),
-  kvs(
+  kit(
     'a-connection-takes-more-than-its-share',
     BOUNDED,
-    'api/memory-budget',
+    'memory/memory-budget',
     'Math.min(this.#budget.share, this.free)',
     'Math.max(this.#budget.share, this.free)',
   ),
-  kvs(
+  kit(
     'a-client-may-ignore-its-window',
     BOUNDED,
     'http2/input',
     'if (this.#window < 0)',
     'if (this.#window < -Infinity)',
   ),
-  kvs('a-long-request-does-not-wait', BOUNDED, 'http2/connection', '{ bytes, wake }', '{ bytes: 0 * bytes, wake }'),
-  kvs(
+  kit('a-long-request-does-not-wait', BOUNDED, 'http2/connection', '{ bytes, wake }', '{ bytes: 0 * bytes, wake }'),
+  kit(
     'a-waiting-reservation-is-not-lowered',
     BOUNDED,
-    'api/capacity-queue',
+    'memory/capacity-queue',
     'waiter.bytes > bytes',
     'waiter.bytes < 0',
   ),
-  kvs('responses-take-the-memory-of-requests', BOUNDED, 'api/memory-budget', '{ responses: 1 / 4,', '{ responses: 0,'),
-  kvs('a-stalled-connection-is-never-evicted', BOUNDED, 'api/memory-budget', 'account.evict?.();', 'void account;'),
-  kvs('a-connection-that-reads-is-evicted', HEALTHY, 'api/memory-budget', 'each.released < goal', 'goal >= 0'),
-  kvs('a-small-connection-is-evicted', HEALTHY, 'api/memory-budget', 'this.share * EVICTED_PART', '0 * EVICTED_PART'),
-  kvs(
+  kit(
+    'responses-take-the-memory-of-requests',
+    BOUNDED,
+    'memory/memory-budget',
+    '{ responses: 1 / 4,',
+    '{ responses: 0,',
+  ),
+  kit('a-stalled-connection-is-never-evicted', BOUNDED, 'memory/memory-budget', 'account.evict?.();', 'void account;'),
+  kit('a-connection-that-reads-is-evicted', HEALTHY, 'memory/memory-budget', 'each.released < goal', 'goal >= 0'),
+  kit(
+    'a-small-connection-is-evicted',
+    HEALTHY,
+    'memory/memory-budget',
+    'this.share * EVICTED_PART',
+    '0 * EVICTED_PART',
+  ),
+  kit(
     'idle-streams-count-as-stalled',
     HEALTHY,
-    'api/memory-budget',
+    'memory/memory-budget',
     'evictableBytes ?? (() => this.#bytes)',
     '() => this.#bytes + 0 * (evictableBytes?.() ?? 0)',
   ),
-  kvs(
+  kit(
     'an-eviction-ends-watches',
     HEALTHY,
     'http2/connection',
@@ -203,7 +216,7 @@ export const ETCD: readonly Mutant[] = [
     'this.#heldBytes + bytes >',
     'this.#heldBytes * 0 + bytes >',
   ),
-  kvs('a-write-reserves-nothing', BOUNDED, 'http2/stream', 'reserve(this, bytes,', 'reserve(this, 0 * bytes,'),
+  kit('a-write-reserves-nothing', BOUNDED, 'http2/stream', 'reserve(this, bytes,', 'reserve(this, 0 * bytes,'),
   kvs(
     'a-websocket-has-no-backpressure',
     BOUNDED,
@@ -218,15 +231,15 @@ export const ETCD: readonly Mutant[] = [
     'url.host === host &&',
     'url.host === host ||',
   ),
-  kvs('a-slow-reader-times-out', BOUNDED, 'http2/stream', 'this.#stalledChecks = 0;', 'this.#stalledChecks += 0;'),
-  kvs(
+  kit('a-slow-reader-times-out', BOUNDED, 'http2/stream', 'this.#stalledChecks = 0;', 'this.#stalledChecks += 0;'),
+  kit(
     'decompressed-bytes-are-not-counted',
     BOUNDED,
     'grpc/gzip-call',
     'this.#keptBytes += bytes.length;',
     'this.#keptBytes += 0;',
   ),
-  kvs(
+  kit(
     'a-cut-response-ends-cleanly',
     COMPLETE,
     'http2/http-call',

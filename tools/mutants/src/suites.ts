@@ -107,6 +107,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [{ project: 'packages/lolraft', only: /^manual-bootstrap\b/ }],
   'packages/app-bridge': [{ project: 'packages/app-bridge', except: /^python\b/ }],
   'packages/health-kit': [{ project: 'packages/health-kit', only: /^(http|health)\b/ }],
+  'packages/service-kit': [
+    { project: 'packages/service-kit', only: /^(http2|grpc)\b/ },
+    { project: 'apps/kvs', only: /^etcd\/http2-routes/, sources: /\/http-call/ },
+    { project: 'apps/kvs', only: /^api\/(chunks|large-writes|response-bounds)/, sources: /\/memory\// },
+  ],
   'packages/node-kit': [
     { project: 'packages/node-kit', only: /^backup\b/, sources: /\/backup\// },
     { project: 'apps/kvs', only: /^process\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },
@@ -137,11 +142,8 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/kvs', only: /^etcd\/lease-lists/, sources: /\/etcd\/leases/ },
     { project: 'apps/kvs', only: /^etcd\/web\b/, sources: /\/etcd\/(websocket|cors)/ },
     { project: 'apps/kvs', only: /^etcd\/long-range/, sources: /\/etcd\/|\/views/ },
-    { project: 'apps/kvs', only: /^http2\/(memory|limits)/, sources: /\/(memory-budget|capacity-queue)/ },
     { project: 'apps/kvs', only: /^api\/(chunks|large-writes|response-bounds)/, sources: /\/api\// },
     { project: 'apps/kvs', only: /^state\/large-deletes/, sources: /\/state\/(large-deletes|transaction)/ },
-    { project: 'apps/kvs', only: /^etcd\/http2-routes/, sources: /\/http-call/ },
-    { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/(http2|grpc)\// },
     { project: 'apps/kvs', only: /^etcd\/follower/, sources: /\/node-app/ },
     { project: 'apps/kvs', only: /^(app|quota|state|snapshot|http|json)\b/ },
     { project: 'apps/kvs', only: /^service\b/ },

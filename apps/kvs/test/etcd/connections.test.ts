@@ -7,7 +7,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { PREFACE } from '../../src/http2/frames.js';
+import { PREFACE } from '@lolraft/service-kit/internal';
 import { PROGRAM } from '../support/program.js';
 
 const OPEN_FILES = 256;

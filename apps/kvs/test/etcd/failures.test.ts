@@ -1,8 +1,8 @@
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 import { asEtcdError } from '../../src/api/etcd/failures.js';
-import { GrpcStatus } from '../../src/grpc/status.js';
 
 describe("a failure that stops one node, in etcd's API", () => {
   const CODES = ['STORAGE_FAILED', 'STORE_REFUSED', 'CORRUPTION', 'DATA_LOSS', 'REMOVED', 'APP_FAILED'] as const;

@@ -6,11 +6,11 @@ import { once } from 'node:events';
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { type ClientOptions, WebSocket } from 'ws';
+import { MemoryBudget } from '@lolraft/service-kit/internal';
 import type { Caller, EtcdSink, EtcdStream } from '../../src/api/etcd/contract.js';
 import { asEtcdError } from '../../src/api/etcd/failures.js';
 import { EtcdWebSockets } from '../../src/api/etcd/gateway/websocket.js';
 import { proto } from '../../src/api/etcd/wire.js';
-import { MemoryBudget } from '../../src/api/memory-budget.js';
 import { serveKvs, type Served } from './support.js';
 
 const ALLOWED = 'https://app.example';

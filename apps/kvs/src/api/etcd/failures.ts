@@ -1,4 +1,4 @@
-import { GrpcStatus } from '../../grpc/status.js';
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 import { asKvsError, KvsError, type KvsErrorCode } from '@lolraft/kvs-client';
 import { type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
 import { EtcdError, etcdError, type EtcdErrorName } from './errors.js';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 import type { NodeMemory } from '../node-memory.js';
-import { GrpcStatus } from '../../grpc/status.js';
 import { NotLeaderError, RaftError } from '@lolraft/raft-core';
 import type { WatchService } from '../../service/watch/watch-service.js';
 import { type EtcdError, etcdError } from './errors.js';

@@ -1,6 +1,6 @@
 import { decodeWith } from '@lolraft/proto-kit';
-import type { GrpcStreamHandler, GrpcStreamMethod } from '../../grpc/contract.js';
-import { LibraryServices } from '../../grpc/library-services.js';
+import type { GrpcStreamHandler, GrpcStreamMethod } from '@lolraft/service-kit/internal';
+import { LibraryServices } from './library-services.js';
 
 const HEALTH = ['Check', 'Watch', 'List'].map((name) => `/grpc.health.v1.Health/${name}`);
 const REFLECTION = ['v1', 'v1alpha'].map(

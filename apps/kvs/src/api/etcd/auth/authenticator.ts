@@ -1,3 +1,4 @@
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 import { withBackpressure } from '../../large-writes.js';
 import { WorkBudget, TimeSlicer } from '@lolraft/app-kit';
 import { decodeNamedLeases } from '@lolraft/kvs-client';
@@ -11,7 +12,6 @@ import {
   type WriteResult,
 } from '@lolraft/raft-core';
 import type { PeerCertificate } from 'node:tls';
-import { GrpcStatus } from '../../../grpc/status.js';
 import { type KvsGroup, type Lessor, LocalStore, retryUntilVersionRaised } from '../../../service/local-store.js';
 import { USERS_SINCE } from '../../../machine/state/commands-since.js';
 import type { Bounds } from '../../../machine/tree/keys.js';

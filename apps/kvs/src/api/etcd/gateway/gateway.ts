@@ -9,9 +9,9 @@ import {
   jsonHttpResponse,
   type Route,
 } from '@lolraft/service-kit';
+import { ResponseBody } from '@lolraft/service-kit/internal';
 import { CHUNK_BYTES } from '../../response-size.js';
 import { Turns } from '../../turns.js';
-import { ResponseBody } from '../../../http2/http-call.js';
 import { quoteLargeNumbers } from '../../json/large-numbers.js';
 import { parseJsonValues, parseJsonValuesInSteps } from '../../json/scan.js';
 import { type EtcdError, etcdError } from '../errors.js';

@@ -1,4 +1,4 @@
-import { GrpcStatus } from '../../../grpc/status.js';
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 
 /** As in grpc-gateway. */
 const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {

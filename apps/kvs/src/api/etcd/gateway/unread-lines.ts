@@ -1,7 +1,7 @@
 import type { Writable } from 'node:stream';
+import { CHECK_INTERVAL_MS, RESPONSE_TIMEOUT_CHECKS } from '@lolraft/service-kit/internal';
 import type { Call } from '../../call.js';
 import type { NodeMemory, Reservation } from '../../node-memory.js';
-import { CHECK_INTERVAL_MS, RESPONSE_TIMEOUT_CHECKS } from '../../../http2/timeouts.js';
 
 /**
  * Writes a stream's text over HTTP/1, and counts what its client has not read against the node's budget. The connection

@@ -2,14 +2,15 @@ import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { HttpError } from '@lolraft/service-kit';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { Peer } from '../../../grpc/caller.js';
-import { MemoryAccount, type MemoryBudget } from '../../memory-budget.js';
 import {
   CHECK_INTERVAL_MS,
   KEEP_ALIVE_MS,
+  MemoryAccount,
+  type MemoryBudget,
+  Peer,
   REQUEST_TIMEOUT_CHECKS,
   RESPONSE_TIMEOUT_CHECKS,
-} from '../../../http2/timeouts.js';
+} from '@lolraft/service-kit/internal';
 import type { Caller, EtcdStream } from '../contract.js';
 import { etcdError } from '../errors.js';
 import { bearer, MAX_STREAM_REQUEST, pathsOf, streamRequests } from './gateway.js';

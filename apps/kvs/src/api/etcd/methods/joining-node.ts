@@ -2,7 +2,7 @@ import { AnyClientTransport } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP, type NodeId, UnavailableError } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-kit';
-import { GrpcStatus } from '../../../grpc/status.js';
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 import type { EtcdCall } from '../contract.js';
 import { EtcdError } from '../errors.js';
 

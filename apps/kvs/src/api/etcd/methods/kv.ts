@@ -1,7 +1,7 @@
 import { KvsError, type TxnRequest } from '@lolraft/kvs-client';
 import { InternalError } from '@lolraft/raft-core';
+import { GrpcStatus } from '@lolraft/service-kit/internal';
 import type { Call } from '../../call.js';
-import { GrpcStatus } from '../../../grpc/status.js';
 import type { ChangeOptions, LocalStore } from '../../../service/local-store.js';
 import { writes } from '../../../machine/state/check.js';
 import { boundsOf } from '../../../machine/tree/keys.js';

@@ -1,11 +1,10 @@
 import { encodeMessage } from '@lolraft/proto-kit';
 import { type HttpResponse, jsonHttpResponse } from '@lolraft/service-kit';
+import { GrpcStatus, type LongMessage } from '@lolraft/service-kit/internal';
 import type { Call } from '../../call.js';
 import type { NodeMemory, Reservation } from '../../node-memory.js';
 import { isLong, sizeOf } from '../../response-size.js';
 import { writeChunks } from '../../write-chunks.js';
-import type { LongMessage } from '../../../grpc/contract.js';
-import { GrpcStatus } from '../../../grpc/status.js';
 import type { EtcdMethod } from '../contract.js';
 import { EtcdError } from '../errors.js';
 import { toJson } from '../gateway/json.js';

@@ -1,8 +1,8 @@
 import { encodeMessage, type MessageType } from '@lolraft/proto-kit';
 import { InternalError } from '@lolraft/raft-core';
+import type { LongMessage } from '@lolraft/service-kit/internal';
 import type { Reservation } from '../../node-memory.js';
 import { groupsOf, isLong, slicesOf } from '../../response-size.js';
-import type { LongMessage } from '../../../grpc/contract.js';
 import { writeVarint } from '../../../machine/tree/bytes.js';
 import { toJson } from '../gateway/json.js';
 import type { MessageName } from '../methods/method.js';

@@ -1,6 +1,6 @@
-import { CapacityQueue } from '../api/capacity-queue.js';
+import { CapacityQueue } from '../memory/capacity-queue.js';
 import type { FrameWriter } from './frame-writer.js';
-import { MemoryAccount, type MemoryBudget } from '../api/memory-budget.js';
+import { MemoryAccount, type MemoryBudget } from '../memory/memory-budget.js';
 
 /** After this many deliveries to handlers, the event loop gets a turn. */
 const DELIVERIES_PER_TURN = 1024;

@@ -1,6 +1,6 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
-import { retainable } from '../api/memory-budget.js';
+import { retainable } from '../memory/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { GrpcResponse } from './response.js';
 import type { FailureOf } from './contract.js';

@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { mock } from 'node:test';
 import { Backpressure } from '../../src/http2/backpressure.js';
-import { DRAIN_MS, MemoryAccount, MemoryBudget } from '../../src/api/memory-budget.js';
+import { DRAIN_MS, MemoryAccount, MemoryBudget } from '../../src/memory/memory-budget.js';
 
 const MIB = 2 ** 20;
 

@@ -1,4 +1,4 @@
-import { BUFFER_OVERHEAD_BYTES, retainable } from '../api/memory-budget.js';
+import { BUFFER_OVERHEAD_BYTES, retainable } from '../memory/memory-budget.js';
 import { GrpcError, GrpcStatus } from './status.js';
 
 /** Before each message: a byte that says whether it is compressed, and its length. */

@@ -1,5 +1,5 @@
 import { ErrorCode, Http2Error } from './frames.js';
-import { BUFFER_OVERHEAD_BYTES, type MemoryAccount, retainable } from '../api/memory-budget.js';
+import { BUFFER_OVERHEAD_BYTES, type MemoryAccount, retainable } from '../memory/memory-budget.js';
 import type { StreamHandler } from './stream.js';
 
 /** Bytes that a client may send on a new stream. It is small, since every stream of a connection may use it. */

@@ -10,8 +10,8 @@ import { ErrorCode, Flag, FrameReader, FrameType, Http2Error, numberPayload, PRE
 import { headerBlock, HeaderDecoder } from '../../src/http2/headers.js';
 import type { HttpRoutes } from '../../src/http2/http-call.js';
 import { decodeHuffman } from '../../src/http2/huffman.js';
-import { MemoryBudget } from '../../src/api/memory-budget.js';
-import { runs } from '../support/load.js';
+import { MemoryBudget } from '../../src/memory/memory-budget.js';
+import { runs } from '../support/runs.js';
 import { frameBytes, nextTurn, RawClient } from './support.js';
 
 /** The soak multiplies it by 1,000. */

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { Writable } from 'node:stream';
-import type { RawHttpRequest, RawHttpResponse } from '@lolraft/service-kit';
+import type { RawHttpRequest, RawHttpResponse } from '@lolraft/health-kit';
 import { headerBlock, type Headers } from './headers.js';
 import { type Http2Stream, NO_TRAILERS, type StreamHandler } from './stream.js';
 

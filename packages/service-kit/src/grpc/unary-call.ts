@@ -1,4 +1,4 @@
-import { STALL_MS } from '../api/memory-budget.js';
+import { STALL_MS } from '../memory/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { GrpcResponse } from './response.js';
 import type { SocketCaller } from './caller.js';

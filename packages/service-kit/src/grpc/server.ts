@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { Http2Connection } from '../http2/connection.js';
 import { headerBlock } from '../http2/headers.js';
 import { HttpCall, type HttpRoutes } from '../http2/http-call.js';
-import { MemoryBudget } from '../api/memory-budget.js';
+import { MemoryBudget } from '../memory/memory-budget.js';
 import type { Http2Stream, StreamHandler } from '../http2/stream.js';
 import { CHECK_INTERVAL_MS } from '../http2/timeouts.js';
 import { Peer, SocketCaller } from './caller.js';

@@ -1,7 +1,7 @@
 import type { Backpressure } from './backpressure.js';
 import type { FrameWriter } from './frame-writer.js';
 import { ErrorCode, Flag, FrameType, numberPayload } from './frames.js';
-import { BUFFER_OVERHEAD_BYTES } from '../api/memory-budget.js';
+import { BUFFER_OVERHEAD_BYTES } from '../memory/memory-budget.js';
 import { CHECK_INTERVAL_MS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 
 /** A stream may always queue this much, so that the short response to a write is never dropped. */

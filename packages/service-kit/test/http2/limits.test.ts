@@ -13,7 +13,7 @@ import { UnaryCall } from '../../src/grpc/unary-call.js';
 import { Http2Connection, type Http2Handler } from '../../src/http2/connection.js';
 import { ErrorCode, Flag, FrameType, numberPayload, PREFACE } from '../../src/http2/frames.js';
 import { headerBlock } from '../../src/http2/headers.js';
-import { DRAIN_MS, MemoryAccount, MemoryBudget, STALL_MS } from '../../src/api/memory-budget.js';
+import { DRAIN_MS, MemoryAccount, MemoryBudget, STALL_MS } from '../../src/memory/memory-budget.js';
 import { CHECK_INTERVAL_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from '../../src/http2/timeouts.js';
 import { nextTurn, RawClient } from './support.js';
 

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { Backpressure } from './backpressure.js';
-import { CapacityQueue } from '../api/capacity-queue.js';
+import { CapacityQueue } from '../memory/capacity-queue.js';
 import { FrameDecoder, MAX_HEADER_BYTES } from './frame-decoder.js';
 import { FrameWriter } from './frame-writer.js';
 import {
@@ -17,7 +17,7 @@ import {
 } from './frames.js';
 import type { Headers } from './headers.js';
 import { FIRST_WINDOW, STREAM_WINDOW, StreamInput } from './input.js';
-import { MemoryAccount, MemoryBudget } from '../api/memory-budget.js';
+import { MemoryAccount, MemoryBudget } from '../memory/memory-budget.js';
 import { Http2Stream, type StreamConnection, type StreamHandler } from './stream.js';
 import { KEEP_ALIVE_MS, REQUEST_TIMEOUT_CHECKS, RESPONSE_TIMEOUT_CHECKS } from './timeouts.js';
 

@@ -1,7 +1,12 @@
 import { EventEmitter } from 'node:events';
 import type { MethodDefinition, ServiceDefinition, UntypedServiceImplementation } from '@grpc/grpc-js';
-import type { GrpcStreamHandler, GrpcResponseSink, GrpcStreamMethod } from './contract.js';
-import { GrpcError, GrpcStatus } from './status.js';
+import {
+  GrpcError,
+  type GrpcResponseSink,
+  GrpcStatus,
+  type GrpcStreamHandler,
+  type GrpcStreamMethod,
+} from '@lolraft/service-kit/internal';
 
 /** Limit on the requests that are queued while the client has not read earlier responses. */
 const MAX_WAITING = 64;
