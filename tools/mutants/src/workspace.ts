@@ -48,9 +48,11 @@ export class Workspace {
         symlinkSync(path.join(this.root, 'packages', name), path.join(modules, '@lolraft', name));
     }
     for (const project of MORE_PROJECTS) this.#copy(project);
-    // Tests use it to start programs.
-    const kit = 'tools/process-kit';
-    if (this.#copy(kit)) symlinkSync(path.join(this.root, kit), path.join(modules, '@lolraft/tool-process-kit'));
+    // Tests use these to start programs.
+    for (const name of ['process-kit', 'demo']) {
+      if (this.#copy(`tools/${name}`))
+        symlinkSync(path.join(this.root, 'tools', name), path.join(modules, `@lolraft/tool-${name}`));
+    }
     // Some tests check the code against the docs.
     symlinkSync(path.join(repo, 'docs'), path.join(this.root, 'docs'));
   }
