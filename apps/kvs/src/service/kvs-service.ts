@@ -1,4 +1,4 @@
-import { type KeeperOptions, Leadership } from '@lolraft/app-kit';
+import { Leadership } from '@lolraft/app-kit';
 import {
   type Clock,
   DEFAULT_GROUP,
@@ -10,19 +10,15 @@ import {
   systemClock,
 } from '@lolraft/raft-core';
 import type { KvsApp } from '../machine/app.js';
-import { InitialVersion } from './initial-version.js';
 import { useOf } from '../machine/quota-use.js';
 import { lessorService } from './lessor.js';
 import { compactForQuota } from './quota-compaction.js';
-import { NeededVersion } from './needed-version.js';
 import type { ServedGroup, StoreDeps } from './store-deps.js';
-import { type HistoryOptions, StoreHistory } from './store-history.js';
-import { StoreLeases } from './store-leases.js';
+import type { StoreLeases } from './store-leases.js';
+import { StoreServices, type StoreServicesOptions } from './store-services.js';
 import { STATS_QUERY } from '../machine/state/stats-query.js';
 
-export interface KvsServiceOptions extends HistoryOptions {
-  readonly leases?: Partial<KeeperOptions>;
-}
+export type KvsServiceOptions = StoreServicesOptions;
 
 export interface KvsServiceHost {
   readonly events: Events<HostEvents>;
@@ -31,39 +27,28 @@ export interface KvsServiceHost {
   readonly clock?: Clock;
 }
 
-interface ServedStore {
-  readonly leases: StoreLeases;
-  readonly history: StoreHistory;
-  readonly version: InitialVersion;
-}
-
-/**
- * The work of a leader outside the state machines of its stores: it expires leases, compacts history, and raises the
- * cluster version on demand.
- */
+/** Runs the `StoreServices` of each group on a node without shards, and serves their lease calls. */
 export class KvsService implements Disposable {
   readonly mounted: MountedService;
-  readonly #stores = new Map<GroupId, ServedStore>();
+  readonly #stores = new Map<GroupId, StoreServices>();
   readonly #unsubscribers: (() => void)[] = [];
 
   constructor({ events, stores, clock = systemClock() }: KvsServiceHost, options: KvsServiceOptions) {
     for (const { group, app } of stores) {
       const deps: StoreDeps = { group, app, clock, leadership: new Leadership(group, STATS_QUERY, clock) };
-      const leases = new StoreLeases(deps, options.leases);
-      const needed = new NeededVersion(group, clock);
-      const version = new InitialVersion(deps);
-      const history = new StoreHistory(deps, options);
+      const services = new StoreServices(deps, options);
+      const { leases, history, neededVersion } = services;
       const { quotaBytes } = options;
-      this.#stores.set(group.id, { leases, history, version });
+      this.#stores.set(group.id, services);
       app.attach({
         leases,
-        refusal: (version) => needed.refusal(version),
+        refusal: (version) => neededVersion.refusal(version),
         makeRoom: (missing) =>
           quotaBytes !== undefined && compactForQuota([history], useOf(app.store, quotaBytes), missing),
       });
     }
-    this.#unsubscribers.push(events.on('state', ({ group }) => this.#stateChanged(group)));
-    for (const id of this.#stores.keys()) this.#stateChanged(id);
+    this.#unsubscribers.push(events.on('state', ({ group }) => this.#stores.get(group)?.stateChanged()));
+    for (const services of this.#stores.values()) services.stateChanged();
     this.mounted = lessorService(async (group, run) => await run(this.leases(group)));
   }
 
@@ -74,21 +59,10 @@ export class KvsService implements Disposable {
     return store.leases;
   }
 
-  #stateChanged(group: GroupId): void {
-    const store = this.#stores.get(group);
-    store?.leases.stateChanged();
-    store?.version.stateChanged();
-    store?.history.stateChanged();
-  }
-
   /** Stops all timers, so this node expires no more leases. Idempotent. */
   close(): void {
     for (const unsubscribe of this.#unsubscribers.splice(0)) unsubscribe();
-    for (const { leases, history, version } of this.#stores.values()) {
-      leases.close();
-      history.close();
-      version.close();
-    }
+    for (const services of this.#stores.values()) services.close();
   }
 
   [Symbol.dispose](): void {

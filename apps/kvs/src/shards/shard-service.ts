@@ -11,14 +11,12 @@ import {
   systemClock,
 } from '@lolraft/raft-core';
 import { NOT_HERE } from '@lolraft/sharding';
-import { InitialVersion } from '../service/initial-version.js';
 import type { QuotaUse } from '../machine/quota-use.js';
 import { lessorService } from '../service/lessor.js';
 import { compactForQuota, stepBytes } from '../service/quota-compaction.js';
-import { NeededVersion } from '../service/needed-version.js';
 import type { ServedGroup } from '../service/store-deps.js';
-import { StoreHistory } from '../service/store-history.js';
-import { StoreLeases } from '../service/store-leases.js';
+import type { StoreLeases } from '../service/store-leases.js';
+import { StoreServices } from '../service/store-services.js';
 import { CHECKPOINTS_SINCE } from '../machine/state/commands-since.js';
 import { EndedLeases } from './leases/ended-leases.js';
 import { LeaseEndFeed } from './leases/lease-end-feed.js';
@@ -29,9 +27,7 @@ import type { ShardedKvsApp } from './sharded-app.js';
 interface RunningShard {
   readonly group: ServedGroup;
   readonly app: ShardedKvsApp;
-  readonly leases: StoreLeases;
-  readonly history: StoreHistory;
-  readonly version: InitialVersion;
+  readonly services: StoreServices;
   readonly sweeper: LeaseSweeper;
   readonly leadership: Leadership;
   readonly ends: EndedLeases;
@@ -85,7 +81,7 @@ export class ShardService {
       {
         name: SHARD_SERVICE,
         methods: {
-          Compact: { ...SHARD_METHODS.Compact, ...on((group) => this.#shardOf(group).history.compact()) },
+          Compact: { ...SHARD_METHODS.Compact, ...on((group) => this.#shardOf(group).services.history.compact()) },
           Retain: { ...SHARD_METHODS.Retain, ...on((request) => this.#retain(request)) },
           EndedLeases: {
             ...SHARD_METHODS.EndedLeases,
@@ -115,7 +111,7 @@ export class ShardService {
 
   async #retain(request: string): Promise<void> {
     const [bytes = '', group = ''] = request.split(' ');
-    await this.#shardOf(group).history.retain(explicitRetention(Number(bytes)));
+    await this.#shardOf(group).services.history.retain(explicitRetention(Number(bytes)));
   }
 
   /**
@@ -131,7 +127,7 @@ export class ShardService {
     const isOwner = (): boolean => ids.every((id) => shard.app.isHomeOf(id));
     // Check before too: a lease that has not arrived yet would be reported as ended.
     const wasOwner = isOwner();
-    const response = await call(shard.leases);
+    const response = await call(shard.services.leases);
     // Check again: only now has the node confirmed its leadership and applied every acknowledged write.
     if (!wasOwner || !isOwner())
       throw new AppError(NOT_HERE, 'another shard decides about these leases: look at the map of shards');
@@ -146,11 +142,9 @@ export class ShardService {
     const { client, query, onError, historyTime } = this.#deps;
     const leadership = new Leadership(group, query, clock);
     const deps = { group, app, clock, leadership };
-    const leases = new StoreLeases(deps);
-    const history = new StoreHistory(deps, { historyTime });
-    const needed = new NeededVersion(group, clock);
     const isFirst = group.id === DEFAULT_GROUP;
-    const version = new InitialVersion(deps, () => isFirst || this.#hasCheckpointVersion);
+    const services = new StoreServices(deps, { historyTime }, () => isFirst || this.#hasCheckpointVersion);
+    const { leases, neededVersion } = services;
     const sweeper = new LeaseSweeper({
       store: () => app.store,
       isActive: () => app.isDivided && leadership.term !== undefined,
@@ -161,7 +155,7 @@ export class ShardService {
       clock,
     });
     const ends = new EndedLeases(clock);
-    this.#shards.set(group.id, { group, app, leases, history, version, sweeper, leadership, ends });
+    this.#shards.set(group.id, { group, app, services, sweeper, leadership, ends });
     app.attach({
       leases: {
         granted: (id) => leases.granted(id),
@@ -172,7 +166,7 @@ export class ShardService {
         replaced: () => this.ownershipChanged(group.id),
         checkpoint: () => leases.checkpoint(),
       },
-      refusal: (version) => needed.refusal(version),
+      refusal: (version) => neededVersion.refusal(version),
       makeRoom: (missing) => this.#freeSpace(missing),
     });
     this.stateChanged(group.id);
@@ -186,7 +180,7 @@ export class ShardService {
   }
 
   #freeSpace(missing: number): boolean {
-    const histories = Array.from(this.#shards.values(), ({ history }) => history);
+    const histories = Array.from(this.#shards.values(), ({ services }) => services.history);
     return compactForQuota(histories, this.#deps.quotaUse(), missing);
   }
 
@@ -208,16 +202,14 @@ export class ShardService {
   /** Called on each change of role, term or leader. */
   stateChanged(group: GroupId): void {
     const shard = this.#shards.get(group);
-    shard?.leases.stateChanged();
+    shard?.services.stateChanged();
     shard?.ends.reset();
-    shard?.version.stateChanged();
-    shard?.history.stateChanged();
   }
 
   /** Called when the set of leases that the shard owns has changed. Restarts their TTLs. */
   ownershipChanged(group: GroupId): void {
     const shard = this.#shards.get(group);
-    shard?.leases.replaced();
+    shard?.services.leases.replaced();
     shard?.ends.reset();
     shard?.sweeper.reset();
   }
@@ -225,10 +217,8 @@ export class ShardService {
   stop(group: GroupId): void {
     const shard = this.#shards.get(group);
     this.#shards.delete(group);
-    shard?.leases.close();
+    shard?.services.close();
     shard?.ends.reset();
-    shard?.history.close();
-    shard?.version.close();
     shard?.sweeper.close();
   }
 
