@@ -1,6 +1,5 @@
-// A storage of one's own: a journal of all writes in one file, which is read again at the start. It grows for ever, so
-// it is to learn from. The conformance suite, which runs when the program is started, tells whether it keeps what a
-// storage promises.
+// A custom storage: one journal file, which is replayed at startup. It is never compacted, so use it only to learn.
+// The program runs the conformance suite against it.
 import { randomInt } from 'node:crypto';
 import { mkdtemp, open, rm, type FileHandle } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -15,7 +14,7 @@ type Step = { id: number[] } | { bind: StoreIdentity } | { remove: GroupId } | {
 
 export class JournalStorage implements RaftStorage {
   readonly capabilities = { durable: true };
-  /** Knows the rules, and answers what is read. */
+  /** Validates writes, and serves reads. */
   #memory = new MemoryStorage();
   readonly #file: FileHandle;
   #failure: StorageFailedError | undefined;
@@ -32,7 +31,7 @@ export class JournalStorage implements RaftStorage {
     while (at + 8 <= bytes.length) {
       const [length, sum] = [bytes.readUInt32LE(at), bytes.readUInt32LE(at + 4)];
       const step = bytes.subarray(at + 8, at + 8 + length);
-      // A last step that is cut short was never acknowledged; anything else that is damaged was.
+      // A torn last record was never acknowledged. Any other damaged record was.
       if (step.length < length) break;
       if (crc32c(step) !== sum) throw new CorruptionError(`${name} is damaged at byte ${at}`);
       await storage.#take(deserialize(step) as Step);
@@ -58,7 +57,7 @@ export class JournalStorage implements RaftStorage {
       );
   }
 
-  /** What memory refuses is not written; what is not written is never reported as done. */
+  /** Validates a step in memory before it is written, and resolves only after the write. */
   async #write(step: Step): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
     await this.#take(step);

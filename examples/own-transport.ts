@@ -1,6 +1,5 @@
-// A transport of one's own: plain TCP. Handshake, queues, calls and limits are those of every transport, from
-// transport-kit; what it has to bring are channels (tcp/channel.ts). The conformance suite, which runs when the
-// program is started, tells whether it is sound.
+// A custom transport over plain TCP. transport-kit provides the handshake, queues, calls and limits, so the transport
+// only provides channels (tcp/channel.ts). The program runs the conformance suite against it.
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { UnavailableError } from '@lolraft/raft-core';

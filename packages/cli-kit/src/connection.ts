@@ -1,10 +1,10 @@
 import { type ClientTransport, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { type Command, Option } from 'commander';
 import { AnyClientTransport } from './client-transport.js';
-import { commaList } from './comma-list.js';
-import { fromEnvironment } from './environment.js';
-import { milliseconds } from './numbers.js';
-import { readPemFile, readTokenFile } from './text-file.js';
+import { commaList } from './input/comma-list.js';
+import { fromEnvironment } from './input/environment.js';
+import { milliseconds } from './input/numbers.js';
+import { readPemFile, readTokenFile } from './input/text-file.js';
 
 /** The options of a command that connects to a cluster. */
 export interface ConnectionOptions {

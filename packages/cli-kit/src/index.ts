@@ -8,8 +8,8 @@ export type { Terminal } from './terminal.js';
 export { addConnectionOptions, connectionOf, type Connection, type ConnectionOptions } from './connection.js';
 
 // Reads files and JSON.
-export { readTextFile, parseJson, readPemFile, readTokenFile } from './text-file.js';
-export { Fields } from './fields.js';
+export { readTextFile, parseJson, readPemFile, readTokenFile } from './input/text-file.js';
+export { Fields } from './input/fields.js';
 export { bytesToJson, type JsonBytes } from './json-bytes.js';
 export { LocalFileError } from './local-file-error.js';
 
@@ -17,15 +17,15 @@ export { LocalFileError } from './local-file-error.js';
 /** @internal */
 export { AnyClientTransport, isGrpcAddress, SCHEMES } from './client-transport.js';
 /** @internal */
-export { fromEnvironment } from './environment.js';
+export { fromEnvironment } from './input/environment.js';
 /** @internal */
 export { commandProcess, type CommandProcess } from './command-process.js';
 /** @internal */
-export { commaList } from './comma-list.js';
+export { commaList } from './input/comma-list.js';
 /** @internal */
 export { runCommand } from './run-command.js';
 /** @internal */
-export { milliseconds, missingUnitNote, wholeNumber } from './numbers.js';
+export { milliseconds, missingUnitNote, wholeNumber } from './input/numbers.js';
 /** @internal */
 export { addCommands, appProgram, isCalled, runIfCalled, type ProgramText } from './program.js';
 /** @internal */
@@ -35,17 +35,17 @@ export { table } from './table.js';
 /** @internal */
 export { exitOnOutputError, print, processTerminal } from './terminal.js';
 /** @internal */
-export { isHealthy, responseToJson, statusTable } from './status-table.js';
+export { isHealthy, responseToJson, statusTable } from './status/status-table.js';
 /** @internal */
-export { survey, type NodeResponse, type StatusClient, type Survey } from './survey.js';
+export { survey, type NodeResponse, type StatusClient, type Survey } from './status/survey.js';
 /** @internal */
 export { bytesFromJson } from './json-bytes.js';
 /** @internal */
-export { appendLine, decodeText, fileNamed } from './text-file.js';
+export { appendLine, decodeText, fileNamed } from './input/text-file.js';
 /** @internal */
 export { withWaitReports, waitingFor, type WaitingClient } from './waits.js';
 /** @internal */
-export { serviceStatus } from './service-status.js';
+export { serviceStatus } from './status/service-status.js';
 
 // Former names.
 export {
@@ -57,11 +57,11 @@ export {
 export {
   /** @deprecated Use `responseToJson`. */
   responseToJson as plainAnswer,
-} from './status-table.js';
+} from './status/status-table.js';
 export type {
   /** @deprecated Use `NodeResponse`. */
   NodeResponse as NodeAnswer,
-} from './survey.js';
+} from './status/survey.js';
 export {
   /** @deprecated Use `exitOnOutputError`. */
   exitOnOutputError as endWithReader,

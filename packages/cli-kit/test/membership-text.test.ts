@@ -1,7 +1,7 @@
 import { type MemberRole, type MembershipStatus, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { memberRole, membershipLines } from '../src/membership-text.js';
+import { memberRole, membershipLines } from '../src/status/membership-text.js';
 
 function membership(
   roles: Readonly<Record<string, MemberRole>>,

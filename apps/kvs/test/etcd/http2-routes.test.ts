@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { once } from 'node:events';
 import { type ClientHttp2Session, connect, constants, type IncomingHttpHeaders } from 'node:http2';
-import { serveKvs, type Served } from './support.js';
+import { serveKvs, type Served, skipWithout } from './support.js';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
@@ -12,13 +12,14 @@ describe("the HTTP routes of etcd's port over HTTP/2", () => {
   let client: ClientHttp2Session;
   const url = (): string => `http://${kvs.endpoints[0] ?? ''}`;
 
-  before(async () => {
+  before(async function () {
+    skipWithout(this, 'etcdctl');
     kvs = await serveKvs(1);
     client = connect(url());
   });
   after(async () => {
-    client.destroy();
-    await kvs[Symbol.asyncDispose]();
+    client?.destroy();
+    await kvs?.[Symbol.asyncDispose]();
   });
 
   async function request(method: string, path: string, body?: string, session = client) {

@@ -11,7 +11,7 @@ import type { Caller, EtcdSink, EtcdStream } from '../../src/api/etcd/contract.j
 import { asEtcdError } from '../../src/api/etcd/failures.js';
 import { EtcdWebSockets } from '../../src/api/etcd/gateway/websocket.js';
 import { proto } from '../../src/api/etcd/wire.js';
-import { serveKvs, type Served } from './support.js';
+import { serveKvs, type Served, skipWithout } from './support.js';
 
 const ALLOWED = 'https://app.example';
 const base64 = (value: string): string => Buffer.from(value).toString('base64');
@@ -49,10 +49,11 @@ describe("etcd's port for web clients", () => {
     return { status: response.statusCode, headers: response.headers, json: JSON.parse((await text(response)) || '0') };
   }
 
-  before(async () => {
+  before(async function () {
+    skipWithout(this, 'etcdctl');
     kvs = await serveKvs(1, ['--cors', ALLOWED]);
   });
-  after(() => kvs[Symbol.asyncDispose]());
+  after(() => kvs?.[Symbol.asyncDispose]());
 
   it('refuses long bodies and headers with JSON', async () => {
     const body = await send('/v3/watch', ' '.repeat(300_000));

@@ -18,8 +18,8 @@ export namespace lol {
             }
 
             /**
-             * A change, as it stands in the log. A server that does not know every field of it stops its group: what one member
-             * skips and another applies would drive them apart.
+             * A command as stored in the log. A server stops its group on an unknown field, because skipping the field would
+             * make the replicas diverge.
              */
             class Command {
 
@@ -151,7 +151,7 @@ export namespace lol {
             interface IQuery extends lol.kvs.v1.Query.$Properties {
             }
 
-            /** Answered from a member's state, without a place in the log. */
+            /** Served from a member's state, without a log entry. */
             class Query {
 
                 /**
@@ -260,8 +260,8 @@ export namespace lol {
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * The store's revision when it answered. The one of an empty store is 1; each transaction that changes something raises
-                 * it by one.
+                 * The store's revision at the time of the response. It starts at 1, and each transaction that changes something
+                 * increments it.
                  */
                 revision: number;
 
@@ -335,8 +335,8 @@ export namespace lol {
                 interface $Properties {
 
                     /**
-                     * The store's revision when it answered. The one of an empty store is 1; each transaction that changes something raises
-                     * it by one.
+                     * The store's revision at the time of the response. It starts at 1, and each transaction that changes something
+                     * increments it.
                      */
                     revision?: (number|null);
 
@@ -507,8 +507,8 @@ export namespace lol {
             }
 
             /**
-             * A change that is made only if its token is not older than the newest one that was seen under the name, of which it then is the
-             * newest: a fencing token. Answered as the change itself.
+             * A write with a fencing token. It is applied only if the token is at least the newest one seen under `name`, and
+             * the token then becomes the newest. The response is that of the inner write.
              */
             class Guarded {
 
@@ -623,16 +623,16 @@ export namespace lol {
                 /** Put value. */
                 value: Uint8Array;
 
-                /** Answer with what was there before. */
+                /** Return the previous key-value pair. */
                 prevKv: boolean;
 
-                /** The key is deleted when this lease ends. 0: it has none from now on. */
+                /** The key is deleted when this lease ends. 0: detach the key from any lease. */
                 lease: number;
 
-                /** The key is there, and keeps its value; none is given. */
+                /** Keep the current value. The key must exist, and `value` must be empty. */
                 keepValue: boolean;
 
-                /** The key is there, and keeps its lease; none is given. */
+                /** Keep the current lease. The key must exist, and `lease` must be 0. */
                 keepLease: boolean;
 
                 /**
@@ -665,16 +665,16 @@ export namespace lol {
                     /** Put value */
                     value?: (Uint8Array|null);
 
-                    /** Answer with what was there before. */
+                    /** Return the previous key-value pair. */
                     prevKv?: (boolean|null);
 
-                    /** The key is deleted when this lease ends. 0: it has none from now on. */
+                    /** The key is deleted when this lease ends. 0: detach the key from any lease. */
                     lease?: (number|null);
 
-                    /** The key is there, and keeps its value; none is given. */
+                    /** Keep the current value. The key must exist, and `value` must be empty. */
                     keepValue?: (boolean|null);
 
-                    /** The key is there, and keeps its lease; none is given. */
+                    /** Keep the current lease. The key must exist, and `lease` must be 0. */
                     keepLease?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -704,7 +704,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Where it was asked for, and the key was there. */
+                /** Set if it was requested and the key existed. */
                 prevKv?: (lol.kvs.v1.KeyValue.$Properties|null);
 
                 /**
@@ -731,7 +731,7 @@ export namespace lol {
                 /** Properties of a PutResult. */
                 interface $Properties {
 
-                    /** Where it was asked for, and the key was there. */
+                    /** Set if it was requested and the key existed. */
                     prevKv?: (lol.kvs.v1.KeyValue.$Properties|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -767,10 +767,10 @@ export namespace lol {
                 /** DeleteRange rangeEnd. */
                 rangeEnd: Uint8Array;
 
-                /** Answer with what was there before. */
+                /** Return the deleted key-value pairs. */
                 prevKv: boolean;
 
-                /** Any number of keys, where it is at most 32,768 otherwise. Needs cluster version 2. */
+                /** Lifts the limit of 32,768 keys. Needs cluster version 2. */
                 unbounded: boolean;
 
                 /**
@@ -803,10 +803,10 @@ export namespace lol {
                     /** DeleteRange rangeEnd */
                     rangeEnd?: (Uint8Array|null);
 
-                    /** Answer with what was there before. */
+                    /** Return the deleted key-value pairs. */
                     prevKv?: (boolean|null);
 
-                    /** Any number of keys, where it is at most 32,768 otherwise. Needs cluster version 2. */
+                    /** Lifts the limit of 32,768 keys. Needs cluster version 2. */
                     unbounded?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -905,10 +905,10 @@ export namespace lol {
                 /** Range rangeEnd. */
                 rangeEnd: Uint8Array;
 
-                /** Most keys to answer with; 0: as many as fit an answer. */
+                /** The maximum number of keys to return; 0: as many as fit in a response. */
                 limit: number;
 
-                /** Of the past; 0: now. */
+                /** The revision to read; 0: the current one. */
                 revision: number;
 
                 /** Without the values. */
@@ -917,7 +917,10 @@ export namespace lol {
                 /** Without keys and values. */
                 countOnly: boolean;
 
-                /** Only in queries, in the place of `revision`: one of the shard that has the keys. To go on at the revision of an earlier page. */
+                /**
+                 * Queries only. Replaces `revision` with a revision of the shard that owns the keys, to continue at the revision
+                 * of an earlier page.
+                 */
                 shardRevision: number;
 
                 /**
@@ -950,10 +953,10 @@ export namespace lol {
                     /** Range rangeEnd */
                     rangeEnd?: (Uint8Array|null);
 
-                    /** Most keys to answer with; 0: as many as fit an answer. */
+                    /** The maximum number of keys to return; 0: as many as fit in a response. */
                     limit?: (number|null);
 
-                    /** Of the past; 0: now. */
+                    /** The revision to read; 0: the current one. */
                     revision?: (number|null);
 
                     /** Without the values. */
@@ -962,7 +965,10 @@ export namespace lol {
                     /** Without keys and values. */
                     countOnly?: (boolean|null);
 
-                    /** Only in queries, in the place of `revision`: one of the shard that has the keys. To go on at the revision of an earlier page. */
+                    /**
+                     * Queries only. Replaces `revision` with a revision of the shard that owns the keys, to continue at the revision
+                     * of an earlier page.
+                     */
                     shardRevision?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -992,10 +998,10 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** In the order of keys. Fewer than `limit` where more would not fit an answer. */
+                /** In key order. Fewer than `limit` if more would not fit in a response. */
                 kvs: lol.kvs.v1.KeyValue.$Properties[];
 
-                /** The range has further keys. Go on from behind the last one, at the same revision. */
+                /** The range has more keys. Continue after the last one, at the same revision. */
                 more: boolean;
 
                 /** Keys in the range, whatever the limit. */
@@ -1025,10 +1031,10 @@ export namespace lol {
                 /** Properties of a RangeResult. */
                 interface $Properties {
 
-                    /** In the order of keys. Fewer than `limit` where more would not fit an answer. */
+                    /** In key order. Fewer than `limit` if more would not fit in a response. */
                     kvs?: (lol.kvs.v1.KeyValue.$Properties[]|null);
 
-                    /** The range has further keys. Go on from behind the last one, at the same revision. */
+                    /** The range has more keys. Continue after the last one, at the same revision. */
                     more?: (boolean|null);
 
                     /** Keys in the range, whatever the limit. */
@@ -1069,8 +1075,8 @@ export namespace lol {
             }
 
             /**
-             * Holds where every key of the range stands in this relation to what is given: key's field, relation, given. A range
-             * without keys is compared as one key with empty fields; the comparison of a missing value never holds.
+             * True if `field relation operand` holds for every key in the range. An empty range is compared as one key with
+             * empty fields. Comparing the value of a missing key is always false.
              */
             class Compare {
 
@@ -1189,9 +1195,9 @@ export namespace lol {
             }
 
             /**
-             * If every comparison holds, the operations of `success` are done, else those of `failure`: in order, at one revision,
-             * all or none. Comparisons, those of inner transactions too, see the state before the transaction; reads see the changes
-             * before them. No key is changed twice.
+             * Runs `success` if every comparison holds, otherwise `failure`: in order, atomically, at one revision. Comparisons,
+             * including nested ones, see the state before the transaction. Reads see its earlier writes. No key may change
+             * twice.
              */
             class Txn {
 
@@ -1511,7 +1517,7 @@ export namespace lol {
             interface ICompact extends lol.kvs.v1.Compact.$Properties {
             }
 
-            /** Gives up what was before `revision`: reads of earlier revisions fail from then on. */
+            /** Discards the history before `revision`. Reads of earlier revisions then fail. */
             class Compact {
 
                 /**
@@ -1619,7 +1625,7 @@ export namespace lol {
             interface ISetRetention extends lol.kvs.v1.SetRetention.$Properties {
             }
 
-            /** How much of the past is kept. What exceeds either bound is compacted as changes come. */
+            /** Limits the history. Writes compact whatever exceeds either limit. */
             class SetRetention {
 
                 /**
@@ -1631,10 +1637,10 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Changes of this many revisions. Over 1,000,000, all members must know of leases. */
+                /** The number of revisions to keep. Above 1,000,000, all members must support leases. */
                 revisions: number;
 
-                /** Bytes of keys and replaced values, about. */
+                /** Approximate bytes of keys and replaced values. */
                 bytes: number;
 
                 /**
@@ -1661,10 +1667,10 @@ export namespace lol {
                 /** Properties of a SetRetention. */
                 interface $Properties {
 
-                    /** Changes of this many revisions. Over 1,000,000, all members must know of leases. */
+                    /** The number of revisions to keep. Above 1,000,000, all members must support leases. */
                     revisions?: (number|null);
 
-                    /** Bytes of keys and replaced values, about. */
+                    /** Approximate bytes of keys and replaced values. */
                     bytes?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -1733,7 +1739,7 @@ export namespace lol {
             interface ILeaseGrant extends lol.kvs.v1.LeaseGrant.$Properties {
             }
 
-            /** Begins a lease: when it ends, the keys that are attached to it are deleted, at one revision. */
+            /** Creates a lease. When it ends, its keys are deleted at one revision. */
             class LeaseGrant {
 
                 /**
@@ -1745,7 +1751,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Of the caller's choice, at least 1, and not that of a lease which there is. */
+                /** Chosen by the caller: at least 1, and not in use. */
                 id: number;
 
                 /** Time to live in milliseconds. */
@@ -1778,7 +1784,7 @@ export namespace lol {
                 /** Properties of a LeaseGrant. */
                 interface $Properties {
 
-                    /** Of the caller's choice, at least 1, and not that of a lease which there is. */
+                    /** Chosen by the caller: at least 1, and not in use. */
                     id?: (number|null);
 
                     /** Time to live in milliseconds. */
@@ -1967,7 +1973,7 @@ export namespace lol {
             interface ILeaseExpire extends lol.kvs.v1.LeaseExpire.$Properties {
             }
 
-            /** The leader ends leases that were not renewed in time, each at a revision of its own. */
+            /** Written by the leader to expire leases that were not renewed in time, each at its own revision. */
             class LeaseExpire {
 
                 /**
@@ -1979,7 +1985,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** The leader's. In the log of another leader's term, it does nothing. */
+                /** The leader's term. The command has no effect if its entry has another term. */
                 term: number;
 
                 /** LeaseExpire leases. */
@@ -2009,7 +2015,7 @@ export namespace lol {
                 /** Properties of a LeaseExpire. */
                 interface $Properties {
 
-                    /** The leader's. In the log of another leader's term, it does nothing. */
+                    /** The leader's term. The command has no effect if its entry has another term. */
                     term?: (number|null);
 
                     /** LeaseExpire leases */
@@ -2044,7 +2050,7 @@ export namespace lol {
                     /** Ending id. */
                     id: number;
 
-                    /** Of the lease that is meant: another one may have got its id meanwhile. */
+                    /** Identifies the grant, because the id may have been reused. */
                     epoch: number;
 
                     /**
@@ -2074,7 +2080,7 @@ export namespace lol {
                         /** Ending id */
                         id?: (number|null);
 
-                        /** Of the lease that is meant: another one may have got its id meanwhile. */
+                        /** Identifies the grant, because the id may have been reused. */
                         epoch?: (number|null);
 
                         /** Unknown fields preserved while decoding when enabled */
@@ -2151,7 +2157,7 @@ export namespace lol {
             }
 
             /**
-             * The leader records when idle leases end, so that the next leader does not give them their full time. Needs cluster
+             * The leader records the deadlines of idle leases, so that the next leader does not restart their TTL. Needs cluster
              * version 5.
              */
             class LeaseCheckpoint {
@@ -2165,10 +2171,10 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** The leader's. In the log of another leader's term, the command does nothing. */
+                /** The leader's term. The command has no effect if its entry has another term. */
                 term: number;
 
-                /** The lease clock: it counts the milliseconds in which a leader could take renewals. */
+                /** The lease clock: milliseconds during which a leader could accept renewals. */
                 clock: number;
 
                 /** LeaseCheckpoint leases. */
@@ -2201,10 +2207,10 @@ export namespace lol {
                 /** Properties of a LeaseCheckpoint. */
                 interface $Properties {
 
-                    /** The leader's. In the log of another leader's term, the command does nothing. */
+                    /** The leader's term. The command has no effect if its entry has another term. */
                     term?: (number|null);
 
-                    /** The lease clock: it counts the milliseconds in which a leader could take renewals. */
+                    /** The lease clock: milliseconds during which a leader could accept renewals. */
                     clock?: (number|null);
 
                     /** LeaseCheckpoint leases */
@@ -2242,7 +2248,7 @@ export namespace lol {
                     /** Deadline id. */
                     id: number;
 
-                    /** Of the lease that is meant: another one may have got its id meanwhile. */
+                    /** Identifies the grant, because the id may have been reused. */
                     epoch: number;
 
                     /** On the lease clock. */
@@ -2275,7 +2281,7 @@ export namespace lol {
                         /** Deadline id */
                         id?: (number|null);
 
-                        /** Of the lease that is meant: another one may have got its id meanwhile. */
+                        /** Identifies the grant, because the id may have been reused. */
                         epoch?: (number|null);
 
                         /** On the lease clock. */
@@ -2349,8 +2355,8 @@ export namespace lol {
             }
 
             /**
-             * For a store that has shards: a part of it, whose keys are all in one. The answer is about these keys alone, and about leases that have their place
-             * among them; of others it has the id, and no time to live.
+             * A key range within one shard. The response covers only these keys, and the leases whose ids map into the range.
+             * For other leases it has the id, but no TTL.
              */
             class Part {
 
@@ -2429,10 +2435,10 @@ export namespace lol {
                 /** Lease id. */
                 id: number;
 
-                /** Most keys to answer with. */
+                /** The maximum number of keys to return. */
                 limit: number;
 
-                /** Only keys behind this one; empty: all. */
+                /** Only keys after this one; empty: all. */
                 after: Uint8Array;
 
                 /** Lease part. */
@@ -2465,10 +2471,10 @@ export namespace lol {
                     /** Lease id */
                     id?: (number|null);
 
-                    /** Most keys to answer with. */
+                    /** The maximum number of keys to return. */
                     limit?: (number|null);
 
-                    /** Only keys behind this one; empty: all. */
+                    /** Only keys after this one; empty: all. */
                     after?: (Uint8Array|null);
 
                     /** Lease part */
@@ -2504,10 +2510,10 @@ export namespace lol {
                 /** Missing: there is no such lease. */
                 lease?: (lol.kvs.v1.LeaseInfo.$Properties|null);
 
-                /** In their order. Fewer than `limit` if more would not fit an answer. */
+                /** In key order. Fewer than `limit` if more would not fit in a response. */
                 keys: Uint8Array[];
 
-                /** There are further keys behind the last one. */
+                /** More keys follow the last one. */
                 more: boolean;
 
                 /**
@@ -2537,10 +2543,10 @@ export namespace lol {
                     /** Missing: there is no such lease. */
                     lease?: (lol.kvs.v1.LeaseInfo.$Properties|null);
 
-                    /** In their order. Fewer than `limit` if more would not fit an answer. */
+                    /** In key order. Fewer than `limit` if more would not fit in a response. */
                     keys?: (Uint8Array[]|null);
 
-                    /** There are further keys behind the last one. */
+                    /** More keys follow the last one. */
                     more?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -2573,13 +2579,13 @@ export namespace lol {
                 /** LeaseInfo id. */
                 id: number;
 
-                /** That it was granted, in milliseconds. */
+                /** The granted TTL, in milliseconds. */
                 ttl: number;
 
                 /** Log index of its grant. */
                 epoch: number;
 
-                /** How many are attached to it. */
+                /** The number of attached keys. */
                 keys: number;
 
                 /**
@@ -2609,13 +2615,13 @@ export namespace lol {
                     /** LeaseInfo id */
                     id?: (number|null);
 
-                    /** That it was granted, in milliseconds. */
+                    /** The granted TTL, in milliseconds. */
                     ttl?: (number|null);
 
                     /** Log index of its grant. */
                     epoch?: (number|null);
 
-                    /** How many are attached to it. */
+                    /** The number of attached keys. */
                     keys?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -2648,7 +2654,7 @@ export namespace lol {
                 /** Only those with a larger id. */
                 after: number;
 
-                /** 0: as many as fit an answer. */
+                /** 0: as many as fit in a response. */
                 limit: number;
 
                 /** Leases part. */
@@ -2681,7 +2687,7 @@ export namespace lol {
                     /** Only those with a larger id. */
                     after?: (number|null);
 
-                    /** 0: as many as fit an answer. */
+                    /** 0: as many as fit in a response. */
                     limit?: (number|null);
 
                     /** Leases part */
@@ -2840,10 +2846,10 @@ export namespace lol {
                 /** StatsResult keys. */
                 keys: number;
 
-                /** Of keys and values. */
+                /** Total size of keys and values. */
                 bytes: number;
 
-                /** Changes that are kept for reads of the past. */
+                /** The number of changes in the history. */
                 historyChanges: number;
 
                 /** StatsResult historyBytes. */
@@ -2888,10 +2894,10 @@ export namespace lol {
                     /** StatsResult keys */
                     keys?: (number|null);
 
-                    /** Of keys and values. */
+                    /** Total size of keys and values. */
                     bytes?: (number|null);
 
-                    /** Changes that are kept for reads of the past. */
+                    /** The number of changes in the history. */
                     historyChanges?: (number|null);
 
                     /** StatsResult historyBytes */
@@ -2926,19 +2932,19 @@ export namespace lol {
                 /** The revision is compacted. */
                 FAILURE_CODE_COMPACTED = 2,
 
-                /** The store has not come to the revision yet. */
+                /** The store has not reached the revision yet. */
                 FAILURE_CODE_FUTURE_REVISION = 3,
 
                 /** It would change or compare more keys than a transaction may. */
                 FAILURE_CODE_TOO_MANY_KEYS = 4,
 
-                /** The answer would be larger than an answer may be. */
+                /** The response would exceed the size limit. */
                 FAILURE_CODE_RESPONSE_TOO_LARGE = 5,
 
-                /** The guard's newest token is newer. */
+                /** The guard has seen a newer token. */
                 FAILURE_CODE_STALE_TOKEN = 6,
 
-                /** There are as many names of guards as there may be. */
+                /** The limit on guard names is reached. */
                 FAILURE_CODE_TOO_MANY_GUARDS = 7,
 
                 /** There is no such lease, or not any more. */
@@ -2950,7 +2956,7 @@ export namespace lol {
                 /** A key that should keep its value or its lease does not exist. */
                 FAILURE_CODE_KEY_NOT_FOUND = 10,
 
-                /** Keys of the shard have come or gone since the revision. */
+                /** Keys have moved into or out of the shard since the revision. */
                 FAILURE_CODE_MOVED = 11
             }
 
@@ -2976,10 +2982,10 @@ export namespace lol {
                 /** Failure code. */
                 code: lol.kvs.v1.FailureCode;
 
-                /** For people. */
+                /** Human-readable. */
                 message: string;
 
-                /** Of a stale token: that one, and the newest one; else 0. */
+                /** With STALE_TOKEN: the rejected token and the newest one. Otherwise 0. */
                 token: number;
 
                 /** Failure newestToken. */
@@ -3012,10 +3018,10 @@ export namespace lol {
                     /** Failure code */
                     code?: (lol.kvs.v1.FailureCode|null);
 
-                    /** For people. */
+                    /** Human-readable. */
                     message?: (string|null);
 
-                    /** Of a stale token: that one, and the newest one; else 0. */
+                    /** With STALE_TOKEN: the rejected token and the newest one. Otherwise 0. */
                     token?: (number|null);
 
                     /** Failure newestToken */
@@ -3048,7 +3054,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Of the node; empty: the default one. */
+                /** The Raft group; empty: the default group. */
                 group: string;
 
                 /** 1 to 1,024 ids. */
@@ -3078,7 +3084,7 @@ export namespace lol {
                 /** Properties of a KeepAliveRequest. */
                 interface $Properties {
 
-                    /** Of the node; empty: the default one. */
+                    /** The Raft group; empty: the default group. */
                     group?: (string|null);
 
                     /** 1 to 1,024 ids. */
@@ -3112,8 +3118,8 @@ export namespace lol {
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * For each lease that was named, the milliseconds that it lives at least, counted from before the request was sent;
-                 * 0: there is no such lease, or not any more.
+                 * For each requested lease, its minimum lifetime in milliseconds, counted from when the request was sent. 0: the
+                 * lease does not exist.
                  */
                 ttls: number[];
 
@@ -3142,8 +3148,8 @@ export namespace lol {
                 interface $Properties {
 
                     /**
-                     * For each lease that was named, the milliseconds that it lives at least, counted from before the request was sent;
-                     * 0: there is no such lease, or not any more.
+                     * For each requested lease, its minimum lifetime in milliseconds, counted from when the request was sent. 0: the
+                     * lease does not exist.
                      */
                     ttls?: (number[]|null);
 
@@ -3237,7 +3243,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** For each lease that was named; without an id: there is none. */
+                /** One for each requested lease. An item has no id if the lease does not exist. */
                 leases: lol.kvs.v1.LeaseTime.$Properties[];
 
                 /**
@@ -3264,7 +3270,7 @@ export namespace lol {
                 /** Properties of a TimeToLiveResponse. */
                 interface $Properties {
 
-                    /** For each lease that was named; without an id: there is none. */
+                    /** One for each requested lease. An item has no id if the lease does not exist. */
                     leases?: (lol.kvs.v1.LeaseTime.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3297,10 +3303,10 @@ export namespace lol {
                 /** LeaseTime id. */
                 id: number;
 
-                /** Milliseconds that are left; 0: it is about to end. */
+                /** Remaining milliseconds; 0: about to expire. */
                 left: number;
 
-                /** Milliseconds that it was granted. */
+                /** The granted TTL, in milliseconds. */
                 ttl: number;
 
                 /**
@@ -3330,10 +3336,10 @@ export namespace lol {
                     /** LeaseTime id */
                     id?: (number|null);
 
-                    /** Milliseconds that are left; 0: it is about to end. */
+                    /** Remaining milliseconds; 0: about to expire. */
                     left?: (number|null);
 
-                    /** Milliseconds that it was granted. */
+                    /** The granted TTL, in milliseconds. */
                     ttl?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3351,7 +3357,7 @@ export namespace lol {
             interface IWatchRequest extends lol.kvs.v1.WatchRequest.$Properties {
             }
 
-            /** Fields are done in their order. */
+            /** Fields are processed in order. */
             class WatchRequest {
 
                 /**
@@ -3366,7 +3372,7 @@ export namespace lol {
                 /** Group of the store, in the first message. Empty: `main`. */
                 group: string;
 
-                /** Watches that end. What is on its way may still come. */
+                /** Watches to cancel. Updates in flight may still arrive. */
                 end: number[];
 
                 /** WatchRequest begin. */
@@ -3402,7 +3408,7 @@ export namespace lol {
                     /** Group of the store, in the first message. Empty: `main`. */
                     group?: (string|null);
 
-                    /** Watches that end. What is on its way may still come. */
+                    /** Watches to cancel. Updates in flight may still arrive. */
                     end?: (number[]|null);
 
                     /** WatchRequest begin */
@@ -3438,7 +3444,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Chosen by the client, from 1 on, and never used twice on a stream. */
+                /** Chosen by the client, starting at 1, and never used twice on a stream. */
                 id: number;
 
                 /** As in `Range`. */
@@ -3447,10 +3453,10 @@ export namespace lol {
                 /** WatchBegin rangeEnd. */
                 rangeEnd: Uint8Array;
 
-                /** The first revision whose changes are wanted; one to come is waited for. 0: the next one of this node. */
+                /** The start revision, which may be in the future. 0: this node's next revision. */
                 revision: number;
 
-                /** Each event says what the key was before. */
+                /** Include the previous key-value pair in each event. */
                 previous: boolean;
 
                 /** WatchBegin noPuts. */
@@ -3459,7 +3465,7 @@ export namespace lol {
                 /** WatchBegin noDeletes. */
                 noDeletes: boolean;
 
-                /** See `WatchCredit`. Without any, nothing comes. */
+                /** Initial credit; see `WatchCredit`. No events are sent without credit. */
                 credit: number;
 
                 /** In place of `revision`, for a group that keys have moved to: the first change after this move. See `WatchMoved`. */
@@ -3489,7 +3495,7 @@ export namespace lol {
                 /** Properties of a WatchBegin. */
                 interface $Properties {
 
-                    /** Chosen by the client, from 1 on, and never used twice on a stream. */
+                    /** Chosen by the client, starting at 1, and never used twice on a stream. */
                     id?: (number|null);
 
                     /** As in `Range`. */
@@ -3498,10 +3504,10 @@ export namespace lol {
                     /** WatchBegin rangeEnd */
                     rangeEnd?: (Uint8Array|null);
 
-                    /** The first revision whose changes are wanted; one to come is waited for. 0: the next one of this node. */
+                    /** The start revision, which may be in the future. 0: this node's next revision. */
                     revision?: (number|null);
 
-                    /** Each event says what the key was before. */
+                    /** Include the previous key-value pair in each event. */
                     previous?: (boolean|null);
 
                     /** WatchBegin noPuts */
@@ -3510,7 +3516,7 @@ export namespace lol {
                     /** WatchBegin noDeletes */
                     noDeletes?: (boolean|null);
 
-                    /** See `WatchCredit`. Without any, nothing comes. */
+                    /** Initial credit; see `WatchCredit`. No events are sent without credit. */
                     credit?: (number|null);
 
                     /** In place of `revision`, for a group that keys have moved to: the first change after this move. See `WatchMoved`. */
@@ -3532,8 +3538,8 @@ export namespace lol {
             }
 
             /**
-             * A watch brings events as long as it has credit, and may overdraw it with the last one. An event takes 64, and one for
-             * each byte of its key, its value and its previous value. Without credit it waits, and delays no other watch.
+             * Flow control. A watch sends events while it has credit, and the last event may overdraw it. An event costs 64 plus
+             * the bytes of its key, value and previous value. A watch without credit waits, and delays no other watch.
              */
             class WatchCredit {
 
@@ -3612,10 +3618,10 @@ export namespace lol {
                 /** In order. */
                 updates: lol.kvs.v1.WatchUpdate.$Properties[];
 
-                /** In the first answer, and whenever it has changed for a second. Nothing new comes from a node that has no leader. */
+                /** Set in the first response, and when a change has lasted a second. A node without a leader gets no new events. */
                 leader: lol.kvs.v1.WatchLeader;
 
-                /** In the first answer: the store has shards. The group is one of them, and revisions count in it alone. */
+                /** Set in the first response if the group is a shard. Its revisions are then local to the shard. */
                 sharded: boolean;
 
                 /**
@@ -3645,10 +3651,10 @@ export namespace lol {
                     /** In order. */
                     updates?: (lol.kvs.v1.WatchUpdate.$Properties[]|null);
 
-                    /** In the first answer, and whenever it has changed for a second. Nothing new comes from a node that has no leader. */
+                    /** Set in the first response, and when a change has lasted a second. A node without a leader gets no new events. */
                     leader?: (lol.kvs.v1.WatchLeader|null);
 
-                    /** In the first answer: the store has shards. The group is one of them, and revisions count in it alone. */
+                    /** Set in the first response if the group is a shard. Its revisions are then local to the shard. */
                     sharded?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3691,13 +3697,13 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Whom it is for. */
+                /** The watches that this update is for. */
                 ids: number[];
 
-                /** That of the events. Without events, all up to it has been told. */
+                /** The revision of the events. Without events: all changes up to this revision have been sent. */
                 revision: number;
 
-                /** All of one revision that the watch wants, in the order in which they were made. */
+                /** The matching events of one revision, in order. */
                 events: lol.kvs.v1.WatchEvent.$Properties[];
 
                 /** Events of this revision are still to come, in the next update of this watch. */
@@ -3730,13 +3736,13 @@ export namespace lol {
                 /** Properties of a WatchUpdate. */
                 interface $Properties {
 
-                    /** Whom it is for. */
+                    /** The watches that this update is for. */
                     ids?: (number[]|null);
 
-                    /** That of the events. Without events, all up to it has been told. */
+                    /** The revision of the events. Without events: all changes up to this revision have been sent. */
                     revision?: (number|null);
 
-                    /** All of one revision that the watch wants, in the order in which they were made. */
+                    /** The matching events of one revision, in order. */
                     events?: (lol.kvs.v1.WatchEvent.$Properties[]|null);
 
                     /** Events of this revision are still to come, in the next update of this watch. */
@@ -3772,16 +3778,16 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** What the key is from then on; of a deletion, only its key and the revision. */
+                /** The new key-value pair. A deletion has only the key and the revision. */
                 kv?: (lol.kvs.v1.KeyValue.$Properties|null);
 
                 /** WatchEvent deleted. */
                 deleted: boolean;
 
-                /** What it was before, if that was asked for and the key was there. */
+                /** The previous pair, if it was requested and the key existed. */
                 previous?: (lol.kvs.v1.KeyValue.$Properties|null);
 
-                /** The two are too large to come together: this event has only `previous`, and the next one of the stream the rest. */
+                /** The event is split because of its size: this part has only `previous`, and the stream's next event has the rest. */
                 partial: boolean;
 
                 /**
@@ -3808,16 +3814,16 @@ export namespace lol {
                 /** Properties of a WatchEvent. */
                 interface $Properties {
 
-                    /** What the key is from then on; of a deletion, only its key and the revision. */
+                    /** The new key-value pair. A deletion has only the key and the revision. */
                     kv?: (lol.kvs.v1.KeyValue.$Properties|null);
 
                     /** WatchEvent deleted */
                     deleted?: (boolean|null);
 
-                    /** What it was before, if that was asked for and the key was there. */
+                    /** The previous pair, if it was requested and the key existed. */
                     previous?: (lol.kvs.v1.KeyValue.$Properties|null);
 
-                    /** The two are too large to come together: this event has only `previous`, and the next one of the stream the rest. */
+                    /** The event is split because of its size: this part has only `previous`, and the stream's next event has the rest. */
                     partial?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3850,10 +3856,10 @@ export namespace lol {
                 /** Unspecified if keys have moved. */
                 code: lol.kvs.v1.FailureCode;
 
-                /** For people. */
+                /** Human-readable. */
                 message: string;
 
-                /** Of `COMPACTED`: the oldest revision that a watch can begin with. */
+                /** With COMPACTED: the oldest revision at which a watch can start. */
                 oldestRevision: number;
 
                 /** WatchEnd moved. */
@@ -3886,10 +3892,10 @@ export namespace lol {
                     /** Unspecified if keys have moved. */
                     code?: (lol.kvs.v1.FailureCode|null);
 
-                    /** For people. */
+                    /** Human-readable. */
                     message?: (string|null);
 
-                    /** Of `COMPACTED`: the oldest revision that a watch can begin with. */
+                    /** With COMPACTED: the oldest revision at which a watch can start. */
                     oldestRevision?: (number|null);
 
                     /** WatchEnd moved */
@@ -3911,8 +3917,8 @@ export namespace lol {
             }
 
             /**
-             * The group does not serve some of the watched keys any more. All their changes here have been told. So a watch of these keys goes on in the other
-             * group, behind the move, and one of all others in this group, behind the revision.
+             * Some watched keys have moved to another group, and all their changes in this group have been sent. Resume watching
+             * them in the other group, after the move. Resume the remaining keys in this group, after the revision.
              */
             class WatchMoved {
 

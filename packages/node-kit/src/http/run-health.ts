@@ -38,9 +38,9 @@ function readRawSettings(options: Options, report: (line: string) => void): RawS
 
 /** Runs the `health` command of the program `name`. Resolves with the exit code. */
 export function runHealth(name: string, endpoint: 'livez' | 'readyz', options: Options): Promise<number> {
-  const tell = (line: string): void => processTerminal.note(line);
-  return runToExit(name, false, tell, async () => {
-    const raw = readRawSettings(options, (line) => tell(`${name}: ${line}`));
+  const note = (line: string): void => processTerminal.note(line);
+  return runToExit(name, false, note, async () => {
+    const raw = readRawSettings(options, (line) => note(`${name}: ${line}`));
     const listen = text(raw, 'httpListen');
     if (listen === undefined)
       throw new InvalidArgumentError(

@@ -17,7 +17,7 @@ export namespace lol {
             interface IFilter extends lol.metrics.v1.Filter.$Properties {
             }
 
-            /** What is asked for; without any, everything. */
+            /** Selects metrics. An empty filter selects all. */
             class Filter {
 
                 /**
@@ -29,10 +29,10 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Metrics whose name begins with one of these; a whole name is one too. At most 64, each 1 to 128 characters of printable ASCII. */
+                /** Name prefixes or full names. At most 64, each 1 to 128 printable ASCII characters. */
                 prefixes: string[];
 
-                /** Series of other groups are left out; those that are of no group stay. At most 64, of groups that the node runs. */
+                /** Omits the series of other groups, but keeps those without a group. At most 64 groups, which the node must run. */
                 groups: string[];
 
                 /**
@@ -59,10 +59,10 @@ export namespace lol {
                 /** Properties of a Filter. */
                 interface $Properties {
 
-                    /** Metrics whose name begins with one of these; a whole name is one too. At most 64, each 1 to 128 characters of printable ASCII. */
+                    /** Name prefixes or full names. At most 64, each 1 to 128 printable ASCII characters. */
                     prefixes?: (string[]|null);
 
-                    /** Series of other groups are left out; those that are of no group stay. At most 64, of groups that the node runs. */
+                    /** Omits the series of other groups, but keeps those without a group. At most 64 groups, which the node must run. */
                     groups?: (string[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -200,7 +200,7 @@ export namespace lol {
             interface ISample extends lol.metrics.v1.Sample.$Properties {
             }
 
-            /** All that was asked for, at one moment. Each sample stands for itself: none is a difference to another one. */
+            /** The selected metrics at one moment. Each sample is complete, not a delta. */
             class Sample {
 
                 /**
@@ -212,18 +212,18 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Id of the node that speaks. */
+                /** Id of the reporting node. */
                 node: string;
 
                 /**
-                 * Milliseconds for which the node has counted, by a clock that nobody sets: a rate is the difference of a counter over the difference of
-                 * this. Where it is smaller than before, the node was started again, and its counters have begun at 0.
+                 * Monotonic milliseconds since the node began counting. Use its differences to compute rates. If it decreases, the
+                 * node has restarted, and its counters were reset.
                  */
                 elapsed: number;
 
                 /**
-                 * What there is to know of the metrics that were asked for, whether or not they have a series by now. In the answer to Read and in the first
-                 * sample of a stream; the later ones do not repeat it.
+                 * Describes the selected metrics, including those without a series. Sent only in the response to Read and in a
+                 * stream's first sample.
                  */
                 catalogue: lol.metrics.v1.Metric.$Properties[];
 
@@ -254,18 +254,18 @@ export namespace lol {
                 /** Properties of a Sample. */
                 interface $Properties {
 
-                    /** Id of the node that speaks. */
+                    /** Id of the reporting node. */
                     node?: (string|null);
 
                     /**
-                     * Milliseconds for which the node has counted, by a clock that nobody sets: a rate is the difference of a counter over the difference of
-                     * this. Where it is smaller than before, the node was started again, and its counters have begun at 0.
+                     * Monotonic milliseconds since the node began counting. Use its differences to compute rates. If it decreases, the
+                     * node has restarted, and its counters were reset.
                      */
                     elapsed?: (number|null);
 
                     /**
-                     * What there is to know of the metrics that were asked for, whether or not they have a series by now. In the answer to Read and in the first
-                     * sample of a stream; the later ones do not repeat it.
+                     * Describes the selected metrics, including those without a series. Sent only in the response to Read and in a
+                     * stream's first sample.
                      */
                     catalogue?: (lol.metrics.v1.Metric.$Properties[]|null);
 
@@ -292,13 +292,13 @@ export namespace lol {
                 /** TYPE_UNSPECIFIED value */
                 TYPE_UNSPECIFIED = 0,
 
-                /** Counts from the start of the node on, and never goes down but by a new start. */
+                /** Only increases, until the node restarts. */
                 COUNTER = 1,
 
-                /** How something stands. */
+                /** A current value. */
                 GAUGE = 2,
 
-                /** How large, or how long, something was each time, counted from the start of the node on. */
+                /** A distribution of sizes or durations since the node started. */
                 HISTOGRAM = 3
             }
 
@@ -321,7 +321,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** As Prometheus has it, and docs/metrics.md. */
+                /** The Prometheus name, as in docs/metrics.md. */
                 name: string;
 
                 /** Metric type. */
@@ -330,13 +330,13 @@ export namespace lol {
                 /** `seconds`, `bytes`, `entries`, `messages`, or empty. */
                 unit: string;
 
-                /** A sentence for people. */
+                /** A human-readable description. */
                 help: string;
 
-                /** Names of the labels, of which each series has a value. */
+                /** Label names. Each series has a value for each. */
                 labels: string[];
 
-                /** Of a histogram: upper bounds, inclusive and rising, of all buckets but the last, which has none. */
+                /** Histograms only: the inclusive upper bounds of all buckets but the last, in ascending order. */
                 bounds: number[];
 
                 /**
@@ -363,7 +363,7 @@ export namespace lol {
                 /** Properties of a Metric. */
                 interface $Properties {
 
-                    /** As Prometheus has it, and docs/metrics.md. */
+                    /** The Prometheus name, as in docs/metrics.md. */
                     name?: (string|null);
 
                     /** Metric type */
@@ -372,13 +372,13 @@ export namespace lol {
                     /** `seconds`, `bytes`, `entries`, `messages`, or empty. */
                     unit?: (string|null);
 
-                    /** A sentence for people. */
+                    /** A human-readable description. */
                     help?: (string|null);
 
-                    /** Names of the labels, of which each series has a value. */
+                    /** Label names. Each series has a value for each. */
                     labels?: (string[]|null);
 
-                    /** Of a histogram: upper bounds, inclusive and rising, of all buckets but the last, which has none. */
+                    /** Histograms only: the inclusive upper bounds of all buckets but the last, in ascending order. */
                     bounds?: (number[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -408,7 +408,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Of the metric. */
+                /** The metric's name. */
                 name: string;
 
                 /** Family series. */
@@ -438,7 +438,7 @@ export namespace lol {
                 /** Properties of a Family. */
                 interface $Properties {
 
-                    /** Of the metric. */
+                    /** The metric's name. */
                     name?: (string|null);
 
                     /** Family series */
@@ -564,10 +564,10 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Of all values that there were. */
+                /** The sum of all observations. */
                 sum: number;
 
-                /** How many were in each bucket alone; one more than there are bounds. All of them together are how many there were. */
+                /** Observations per bucket, not cumulative. There is one more bucket than there are bounds. */
                 buckets: number[];
 
                 /**
@@ -594,10 +594,10 @@ export namespace lol {
                 /** Properties of a Histogram. */
                 interface $Properties {
 
-                    /** Of all values that there were. */
+                    /** The sum of all observations. */
                     sum?: (number|null);
 
-                    /** How many were in each bucket alone; one more than there are bounds. All of them together are how many there were. */
+                    /** Observations per bucket, not cumulative. There is one more bucket than there are bounds. */
                     buckets?: (number[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */

@@ -27,32 +27,32 @@ export namespace lol {
             $unknowns?: Uint8Array[];
 
             /**
-             * One of the documented names, such as "NOT_LEADER". A receiver that does not know it goes by `outcome` and `retryable`.
-             * 1 to 64 upper-case letters, digits and "_".
+             * A documented code, such as "NOT_LEADER". For an unknown code, rely on `outcome` and `retryable`. 1 to 64
+             * upper-case letters, digits and "_".
              */
             code: string;
 
-            /** For people, at most 4,096 bytes of UTF-8. */
+            /** Human-readable, at most 4,096 bytes of UTF-8. */
             message: string;
 
             /** RaftError outcome. */
             outcome: lol.v1.Outcome;
 
-            /** Whether the same call can succeed later without anybody's doing. */
+            /** Whether a retry can succeed without intervention. */
             retryable: boolean;
 
-            /** With NOT_LEADER: the answering node's best guess. Absent where it has none. */
+            /** With NOT_LEADER: the responding node's best guess. Absent if it has none. */
             leader?: (lol.v1.LeaderHint.$Properties|null);
 
             /** With APP_FAILED and RESPONSE_EVICTED: the index of the entry. */
             index?: (number|null);
 
-            /** With APP_ERROR: what the app says. */
+            /** With APP_ERROR: the app's error. */
             app?: (lol.v1.AppError.$Properties|null);
 
             /**
-             * With INVALID_ARGUMENT, where a command was too far ahead of what its session has acknowledged: how far it may be,
-             * 1 to 65,535. It can be sent again once the commands before it are settled.
+             * With INVALID_ARGUMENT, if a command's sequence number was beyond its session's window: the window size, 1 to
+             * 65,535. Retry once the earlier commands have settled.
              */
             sessionWindow?: (number|null);
 
@@ -81,32 +81,32 @@ export namespace lol {
             interface $Properties {
 
                 /**
-                 * One of the documented names, such as "NOT_LEADER". A receiver that does not know it goes by `outcome` and `retryable`.
-                 * 1 to 64 upper-case letters, digits and "_".
+                 * A documented code, such as "NOT_LEADER". For an unknown code, rely on `outcome` and `retryable`. 1 to 64
+                 * upper-case letters, digits and "_".
                  */
                 code?: (string|null);
 
-                /** For people, at most 4,096 bytes of UTF-8. */
+                /** Human-readable, at most 4,096 bytes of UTF-8. */
                 message?: (string|null);
 
                 /** RaftError outcome */
                 outcome?: (lol.v1.Outcome|null);
 
-                /** Whether the same call can succeed later without anybody's doing. */
+                /** Whether a retry can succeed without intervention. */
                 retryable?: (boolean|null);
 
-                /** With NOT_LEADER: the answering node's best guess. Absent where it has none. */
+                /** With NOT_LEADER: the responding node's best guess. Absent if it has none. */
                 leader?: (lol.v1.LeaderHint.$Properties|null);
 
                 /** With APP_FAILED and RESPONSE_EVICTED: the index of the entry. */
                 index?: (number|null);
 
-                /** With APP_ERROR: what the app says. */
+                /** With APP_ERROR: the app's error. */
                 app?: (lol.v1.AppError.$Properties|null);
 
                 /**
-                 * With INVALID_ARGUMENT, where a command was too far ahead of what its session has acknowledged: how far it may be,
-                 * 1 to 65,535. It can be sent again once the commands before it are settled.
+                 * With INVALID_ARGUMENT, if a command's sequence number was beyond its session's window: the window size, 1 to
+                 * 65,535. Retry once the earlier commands have settled.
                  */
                 sessionWindow?: (number|null);
 
@@ -140,7 +140,7 @@ export namespace lol {
             /** The app's own name for it, such as "SESSION_GONE": 1 to 64 upper-case letters, digits and "_". */
             code: string;
 
-            /** At most 4,096 bytes, in a form that is the app's. */
+            /** At most 4,096 bytes, in an app-defined format. */
             details: Uint8Array;
 
             /**
@@ -170,7 +170,7 @@ export namespace lol {
                 /** The app's own name for it, such as "SESSION_GONE": 1 to 64 upper-case letters, digits and "_". */
                 code?: (string|null);
 
-                /** At most 4,096 bytes, in a form that is the app's. */
+                /** At most 4,096 bytes, in an app-defined format. */
                 details?: (Uint8Array|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -276,7 +276,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Protocol versions that the sender speaks, both included. Versions begin at 1. */
+            /** Protocol versions that the sender speaks, inclusive. Versions begin at 1. */
             protocolMin: number;
 
             /** Hello protocolMax. */
@@ -315,7 +315,7 @@ export namespace lol {
             /** Properties of a Hello. */
             interface $Properties {
 
-                /** Protocol versions that the sender speaks, both included. Versions begin at 1. */
+                /** Protocol versions that the sender speaks, inclusive. Versions begin at 1. */
                 protocolMin?: (number|null);
 
                 /** Hello protocolMax */
@@ -353,7 +353,7 @@ export namespace lol {
         interface IPeerIdentity extends lol.v1.PeerIdentity.$Properties {
         }
 
-        /** Who a node is. */
+        /** Identifies a node. */
         class PeerIdentity {
 
             /**
@@ -366,8 +366,8 @@ export namespace lol {
             $unknowns?: Uint8Array[];
 
             /**
-             * 32 lower-case hexadecimal digits. Peers of different clusters never talk. (Empty is kept for a node that joins
-             * without knowing the cluster yet; version 1 refuses it.)
+             * 32 lower-case hexadecimal digits. Peers of different clusters reject each other. Empty is reserved for a node
+             * that joins without knowing the cluster id; version 1 rejects it.
              */
             clusterId: string;
 
@@ -377,25 +377,25 @@ export namespace lol {
             /** 32 lower-case hexadecimal digits: names the data directory. */
             storeId: string;
 
-            /** Drawn at each start of the process: tells a restarted node from its former self. Below 2^53. */
+            /** Random for each process start, so that peers detect a restart. Below 2^53. */
             incarnation: number;
 
-            /** Cluster versions that the node's build understands, both included. */
+            /** Cluster versions that the node's build understands, inclusive. */
             clusterVersionMin: number;
 
             /** PeerIdentity clusterVersionMax. */
             clusterVersionMax: number;
 
             /**
-             * The largest message that the node receives, in bytes: no entry that does not fit in one is to enter the log.
-             * Absent: it does not say.
+             * The largest message that the node accepts, in bytes. An entry that does not fit must not enter the log. Absent:
+             * not reported.
              */
             maxMessageBytes: number;
 
-            /** The node knows groups at rest (`HostBeat`). */
+            /** The node supports quiescent groups (`HostBeat`). */
             rests: boolean;
 
-            /** The node knows `PeerRequest`. */
+            /** The node supports `PeerRequest`. */
             responds: boolean;
 
             /** Absent: the node keeps no history. That differs from an empty one. */
@@ -426,8 +426,8 @@ export namespace lol {
             interface $Properties {
 
                 /**
-                 * 32 lower-case hexadecimal digits. Peers of different clusters never talk. (Empty is kept for a node that joins
-                 * without knowing the cluster yet; version 1 refuses it.)
+                 * 32 lower-case hexadecimal digits. Peers of different clusters reject each other. Empty is reserved for a node
+                 * that joins without knowing the cluster id; version 1 rejects it.
                  */
                 clusterId?: (string|null);
 
@@ -437,25 +437,25 @@ export namespace lol {
                 /** 32 lower-case hexadecimal digits: names the data directory. */
                 storeId?: (string|null);
 
-                /** Drawn at each start of the process: tells a restarted node from its former self. Below 2^53. */
+                /** Random for each process start, so that peers detect a restart. Below 2^53. */
                 incarnation?: (number|null);
 
-                /** Cluster versions that the node's build understands, both included. */
+                /** Cluster versions that the node's build understands, inclusive. */
                 clusterVersionMin?: (number|null);
 
                 /** PeerIdentity clusterVersionMax */
                 clusterVersionMax?: (number|null);
 
                 /**
-                 * The largest message that the node receives, in bytes: no entry that does not fit in one is to enter the log.
-                 * Absent: it does not say.
+                 * The largest message that the node accepts, in bytes. An entry that does not fit must not enter the log. Absent:
+                 * not reported.
                  */
                 maxMessageBytes?: (number|null);
 
-                /** The node knows groups at rest (`HostBeat`). */
+                /** The node supports quiescent groups (`HostBeat`). */
                 rests?: (boolean|null);
 
-                /** The node knows `PeerRequest`. */
+                /** The node supports `PeerRequest`. */
                 responds?: (boolean|null);
 
                 /** Absent: the node keeps no history. That differs from an empty one. */
@@ -476,7 +476,7 @@ export namespace lol {
         interface IStoreHistory extends lol.v1.StoreHistory.$Properties {
         }
 
-        /** Tells a store from an old copy of it. */
+        /** Distinguishes a store from a stale copy of it. */
         class StoreHistory {
 
             /**
@@ -548,19 +548,19 @@ export namespace lol {
             /** PeerHello identity. */
             identity?: (lol.v1.PeerIdentity.$Properties|null);
 
-            /** The node that the sender means to reach; empty: whoever answers. Another node answers with WRONG_NODE. */
+            /** The intended receiver; empty: any node. A different node responds with WRONG_NODE. */
             targetNodeId: string;
 
-            /** Proves membership where the cluster asks for it; at most 4,096 bytes. Never logged. */
+            /** Proves membership if the cluster requires it; at most 4,096 bytes. Never logged. */
             token: Uint8Array;
 
-            /** Where others reach the sender, as it was started; at most 512 characters. */
+            /** The sender's advertised address; at most 512 characters. */
             address: string;
 
-            /** Where the sender has dialled the receiver, if nobody answered for it at the address that the configuration has. */
+            /** The address that the sender dialled, if the receiver was unreachable at its configured address. */
             dialledAddress: string;
 
-            /** The sender knows the close code 4005, which says that its store is a copy of one that runs. */
+            /** The sender supports close code 4005, which means that its store is a copy of a running one. */
             knowsCopies: boolean;
 
             /**
@@ -590,19 +590,19 @@ export namespace lol {
                 /** PeerHello identity */
                 identity?: (lol.v1.PeerIdentity.$Properties|null);
 
-                /** The node that the sender means to reach; empty: whoever answers. Another node answers with WRONG_NODE. */
+                /** The intended receiver; empty: any node. A different node responds with WRONG_NODE. */
                 targetNodeId?: (string|null);
 
-                /** Proves membership where the cluster asks for it; at most 4,096 bytes. Never logged. */
+                /** Proves membership if the cluster requires it; at most 4,096 bytes. Never logged. */
                 token?: (Uint8Array|null);
 
-                /** Where others reach the sender, as it was started; at most 512 characters. */
+                /** The sender's advertised address; at most 512 characters. */
                 address?: (string|null);
 
-                /** Where the sender has dialled the receiver, if nobody answered for it at the address that the configuration has. */
+                /** The address that the sender dialled, if the receiver was unreachable at its configured address. */
                 dialledAddress?: (string|null);
 
-                /** The sender knows the close code 4005, which says that its store is a copy of one that runs. */
+                /** The sender supports close code 4005, which means that its store is a copy of a running one. */
                 knowsCopies?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -620,7 +620,7 @@ export namespace lol {
         interface IClientHello extends lol.v1.ClientHello.$Properties {
         }
 
-        /** Credentials are the calls', not the connection's. */
+        /** Credentials belong to each call, not to the connection. */
         class ClientHello {
 
             /**
@@ -671,7 +671,7 @@ export namespace lol {
         interface IHelloReply extends lol.v1.HelloReply.$Properties {
         }
 
-        /** The answer. After a refusal the answering side closes the connection. */
+        /** The response to `Hello`. After a rejection, the responder closes the connection. */
         class HelloReply {
 
             /**
@@ -765,7 +765,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The version that both speak from here on: the highest that both know. */
+            /** The negotiated version: the highest that both sides support. */
             protocol: number;
 
             /** PeerAccepted identity. */
@@ -798,7 +798,7 @@ export namespace lol {
             /** Properties of a PeerAccepted. */
             interface $Properties {
 
-                /** The version that both speak from here on: the highest that both know. */
+                /** The negotiated version: the highest that both sides support. */
                 protocol?: (number|null);
 
                 /** PeerAccepted identity */
@@ -837,7 +837,7 @@ export namespace lol {
             /** ClientAccepted protocol. */
             protocol: number;
 
-            /** The node knows calls that stream both ways (`Call.invoke_duplex`). */
+            /** The node supports bidirectional streams (`Call.invoke_duplex`). */
             duplex: boolean;
 
             /**
@@ -867,7 +867,7 @@ export namespace lol {
                 /** ClientAccepted protocol */
                 protocol?: (number|null);
 
-                /** The node knows calls that stream both ways (`Call.invoke_duplex`). */
+                /** The node supports bidirectional streams (`Call.invoke_duplex`). */
                 duplex?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -900,10 +900,10 @@ export namespace lol {
             /** Refused reason. */
             reason: lol.v1.RefusalReason;
 
-            /** For people, at most 1,024 bytes of UTF-8. */
+            /** Human-readable, at most 1,024 bytes of UTF-8. */
             message: string;
 
-            /** With WRONG_NODE: the id of the node that refuses. Older builds leave it out. */
+            /** With WRONG_NODE: the id of the node that rejects. Older builds leave it out. */
             nodeId: string;
 
             /**
@@ -933,10 +933,10 @@ export namespace lol {
                 /** Refused reason */
                 reason?: (lol.v1.RefusalReason|null);
 
-                /** For people, at most 1,024 bytes of UTF-8. */
+                /** Human-readable, at most 1,024 bytes of UTF-8. */
                 message?: (string|null);
 
-                /** With WRONG_NODE: the id of the node that refuses. Older builds leave it out. */
+                /** With WRONG_NODE: the id of the node that rejects. Older builds leave it out. */
                 nodeId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -950,7 +950,7 @@ export namespace lol {
         /** RefusalReason enum. */
         enum RefusalReason {
 
-            /** Also what a receiver makes of a number that it does not know. */
+            /** Unknown numbers are also read as this value. */
             REFUSAL_REASON_UNSPECIFIED = 0,
 
             /** No protocol version that both speak. */
@@ -965,7 +965,7 @@ export namespace lol {
             /** The sender meant to reach another node. */
             REFUSAL_REASON_WRONG_NODE = 4,
 
-            /** The sender has the answering node's own id. */
+            /** The sender has the responding node's own id. */
             REFUSAL_REASON_SAME_NODE = 5,
 
             /** The cluster knows another store under the sender's node id. */
@@ -980,7 +980,7 @@ export namespace lol {
             /** Too many connections; try again later. */
             REFUSAL_REASON_OVERLOADED = 9,
 
-            /** The answering node is closing. */
+            /** The responding node is closing. */
             REFUSAL_REASON_CLOSING = 10
         }
 
@@ -992,9 +992,9 @@ export namespace lol {
         }
 
         /**
-         * One turn's messages to one peer, of one priority class, for any number of groups. In the order of sending.
+         * The messages of one event loop turn for one peer and priority class, from any number of groups, in sending order.
          *
-         * Who sends is not said here: the node id, store id and incarnation are the connection's, from its handshake.
+         * The sender's node id, store id and incarnation come from the connection's handshake.
          */
         class PeerBatch {
 
@@ -1056,11 +1056,11 @@ export namespace lol {
         }
 
         /**
-         * A message of one group. A receiver that does not know the body closes the connection: what a peer may send is settled
-         * by the protocol version of the handshake, so an unknown body is a mistake and not news.
+         * A message of one group. An unknown body is a protocol error and closes the connection, because the handshake's
+         * protocol version determines what a peer may send.
          *
-         * All terms and indexes are below 2^53; a decoder refuses what is not. Indexes begin at 0. Terms of messages begin at
-         * 1, but these refusals may have term 0: a refused vote or pre-vote, `rejected` with `committed`, and `outdated`.
+         * Terms and indexes must be below 2^53. Indexes begin at 0. Terms of messages begin at 1, but these rejections may
+         * have term 0: a denied vote or pre-vote, `rejected` with `committed`, and `outdated`.
          */
         class PeerMessage {
 
@@ -1121,7 +1121,7 @@ export namespace lol {
             /** PeerMessage snapshotReply. */
             snapshotReply?: (lol.v1.SnapshotReply.$Properties|null);
 
-            /** These three are of no term: a resource never changes, and any holder may serve it. */
+            /** These three have no term: a snapshot resource is immutable, and any node that has it may serve it. */
             snapshotPull?: (lol.v1.SnapshotPull.$Properties|null);
 
             /** PeerMessage snapshotChunk. */
@@ -1133,10 +1133,10 @@ export namespace lol {
             /** PeerMessage memberRemoved. */
             memberRemoved?: (lol.v1.MemberRemoved.$Properties|null);
 
-            /** Of no group: `group` is empty. Only to nodes whose handshake says that they know it. */
+            /** Host-level: `group` is empty. Sent only to nodes that announce support in the handshake. */
             hostBeat?: (lol.v1.HostBeat.$Properties|null);
 
-            /** Of no term. Only to nodes whose handshake says that they know them. */
+            /** These have no term. Sent only to nodes that announce support in the handshake. */
             peerRequest?: (lol.v1.PeerRequest.$Properties|null);
 
             /** PeerMessage peerResponse. */
@@ -1217,7 +1217,7 @@ export namespace lol {
                 /** PeerMessage snapshotReply */
                 snapshotReply?: (lol.v1.SnapshotReply.$Properties|null);
 
-                /** These three are of no term: a resource never changes, and any holder may serve it. */
+                /** These three have no term: a snapshot resource is immutable, and any node that has it may serve it. */
                 snapshotPull?: (lol.v1.SnapshotPull.$Properties|null);
 
                 /** PeerMessage snapshotChunk */
@@ -1229,10 +1229,10 @@ export namespace lol {
                 /** PeerMessage memberRemoved */
                 memberRemoved?: (lol.v1.MemberRemoved.$Properties|null);
 
-                /** Of no group: `group` is empty. Only to nodes whose handshake says that they know it. */
+                /** Host-level: `group` is empty. Sent only to nodes that announce support in the handshake. */
                 hostBeat?: (lol.v1.HostBeat.$Properties|null);
 
-                /** Of no term. Only to nodes whose handshake says that they know them. */
+                /** These have no term. Sent only to nodes that announce support in the handshake. */
                 peerRequest?: (lol.v1.PeerRequest.$Properties|null);
 
                 /** PeerMessage peerResponse */
@@ -1275,13 +1275,13 @@ export namespace lol {
             );
         }
 
-        /** How a node's log knows a store. Each node id of a configuration has one seat, which it binds to a store. */
+        /** A seat binds a member's node id to a store (a data directory). This is the state of that binding in a node's log. */
         enum Seat {
 
-            /** From builds that do not know of seats. */
+            /** From builds without seats. */
             SEAT_UNSPECIFIED = 0,
 
-            /** The id is no member, or its seat is free, or another store has it. */
+            /** The id is not a member, is unbound, or is bound to another store. */
             SEAT_NONE = 1,
 
             /** An entry that binds it is in the log, and may be rolled back. */
@@ -1298,7 +1298,7 @@ export namespace lol {
         interface IPreVoteRequest extends lol.v1.PreVoteRequest.$Properties {
         }
 
-        /** "Would you vote for me in `term`?" Changes nothing at the receiver. */
+        /** Checks whether the receiver would vote for the sender in `term`. Changes nothing at the receiver. */
         class PreVoteRequest {
 
             /**
@@ -1313,13 +1313,13 @@ export namespace lol {
             /** The term that the sender would campaign in, one above its own. */
             term: number;
 
-            /** The sender's last entry; 0 and 0 where it has none. */
+            /** The sender's last entry; 0 and 0 if it has none. */
             lastIndex: number;
 
             /** PreVoteRequest lastTerm. */
             lastTerm: number;
 
-            /** How the sender's log knows the receiver's store, and its own. */
+            /** The seats of the receiver's store and of the sender's own, according to the sender's log. */
             seat: lol.v1.Seat;
 
             /** PreVoteRequest standing. */
@@ -1355,13 +1355,13 @@ export namespace lol {
                 /** The term that the sender would campaign in, one above its own. */
                 term?: (number|null);
 
-                /** The sender's last entry; 0 and 0 where it has none. */
+                /** The sender's last entry; 0 and 0 if it has none. */
                 lastIndex?: (number|null);
 
                 /** PreVoteRequest lastTerm */
                 lastTerm?: (number|null);
 
-                /** How the sender's log knows the receiver's store, and its own. */
+                /** The seats of the receiver's store and of the sender's own, according to the sender's log. */
                 seat?: (lol.v1.Seat|null);
 
                 /** PreVoteRequest standing */
@@ -1397,13 +1397,13 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** A grant echoes the asked term; a refusal carries the refuser's own. */
+            /** A grant echoes the requested term. A rejection carries the sender's own term. */
             term: number;
 
             /** PreVoteReply granted. */
             granted: boolean;
 
-            /** How the sender's log knows its own store: for askers without a seat. */
+            /** The sender's own seat, according to its log. For candidates without a seat. */
             standing: lol.v1.Seat;
 
             /**
@@ -1430,13 +1430,13 @@ export namespace lol {
             /** Properties of a PreVoteReply. */
             interface $Properties {
 
-                /** A grant echoes the asked term; a refusal carries the refuser's own. */
+                /** A grant echoes the requested term. A rejection carries the sender's own term. */
                 term?: (number|null);
 
                 /** PreVoteReply granted */
                 granted?: (boolean|null);
 
-                /** How the sender's log knows its own store: for askers without a seat. */
+                /** The sender's own seat, according to its log. For candidates without a seat. */
                 standing?: (lol.v1.Seat|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -1475,7 +1475,7 @@ export namespace lol {
             /** VoteRequest lastTerm. */
             lastTerm: number;
 
-            /** A leader asked for this election, so that voters do not hold to it. */
+            /** The election is part of a leadership transfer, so voters skip leader stickiness. */
             transfer: boolean;
 
             /** As in `PreVoteRequest`. */
@@ -1517,7 +1517,7 @@ export namespace lol {
                 /** VoteRequest lastTerm */
                 lastTerm?: (number|null);
 
-                /** A leader asked for this election, so that voters do not hold to it. */
+                /** The election is part of a leadership transfer, so voters skip leader stickiness. */
                 transfer?: (boolean|null);
 
                 /** As in `PreVoteRequest`. */
@@ -1635,12 +1635,12 @@ export namespace lol {
             commit: number;
 
             /**
-             * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap. Each
-             * has its own header and checksum (docs/protocol.md, "Entries"). Empty: a probe.
+             * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap.
+             * Each has its own header and checksum (docs/protocol.md, "Entries"). Empty: a probe.
              */
             entries: Uint8Array;
 
-            /** How the leader's log knows the receiver's store; absent: it has taken its seat, as far as is known. */
+            /** The receiver's seat, according to the leader's log. Absent: taken, as far as the leader knows. */
             seat: lol.v1.Seat;
 
             /**
@@ -1680,12 +1680,12 @@ export namespace lol {
                 commit?: (number|null);
 
                 /**
-                 * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap. Each
-                 * has its own header and checksum (docs/protocol.md, "Entries"). Empty: a probe.
+                 * Packed entries, exactly as they are stored: the first is `prev_index` + 1, the others follow it without a gap.
+                 * Each has its own header and checksum (docs/protocol.md, "Entries"). Empty: a probe.
                  */
                 entries?: (Uint8Array|null);
 
-                /** How the leader's log knows the receiver's store; absent: it has taken its seat, as far as is known. */
+                /** The receiver's seat, according to the leader's log. Absent: taken, as far as the leader knows. */
                 seat?: (lol.v1.Seat|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -1863,7 +1863,10 @@ export namespace lol {
             /** AppendRejected hintTerm. */
             hintTerm: number;
 
-            /** The hint is committed at the sender, and contradicts the request: a leader that has not got it was elected by stores that lost data. */
+            /**
+             * The hint is committed at the sender, and conflicts with the request. A leader without that entry was elected by
+             * stores that lost data.
+             */
             committed: boolean;
 
             /**
@@ -1899,7 +1902,10 @@ export namespace lol {
                 /** AppendRejected hintTerm */
                 hintTerm?: (number|null);
 
-                /** The hint is committed at the sender, and contradicts the request: a leader that has not got it was elected by stores that lost data. */
+                /**
+                 * The hint is committed at the sender, and conflicts with the request. A leader without that entry was elected by
+                 * stores that lost data.
+                 */
                 committed?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -1932,7 +1938,7 @@ export namespace lol {
             /** Heartbeat term. */
             term: number;
 
-            /** Never above what the leader knows the receiver to match. */
+            /** Never above the receiver's match index. */
             commit: number;
 
             /** Rises with each round within a term: a reply proves contact after that round was begun. */
@@ -1941,7 +1947,7 @@ export namespace lol {
             /** As in `AppendRequest`. */
             seat: lol.v1.Seat;
 
-            /** The receiver need not watch the sender any more: see `HostBeat`. The number is what `named` is then. */
+            /** Lets the receiver quiesce and stop expecting the group's heartbeats. The value is the current `HostBeat.named`. */
             rest?: (number|null);
 
             /**
@@ -1971,7 +1977,7 @@ export namespace lol {
                 /** Heartbeat term */
                 term?: (number|null);
 
-                /** Never above what the leader knows the receiver to match. */
+                /** Never above the receiver's match index. */
                 commit?: (number|null);
 
                 /** Rises with each round within a term: a reply proves contact after that round was begun. */
@@ -1980,7 +1986,7 @@ export namespace lol {
                 /** As in `AppendRequest`. */
                 seat?: (lol.v1.Seat|null);
 
-                /** The receiver need not watch the sender any more: see `HostBeat`. The number is what `named` is then. */
+                /** Lets the receiver quiesce and stop expecting the group's heartbeats. The value is the current `HostBeat.named`. */
                 rest?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2016,13 +2022,16 @@ export namespace lol {
             /** HeartbeatReply round. */
             round: number;
 
-            /** Milliseconds for which the sender keeps faith with this leader: leases rest on it. Absent: its build does not say. */
+            /**
+             * Milliseconds for which the sender will not vote against this leader. Leader leases depend on it. Absent: not
+             * reported by this build.
+             */
             electionTimeoutMin?: (number|null);
 
-            /** The sender's app is still loading its state, so that this node could lead, and answer nobody. */
+            /** The sender's app is still loading its state, so as leader it could not serve requests. */
             lacksState: boolean;
 
-            /** The sender does so. The number is what its own `named` is. */
+            /** The sender has quiesced. The value is its own `HostBeat.named`. */
             rests?: (number|null);
 
             /**
@@ -2055,13 +2064,16 @@ export namespace lol {
                 /** HeartbeatReply round */
                 round?: (number|null);
 
-                /** Milliseconds for which the sender keeps faith with this leader: leases rest on it. Absent: its build does not say. */
+                /**
+                 * Milliseconds for which the sender will not vote against this leader. Leader leases depend on it. Absent: not
+                 * reported by this build.
+                 */
                 electionTimeoutMin?: (number|null);
 
-                /** The sender's app is still loading its state, so that this node could lead, and answer nobody. */
+                /** The sender's app is still loading its state, so as leader it could not serve requests. */
                 lacksState?: (boolean|null);
 
-                /** The sender does so. The number is what its own `named` is. */
+                /** The sender has quiesced. The value is its own `HostBeat.named`. */
                 rests?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2079,7 +2091,7 @@ export namespace lol {
         interface IHostBeat extends lol.v1.HostBeat.$Properties {
         }
 
-        /** "This host lives": for all groups together that may rest because of it. */
+        /** A host's heartbeat, which replaces the heartbeats of its quiescent groups. */
         class HostBeat {
 
             /**
@@ -2091,10 +2103,10 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Groups that the sender has ever named to the receiver as awake, by number. */
+            /** The running count of groups that the sender has reported to the receiver as awake. */
             named: number;
 
-            /** Those that it names now; none where they are too many. At most 1,000. */
+            /** The groups reported as awake now: at most 1,000, or none if there are too many. */
             awake: string[];
 
             /**
@@ -2121,10 +2133,10 @@ export namespace lol {
             /** Properties of a HostBeat. */
             interface $Properties {
 
-                /** Groups that the sender has ever named to the receiver as awake, by number. */
+                /** The running count of groups that the sender has reported to the receiver as awake. */
                 named?: (number|null);
 
-                /** Those that it names now; none where they are too many. At most 1,000. */
+                /** The groups reported as awake now: at most 1,000, or none if there are too many. */
                 awake?: (string[]|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2157,7 +2169,10 @@ export namespace lol {
             /** Chosen by the sender, and repeated in the response. */
             id: number;
 
-            /** 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a payload. */
+            /**
+             * 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a
+             * payload.
+             */
             topic: number;
 
             /** At most 65,536 bytes. */
@@ -2190,7 +2205,10 @@ export namespace lol {
                 /** Chosen by the sender, and repeated in the response. */
                 id?: (number|null);
 
-                /** 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a payload. */
+                /**
+                 * 1: the app's description of its code. 2: the digests at a check entry. Any other gets a response without a
+                 * payload.
+                 */
                 topic?: (number|null);
 
                 /** At most 65,536 bytes. */
@@ -2289,7 +2307,10 @@ export namespace lol {
             /** StoreRefused term. */
             term: number;
 
-            /** The sender has met a later start of the receiver's store: that is an old copy. Then anybody may say it, in any term. */
+            /**
+             * The receiver's store is a stale copy: the sender has seen a later start of it. Any node may send this, in any
+             * term.
+             */
             outdated: boolean;
 
             /**
@@ -2319,7 +2340,10 @@ export namespace lol {
                 /** StoreRefused term */
                 term?: (number|null);
 
-                /** The sender has met a later start of the receiver's store: that is an old copy. Then anybody may say it, in any term. */
+                /**
+                 * The receiver's store is a stale copy: the sender has seen a later start of it. Any node may send this, in any
+                 * term.
+                 */
                 outdated?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2337,7 +2361,10 @@ export namespace lol {
         interface ITimeoutNow extends lol.v1.TimeoutNow.$Properties {
         }
 
-        /** "Take over": the receiver, which has the whole log, campaigns at once. From the leader of `term`, in that term only. */
+        /**
+         * Makes the receiver, which has the whole log, campaign immediately. Valid only from the leader of `term`, in that
+         * term.
+         */
         class TimeoutNow {
 
             /**
@@ -2394,7 +2421,7 @@ export namespace lol {
         interface IReadIndexRequest extends lol.v1.ReadIndexRequest.$Properties {
         }
 
-        /** A node that does not lead asks for the index from which on it may answer a linearizable read. */
+        /** A non-leader requests the index that it must apply before it serves a linearizable read. */
         class ReadIndexRequest {
 
             /**
@@ -2409,13 +2436,13 @@ export namespace lol {
             /** ReadIndexRequest term. */
             term: number;
 
-            /** Drawn when the asker starts. */
+            /** Chosen at random when the requester starts. */
             asker: number;
 
             /** ReadIndexRequest id. */
             id: number;
 
-            /** The leader's lease is good enough. A build that does not know it confirms that it leads, which is always right. */
+            /** The leader may rely on its lease. A build without this field confirms its leadership, which is always safe. */
             lease: boolean;
 
             /**
@@ -2445,13 +2472,13 @@ export namespace lol {
                 /** ReadIndexRequest term */
                 term?: (number|null);
 
-                /** Drawn when the asker starts. */
+                /** Chosen at random when the requester starts. */
                 asker?: (number|null);
 
                 /** ReadIndexRequest id */
                 id?: (number|null);
 
-                /** The leader's lease is good enough. A build that does not know it confirms that it leads, which is always right. */
+                /** The leader may rely on its lease. A build without this field confirms its leadership, which is always safe. */
                 lease?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2544,7 +2571,7 @@ export namespace lol {
         interface IMemberRemoved extends lol.v1.MemberRemoved.$Properties {
         }
 
-        /** "You were removed from the cluster", for ever: ids are never used again. The receiver's group stops. */
+        /** The receiver was removed from the cluster, and its group stops. This is permanent: ids are never reused. */
         class MemberRemoved {
 
             /**
@@ -2601,7 +2628,7 @@ export namespace lol {
         interface ISnapshotOffer extends lol.v1.SnapshotOffer.$Properties {
         }
 
-        /** "What you lack is compacted: take this snapshot." Repeated until the receiver has what it needs. */
+        /** Offers a snapshot because the entries that the receiver needs are compacted. Repeated until it has what it needs. */
         class SnapshotOffer {
 
             /**
@@ -2616,13 +2643,16 @@ export namespace lol {
             /** SnapshotOffer term. */
             term: number;
 
-            /** The record as it is stored (docs/protocol.md, "Snapshots"), with a tag, of no higher term than this message: at most 4 MiB. */
+            /**
+             * The record as stored (docs/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
+             * message's.
+             */
             record: Uint8Array;
 
-            /** Where the tag can be read by others, at most 1,024 characters; absent: at the sender only, by pulling. */
+            /** The shared location in which others can read the tag; at most 1,024 characters. Absent: pull it from the sender. */
             realm?: (string|null);
 
-            /** As in `AppendRequest`, and always said. */
+            /** As in `AppendRequest`, but always set. */
             seat: lol.v1.Seat;
 
             /**
@@ -2652,13 +2682,16 @@ export namespace lol {
                 /** SnapshotOffer term */
                 term?: (number|null);
 
-                /** The record as it is stored (docs/protocol.md, "Snapshots"), with a tag, of no higher term than this message: at most 4 MiB. */
+                /**
+                 * The record as stored (docs/protocol.md, "Snapshots"): at most 4 MiB. It has a tag, and its term is at most this
+                 * message's.
+                 */
                 record?: (Uint8Array|null);
 
-                /** Where the tag can be read by others, at most 1,024 characters; absent: at the sender only, by pulling. */
+                /** The shared location in which others can read the tag; at most 1,024 characters. Absent: pull it from the sender. */
                 realm?: (string|null);
 
-                /** As in `AppendRequest`, and always said. */
+                /** As in `AppendRequest`, but always set. */
                 seat?: (lol.v1.Seat|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2675,13 +2708,13 @@ export namespace lol {
             /** SNAPSHOT_REPLY_STATUS_UNSPECIFIED value */
             SNAPSHOT_REPLY_STATUS_UNSPECIFIED = 0,
 
-            /** `received` bytes of the offered one are here. */
+            /** The sender has `received` bytes of the offered snapshot. */
             SNAPSHOT_REPLY_STATUS_FETCHING = 1,
 
-            /** It cannot be had, or is damaged: offer another one. */
+            /** The snapshot is unavailable or damaged. The leader should offer another. */
             SNAPSHOT_REPLY_STATUS_FAILED = 2,
 
-            /** The sender's own one, at `index`, cannot be read: it asks for one as new, or newer. */
+            /** The sender's own snapshot at `index` is unreadable. It needs one at that index or later. */
             SNAPSHOT_REPLY_STATUS_NEEDED = 3
         }
 
@@ -2767,7 +2800,7 @@ export namespace lol {
         interface ISnapshotPull extends lol.v1.SnapshotPull.$Properties {
         }
 
-        /** "Send me these bytes of the resource that you call `tag`." Answered by a chunk, by `SnapshotGone`, or not at all. */
+        /** Requests a byte range of the resource `tag`. The response, if any, is `SnapshotChunk` or `SnapshotGone`. */
         class SnapshotPull {
 
             /**
@@ -2779,7 +2812,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** 1 to 1,024 bytes, as in all that follow. */
+            /** 1 to 1,024 bytes, like all tags below. */
             tag: Uint8Array;
 
             /** SnapshotPull offset. */
@@ -2812,7 +2845,7 @@ export namespace lol {
             /** Properties of a SnapshotPull. */
             interface $Properties {
 
-                /** 1 to 1,024 bytes, as in all that follow. */
+                /** 1 to 1,024 bytes, like all tags below. */
                 tag?: (Uint8Array|null);
 
                 /** SnapshotPull offset */
@@ -2836,7 +2869,7 @@ export namespace lol {
         interface ISnapshotChunk extends lol.v1.SnapshotChunk.$Properties {
         }
 
-        /** As many bytes as were asked for; fewer at the end of the resource. */
+        /** The requested bytes; fewer at the end of the resource. */
         class SnapshotChunk {
 
             /**
@@ -2857,7 +2890,7 @@ export namespace lol {
             /** 1 to 131,072 bytes. */
             data: Uint8Array;
 
-            /** CRC-32C (RFC 3720) of `data`. A receiver takes a chunk that fails it for lost, and asks again. */
+            /** CRC-32C (RFC 3720) of `data`. On a mismatch, the receiver discards the chunk and requests it again. */
             checksum: number;
 
             /**
@@ -2893,7 +2926,7 @@ export namespace lol {
                 /** 1 to 131,072 bytes. */
                 data?: (Uint8Array|null);
 
-                /** CRC-32C (RFC 3720) of `data`. A receiver takes a chunk that fails it for lost, and asks again. */
+                /** CRC-32C (RFC 3720) of `data`. On a mismatch, the receiver discards the chunk and requests it again. */
                 checksum?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -2911,7 +2944,7 @@ export namespace lol {
         interface ISnapshotGone extends lol.v1.SnapshotGone.$Properties {
         }
 
-        /** "I hold no such resource (any more)." */
+        /** The sender does not have the resource. */
         class SnapshotGone {
 
             /**
@@ -2983,13 +3016,13 @@ export namespace lol {
             /** A frame: at most 256 KiB. */
             frame?: (Uint8Array|null);
 
-            /** Answered by one pong at once. No pong is sent without a ping. */
+            /** The receiver sends one pong immediately. No pong is sent without a ping. */
             ping?: (lol.v1.Ping.$Properties|null);
 
             /** LinkMessage pong. */
             pong?: (lol.v1.Pong.$Properties|null);
 
-            /** The last message of its sender, which says why it ends the stream. The other side ends its own. */
+            /** The sender's last message, with the reason for closing. The receiver then closes its half. */
             goodbye?: (lol.v1.Goodbye.$Properties|null);
 
             /** LinkMessage body. */
@@ -3022,13 +3055,13 @@ export namespace lol {
                 /** A frame: at most 256 KiB. */
                 frame?: (Uint8Array|null);
 
-                /** Answered by one pong at once. No pong is sent without a ping. */
+                /** The receiver sends one pong immediately. No pong is sent without a ping. */
                 ping?: (lol.v1.Ping.$Properties|null);
 
                 /** LinkMessage pong */
                 pong?: (lol.v1.Pong.$Properties|null);
 
-                /** The last message of its sender, which says why it ends the stream. The other side ends its own. */
+                /** The sender's last message, with the reason for closing. The receiver then closes its half. */
                 goodbye?: (lol.v1.Goodbye.$Properties|null);
 
                 /** LinkMessage body */
@@ -3174,7 +3207,7 @@ export namespace lol {
             /** As WebSocket close codes (docs/protocol.md, "Closing"). */
             code: number;
 
-            /** For people, at most 1,024 bytes of UTF-8. */
+            /** Human-readable, at most 1,024 bytes of UTF-8. */
             reason: string;
 
             /**
@@ -3204,7 +3237,7 @@ export namespace lol {
                 /** As WebSocket close codes (docs/protocol.md, "Closing"). */
                 code?: (number|null);
 
-                /** For people, at most 1,024 bytes of UTF-8. */
+                /** Human-readable, at most 1,024 bytes of UTF-8. */
                 reason?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -3223,9 +3256,9 @@ export namespace lol {
         }
 
         /**
-         * One turn's messages from a client to a node, as one message of a connection that carries frames, or of Pipeline
-         * (docs/protocol.md).
-         * A receiver takes them in the order of the wire; one that cannot see that order takes calls, pulls, windows, inputs, cancels.
+         * A client's messages from one event loop turn, sent over a framed connection or Pipeline (docs/protocol.md). The
+         * receiver processes them in wire order. If it cannot see that order, it uses: calls, pulls, windows, inputs,
+         * cancels.
          */
         class ClientFrame {
 
@@ -3314,7 +3347,10 @@ export namespace lol {
         interface IServerFrame extends lol.v1.ServerFrame.$Properties {
         }
 
-        /** One turn's messages from a node to a client. In the order of the wire, or: replies, windows, items, ends. */
+        /**
+         * A node's messages to a client from one event loop turn. Processed in wire order, or else: replies, windows, items,
+         * ends.
+         */
         class ServerFrame {
 
             /**
@@ -3395,7 +3431,7 @@ export namespace lol {
         interface ICall extends lol.v1.Call.$Properties {
         }
 
-        /** A request. It is answered by one `Reply`, or, where it asks for a stream, by `StreamItem`s and one `StreamEnd`. */
+        /** A request. The response is one `Reply` or, for a stream, `StreamItem`s and one `StreamEnd`. */
         class Call {
 
             /**
@@ -3410,7 +3446,7 @@ export namespace lol {
             /** Chosen by the client: 1 to 2^53 - 1, not in use by another call of this connection. */
             id: number;
 
-            /** Milliseconds that the caller still waits, 1 to 2^31 - 1; absent: no deadline. */
+            /** The remaining timeout in milliseconds, 1 to 2^31 - 1; absent: no deadline. */
             timeout?: (number|null);
 
             /** W3C trace context; at most 256 printable ASCII characters. Empty: none. */
@@ -3452,16 +3488,19 @@ export namespace lol {
             /** Call raiseClusterVersion. */
             raiseClusterVersion?: (lol.v1.RaiseClusterVersionRequest.$Properties|null);
 
-            /** A method of a service of the app, with one answer. */
+            /** Calls a unary method of an app's service. */
             invoke?: (lol.v1.InvokeRequest.$Properties|null);
 
-            /** The same, for a method that answers with a stream. */
+            /** Calls a server-streaming method. */
             invokeStream?: (lol.v1.InvokeRequest.$Properties|null);
 
-            /** The same, for a method that streams both ways. Only to a node that says that it knows such calls: an older one closes the connection. */
+            /**
+             * Calls a bidirectional method. Send it only to a node that announces support: an older one closes the
+             * connection.
+             */
             invokeDuplex?: (lol.v1.InvokeDuplexRequest.$Properties|null);
 
-            /** A node has passed the call on to whom it takes for the leader: it is not passed on again. */
+            /** A node has forwarded the call to its presumed leader. It is not forwarded again. */
             forwarded: boolean;
 
             /** W3C tracestate, as it came with `traceparent`; at most 512 printable ASCII characters. Empty: none. */
@@ -3497,7 +3536,7 @@ export namespace lol {
                 /** Chosen by the client: 1 to 2^53 - 1, not in use by another call of this connection. */
                 id?: (number|null);
 
-                /** Milliseconds that the caller still waits, 1 to 2^31 - 1; absent: no deadline. */
+                /** The remaining timeout in milliseconds, 1 to 2^31 - 1; absent: no deadline. */
                 timeout?: (number|null);
 
                 /** W3C trace context; at most 256 printable ASCII characters. Empty: none. */
@@ -3539,16 +3578,19 @@ export namespace lol {
                 /** Call raiseClusterVersion */
                 raiseClusterVersion?: (lol.v1.RaiseClusterVersionRequest.$Properties|null);
 
-                /** A method of a service of the app, with one answer. */
+                /** Calls a unary method of an app's service. */
                 invoke?: (lol.v1.InvokeRequest.$Properties|null);
 
-                /** The same, for a method that answers with a stream. */
+                /** Calls a server-streaming method. */
                 invokeStream?: (lol.v1.InvokeRequest.$Properties|null);
 
-                /** The same, for a method that streams both ways. Only to a node that says that it knows such calls: an older one closes the connection. */
+                /**
+                 * Calls a bidirectional method. Send it only to a node that announces support: an older one closes the
+                 * connection.
+                 */
                 invokeDuplex?: (lol.v1.InvokeDuplexRequest.$Properties|null);
 
-                /** A node has passed the call on to whom it takes for the leader: it is not passed on again. */
+                /** A node has forwarded the call to its presumed leader. It is not forwarded again. */
                 forwarded?: (boolean|null);
 
                 /** W3C tracestate, as it came with `traceparent`; at most 512 printable ASCII characters. Empty: none. */
@@ -3596,7 +3638,7 @@ export namespace lol {
         interface ICancel extends lol.v1.Cancel.$Properties {
         }
 
-        /** The caller has given up. The node answers all the same, or not at all, and the client ignores it. */
+        /** Cancels a call. The node may still respond, and the client ignores that response. */
         class Cancel {
 
             /**
@@ -3716,7 +3758,7 @@ export namespace lol {
         interface IStreamInput extends lol.v1.StreamInput.$Properties {
         }
 
-        /** The next message of a caller that streams, or the end of what it has to say. */
+        /** The caller's next stream message, or its half-close. */
         class StreamInput {
 
             /**
@@ -3786,8 +3828,8 @@ export namespace lol {
         }
 
         /**
-         * Credit for a call that streams both ways, from whoever receives its messages. Each side begins with credit for 262,144 bytes. It may send a
-         * message while its credit is above 0; a message takes its bytes and 64 more of it, also below 0.
+         * Flow control credit for a bidirectional stream, granted by the receiver. Each side starts with 262,144 bytes, and
+         * may send while its credit is above 0. A message costs its size plus 64, and may overdraw the credit.
          */
         class StreamWindow {
 
@@ -4148,7 +4190,10 @@ export namespace lol {
         interface IInvokeRequest extends lol.v1.InvokeRequest.$Properties {
         }
 
-        /** Calls a method of a service that the app has mounted beside this one. (Over gRPC, such a service is also there under its own name.) */
+        /**
+         * Calls a method of a service that the app has mounted. Over gRPC, that service is also available under its own
+         * name.
+         */
         class InvokeRequest {
 
             /**
@@ -4160,7 +4205,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** With its package, such as "lol.lock.v1.Lock"; at most 255 characters, as the name of the method. */
+            /** Fully qualified, such as "lol.lock.v1.Lock". Service and method names have at most 255 characters each. */
             service: string;
 
             /** InvokeRequest method. */
@@ -4193,7 +4238,7 @@ export namespace lol {
             /** Properties of an InvokeRequest. */
             interface $Properties {
 
-                /** With its package, such as "lol.lock.v1.Lock"; at most 255 characters, as the name of the method. */
+                /** Fully qualified, such as "lol.lock.v1.Lock". Service and method names have at most 255 characters each. */
                 service?: (string|null);
 
                 /** InvokeRequest method */
@@ -4218,8 +4263,8 @@ export namespace lol {
         }
 
         /**
-         * Begins a call that streams both ways: `StreamInput`s from the caller, and `StreamItem`s with an `invoke_item` from the node, each with
-         * credit in bytes. One `StreamEnd` ends it, whether the caller has ended its half or not.
+         * Opens a bidirectional stream. The caller sends `StreamInput`s, and the node sends `StreamItem`s with an
+         * `invoke_item`. Both need credit in bytes. One `StreamEnd` ends the call, even if the caller has not half-closed.
          */
         class InvokeDuplexRequest {
 
@@ -4415,17 +4460,20 @@ export namespace lol {
             /** 0: no session; a retry may apply twice. */
             session: number;
 
-            /** Of the write within its session, from 1 on. */
+            /** The write's sequence number in its session, starting at 1. */
             sequence: number;
 
             /** The command. */
             payload: Uint8Array;
 
-            /** How many sequence numbers, up to this one, the client still waits for: 1 to 65,535; 0 without a session. All that are before are forgotten. */
+            /**
+             * How many sequence numbers, up to this one, the client still waits for: 1 to 65,535; 0 without a session. Earlier
+             * responses are discarded.
+             */
             window: number;
 
             /**
-             * Answered as soon as the command is committed, without a value. A build that does not know it answers when it is applied.
+             * Respond on commit, without a value. A build without this field responds after the command is applied.
              * Not in a session.
              */
             onCommit: boolean;
@@ -4460,17 +4508,20 @@ export namespace lol {
                 /** 0: no session; a retry may apply twice. */
                 session?: (number|null);
 
-                /** Of the write within its session, from 1 on. */
+                /** The write's sequence number in its session, starting at 1. */
                 sequence?: (number|null);
 
                 /** The command. */
                 payload?: (Uint8Array|null);
 
-                /** How many sequence numbers, up to this one, the client still waits for: 1 to 65,535; 0 without a session. All that are before are forgotten. */
+                /**
+                 * How many sequence numbers, up to this one, the client still waits for: 1 to 65,535; 0 without a session. Earlier
+                 * responses are discarded.
+                 */
                 window?: (number|null);
 
                 /**
-                 * Answered as soon as the command is committed, without a value. A build that does not know it answers when it is applied.
+                 * Respond on commit, without a value. A build without this field responds after the command is applied.
                  * Not in a session.
                  */
                 onCommit?: (boolean|null);
@@ -4490,7 +4541,7 @@ export namespace lol {
         interface IWriteResponse extends lol.v1.WriteResponse.$Properties {
         }
 
-        /** The command was applied; or committed only, where that was asked for. */
+        /** The command was applied or, with `on_commit`, at least committed. */
         class WriteResponse {
 
             /**
@@ -4559,7 +4610,7 @@ export namespace lol {
         interface ISessionRequest extends lol.v1.SessionRequest.$Properties {
         }
 
-        /** Opens, keeps or closes a session, at the leader. */
+        /** Opens, renews or closes a session. Served by the leader. */
         class SessionRequest {
 
             /**
@@ -4577,7 +4628,7 @@ export namespace lol {
             /** SessionRequest operation. */
             operation: lol.v1.SessionOperation;
 
-            /** 0 where one is opened. */
+            /** 0 when opening a session. */
             session: number;
 
             /** With KEEP: all sequence numbers up to this one are settled, and may be forgotten. */
@@ -4613,7 +4664,7 @@ export namespace lol {
                 /** SessionRequest operation */
                 operation?: (lol.v1.SessionOperation|null);
 
-                /** 0 where one is opened. */
+                /** 0 when opening a session. */
                 session?: (number|null);
 
                 /** With KEEP: all sequence numbers up to this one are settled, and may be forgotten. */
@@ -4630,7 +4681,7 @@ export namespace lol {
         /** SessionOperation enum. */
         enum SessionOperation {
 
-            /** Refused. */
+            /** Rejected. */
             SESSION_OPERATION_UNSPECIFIED = 0,
 
             /** SESSION_OPERATION_OPEN value */
@@ -4665,13 +4716,13 @@ export namespace lol {
             /** SessionResponse session. */
             session: number;
 
-            /** Of the entry that opened, kept or closed it. */
+            /** Index of the entry that opened, renewed or closed the session. */
             index: number;
 
-            /** It is gone when nothing was heard of it for longer than this, in milliseconds of log time. */
+            /** The session expires after this much inactivity, in milliseconds of log time. */
             ttl: number;
 
-            /** Sequence numbers that may be under way at once: 1 to 65,535. */
+            /** The maximum number of sequence numbers in flight: 1 to 65,535. */
             window: number;
 
             /**
@@ -4701,13 +4752,13 @@ export namespace lol {
                 /** SessionResponse session */
                 session?: (number|null);
 
-                /** Of the entry that opened, kept or closed it. */
+                /** Index of the entry that opened, renewed or closed the session. */
                 index?: (number|null);
 
-                /** It is gone when nothing was heard of it for longer than this, in milliseconds of log time. */
+                /** The session expires after this much inactivity, in milliseconds of log time. */
                 ttl?: (number|null);
 
-                /** Sequence numbers that may be under way at once: 1 to 65,535. */
+                /** The maximum number of sequence numbers in flight: 1 to 65,535. */
                 window?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -4740,13 +4791,13 @@ export namespace lol {
             /** QueryRequest group. */
             group: string;
 
-            /** Sees every write that was acknowledged to anybody before the call began. */
+            /** Sees every write that was acknowledged to any client before the call began. */
             linearizable?: (lol.v1.LinearizableRead.$Properties|null);
 
             /** Whatever the node has applied. */
             local?: (lol.v1.LocalRead.$Properties|null);
 
-            /** As linearizable, and may rest on the leader's lease. */
+            /** Linearizable, but may rely on the leader's lease. */
             lease?: (lol.v1.LeaseRead.$Properties|null);
 
             /** QueryRequest payload. */
@@ -4782,13 +4833,13 @@ export namespace lol {
                 /** QueryRequest group */
                 group?: (string|null);
 
-                /** Sees every write that was acknowledged to anybody before the call began. */
+                /** Sees every write that was acknowledged to any client before the call began. */
                 linearizable?: (lol.v1.LinearizableRead.$Properties|null);
 
                 /** Whatever the node has applied. */
                 local?: (lol.v1.LocalRead.$Properties|null);
 
-                /** As linearizable, and may rest on the leader's lease. */
+                /** Linearizable, but may rely on the leader's lease. */
                 lease?: (lol.v1.LeaseRead.$Properties|null);
 
                 /** QueryRequest payload */
@@ -4992,7 +5043,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The last index that the answer has seen. */
+            /** The last index that the response reflects. */
             index: number;
 
             /** QueryResponse value. */
@@ -5022,7 +5073,7 @@ export namespace lol {
             /** Properties of a QueryResponse. */
             interface $Properties {
 
-                /** The last index that the answer has seen. */
+                /** The last index that the response reflects. */
                 index?: (number|null);
 
                 /** QueryResponse value */
@@ -5223,7 +5274,7 @@ export namespace lol {
         interface ITakeSnapshotRequest extends lol.v1.TakeSnapshotRequest.$Properties {
         }
 
-        /** Takes a snapshot of the node asked, now, and waits until it is recorded. */
+        /** Takes a snapshot on the receiving node, and waits until it is recorded. */
         class TakeSnapshotRequest {
 
             /**
@@ -5400,7 +5451,7 @@ export namespace lol {
         interface ISnapshotPart extends lol.v1.SnapshotPart.$Properties {
         }
 
-        /** Consecutive bytes of one resource, which has `size` of them. The stream ends after the last one. */
+        /** A chunk of a snapshot of `size` bytes. The stream ends after the last chunk. */
         class SnapshotPart {
 
             /**
@@ -5475,10 +5526,7 @@ export namespace lol {
         interface IChangeMembershipRequest extends lol.v1.ChangeMembershipRequest.$Properties {
         }
 
-        /**
-         * Changes the membership, at the leader, and waits until the change is made: who is to be a voter catches up first. All
-         * changes are made as one, or none is.
-         */
+        /** Changes the membership atomically, and waits for completion. New voters catch up first. Served by the leader. */
         class ChangeMembershipRequest {
 
             /**
@@ -5493,13 +5541,13 @@ export namespace lol {
             /** ChangeMembershipRequest group. */
             group: string;
 
-            /** At most 1,024. A node that does not know one of them refuses the request. */
+            /** At most 1,024. A node that does not know one of them rejects the request. */
             changes: lol.v1.MemberChange.$Properties[];
 
-            /** Only if the configuration is still the entry of this index; absent: whatever it is. */
+            /** If set, the current configuration must have this index. */
             expected?: (number|null);
 
-            /** Waits for no learner, and takes no notice of voters that are not reached. */
+            /** Does not wait for learners, and ignores unreachable voters. */
             force: boolean;
 
             /**
@@ -5529,13 +5577,13 @@ export namespace lol {
                 /** ChangeMembershipRequest group */
                 group?: (string|null);
 
-                /** At most 1,024. A node that does not know one of them refuses the request. */
+                /** At most 1,024. A node that does not know one of them rejects the request. */
                 changes?: (lol.v1.MemberChange.$Properties[]|null);
 
-                /** Only if the configuration is still the entry of this index; absent: whatever it is. */
+                /** If set, the current configuration must have this index. */
                 expected?: (number|null);
 
-                /** Waits for no learner, and takes no notice of voters that are not reached. */
+                /** Does not wait for learners, and ignores unreachable voters. */
                 force?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -5561,7 +5609,7 @@ export namespace lol {
 
         /**
          * Ids are 1 to 63 letters, digits, "-" or "_", the first a letter or digit; addresses have 1 to 512 characters.
-         * The id of a later replica has its number behind "_-_": "n1_-_17".
+         * The id of a later replica has its number after "_-_": "n1_-_17".
          */
         class MemberChange {
 
@@ -5919,7 +5967,7 @@ export namespace lol {
         interface IReplaceMember extends lol.v1.ReplaceMember.$Properties {
         }
 
-        /** Another node takes the seat of `id`: its role and its priority. */
+        /** Another node replaces `id`, and inherits its role and priority. */
         class ReplaceMember {
 
             /**
@@ -6228,7 +6276,7 @@ export namespace lol {
         interface ITransferLeadershipRequest extends lol.v1.TransferLeadershipRequest.$Properties {
         }
 
-        /** Hands leadership over, at the leader, and waits until the other one leads. */
+        /** Transfers leadership, and waits until the target leads. Served by the leader. */
         class TransferLeadershipRequest {
 
             /**
@@ -6243,7 +6291,7 @@ export namespace lol {
             /** TransferLeadershipRequest group. */
             group: string;
 
-            /** Absent: the fittest voter. */
+            /** Absent: the leader chooses the best voter. */
             target?: (string|null);
 
             /**
@@ -6273,7 +6321,7 @@ export namespace lol {
                 /** TransferLeadershipRequest group */
                 group?: (string|null);
 
-                /** Absent: the fittest voter. */
+                /** Absent: the leader chooses the best voter. */
                 target?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -6355,8 +6403,9 @@ export namespace lol {
         }
 
         /**
-         * Changes settings: all that are named, or none. Those of the node on the node asked, until it is started again; those of the group
-         * ("group." before their names) at the leader, through the log. Settings of both kinds take two requests. None: tells what they are.
+         * Changes settings atomically. Node settings apply to the receiving node until it restarts. Group settings (prefix
+         * "group.") go through the leader's log. One request cannot mix both kinds. A request without settings only reads
+         * them.
          */
         class TuneRequest {
 
@@ -6372,10 +6421,10 @@ export namespace lol {
             /** TuneRequest group. */
             group: string;
 
-            /** At most 256, each name once; only name and value are looked at. */
+            /** At most 256, each name once. Only name and value are used. */
             settings: lol.v1.Setting.$Properties[];
 
-            /** Of the group: only if the configuration is still the entry of this index; absent: whatever it is. */
+            /** For group settings: if set, the current configuration must have this index. */
             expected?: (number|null);
 
             /**
@@ -6405,10 +6454,10 @@ export namespace lol {
                 /** TuneRequest group */
                 group?: (string|null);
 
-                /** At most 256, each name once; only name and value are looked at. */
+                /** At most 256, each name once. Only name and value are used. */
                 settings?: (lol.v1.Setting.$Properties[]|null);
 
-                /** Of the group: only if the configuration is still the entry of this index; absent: whatever it is. */
+                /** For group settings: if set, the current configuration must have this index. */
                 expected?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -6446,7 +6495,7 @@ export namespace lol {
             /** 1 to 128 printable ASCII characters, such as "compaction.entries". */
             name: string;
 
-            /** Milliseconds, bytes or whatever the setting counts. Infinity switches a bound off; NaN is refused. */
+            /** In the setting's unit. Infinity disables a limit; NaN is rejected. */
             number?: (number|null);
 
             /** At most 1,024 characters. */
@@ -6455,10 +6504,10 @@ export namespace lol {
             /** Setting flag. */
             flag?: (boolean|null);
 
-            /** Otherwise it is fixed when the node starts, or for the whole cluster when that is founded. */
+            /** If false, the setting is fixed at node start or at cluster bootstrap. */
             tunable: boolean;
 
-            /** The members have agreed on it, and the log carries it; otherwise it is the node's. */
+            /** The setting is replicated through the log. If false, it is local to the node. */
             group: boolean;
 
             /** Setting defaultNumber. */
@@ -6470,22 +6519,22 @@ export namespace lol {
             /** Setting defaultFlag. */
             defaultFlag?: (boolean|null);
 
-            /** What a number counts: at most 128 printable ASCII characters, such as "bytes". */
+            /** The unit of a number: at most 128 printable ASCII characters, such as "bytes". */
             unit: string;
 
-            /** A number is possible from `min` to `max`, both included. */
+            /** The valid range of a number, inclusive. */
             min?: (number|null);
 
             /** Setting max. */
             max?: (number|null);
 
-            /** The texts that are possible: at most 256. */
+            /** The valid strings: at most 256. */
             choices: string[];
 
             /** Setting value. */
             value?: ("number"|"text"|"flag");
 
-            /** What follows is absent where the node does not say it, and in requests. What it is where nobody has said otherwise: */
+            /** The default value. This and the following fields are absent in requests, and if the node does not report them. */
             default_?: ("defaultNumber"|"defaultText"|"defaultFlag");
 
             /**
@@ -6515,7 +6564,7 @@ export namespace lol {
                 /** 1 to 128 printable ASCII characters, such as "compaction.entries". */
                 name?: (string|null);
 
-                /** Milliseconds, bytes or whatever the setting counts. Infinity switches a bound off; NaN is refused. */
+                /** In the setting's unit. Infinity disables a limit; NaN is rejected. */
                 number?: (number|null);
 
                 /** At most 1,024 characters. */
@@ -6524,10 +6573,10 @@ export namespace lol {
                 /** Setting flag */
                 flag?: (boolean|null);
 
-                /** Otherwise it is fixed when the node starts, or for the whole cluster when that is founded. */
+                /** If false, the setting is fixed at node start or at cluster bootstrap. */
                 tunable?: (boolean|null);
 
-                /** The members have agreed on it, and the log carries it; otherwise it is the node's. */
+                /** The setting is replicated through the log. If false, it is local to the node. */
                 group?: (boolean|null);
 
                 /** Setting defaultNumber */
@@ -6539,22 +6588,22 @@ export namespace lol {
                 /** Setting defaultFlag */
                 defaultFlag?: (boolean|null);
 
-                /** What a number counts: at most 128 printable ASCII characters, such as "bytes". */
+                /** The unit of a number: at most 128 printable ASCII characters, such as "bytes". */
                 unit?: (string|null);
 
-                /** A number is possible from `min` to `max`, both included. */
+                /** The valid range of a number, inclusive. */
                 min?: (number|null);
 
                 /** Setting max */
                 max?: (number|null);
 
-                /** The texts that are possible: at most 256. */
+                /** The valid strings: at most 256. */
                 choices?: (string[]|null);
 
                 /** Setting value */
                 value?: ("number"|"text"|"flag");
 
-                /** What follows is absent where the node does not say it, and in requests. What it is where nobody has said otherwise: */
+                /** The default value. This and the following fields are absent in requests, and if the node does not report them. */
                 default?: ("defaultNumber"|"defaultText"|"defaultFlag");
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -6652,8 +6701,8 @@ export namespace lol {
         }
 
         /**
-         * Raises the version of the cluster, at the leader. Every member is to be connected and to run a build that supports it; there is no
-         * way back. The version that there is already is no error.
+         * Raises the cluster version irreversibly. Served by the leader. Every member must be connected, and support the
+         * version. Requesting the current version is not an error.
          */
         class RaiseClusterVersionRequest {
 
@@ -6672,7 +6721,7 @@ export namespace lol {
             /** 1 to 2^31 - 1. */
             version: number;
 
-            /** Only if the configuration is still the entry of this index; absent: whatever it is. */
+            /** If set, the current configuration must have this index. */
             expected?: (number|null);
 
             /**
@@ -6705,7 +6754,7 @@ export namespace lol {
                 /** 1 to 2^31 - 1. */
                 version?: (number|null);
 
-                /** Only if the configuration is still the entry of this index; absent: whatever it is. */
+                /** If set, the current configuration must have this index. */
                 expected?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -6791,7 +6840,7 @@ export namespace lol {
             /** SNAPSHOT_ACTIVITY_INSTALLING value */
             SNAPSHOT_ACTIVITY_INSTALLING = 4,
 
-            /** The recorded one cannot be read, and the app has no state until another one comes. */
+            /** The recorded snapshot is unreadable, and the app has no state until another arrives. */
             SNAPSHOT_ACTIVITY_UNREADABLE = 5
         }
 
@@ -6802,7 +6851,7 @@ export namespace lol {
         interface ISnapshotStatus extends lol.v1.SnapshotStatus.$Properties {
         }
 
-        /** What a node does about snapshots. */
+        /** A node's snapshot state. */
         class SnapshotStatus {
 
             /**
@@ -6814,19 +6863,19 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Bytes of the newest one; 0 where there is none. */
+            /** Size of the newest snapshot in bytes; 0 if there is none. */
             size: number;
 
             /** SnapshotStatus activity. */
             activity: lol.v1.SnapshotActivity;
 
-            /** While fetching: bytes that are here, of `total`. */
+            /** While fetching: bytes received, out of `total`. */
             received: number;
 
             /** SnapshotStatus total. */
             total: number;
 
-            /** Why the last attempt to take one failed, for people, at most 4,096 bytes of UTF-8. */
+            /** Why the last snapshot attempt failed. Human-readable, at most 4,096 bytes of UTF-8. */
             failure?: (string|null);
 
             /**
@@ -6853,19 +6902,19 @@ export namespace lol {
             /** Properties of a SnapshotStatus. */
             interface $Properties {
 
-                /** Bytes of the newest one; 0 where there is none. */
+                /** Size of the newest snapshot in bytes; 0 if there is none. */
                 size?: (number|null);
 
                 /** SnapshotStatus activity */
                 activity?: (lol.v1.SnapshotActivity|null);
 
-                /** While fetching: bytes that are here, of `total`. */
+                /** While fetching: bytes received, out of `total`. */
                 received?: (number|null);
 
                 /** SnapshotStatus total */
                 total?: (number|null);
 
-                /** Why the last attempt to take one failed, for people, at most 4,096 bytes of UTF-8. */
+                /** Why the last snapshot attempt failed. Human-readable, at most 4,096 bytes of UTF-8. */
                 failure?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -6902,7 +6951,7 @@ export namespace lol {
         interface INodeStatus extends lol.v1.NodeStatus.$Properties {
         }
 
-        /** A node's own account of one group. */
+        /** A node's view of one group. */
         class NodeStatus {
 
             /**
@@ -6932,7 +6981,7 @@ export namespace lol {
             /** NodeStatus term. */
             term: number;
 
-            /** Absent where none is known. */
+            /** Absent if none is known. */
             leader?: (string|null);
 
             /** NodeStatus leaderAddress. */
@@ -6953,7 +7002,7 @@ export namespace lol {
             /** NodeStatus lastTerm. */
             lastTerm: number;
 
-            /** Up to here the node's own log is synced. */
+            /** The last index that is synced to the node's own log. */
             durableIndex: number;
 
             /** NodeStatus snapshotIndex. */
@@ -6962,22 +7011,22 @@ export namespace lol {
             /** NodeStatus clusterVersion. */
             clusterVersion: number;
 
-            /** Suspicion of the leader; absent at the leader or where none is known. */
+            /** The failure detector's suspicion of the leader. Absent at the leader, or if no leader is known. */
             phi?: (number|null);
 
             /** At most 1,024. */
             peers: lol.v1.PeerStatus.$Properties[];
 
-            /** Why the group has stopped on this node, for people, at most 4,096 bytes of UTF-8; absent while it runs. */
+            /** Why the group has stopped on this node, human-readable, at most 4,096 bytes of UTF-8; absent while it runs. */
             failure?: (string|null);
 
-            /** Absent: there is none, and nothing is done about it. */
+            /** Absent if there is no snapshot and no snapshot activity. */
             snapshot?: (lol.v1.SnapshotStatus.$Properties|null);
 
             /** The configuration in effect. Absent: the node knows none yet. */
             membership?: (lol.v1.MembershipStatus.$Properties|null);
 
-            /** What follows is absent where the node does not say it. */
+            /** This and the following fields are absent if the node does not report them. */
             build?: (lol.v1.BuildStatus.$Properties|null);
 
             /** Milliseconds since the group began on this node. */
@@ -6989,7 +7038,7 @@ export namespace lol {
             /** NodeStatus disk. */
             disk?: (lol.v1.DiskStatus.$Properties|null);
 
-            /** Those that are not what they are by default, name and value alone; at most 256. */
+            /** Settings that differ from their defaults, with name and value only; at most 256. */
             settings: lol.v1.Setting.$Properties[];
 
             /** Absent unless the replica on this node differs from others, or from its own log. */
@@ -7037,7 +7086,7 @@ export namespace lol {
                 /** NodeStatus term */
                 term?: (number|null);
 
-                /** Absent where none is known. */
+                /** Absent if none is known. */
                 leader?: (string|null);
 
                 /** NodeStatus leaderAddress */
@@ -7058,7 +7107,7 @@ export namespace lol {
                 /** NodeStatus lastTerm */
                 lastTerm?: (number|null);
 
-                /** Up to here the node's own log is synced. */
+                /** The last index that is synced to the node's own log. */
                 durableIndex?: (number|null);
 
                 /** NodeStatus snapshotIndex */
@@ -7067,22 +7116,22 @@ export namespace lol {
                 /** NodeStatus clusterVersion */
                 clusterVersion?: (number|null);
 
-                /** Suspicion of the leader; absent at the leader or where none is known. */
+                /** The failure detector's suspicion of the leader. Absent at the leader, or if no leader is known. */
                 phi?: (number|null);
 
                 /** At most 1,024. */
                 peers?: (lol.v1.PeerStatus.$Properties[]|null);
 
-                /** Why the group has stopped on this node, for people, at most 4,096 bytes of UTF-8; absent while it runs. */
+                /** Why the group has stopped on this node, human-readable, at most 4,096 bytes of UTF-8; absent while it runs. */
                 failure?: (string|null);
 
-                /** Absent: there is none, and nothing is done about it. */
+                /** Absent if there is no snapshot and no snapshot activity. */
                 snapshot?: (lol.v1.SnapshotStatus.$Properties|null);
 
                 /** The configuration in effect. Absent: the node knows none yet. */
                 membership?: (lol.v1.MembershipStatus.$Properties|null);
 
-                /** What follows is absent where the node does not say it. */
+                /** This and the following fields are absent if the node does not report them. */
                 build?: (lol.v1.BuildStatus.$Properties|null);
 
                 /** Milliseconds since the group began on this node. */
@@ -7094,7 +7143,7 @@ export namespace lol {
                 /** NodeStatus disk */
                 disk?: (lol.v1.DiskStatus.$Properties|null);
 
-                /** Those that are not what they are by default, name and value alone; at most 256. */
+                /** Settings that differ from their defaults, with name and value only; at most 256. */
                 settings?: (lol.v1.Setting.$Properties[]|null);
 
                 /** Absent unless the replica on this node differs from others, or from its own log. */
@@ -7162,7 +7211,7 @@ export namespace lol {
             /** The node has stopped serving, and waits for the snapshot of a peer. */
             repairing: boolean;
 
-            /** For people, at most 4,096 bytes of UTF-8. */
+            /** Human-readable, at most 4,096 bytes of UTF-8. */
             message: string;
 
             /**
@@ -7195,7 +7244,7 @@ export namespace lol {
                 /** The node has stopped serving, and waits for the snapshot of a peer. */
                 repairing?: (boolean|null);
 
-                /** For people, at most 4,096 bytes of UTF-8. */
+                /** Human-readable, at most 4,096 bytes of UTF-8. */
                 message?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -7213,7 +7262,7 @@ export namespace lol {
         interface IVersionRange extends lol.v1.VersionRange.$Properties {
         }
 
-        /** Cluster versions, both included, 1 to 2^31 - 1. */
+        /** Cluster versions, inclusive, 1 to 2^31 - 1. */
         class VersionRange {
 
             /**
@@ -7288,10 +7337,10 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Of its packages, for people: at most 128 printable ASCII characters. */
+            /** The package version, for display: at most 128 printable ASCII characters. */
             version: string;
 
-            /** The cluster versions that it knows. */
+            /** The cluster versions that the build supports. */
             versions?: (lol.v1.VersionRange.$Properties|null);
 
             /**
@@ -7318,10 +7367,10 @@ export namespace lol {
             /** Properties of a BuildStatus. */
             interface $Properties {
 
-                /** Of its packages, for people: at most 128 printable ASCII characters. */
+                /** The package version, for display: at most 128 printable ASCII characters. */
                 version?: (string|null);
 
-                /** The cluster versions that it knows. */
+                /** The cluster versions that the build supports. */
                 versions?: (lol.v1.VersionRange.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -7416,10 +7465,10 @@ export namespace lol {
             /** DISK_STATE_OK value */
             DISK_STATE_OK = 1,
 
-            /** A write has been under way for longer than half an election timeout. */
+            /** A write has been in progress for longer than half an election timeout. */
             DISK_STATE_SLOW = 2,
 
-            /** There is no room for entries. */
+            /** There is no free space for entries. */
             DISK_STATE_FULL = 3
         }
 
@@ -7445,7 +7494,7 @@ export namespace lol {
             /** DiskStatus state. */
             state: lol.v1.DiskState;
 
-            /** Writes of the group that are not durable yet, and the milliseconds for which the oldest of them has not been. */
+            /** The number of the group's writes that are not durable yet, and the age of the oldest in milliseconds. */
             pendingWrites: number;
 
             /** DiskStatus oldest. */
@@ -7478,7 +7527,7 @@ export namespace lol {
                 /** DiskStatus state */
                 state?: (lol.v1.DiskState|null);
 
-                /** Writes of the group that are not durable yet, and the milliseconds for which the oldest of them has not been. */
+                /** The number of the group's writes that are not durable yet, and the age of the oldest in milliseconds. */
                 pendingWrites?: (number|null);
 
                 /** DiskStatus oldest */
@@ -7492,7 +7541,10 @@ export namespace lol {
             type $Shape = lol.v1.DiskStatus.$Properties;
         }
 
-        /** In a joint configuration INCOMING votes in the new half alone and OUTGOING in the old one; a voter has both. */
+        /**
+         * In joint consensus, INCOMING votes only in the new configuration, OUTGOING only in the old one, and a voter in
+         * both.
+         */
         enum MemberRole {
 
             /** MEMBER_ROLE_UNSPECIFIED value */
@@ -7611,7 +7663,7 @@ export namespace lol {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Of the configuration's entry. */
+            /** Index of the configuration entry. */
             index: number;
 
             /** MembershipStatus committed. */
@@ -7620,10 +7672,10 @@ export namespace lol {
             /** MembershipStatus joint. */
             joint: boolean;
 
-            /** At most 1,024, as of those that follow. */
+            /** At most 1,024, like the following lists. */
             members: lol.v1.MemberStatus.$Properties[];
 
-            /** At the leader: who has to catch up before the change under way can go on. */
+            /** At the leader: the members that must catch up before the current change can continue. */
             catchingUp: lol.v1.CatchUpStatus.$Properties[];
 
             /**
@@ -7650,7 +7702,7 @@ export namespace lol {
             /** Properties of a MembershipStatus. */
             interface $Properties {
 
-                /** Of the configuration's entry. */
+                /** Index of the configuration entry. */
                 index?: (number|null);
 
                 /** MembershipStatus committed */
@@ -7659,10 +7711,10 @@ export namespace lol {
                 /** MembershipStatus joint */
                 joint?: (boolean|null);
 
-                /** At most 1,024, as of those that follow. */
+                /** At most 1,024, like the following lists. */
                 members?: (lol.v1.MemberStatus.$Properties[]|null);
 
-                /** At the leader: who has to catch up before the change under way can go on. */
+                /** At the leader: the members that must catch up before the current change can continue. */
                 catchingUp?: (lol.v1.CatchUpStatus.$Properties[]|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -7680,7 +7732,7 @@ export namespace lol {
         interface ICatchUpStatus extends lol.v1.CatchUpStatus.$Properties {
         }
 
-        /** One on the way to a vote: it has the log up to `match_index`, and this round ends at `target`. */
+        /** A learner that is catching up for promotion. It has the log up to `match_index`, and this round ends at `target`. */
         class CatchUpStatus {
 
             /**
@@ -7795,10 +7847,10 @@ export namespace lol {
             /** Present at the leader. */
             replication?: (lol.v1.Replication.$Properties|null);
 
-            /** The cluster versions that its build knows, as it said when it was last connected; absent where it never was. */
+            /** The cluster versions that the peer reported when it last connected; absent if it never has. */
             versions?: (lol.v1.VersionRange.$Properties|null);
 
-            /** Its data directory is refused: the asked node has met a later start of it. */
+            /** The peer's data directory is rejected as a stale copy: this node has seen a later start of it. */
             oldCopy: boolean;
 
             /**
@@ -7840,10 +7892,10 @@ export namespace lol {
                 /** Present at the leader. */
                 replication?: (lol.v1.Replication.$Properties|null);
 
-                /** The cluster versions that its build knows, as it said when it was last connected; absent where it never was. */
+                /** The cluster versions that the peer reported when it last connected; absent if it never has. */
                 versions?: (lol.v1.VersionRange.$Properties|null);
 
-                /** Its data directory is refused: the asked node has met a later start of it. */
+                /** The peer's data directory is rejected as a stale copy: this node has seen a later start of it. */
                 oldCopy?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -7866,7 +7918,7 @@ export namespace lol {
             /** REPLICATION_STATE_REPLICATE value */
             REPLICATION_STATE_REPLICATE = 2,
 
-            /** What it lacks is compacted: it fetches a snapshot. */
+            /** The peer is fetching a snapshot, because the entries that it needs are compacted. */
             REPLICATION_STATE_SNAPSHOT = 3
         }
 
@@ -7904,16 +7956,19 @@ export namespace lol {
             /** Replication inflightBytes. */
             inflightBytes: number;
 
-            /** Milliseconds since the peer was last heard from in this term. */
+            /** Milliseconds since the peer's last message in this term. */
             lastContact: number;
 
-            /** In state SNAPSHOT: the one that was offered. */
+            /** In state SNAPSHOT: the offered snapshot. */
             snapshot?: (lol.v1.OfferedSnapshot.$Properties|null);
 
-            /** Milliseconds from the beginning of a round of heartbeats to its answer, the last time; absent before the first. */
+            /**
+             * Milliseconds from the start of a heartbeat round to the peer's response, as last measured; absent before the
+             * first.
+             */
             roundTrip?: (number|null);
 
-            /** How unusual its silence is; absent where it is not known well enough. */
+            /** The failure detector's suspicion of the peer; absent if there are too few samples. */
             phi?: (number|null);
 
             /**
@@ -7955,16 +8010,19 @@ export namespace lol {
                 /** Replication inflightBytes */
                 inflightBytes?: (number|null);
 
-                /** Milliseconds since the peer was last heard from in this term. */
+                /** Milliseconds since the peer's last message in this term. */
                 lastContact?: (number|null);
 
-                /** In state SNAPSHOT: the one that was offered. */
+                /** In state SNAPSHOT: the offered snapshot. */
                 snapshot?: (lol.v1.OfferedSnapshot.$Properties|null);
 
-                /** Milliseconds from the beginning of a round of heartbeats to its answer, the last time; absent before the first. */
+                /**
+                 * Milliseconds from the start of a heartbeat round to the peer's response, as last measured; absent before the
+                 * first.
+                 */
                 roundTrip?: (number|null);
 
-                /** How unusual its silence is; absent where it is not known well enough. */
+                /** The failure detector's suspicion of the peer; absent if there are too few samples. */
                 phi?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -8000,7 +8058,7 @@ export namespace lol {
             /** OfferedSnapshot size. */
             size: number;
 
-            /** Bytes that the peer has of it, as it last said. */
+            /** Bytes that the peer last reported as received. */
             received: number;
 
             /**
@@ -8033,7 +8091,7 @@ export namespace lol {
                 /** OfferedSnapshot size */
                 size?: (number|null);
 
-                /** Bytes that the peer has of it, as it last said. */
+                /** Bytes that the peer last reported as received. */
                 received?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */

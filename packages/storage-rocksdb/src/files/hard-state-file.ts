@@ -238,11 +238,11 @@ async function readPairs(
   handle: FileHandle,
   visit: (slotNumber: number, first: Buffer, second: Buffer) => void,
 ): Promise<void> {
-  let place = 0;
+  let nextSlot = 0;
   for (;;) {
-    const pages = await readUpTo(handle, READ_PAGES * PAGE_BYTES, (HEADER_PAGES + 2 * place) * PAGE_BYTES);
+    const pages = await readUpTo(handle, READ_PAGES * PAGE_BYTES, (HEADER_PAGES + 2 * nextSlot) * PAGE_BYTES);
     for (let at = 0; at < pages.length; at += 2 * PAGE_BYTES) {
-      visit(place++, pages.subarray(at, at + PAGE_BYTES), pages.subarray(at + PAGE_BYTES, at + 2 * PAGE_BYTES));
+      visit(nextSlot++, pages.subarray(at, at + PAGE_BYTES), pages.subarray(at + PAGE_BYTES, at + 2 * PAGE_BYTES));
     }
     if (pages.length < READ_PAGES * PAGE_BYTES) return;
   }

@@ -18,18 +18,18 @@ export function* sortedIndexes(numbers: Float64Array, largest: number): Stepwise
     const digitOf = (index: number): number => Math.floor((numbers[index] as number) / unit) % RADIX;
     // After the prefix sum below, the output position of the first number with each digit.
     const starts = new Uint32Array(RADIX + 1);
-    for (const place of order) {
-      const digit = digitOf(place);
+    for (const position of order) {
+      const digit = digitOf(position);
       starts[digit + 1] = (starts[digit + 1] as number) + 1;
       if (budget.spend(NUMBER_BYTES)) yield;
     }
     for (let digit = 0; digit < RADIX; digit++)
       starts[digit + 1] = (starts[digit + 1] as number) + (starts[digit] as number);
-    for (const place of order) {
-      const digit = digitOf(place);
+    for (const position of order) {
+      const digit = digitOf(position);
       const to = starts[digit] as number;
       starts[digit] = to + 1;
-      next[to] = place;
+      next[to] = position;
       if (budget.spend(NUMBER_BYTES)) yield;
     }
     [order, next] = [next, order];

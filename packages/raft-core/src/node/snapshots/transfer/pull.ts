@@ -130,7 +130,7 @@ export class Pull {
       return;
     }
     const lost = this.#requests.filter((request) => request.bytes === undefined && now >= this.#lostAt(request));
-    for (const asked of lost) this.#request(asked, now);
+    for (const each of lost) this.#request(each, now);
     if (lost.length > 0) this.#retransmitTimeout = Math.min(this.#retransmitTimeout * 2, MAX_RETRANSMIT_MS);
     while (this.#requests.length < WINDOW && this.#next < this.#source.size && now >= this.#notBefore) {
       const length = Math.min(MAX_CHUNK_BYTES, this.#source.size - this.#next);

@@ -1,0 +1,118 @@
+import type { NodeId, NodeStatus } from '@lolraft/raft-core';
+import { memberRole, membershipLines } from './membership-text.js';
+import { peerLines } from './peer-table.js';
+import type { NodeResponse, Survey } from './survey.js';
+import { table } from '../table.js';
+
+const HEADER = [
+  ...['NODE', 'ADDRESS', 'MEMBER', 'STORE', 'ROLE', 'TERM', 'LEADER'],
+  ...['COMMIT', 'APPLIED', 'LAST', 'SNAPSHOT', 'NOTE'],
+];
+/** Enough of a store's id to tell two apart. */
+const STORE_DIGITS = 8;
+/** A node that is refused runs on only if it refuses the others too. Either side may have the originals. */
+const REFUSED_BUT_RUNNING =
+  'another node takes its data directory for an old copy: remove nothing, and read docs/runbooks/damaged-directory.md';
+
+/** Formats one row per node, then the membership, then the leader's replication progress. */
+export function statusTable({ answers, best }: Survey): string {
+  const membership = best?.membership;
+  const refused = oldCopies(answers);
+  const rows = table([HEADER, ...answers.map((response) => row(response, best, refused))]);
+  const lines = membership === undefined ? [] : membershipLines(membership);
+  const clusters = clustersOf(answers);
+  const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
+  const warning = clusters.size > 1 ? [`the nodes belong to different clusters: ${named.join('; ')}`] : [];
+  return [rows, ...warning, ...lines, ...(best === undefined ? [] : peerLines(best))].join('\n');
+}
+
+/** The nodes that have responded, by their cluster. */
+function clustersOf(responses: readonly NodeResponse[]): Map<string, NodeId[]> {
+  const clusters = new Map<string, NodeId[]>();
+  for (const { id, clusterId } of responses.flatMap((response) => ('status' in response ? response.status : [])))
+    clusters.set(clusterId, [...(clusters.get(clusterId) ?? []), id]);
+  return clusters;
+}
+
+/** Members whose data directory a peer refuses. Most of them stop at once, so only their peers can report why. */
+function oldCopies(responses: readonly NodeResponse[]): ReadonlySet<NodeId> {
+  const peers = responses.flatMap((response) => ('status' in response ? response.status.peers : []));
+  return new Set(peers.flatMap(({ id, oldCopy }) => (oldCopy === true ? id : [])));
+}
+
+function oldCopyNote(id: NodeId | undefined, best: NodeStatus | undefined): string {
+  // `replace` needs a leader.
+  const advice = best?.role !== 'leader' ? 'read docs/runbooks/damaged-directory.md' : `run "raftctl replace ${id}"`;
+  return `its data directory is an old copy: ${advice}`;
+}
+
+function row(response: NodeResponse, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
+  const membership = best?.membership;
+  if ('error' in response) {
+    const member = membership?.members.find(({ id }) => id === response.id);
+    const known = [
+      response.id ?? '?',
+      response.endpoint,
+      member?.role ?? '',
+      member?.store?.slice(0, STORE_DIGITS) ?? '',
+    ];
+    const { code, message } = response.error;
+    const isRefused = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
+    const isOldCopy = response.id !== undefined && refused.has(response.id);
+    const note = isOldCopy
+      ? oldCopyNote(response.id, best)
+      : code === 'UNAUTHENTICATED'
+        ? `${message}: show a token (--token-file)`
+        : message;
+    return [...known, isRefused ? 'refused' : 'unreachable', '', '', '', '', '', '', note];
+  }
+  const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
+    response.status;
+  const { divergence } = response.status;
+  return [
+    id,
+    response.endpoint,
+    memberRole(membership, id),
+    storeId.slice(0, STORE_DIGITS),
+    failure === undefined ? (divergence?.repairing === true ? `${role}, in repair` : role) : 'stopped',
+    String(term),
+    leader ?? '-',
+    String(commitIndex),
+    String(appliedIndex),
+    String(lastIndex),
+    snapshot.activity === 'idle' ? String(snapshotIndex) : `${snapshotIndex}, ${snapshot.activity}`,
+    failure ??
+      (refused.has(id) ? REFUSED_BUT_RUNNING : undefined) ??
+      divergence?.message ??
+      snapshot.failure ??
+      [diskNote(response.status), ...serverNotes(response.status)].filter(Boolean).join('; '),
+  ];
+}
+
+function diskNote({ disk }: NodeStatus): string {
+  return disk === undefined || disk.state === 'ok' ? '' : `the disk is ${disk.state}`;
+}
+
+/** A server's warnings about its certificates, access file and app. */
+function serverNotes({ settings }: NodeStatus): string[] {
+  return settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
+}
+
+/** The JSON form: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
+export function responseToJson(response: NodeResponse): object {
+  if ('status' in response) return response;
+  const { endpoint, id, error } = response;
+  return { endpoint, id, error: { code: error.code, message: error.message } };
+}
+
+/** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has not diverged. */
+export function isHealthy(responses: readonly NodeResponse[]): boolean {
+  return (
+    clustersOf(responses).size === 1 &&
+    oldCopies(responses).size === 0 &&
+    responses.every(
+      (response) => 'status' in response && (response.status.failure ?? response.status.divergence) === undefined,
+    ) &&
+    responses.some((response) => 'status' in response && response.status.role === 'leader')
+  );
+}

@@ -1,0 +1,97 @@
+import { mutantsOf, type Mutant } from '../mutant.js';
+
+const core = mutantsOf('packages/raft-core/src');
+const kvs = mutantsOf('apps/kvs/src');
+const IN_TIME = 'one call never stops a node';
+const PAST = 'kvs: a read of the past sees what was there';
+const QUOTA = 'kvs: a full state takes deletes, and no node dies of it';
+
+/** Faults by which a valid call stalls a node, or a large state crashes it. */
+export const SIZE: readonly Mutant[] = [
+  core(
+    'what-no-message-can-bring-is-sent-for-ever',
+    'an entry over the limits reaches everybody by a snapshot',
+    'consensus/replication/replication',
+    'if (byteLength <= s.maxMessageBytes) return true;',
+    'if (byteLength > 0) return true;',
+  ),
+  core('a-long-answer-is-made-in-one-go', IN_TIME, 'node/app/steps', 'if (clock.now() >= end) return undefined;', ''),
+  core(
+    'all-reads-that-are-ready-are-answered-in-one-turn',
+    IN_TIME,
+    'node/group/group-reads',
+    'this.#queryReady(host.now() + SLICE_MS);',
+    'this.#queryReady(Infinity);',
+  ),
+  core(
+    'the-app-works-for-those-who-have-gone',
+    IN_TIME,
+    'node/group/group-reads',
+    'if (this.#queue.isRunning(read)) {\n        try {',
+    'if (read.deadline > 0) {\n        try {',
+  ),
+  core(
+    'answers-without-a-place-are-made-all-the-same',
+    IN_TIME,
+    'node/group/group-reads',
+    '?? read.caller.room?.();',
+    '?? undefined;',
+  ),
+  kvs(
+    'a-query-goes-on-with-what-is-applied-meanwhile',
+    'port: an answer is of one state',
+    'machine/app',
+    'if (this.#store === store) this.#store = store.clone();',
+    '',
+  ),
+  kvs(
+    'a-key-of-the-past-has-its-value-of-now',
+    PAST,
+    'machine/history/revision-view',
+    'const version = this.#store.history.at(newest, this.#revision);',
+    'const version = newest;',
+  ),
+  kvs(
+    'keys-of-the-past-are-skipped',
+    PAST,
+    'machine/history/revision-view',
+    'if (this.count({ from, to: next }) > 0) high = middle;',
+    'if (this.count({ from, to: next }) > 1) high = middle;',
+  ),
+  kvs('a-full-state-takes-no-deletes', QUOTA, 'machine/quota', 'if (growth === 0) return;', ''),
+  kvs(
+    'what-is-on-its-way-into-the-log-takes-no-room',
+    QUOTA,
+    'machine/quota',
+    'used + this.#reserved + this.#reservedBefore + growth',
+    'used + growth',
+  ),
+  kvs(
+    'a-put-is-let-in-although-history-frees-too-little',
+    QUOTA,
+    'machine/quota',
+    'missing > 0 && !this.#freeSpace(missing)',
+    'missing > 0 && this.#freeSpace(missing)',
+  ),
+  kvs(
+    'a-restored-store-gives-revisions-of-the-old-one-again',
+    'kvs: revisions never repeat, also over a restore',
+    'machine/state/store',
+    'yield* this.compact(revision, budget);',
+    'yield* this.compact(0, budget);',
+  ),
+  kvs(
+    'a-second-restore-repeats-the-revisions-of-the-first',
+    'kvs: revisions never repeat, also over a restore',
+    'machine/state/new-revisions',
+    'time > revision ? time :',
+    'time > revision ? revision + GAP :',
+  ),
+  core(
+    'a-leader-that-fails-after-a-restore-loses-the-command',
+    'kvs: revisions never repeat, also over a restore',
+    'consensus/election/first-entries',
+    'log.lastTerm - before >= RESTORE_TERM_GAP',
+    'log.lastTerm - before < 0',
+  ),
+];
