@@ -65,6 +65,7 @@ const program = new Command('mutants')
   .option('--budget <seconds>', 'begin no further mutant after this time', positive)
   .option('--all', 'run every suite to its end on every mutant, not only up to the first kill', false)
   .option('--write', 'store the results in tools/mutants/record.json', false)
+  .helpOption('-h, --help', 'print this help')
   .option('--list', 'print the mutants and what they break, and run nothing', false)
   .option('--json', 'print what was found as JSON; progress goes to the standard error', false)
   .addHelpText(

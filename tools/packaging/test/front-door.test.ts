@@ -1,6 +1,15 @@
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -159,6 +168,9 @@ describe('a first install', function () {
 
   it('builds no more than a cluster needs at the first npm start in a clone', () => {
     symlinkSync(path.join(root, 'node_modules'), path.join(clone, 'node_modules'));
+    // The clone has only what an install needs, and npm start also runs the demo.
+    for (const part of ['tools/demo/package.json', 'tools/demo/src'])
+      cpSync(path.join(root, part), path.join(clone, part), { recursive: true });
     const start = ['start', '--silent', '--', '--help'];
     const { status, stdout, stderr } = spawnSync('npm', start, { cwd: clone, env, encoding: 'utf8' });
     expect([status, stderr]).to.deep.equal([0, 'building the key-value server\n']);
