@@ -20,10 +20,7 @@ function counter(): GroupOptions {
 }
 
 await using host = await RaftHost.start({
-  id: 'n1',
-  members,
-  initial: 'new' as const,
-  cluster: { name: 'shop', token: 'readme' },
+  ...{ id: 'n1', members, initial: 'new' as const, cluster: { name: 'shop', token: 'readme' } },
   groups: {}, // All of them are created while the host runs.
   storedGroups: counter, // How those of former runs start again.
   transport: new WsTransport({ listen: '127.0.0.1:7001' }),

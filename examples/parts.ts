@@ -29,10 +29,7 @@ async function totalOf(snapshot?: StoredSnapshot): Promise<number> {
 const id = process.argv[2] ?? 'n1';
 const members = [1, 2, 3].map((n) => ({ id: `n${n}`, address: `ws://127.0.0.1:${7000 + n}` }));
 await using node = await RaftNode.start({
-  id,
-  members,
-  initial: 'new' as const,
-  cluster: { name: 'counter', token: 'readme' },
+  ...{ id, members, initial: 'new' as const, cluster: { name: 'counter', token: 'readme' } },
   app: typedApp(new Counter(), jsonCodec<Add, number, 'total'>()),
   transport: new WsTransport({ listen: `127.0.0.1:${7000 + Number(id.slice(1))}` }),
   storage: await openStorage(`data/${id}`),
