@@ -25,10 +25,7 @@ const endpoints = members.map(({ address }) => address);
 const hosts = await Promise.all(
   members.map(async ({ id, address }) =>
     ShardHost.start({
-      id,
-      members,
-      initial: 'new' as const,
-      cluster: { name: 'stock', token: 'readme' },
+      ...{ id, members, initial: 'new' as const, cluster: { name: 'stock', token: 'readme' } },
       app: hostShardedApp(sharded),
       transport: new WsTransport({ listen: address.replace('ws://', '') }),
       storage: await openStorage(`data/stock-${id}`),
