@@ -164,6 +164,9 @@ describe('the backup of a sharded service', function () {
     await using service = await new MapService().start(HOSTS, { restore: sourceOf(file), cuts: () => ['g'] });
     await using admin = adminOf(service);
     const before = await service.until('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    // An automatic repair could renew the member before its group refuses the new store.
+    await service.until('it has a policy', ({ policy }) => policy !== undefined);
+    await admin.configure({ automatic: false });
     await service.write({ op: 'put', key: 'fig', value: 'new' });
     const id = service.hosts.get('h1')?.host.clusterId ?? '';
     const loseDisk = async (options: Partial<ShardHostOptions>): Promise<void> => {
