@@ -164,6 +164,9 @@ describe('the backup of a sharded service', function () {
     await using service = await new MapService().start(HOSTS, { restore: sourceOf(file), cuts: () => ['g'] });
     await using admin = adminOf(service);
     const before = await service.until('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    // An automatic repair could renew the member before its group refuses the new store.
+    await service.until('it has a policy', ({ policy }) => policy !== undefined);
+    await admin.configure({ automatic: false });
     await service.write({ op: 'put', key: 'fig', value: 'new' });
     const id = service.hosts.get('h1')?.host.clusterId ?? '';
     const loseDisk = async (options: Partial<ShardHostOptions>): Promise<void> => {
@@ -177,11 +180,7 @@ describe('the backup of a sharded service', function () {
     expect((await service.client.map()).hosts.h3).to.deep.equal(before.hosts.h3);
 
     await loseDisk({ restore: sourceOf(file) });
-    // The automatic repair may renew the member before its group refuses the new store.
-    const host = service.hosts.get('h3')?.host;
-    const isRenewed = () =>
-      host?.group('main').consensusState.configuration.voters.some(({ store }) => store === host.storeId) === true;
-    await until(() => lines.some((line) => line.includes('group main has stopped')) || isRenewed(), 'h3 is noticed');
+    await logged('group main has stopped');
     await admin.renew('h3', { timeout: 60_000 });
     const query = mapCodec.query.encode({ key: 'fig' });
     const local = await service.hosts.get('h3')?.host.group('main').read(query);
