@@ -489,7 +489,8 @@ export class Consensus {
     }
     const newer = provenTerm(m) > s.term;
     if (isForeignStore(s, from, store) && !newer) {
-      // Any sender gets a response (rule 8), but votes count only from the bound store (rule 19).
+      // Requests get a response whichever store sends them (rule 8), but responses count only if they come from the
+      // bound store (rule 19).
       if (s.leadership !== undefined) {
         refuseStore(s, s.leadership, from);
         return;

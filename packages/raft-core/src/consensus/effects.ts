@@ -120,7 +120,8 @@ export type Input =
   | { readonly type: 'snapshotProgress'; readonly now: number; readonly received: number }
   /**
    * The snapshot of a `fetchSnapshot` effect is in the local store and verified. `record` has the local tag. The
-   * applier is paused and no log read is in flight until `installSnapshot` or `dropSnapshot`.
+   * driver must keep the applier paused and idle, with no log read in flight, until `installSnapshot` or
+   * `dropSnapshot`.
    */
   | { readonly type: 'snapshotFetched'; readonly now: number; readonly record: TaggedRecord }
   /** The snapshot could not be fetched. */

@@ -113,7 +113,7 @@ function nextRoundAt(
   return (next + ((phase + stride - (next % stride)) % stride)) * heartbeatInterval;
 }
 
-/** Stops, resumes or advances the heartbeat timer. Runs after every input. */
+/** Stops or resumes heartbeats, or reschedules the next round. Runs after every input. */
 export function scheduleHeartbeats(s: ConsensusState, l: Leadership): void {
   const stride = heartbeatStride(s, l);
   const postponedTo = stride === 1 ? -Infinity : nextRoundAt(s, l.roundBeganAt, stride);

@@ -214,7 +214,10 @@ export class ConsensusState {
   readonly phi: PhiDetector;
 
   now: number;
-  /** When this node started. A voter assumes a lost promise for one `electionTimeoutMin` after that (rule 9). */
+  /**
+   * When this node started. A restart may have erased a promise to a leader, so a voter stays sticky for one
+   * `electionTimeoutMin` from this time (rule 9).
+   */
   readonly startedAt: number;
 
   term: number;
@@ -545,7 +548,7 @@ export class ConsensusState {
     });
   }
 
-  /** Writes notes that were deferred to the first hard state. Called if an election round passes without one. */
+  /** Writes the notes that `noteStart` deferred. Called if a pre-vote is retried with no hard state written yet. */
   writeOwedNotes(): void {
     if (this.#hasDirtyNotes) this.writeNotes();
   }
@@ -669,7 +672,7 @@ export class ConsensusState {
     this.emit({ type: 'contacts', members });
   }
 
-  /** Stops the group on this node, once entries up to `after` are applied. */
+  /** Stops the group on this node, once the committed entries up to `after` are applied. */
   stop(error: RaftError, after: number): void {
     this.stopped = true;
     this.emit({ type: 'stop', error, after });

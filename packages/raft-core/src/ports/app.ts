@@ -143,9 +143,9 @@ export interface RaftApp {
   wantsSnapshot?(): boolean;
 
   /**
-   * Called before a command is appended. Throw to reject it. This keeps commands out of the log that `apply`, or a
-   * member with an older build, could not decode (see `requireClusterVersion`). The caller owns the bytes, so copy
-   * them to keep them after the call.
+   * Called before a command is appended. Throw to reject it. Reject every command that `apply`, or a member with an
+   * older build, could not decode (see `requireClusterVersion`), so that it never enters the log. The caller owns the
+   * bytes: copy any that are needed after the call.
    */
   validate?(payload: Uint8Array, info: ValidationInfo): void;
 

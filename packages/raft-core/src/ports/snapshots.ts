@@ -40,7 +40,10 @@ export interface ListedSnapshot {
  * writer has ended, `write` and `commit` reject with `InvalidArgumentError`.
  */
 export interface SnapshotWriter {
-  /** The position of the first `write`. Above 0 if `create` resumed an earlier writer of the same name. */
+  /**
+   * The number of bytes already stored, after which the first `write` continues. Above 0 only if `create` resumed an
+   * earlier writer of the same name.
+   */
   readonly offset: number;
   /**
    * Appends bytes. Resolves when the writer can accept more, which bounds memory, and the chunk may then be reused.

@@ -73,7 +73,7 @@ export interface StorageCapabilities {
  *
  * An implementation may assume that:
  * - only one `write` runs at a time, and none during `load`, `bind` or `removeGroup`;
- * - a `read` during a `write` covers only entries of completed writes that this write does not remove;
+ * - a `read` may overlap a `write`, but only for entries that are already written and are not being removed;
  * - nothing is called after `close`;
  * - indexes and terms are safe integers, and batches are verified and immutable.
  *
@@ -85,7 +85,7 @@ export interface RaftStorage {
 
   /**
    * Returns the state after the last acknowledged write. A write in flight at a crash is present completely or not at
-   * all, except that its hard states may be present alone: they may be written first, never last.
+   * all, except that its hard states may be present without its other parts. The reverse must never happen.
    * @throws {CorruptionError} if acknowledged state is damaged or missing. It never returns less than was
    * acknowledged.
    */
@@ -115,8 +115,8 @@ export interface RaftStorage {
   writeNotes?(notes: Uint8Array): Promise<void>;
 
   /**
-   * Optional. Records that entries up to `index` are committed and durable in this store. The index may be persisted
-   * lazily, within a second and on close. Never throws.
+   * Optional. Records that entries up to `index` are committed, and durable in this store. The index itself need not
+   * be durable at once: persisting it a second later, and on close, is enough. Never throws.
    */
   noteCommit?(group: GroupId, index: number): void;
 
@@ -128,8 +128,8 @@ export interface RaftStorage {
   read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch>;
 
   /**
-   * Optional. Loads one group like `load`, or returns undefined if it does not exist. Never called during a write to
-   * that group. Without it, restarting a stopped group requires restarting its host.
+   * Optional. Loads one group like `load`, or returns undefined if it does not exist. May be called at any time,
+   * except during a write to that group. Without it, restarting a stopped group requires restarting its host.
    */
   loadGroup?(group: GroupId): Promise<StoredGroup | undefined>;
 

@@ -87,7 +87,8 @@ export interface TransportHandlers {
   onMessages(from: PeerIdentity, envelopes: readonly ReceivedEnvelope[]): void;
   /**
    * Whether the cluster has bound this store to the peer's id. If clusters are mixed up, two nodes may claim one id. A
-   * connection to the bound store then always wins over the other. If absent, no store counts as bound.
+   * connection to the bound store then replaces one to another store, and is never replaced by it. If absent, no store
+   * counts as bound.
    */
   knows?(peer: PeerIdentity): boolean;
   /** A connection has completed its handshake. If it replaces an old one, `onPeerDown` is called first. */
@@ -160,7 +161,7 @@ export interface TransportCapabilities {
 /**
  * Carries messages between peers and calls from clients. Peer messages may be lost but not duplicated, and are ordered
  * per connection and class (see `classOf`). `control` overtakes `bulk`, and both overtake `background`, but `bulk`
- * never starves it. Each class has a bounded queue, and excess messages are dropped and counted.
+ * never starves `background`. Each class has a bounded queue, and excess messages are dropped and counted.
  */
 export interface Transport {
   readonly capabilities: TransportCapabilities;
@@ -243,8 +244,8 @@ export interface ClientConnection {
   /** Ends when the server ends it, when the caller leaves the loop, or when `signal` fires; throws as `call` does. */
   stream(request: StreamRequest, options?: CallOptions): AsyncIterable<StreamItem>;
   /**
-   * Sends `messages` while yielding responses. Starts when iterated, and ends like `stream`, even if `messages` has
-   * not ended. Absent if the transport does not support it.
+   * Sends `messages` while yielding responses. Starts when iterated. Like `stream`, it ends when the responses end,
+   * even if `messages` has not. Absent if the transport does not support it.
    *
    * A message is pulled only when the node has capacity, and is copied or encoded before the next is pulled. `return`
    * is called on `messages` when the call ends. An error from `messages` ends the call and is rethrown here.

@@ -6,7 +6,8 @@ import { SequenceMap } from './sequence-map.js';
 const OVERHEAD_BYTES = 64;
 
 /**
- * A session's responses by sequence number, oldest first. Copy-on-write: mutated only in the epoch that created it.
+ * A session's responses by sequence number, oldest first. Frozen views share the map, so it is copy-on-write: mutated
+ * only in the epoch that created it.
  */
 type Responses = SequenceMap<Uint8Array>;
 
@@ -106,7 +107,7 @@ export class ResponseCache {
       this.#evictFrom(session);
   }
 
-  /** Enforces the total limit, starting with the least recently active session. */
+  /** Enforces the total limit, starting with the least recently active session, which is least likely to retry. */
   #evictOldest(): void {
     while (this.#bytes > this.#settings.maxResponseBytes) {
       const { first } = this.#order;

@@ -35,7 +35,7 @@ export type EntryDecision =
   | { readonly type: 'done' }
   /** The command was applied before, at `index`. */
   | { readonly type: 'duplicate'; readonly index: number }
-  /** The entry is rejected. */
+  /** The entry is rejected, and the app never sees it. */
   | { readonly type: 'refused'; readonly error: RaftError };
 
 const APPLY: EntryDecision = { type: 'apply' };
@@ -51,7 +51,10 @@ export interface SessionState {
   readonly applied: Map<number, number>;
 }
 
-/** The registry's form of `SessionState`. Copy-on-write: mutated only in the epoch that created it. */
+/**
+ * The registry's form of `SessionState`. Frozen views share it, so it is copy-on-write: mutated only in the epoch that
+ * created it.
+ */
 interface HeldState extends Omit<SessionState, 'applied'> {
   readonly applied: SequenceMap<number>;
 }

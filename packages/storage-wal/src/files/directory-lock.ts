@@ -105,7 +105,7 @@ export class DirectoryLock {
       return lock;
     } catch (error) {
       await lock.release();
-      // Restore the directory, so that another storage can use it.
+      // Remove the new lock folder, so that another storage can use the directory.
       if (created !== undefined && error instanceof NoSocketsError) await rmdir(folder).catch(ignoreMissing);
       throw error;
     }

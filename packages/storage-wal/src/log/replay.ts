@@ -41,7 +41,7 @@ export interface Replayed {
 
 /**
  * Reads and verifies the entire log.
- * @param marked The last write that the log must contain.
+ * @param marked The log must extend at least to this write.
  * @throws {CorruptionError} if an acknowledged write is damaged or missing.
  */
 export async function replay(folder: SegmentFolder, marked: Acknowledged): Promise<Replayed> {

@@ -137,7 +137,8 @@ export class SegmentedLog {
     const draft = this.#draft;
     draft.begin(this.#end);
     for (const change of moved) draft.add(change);
-    // If one write relocated and then replaced entries in the same record, a read would find the stale copy first.
+    // Keep relocated entries in a separate record. This write may also replace them, and a read takes the first copy
+    // in a record, which would be the stale one.
     draft.separate();
     for (const change of changes) draft.add(change);
     const { buffers, length, end, placed } = draft.finish();
@@ -165,7 +166,7 @@ export class SegmentedLog {
       draft.add({ change: log.describe(), bytes: [] });
       if (++described % GROUPS_PER_SLICE === 0) await setImmediate();
     }
-    // Repeat the removals, or they would be forgotten when the old segments are deleted.
+    // Repeat the removals, or the ids of removed groups could be reused once the old segments are deleted.
     for (const group of this.groups.removed) draft.add({ change: { group, isRemoved: true }, bytes: [] });
     const { buffers, end } = draft.finish();
     await this.#preallocating;

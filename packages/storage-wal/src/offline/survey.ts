@@ -26,7 +26,7 @@ export interface Surveyed {
 
 /**
  * Reads a log like `replay`, but continues past damage. Read-only.
- * @param marked The last write that the log must contain.
+ * @param marked The log must extend at least to this write.
  */
 export async function surveyLog(folder: SegmentFolder, marked: Acknowledged): Promise<Surveyed> {
   const survey = new Survey(folder, marked);

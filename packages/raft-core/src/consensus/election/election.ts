@@ -92,8 +92,8 @@ function isUpToDate(s: ConsensusState, lastTerm: number, lastIndex: number): boo
  * Handles the election timeout. If the timer fired late, a local stall may explain the silence, so the leader gets one
  * more heartbeat interval, once.
  *
- * A node whose disk is stalled or full does not campaign (rules 10, 17). Nodes with free space do not need the vote of
- * a log that is longer only in memory.
+ * A node whose disk is stalled or full is unfit to lead, and does not campaign (rules 10, 17). Its log may be the
+ * longest only in memory, but a majority with working disks can elect a leader without its vote.
  */
 export function onElectionTimeout(s: ConsensusState): void {
   const { heartbeatInterval } = s.options;

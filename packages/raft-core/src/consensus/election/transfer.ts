@@ -142,7 +142,8 @@ export function transferDeadline(s: ConsensusState, l: Leadership): number {
 
 /**
  * A leader with a full disk rejects writes but keeps serving reads, because the other disks may be full too (rule 17).
- * If entries commit that it could not store, a majority has space, and it transfers leadership to one of them.
+ * If entries that the leader could not store are committed anyway, a majority has space, and the leader transfers
+ * leadership to a voter of that majority.
  */
 export function transferIfDiskFull(s: ConsensusState, l: Leadership): void {
   const { durableIndex } = s.log;

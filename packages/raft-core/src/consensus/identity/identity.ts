@@ -22,7 +22,7 @@ export function withKnownStores(
   // This runs after every input while a member is unbound, so iterate the lists without merging them.
   for (const list of [configuration.voters, configuration.outgoing, configuration.learners])
     for (const { id, store } of list) {
-      // Bind a peer only after it has responded as a follower. A peer with a seat in another cluster does not.
+      // Bind a peer only after it has responded as a follower. A peer with a seat in another cluster never does so.
       const known =
         id === s.identity.node
           ? s.identity.store

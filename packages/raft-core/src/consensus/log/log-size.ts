@@ -3,7 +3,7 @@ import type { EntryBatch } from '../../model/entry-batch.js';
 /** Bytes between two marks. */
 const MARK_INTERVAL_BYTES = 64 * 1024;
 
-/** Splits a batch into views of at most `MARK_INTERVAL_BYTES` bytes, with at least one entry each. */
+/** Splits a batch into views of at most `MARK_INTERVAL_BYTES` bytes. A larger entry gets a view of its own. */
 export function* splitBatch(batch: EntryBatch): Iterable<EntryBatch> {
   if (batch.byteLength <= MARK_INTERVAL_BYTES) {
     if (batch.count > 0) yield batch;

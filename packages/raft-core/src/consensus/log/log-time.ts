@@ -26,7 +26,10 @@ export function countLeadership(s: ConsensusState, until: number, limit = Infini
   s.idleCountedAt = until;
 }
 
-/** Counts the time up to a message from the leader. Capped, because after a long silence the message may be old. */
+/**
+ * Counts the time up to a message from the leader. After a long silence the message may be old, so the time is capped,
+ * unless the follower rests and the leader's host has vouched for the leader.
+ */
 export function countLeaderContact(s: ConsensusState): void {
   countLeadership(s, s.now, s.atRest ? Infinity : s.options.electionTimeoutMax);
 }

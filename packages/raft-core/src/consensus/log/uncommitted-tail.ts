@@ -3,10 +3,11 @@ import { pushCompact } from '../push-compact.js';
 import { splitBatch } from './log-size.js';
 
 /**
- * The size of the uncommitted part of the log, which limits a leader's appends (rule 18). Every node tracks it,
- * because a new leader inherits the tail of earlier leaders.
+ * The size of the part of the log that is not known to be committed. It limits a leader's appends (rule 18). Every
+ * node tracks it, because a new leader inherits the tail of earlier leaders.
  *
- * Never underestimates. A partly committed or truncated piece counts in full until its remainder is committed.
+ * Never underestimates. A partly committed or truncated piece (see `splitBatch`) counts in full until its remainder is
+ * committed.
  */
 export class UncommittedTail {
   #parts: { readonly first: number; last: number; readonly bytes: number }[] = [];

@@ -64,8 +64,8 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
 }
 
 /**
- * Fails fast if too many of the resulting voters have been silent to form a majority. New and renewed voters may still
- * connect, so they count here; `confirmNewQuorum` makes the final check.
+ * Fails fast unless a majority of the resulting voters has responded within `electionTimeoutMin`. New and renewed
+ * voters may still connect, so they count as responsive here. `confirmNewQuorum` makes the final check.
  * @throws {QuorumAtRiskError}
  */
 function checkQuorumPossible(s: ConsensusState, l: Leadership, { configuration, renewed }: MembershipGoal): void {

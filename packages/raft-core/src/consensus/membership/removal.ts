@@ -48,7 +48,10 @@ export function stopIfRemoved(s: ConsensusState): void {
   onMemberRemoved(s);
 }
 
-/** Applies the committed entries before stopping, unless the applier is waiting for a snapshot. */
+/**
+ * Applies the committed entries before stopping, unless a snapshot is due to replace the app's state: they might then
+ * never be applied.
+ */
 export function onMemberRemoved(s: ConsensusState): void {
   const replacing = s.needsSnapshot || s.fetching !== undefined || s.installing !== undefined;
   s.stop(new RemovedError(s.identity.node), replacing ? s.appliedIndex : s.commitIndex);

@@ -3,9 +3,9 @@ import type { Progress } from '../replication/progress.js';
 import type { ConsensusState, Leadership } from '../state.js';
 
 /**
- * Companions are the peer hosts whose heartbeats replace those of a quiescent group, and that must be notified when it
- * wakes. A leader's companions are the followers that it has allowed to rest, until its term ends. A follower's
- * companion is its leader, until the leader changes. See `rest.ts`.
+ * Companions are the peer hosts whose keep-alives replace the heartbeats of a quiescent group, and that must be
+ * notified when it wakes. A leader's companions are the followers that it has allowed to rest, until its term ends. A
+ * follower's companion is its leader, until the leader changes. See `rest.ts`.
  */
 
 /**

@@ -15,13 +15,13 @@ import { prefersAnother } from '../election/transfer.js';
  * An active group keeps a few heartbeats to recover from lost messages. An idle group has no timers, messages or
  * writes.
  *
- * This is safe because only two things depend on heartbeats, and neither uses host keep-alives:
+ * This is safe because only two things depend on periodic heartbeats, and neither uses host keep-alives:
  *
  * - Leases (rules 9, 12 and 13) count only from heartbeat rounds that voters have acknowledged. So a resting leader's
  *   lease expires as in a partition, and the next read begins a round that wakes the followers. A resting voter stays
  *   sticky for longer than it promised, never shorter.
  * - Heartbeats carry the commit index (rules 4 and 5). They stop only when all connected followers have the entire log
- *   and have acknowledged a round that commits it. They resume with the next entry.
+ *   and have acknowledged a round that reported it as committed. They resume with the next entry.
  *
  * Votes and logs decide everything else, so only the detection of a failed leader is affected. A follower rests for
  * one leader, in one term and one incarnation of the leader's host. It wakes when:

@@ -9,14 +9,15 @@ type LeaseState = Readonly<
  * The end of the leader lease (thesis §6.4.1; rules 9, 12 and 13): the local time before which no other leader can be
  * elected. `-Infinity` if there is no lease.
  *
- * A voter that acknowledges a round promises not to vote for `electionTimeoutMin` after receiving it, which is after
- * the round began. So if a majority of each half has acknowledged rounds begun at `t` or later, no leader is elected
- * before `t + electionTimeoutMin`, less the allowed clock drift. This holds because:
+ * A voter that acknowledges a round promises not to vote for any candidate during the next `electionTimeoutMin`. That
+ * time counts from the round's arrival, so never from before the round began. If a majority of each half of the
+ * configuration has acknowledged rounds begun at `t` or later, no leader is elected before `t + electionTimeoutMin`,
+ * less the allowed clock drift. This holds because:
  *
- * - The next leader needs one of these voters. No other configuration can elect a leader: the previous one is either
- *   committed, so that every later leader has it, or is a half of this one.
- * - Every response reports the voter's `electionTimeoutMin`. If any voter in this term reports a different value or
- *   none, there is no lease.
+ * - The next leader needs one of these voters. Either this configuration is committed, so that every later leader has
+ *   it, or it shares a half with the previous one, which is committed.
+ * - Every heartbeat response reports the voter's `electionTimeoutMin`. If any voter in this term reports none, or a
+ *   value other than the leader's, there is no lease.
  * - The voter neither votes nor campaigns meanwhile (see `isSticky`). A restart loses the promise, so the voter makes
  *   a new one at startup.
  * - After a closed connection, or after learning the candidate's term, a voter keeps its promise only if it knows that

@@ -5,7 +5,7 @@ const SAMPLES_PER_INTERVAL = 16;
 
 /**
  * The start times of a leader's heartbeat rounds, kept as long as a lease can depend on them. Only a few are recorded
- * per interval. Other rounds get the time of an earlier one, which is conservative.
+ * per heartbeat interval. Other rounds get the time of an earlier one, which can only shorten the lease.
  */
 export class RoundTimes {
   readonly #times: { readonly round: number; readonly at: number }[] = [];

@@ -113,7 +113,7 @@ function sendAppend(s: ConsensusState, to: NodeId, p: Progress, entries: EntryBa
   s.send(to, seat === undefined || (seat === 'taken' && p.state === 'replicate') ? message : { ...message, seat });
 }
 
-/** The highest index sent to all followers in `replicate`. Lagging followers are served from storage anyway. */
+/** The highest index sent to all followers in the `replicate` state. The others are served from storage anyway. */
 export function sentToAll(l: Leadership | undefined): number {
   let index = Infinity;
   for (const p of l?.peers.values() ?? []) if (p.state === 'replicate') index = Math.min(index, p.nextIndex - 1);
@@ -130,7 +130,8 @@ export function onLogRead(s: ConsensusState, l: Leadership, peer: NodeId, batch:
   const p = l.peers.get(peer);
   if (p === undefined || !p.reading) return;
   p.reading = false;
-  // The peer's progress or the term may have changed during the read. Use the batch only if it still fits.
+  // The peer's progress or the term may have changed during the read. Use the batch only if it is still the peer's
+  // next one and matches the log.
   const isNext =
     batch.firstIndex === p.nextIndex &&
     batch.firstIndex > s.log.baseIndex &&
@@ -149,7 +150,7 @@ export function onLogRead(s: ConsensusState, l: Leadership, peer: NodeId, batch:
 export interface RestFlags {
   /** Whether the receivers may rest. */
   readonly mayRest: boolean;
-  /** Whether all followers are up to date. Settled followers then get no heartbeat. */
+  /** Whether all reachable followers are up to date. Settled followers then get no heartbeat. */
   readonly isQuiet: boolean;
 }
 

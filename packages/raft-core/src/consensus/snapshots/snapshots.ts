@@ -92,7 +92,10 @@ function shouldContinueFetch(s: ConsensusState, fetching: Fetching, from: NodeId
   return s.peerStores.has(fetching.from) && isWanted(s, fetching.record);
 }
 
-/** An older snapshot never replaces newer state (rule 14). An unreadable one may be replaced at the same index. */
+/**
+ * An older snapshot never replaces newer state (rule 14). If the local snapshot is unreadable, the app has no state,
+ * so a snapshot with the same index is accepted too.
+ */
 function isWanted(s: ConsensusState, record: SnapshotRecord): boolean {
   if (s.divergence !== undefined) return record.index >= neededIndex(s);
   return s.unreadable ? record.index >= s.snapshot.index : record.index > s.commitIndex;

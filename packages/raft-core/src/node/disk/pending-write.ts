@@ -94,7 +94,10 @@ export class PendingWrite {
     this.addHousekeeping(next.#housekeeping);
   }
 
-  /** Drops the pending entries if the snapshot covers them all: it frees space, and they may not fit on the disk. */
+  /**
+   * Drops the pending entries if the snapshot covers them all. The snapshot frees space, so it must not wait for
+   * entries that may not fit on the disk.
+   */
   #replace(snapshot: SnapshotRecord): void {
     this.#replacement = snapshot;
     const last = this.#entries[this.#entries.length - 1];

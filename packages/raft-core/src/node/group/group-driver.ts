@@ -548,7 +548,10 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     if (effects !== undefined) this.#perform(effects);
   }
 
-  /** Steps consensus and returns the effects. Undefined if the group has stopped, even if this step caused that. */
+  /**
+   * Steps consensus and returns the effects. Returns undefined if the group has stopped. If this step stops the group,
+   * its effects are discarded.
+   */
   #stepConsensus(input: Input): readonly Effect[] | undefined {
     if (this.#failure !== undefined) return undefined;
     this.host.turns.retime(this);

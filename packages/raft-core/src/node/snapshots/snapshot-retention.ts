@@ -107,7 +107,10 @@ export class SnapshotRetention {
     );
   }
 
-  /** Deletes incomplete snapshots before `index`, which a newer fetch cannot use. Restricted like `collect`. */
+  /**
+   * Deletes incomplete snapshots before `index`, which a newer fetch cannot use. As with `collect`, no snapshot may be
+   * written meanwhile.
+   */
   collectPartial(index: number): Promise<void> {
     if (this.#collecting !== undefined) return this.#collecting.done;
     return this.#begin(({ tag, partial }) => partial && (nameOf(tag, this.#deps.owner)?.index ?? index) < index);

@@ -113,7 +113,8 @@ export async function storePieces(
     committing = true;
     return await writer.commit();
   } catch (error) {
-    // A failed commit may still have taken effect. Ignore cleanup errors: leftovers are collected later.
+    // A failed commit may still have taken effect. Ignore cleanup errors: the original error matters more, and
+    // leftovers are collected later.
     await (committing ? writer.suspend() : writer.abort()).catch(() => undefined);
     throw error;
   }

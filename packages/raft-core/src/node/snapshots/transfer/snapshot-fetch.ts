@@ -90,7 +90,10 @@ export class SnapshotFetch {
     return { ...record, tag };
   }
 
-  /** Lets the store copy the resource. No bytes pass through the leader and, if the store can avoid it, this node. */
+  /**
+   * Lets the store copy the resource. The copy never passes through the leader. If the store can copy server-side,
+   * this node reads the bytes only afterwards.
+   */
   async #adopt(): Promise<Fetched | undefined> {
     const { store, owner, clock, consensus } = this.#deps;
     const { record } = this.offered;
