@@ -8,6 +8,6 @@ const start = path.join(__dirname, '../dist/program/start.cjs');
 const run = existsSync(start) ? require(start) : () => import('../dist/src/main.js');
 run().catch((error) => {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
-  console.error(`kvs is not built, or not all that it needs: run "npm run build" in its repository (${error.message})`);
+  console.error(`kvs is not built, or a dependency is not: run "npm run build" in its repository (${error.message})`);
   process.exitCode = 1;
 });

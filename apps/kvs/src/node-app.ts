@@ -105,7 +105,7 @@ function shardsOf(input: RawSettings): number | undefined {
   if (input['shards'] === undefined) return undefined;
   const shards = integer(input, 'shards', 1, MAX_SHARDS);
   if (input['etcdListen'] !== undefined)
-    throw new InvalidArgumentError("etcdListen does not go with shards: etcd's API needs one revision for all keys");
+    throw new InvalidArgumentError("etcdListen cannot be used with shards: etcd's API needs one revision for all keys");
   return shards;
 }
 
@@ -113,7 +113,7 @@ function placementOf(input: RawSettings): { readonly replicas: number | undefine
   const replicas = input['replicas'] === undefined ? undefined : integer(input, 'replicas', 1, MAX_REPLICAS);
   const zone = text(input, 'zone');
   if (input['shards'] === undefined && (replicas !== undefined || zone !== undefined))
-    throw new InvalidArgumentError('replicas and zone go only with shards: without them, each member has all keys');
+    throw new InvalidArgumentError('replicas and zone require shards: without them, each member has all keys');
   if (zone !== undefined && (zone.length === 0 || zone.length > MAX_ZONE))
     throw new InvalidArgumentError(`zone must have 1 to ${MAX_ZONE} characters`);
   return { replicas, zone };

@@ -61,7 +61,7 @@ describe('the quota of the state', () => {
     ];
     expect(free.map(isRefused)).to.deep.equal([false, false, false, false]);
     apply(del('k', 'l'));
-    expect(isRefused(put('a')), 'the past still takes its place').to.equal(true);
+    expect(isRefused(put('a')), 'the history still uses the quota').to.equal(true);
     apply(compact(app.store.revision));
     expect(isRefused(put('a'))).to.equal(false);
   });

@@ -221,7 +221,7 @@ describe('a declared membership', () => {
   });
 
   it('is rejected with the location of the mistake', () => {
-    expect(() => parseDeclared('members: []')).to.throw(InvalidArgumentError, /no JSON/);
+    expect(() => parseDeclared('members: []')).to.throw(InvalidArgumentError, /not valid JSON/);
     for (const [value, why] of [
       [[], /the file must be an object/],
       [{ member: [] }, /the file has a field "member"; it may have cluster, members/],
@@ -235,7 +235,7 @@ describe('a declared membership', () => {
       [{ members: [{ id: 'n1' }] }, /members\[0\]\.address must be an address/],
       [{ members: [{ ...member, address: 'ws://h 1' }] }, /members\[0\]\.address must be an address/],
       [{ members: [{ ...member, role: 'leader' }] }, /members\[0\]\.role must be "voter" or "learner", not "leader"/],
-      [{ members: [{ ...member, priority: -1 }] }, /members\[0\]\.priority must be a whole number/],
+      [{ members: [{ ...member, priority: -1 }] }, /members\[0\]\.priority must be an integer/],
       [{ members: [{ ...member, port: 1 }] }, /members\[0\] has a field "port"/],
       [{ members: [member, { ...member, address: 'ws://h:2' }] }, /members\[1\]\.id is that of an earlier member/],
       [{ members: [member, { ...member, id: 'n2' }] }, /members\[1\]\.address is that of an earlier member/],

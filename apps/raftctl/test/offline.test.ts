@@ -190,7 +190,7 @@ for (const storage of STORAGE_NAMES)
         for (const id of ['n1', 'n2', 'n3']) {
           const { code, out, err } = await ctl('log', 'skip', cluster.directory(id), index, '--yes');
           expect(code, err).to.equal(0);
-          expect(out).to.match(/does nothing now; what it was, a command of 6 bytes, is in .*skipped-main-\d+\.entry/);
+          expect(out).to.match(/does nothing now; the original, a command of 6 bytes, is in .*skipped-main-\d+\.entry/);
         }
         const backup = await readFile(path.join(cluster.directory('n1'), `skipped-main-${index}.entry`));
         expect(text(EntryBatch.decode(Number(index), new Uint8Array(backup)).payload(Number(index)))).to.equal(
@@ -456,7 +456,7 @@ for (const storage of STORAGE_NAMES)
         const missing = await ctl(...recoverArgs('n3', '--yes-i-know', '--snapshots', path.join(folder, 'none')));
         expect([missing.code, missing.err.split('\n').at(-1)]).to.deep.equal([
           2,
-          `raftctl: ${path.join(folder, 'none')} is no folder of snapshots`,
+          `raftctl: ${path.join(folder, 'none')} is not a snapshot folder`,
         ]);
         const { code, out, err } = await ctl(...recoverArgs('n3', '--yes-i-know', '--members', members, '--json'));
         expect(code, err).to.equal(0);
@@ -502,7 +502,7 @@ for (const storage of STORAGE_NAMES)
       it('rule 15: applies each command under the settings that it was committed under, once', async () => {
         const { leader = '' } = await cluster.leader();
         const group = cluster.nodes.get(leader)?.group('main');
-        if (group === undefined) throw new Error('nobody leads');
+        if (group === undefined) throw new Error('there is no leader');
         const { session, index } = await group.session('open');
         // So that no configuration comes between the beginning of what is recovered and these writes.
         await everywhere(index);
@@ -586,7 +586,7 @@ for (const storage of STORAGE_NAMES)
         await stopAll();
         await cp(cluster.directory('n1'), path.join(folder, 'recovered'), { recursive: true });
         const there = await ctl(...recoverArgs('n1', '--yes-i-know'));
-        expect(there.err).to.match(/recovered is there already/);
+        expect(there.err).to.match(/recovered already exists/);
         await rm(path.join(folder, 'recovered'), { recursive: true });
         for (const [members, why] of [
           ['n4=mem:n4', /n1, whose data directory it is, must be among the members/],

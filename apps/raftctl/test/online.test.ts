@@ -69,9 +69,9 @@ describe('commands against a cluster', function () {
       const [left = ''] = [...cluster.nodes.keys()].filter((id) => id !== leader);
       for (const id of [...cluster.nodes.keys()].filter((each) => each !== left)) await cluster.stop(id);
       // A leader that closes hands over, perhaps to this one.
-      await until('nobody leads', () => cluster.nodes.get(left)?.group('main').status().role !== 'leader');
+      await until('there is no leader', () => cluster.nodes.get(left)?.group('main').status().role !== 'leader');
       const { code, out, err } = await cluster.ctl(['members']);
-      expect([code, err]).to.deep.equal([0, `raftctl: no leader answers; this is what ${left} knows`]);
+      expect([code, err]).to.deep.equal([0, `raftctl: no leader responds; this is what ${left} knows`]);
       expect(out.split('\n')).to.have.length(4);
     });
 
@@ -191,7 +191,7 @@ describe('commands against a cluster', function () {
       for (const id of [...cluster.nodes.keys()]) await cluster.stop(id);
       const { code, err } = await cluster.ctl(['info']);
       expect(code).to.equal(1);
-      expect(err).to.match(/^raftctl: no node answers/);
+      expect(err).to.match(/^raftctl: no node responds/);
       const { err: json } = await cluster.ctl(['info', '--json']);
       expect(JSON.parse(json)).to.have.nested.property('error.code', 'UNAVAILABLE');
     });
@@ -203,7 +203,7 @@ describe('commands against a cluster', function () {
       for (let i = 0; i < 20; i++) await client.write(bytes(`x${i}`));
       const terminal = testTerminal([]);
       const adding = cluster.ctl(['add', 'n4', 'mem:n4'], terminal);
-      await until('somebody is told that it waits', () => terminal.progressed.length > 0);
+      await until('the command reports that it waits', () => terminal.progressed.length > 0);
       expect(terminal.progressed[0]).to.equal('waits for n4 at mem:n4 to be started');
       await cluster.join('n4');
       const { code, out } = await adding;
@@ -254,7 +254,7 @@ describe('commands against a cluster', function () {
       const half = await cluster.ctl(['replace', 'n5', '--with', 'n6']);
       expect([half.code, half.err]).to.deep.equal([
         2,
-        'raftctl: --with and --address go together: the id and the address of the new member',
+        'raftctl: --with and --address must be used together: the id and address of the new member',
       ]);
     });
 
@@ -395,7 +395,7 @@ describe('commands against a cluster', function () {
       const { leader } = await cluster.leader();
       const gone = [...cluster.nodes.keys()].filter((id) => id !== leader);
       await Promise.all(gone.map((id) => cluster.stop(id)));
-      await until('nobody leads', () =>
+      await until('there is no leader', () =>
         [...cluster.nodes.values()].every((node) => node.status().every(({ role }) => role !== 'leader')),
       );
       const terminal = testTerminal();
@@ -498,7 +498,7 @@ describe('commands against a cluster', function () {
       const yes = testTerminal(['y']);
       const applied = await cluster.ctl(['apply', file], yes);
       expect(applied.code, applied.err).to.equal(0);
-      await until('the new leader answers', async () => (await cluster.leader()).leader !== leader);
+      await until('the new leader responds', async () => (await cluster.leader()).leader !== leader);
       const after = await roles();
       expect(Object.keys(after).sort()).to.deep.equal(['n1', 'n2', 'n3', 'n4', 'n5'].filter((id) => id !== leader));
       expect(await succeeds('apply', file, '--yes')).to.equal('the membership is as declared');

@@ -64,12 +64,12 @@ describe('raftctl token create', () => {
   });
 
   for (const [what, args] of Object.entries({
-    'a role that there is not': ['ci', '--role', 'root', '--expires', '1d'],
-    'an id that cannot be': ['c_i', '--role', 'read', '--expires', '1d'],
-    'an expiry that is over': ['ci', '--role', 'read', '--expires', '2020-01-01'],
-    'an expiry that is no time': ['ci', '--role', 'read', '--expires', 'soon'],
+    'an unknown role': ['ci', '--role', 'root', '--expires', '1d'],
+    'an invalid id': ['c_i', '--role', 'read', '--expires', '1d'],
+    'an expiry in the past': ['ci', '--role', 'read', '--expires', '2020-01-01'],
+    'an expiry that is not a time': ['ci', '--role', 'read', '--expires', 'soon'],
     'no expiry': ['ci', '--role', 'read'],
-    'a file that cannot be': ['ci', '--role', 'read', '--expires', '1d', '--append', '/nowhere/access'],
+    'a file that cannot be created': ['ci', '--role', 'read', '--expires', '1d', '--append', '/nowhere/access'],
   }))
     it(`refuses ${what}`, async () => {
       const { code, out, err } = await create(...args);

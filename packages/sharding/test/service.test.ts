@@ -51,7 +51,7 @@ describe('a sharded service', function () {
   it('splits its keys over groups while clients write, and merges them again', async () => {
     await using service = await new MapService().start();
     const check = appending(service);
-    await service.until('it is founded', settled);
+    await service.until('it is bootstrapped', settled);
     await change(service, { type: 'move', range: { from: 'k' }, to: placeNew(await service.client.map()) });
     const apart = await service.until('it is split', settled);
     expect(apart.shards).to.have.length(2);
@@ -93,7 +93,7 @@ describe('a sharded service', function () {
   it('spreads its leaders, also if some of them have changed since that was planned', async () => {
     await using service = await new MapService().start();
     await using admin = new ShardAdmin({ transport: service.network.client(), endpoints: ['mem:h1'] });
-    await service.until('it is founded', settled);
+    await service.until('it is bootstrapped', settled);
     const leaderOf = async (): Promise<string> => {
       let leader: string | undefined;
       await service.until('it has a leader', () => {
@@ -198,7 +198,7 @@ describe('a sharded service', function () {
   it('continues a move whose coordinator is gone', async () => {
     await using service = await new MapService().start();
     const check = appending(service);
-    await service.until('it is founded', settled);
+    await service.until('it is bootstrapped', settled);
     await change(service, { type: 'move', range: { from: 'k' }, to: ['h1', 'h2', 'h3'] });
     await service.until('it is split', settled);
     await change(service, { type: 'move', range: { from: 'p' }, to: 'main' });

@@ -43,7 +43,7 @@ function rangeBytes(range: KeyRange & { readonly limit?: number; readonly keysOn
 }
 
 /**
- * Says how much the response to a request can hold at once, by what its keys have on this node. A connection reserves
+ * Bounds the memory that a response holds at once, from the sizes of its keys on this node. A connection reserves
  * that before a write runs, because a write cannot be repeated if its response does not fit.
  *
  * A put that is not applied yet can make a key larger. So a key counts as at least the largest put of it that

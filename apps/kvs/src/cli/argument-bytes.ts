@@ -14,7 +14,7 @@ export function argumentBytes(text: string, what: string): Buffer {
   const matches = commandLine().filter((argument) => argument.toString() === text);
   const [first] = matches;
   if (first === undefined || matches.some((other) => !other.equals(first)))
-    throw new InvalidArgumentError(`${what} is no UTF-8: give it by --hex or --base64, or a value by standard input`);
+    throw new InvalidArgumentError(`${what} is not UTF-8: use --hex or --base64, or standard input for a value`);
   return first;
 }
 

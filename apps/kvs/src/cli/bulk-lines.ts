@@ -44,6 +44,6 @@ function parsePair(line: Buffer, where: string): Pair | undefined {
 
 function bytesOf(json: unknown, what: string): Uint8Array {
   const bytes = bytesFromJson(json);
-  if (bytes === undefined) throw new InvalidArgumentError(`${what} must be a text, or {"base64": "..."}`);
+  if (bytes === undefined) throw new InvalidArgumentError(`${what} must be a string, or {"base64": "..."}`);
   return bytes;
 }

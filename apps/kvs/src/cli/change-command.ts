@@ -15,7 +15,7 @@ export class ChangeCommandError extends Error {
   readonly retryable = false;
 
   constructor(how: string, revision: number, canResume: boolean) {
-    const next = canResume ? `; to go on from there, say --from-revision ${revision}` : '';
+    const next = canResume ? `; to resume from there, use --from-revision ${revision}` : '';
     super(`the command ${how} for a change of revision ${revision}${next}`);
     this.name = 'ChangeCommandError';
   }

@@ -88,12 +88,12 @@ function addGuardOptions(command: Command): Command {
       '--guard <name>',
       'refuse the change if a newer --guard-token was seen under this name: stops writers that have lost a lock',
     )
-    .option('--guard-token <n>', 'the fencing token, a whole number from 1');
+    .option('--guard-token <n>', 'the fencing token, a positive integer');
 }
 
 function guardOptions({ guard: name, guardToken: token }: GuardFlags): ChangeOptions {
   if ((name === undefined) !== (token === undefined))
-    throw new InvalidArgumentError('--guard and --guard-token go together');
+    throw new InvalidArgumentError('--guard and --guard-token must be used together');
   return name === undefined || token === undefined ? {} : { guard: { name, token: wholeNumber(token, 'token') } };
 }
 
@@ -106,7 +106,7 @@ interface PutFlags extends GuardFlags, ValueFlags {
 function put(): Command {
   return addValue(addGuardOptions(addClientOptions(new Command('put').description('set a key'))).argument('<key>'))
     .option('--lease <n>', 'delete the key when this lease ends; without it, the key has none from now on')
-    .addOption(new Option('--keep-lease', 'leave the key the lease that it has').conflicts('lease'))
+    .addOption(new Option('--keep-lease', 'keep the current lease of the key').conflicts('lease'))
     .addOption(
       new Option('--ttl <time>', 'delete the key after this time, such as 30s or 5m, by a new lease').conflicts([
         'lease',
@@ -201,7 +201,7 @@ async function deleteKeys(
   if (all === true) {
     // An empty prefix is allowed here. Without --all it is refused, since it may come from an unset shell variable.
     if (key !== undefined || (prefix ?? '') !== '')
-      throw new InvalidArgumentError('--all deletes every key, so it stands without a key and a prefix');
+      throw new InvalidArgumentError('--all deletes every key, so it takes no key or prefix');
     return client.deleteRange('all', guard);
   }
   if (key !== undefined && prefix === undefined) {
@@ -210,7 +210,7 @@ async function deleteKeys(
   }
   if (key !== undefined || prefix === undefined) throw new InvalidArgumentError('name a key, or --prefix');
   if (prefix === '')
-    throw new InvalidArgumentError('every key begins with an empty prefix; to delete them all, say --all');
+    throw new InvalidArgumentError('every key begins with an empty prefix; to delete them all, use --all');
   return client.deleteRange({ prefix: decodeText(prefix, encoding, 'the prefix') }, guard);
 }
 
@@ -224,7 +224,7 @@ interface RangeFlags extends ReadFlags {
 
 function rangeOf(from: string | undefined, { prefix, to }: RangeFlags, encoding: Encoding): Range {
   if (prefix !== undefined) {
-    if (from !== undefined || to !== undefined) throw new InvalidArgumentError('--prefix stands alone');
+    if (from !== undefined || to !== undefined) throw new InvalidArgumentError('--prefix takes no key or --to');
     return { prefix: decodeText(prefix, encoding, 'the prefix') };
   }
   if (from === undefined) {

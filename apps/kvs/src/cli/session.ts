@@ -33,7 +33,7 @@ export function encodingOf(options: ClientOptions): Encoding {
 export function refuseEncoding({ hex, base64 }: ClientOptions, what: string): void {
   if (hex === true || base64 === true)
     throw new InvalidArgumentError(
-      `${what} is JSON, in which bytes that are no UTF-8 are base64: leave --hex and --base64 out`,
+      `${what} is JSON, in which bytes that are not UTF-8 are base64: leave --hex and --base64 out`,
     );
 }
 

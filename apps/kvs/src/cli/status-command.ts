@@ -65,7 +65,7 @@ export function statusCommand(): Command {
     .option('--watch', 'show it again after each change of a role, term, leader or member, until Ctrl-C')
     .addHelpText(
       'after',
-      '\nExit codes: 0 if there is a leader and every node answers and is well, else 1.\n' +
+      '\nExit codes: 0 if there is a leader and every node responds and is healthy, else 1.\n' +
         'With shards, that must hold for all of them.\n',
     )
     .action(async (options: ClientOptions & { readonly watch?: true }) => {

@@ -63,7 +63,7 @@ function converterFor(head: Buffer): Converter {
       return Buffer.from(decoder.decode(bytes, { stream: bytes !== undefined }));
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
-      throw new InvalidArgumentError('the input has the mark of UTF-16, but is not valid UTF-16: save it as UTF-8');
+      throw new InvalidArgumentError('the input has a UTF-16 BOM, but is not valid UTF-16: save it as UTF-8');
     }
   };
 }

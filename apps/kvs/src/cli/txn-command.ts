@@ -41,12 +41,12 @@ async function read(file: string | undefined): Promise<TxnForm> {
     processTerminal.note('kvs: type the transaction, then Ctrl-D; kvs txn --help shows one');
   const bytes = isStdin ? await readStdin(MAX_BYTES) : await readValueFile(file, MAX_BYTES);
   // Decoding would silently replace the invalid bytes.
-  if (!isUtf8(bytes)) throw new InvalidArgumentError('the transaction is no UTF-8: save it as that');
+  if (!isUtf8(bytes)) throw new InvalidArgumentError('the transaction is not valid UTF-8: save it as UTF-8');
   let value: unknown;
   try {
     value = parseJson(new TextDecoder().decode(bytes));
   } catch (error) {
-    throw new InvalidArgumentError(`the transaction is no JSON (kvs txn --help shows one): ${errorMessage(error)}`);
+    throw new InvalidArgumentError(`the transaction is not JSON (kvs txn --help shows one): ${errorMessage(error)}`);
   }
   return txnOf(Fields.of(value, 'the transaction'));
 }

@@ -12,8 +12,8 @@ Each change is a line: put, the key and the value, or delete and the key, with t
 
 The command of --exec runs once for each change, in order, and the next change waits for it. It gets the new value on standard
 input, unchanged; with --json, the change as JSON. Its environment has LOL_WATCH_TYPE (put or delete), LOL_WATCH_REVISION,
-LOL_WATCH_KEY, LOL_WATCH_VALUE and, with --prev, LOL_WATCH_PREVIOUS. What is no text, or too long for a variable, is left out
-there. If the command fails, the watch ends with exit code 1, and says how to go on.
+LOL_WATCH_KEY, LOL_WATCH_VALUE and, with --prev, LOL_WATCH_PREVIOUS. Binary or oversized data is left out
+there. If the command fails, the watch ends with exit code 1, and shows how to resume.
 
 A store with shards has no revision in common: there, a watch begins from now on.
 `;
@@ -29,7 +29,7 @@ interface WatchFlags extends ClientOptions {
 
 function keysOf(key: string | undefined, { prefix, to }: WatchFlags, encoding: Encoding): WatchedKeys {
   if (prefix !== undefined) {
-    if (key !== undefined || to !== undefined) throw new InvalidArgumentError('--prefix stands alone');
+    if (key !== undefined || to !== undefined) throw new InvalidArgumentError('--prefix takes no key or --to');
     return { prefix: decodeText(prefix, encoding, 'the prefix') };
   }
   if (key === undefined) {
@@ -56,7 +56,7 @@ export function watchCommand(): Command {
     .option('--from-revision <n>', 'begin with the changes of this revision (default: those from now on)')
     .option('--prev', 'also print the previous value, in a last column')
     .addOption(new Option('--only <kind>', 'only changes of this kind').choices(['puts', 'deletions']))
-    .option('--exec <command>', 'run this command of the shell for each change, and print nothing')
+    .option('--exec <command>', 'run this shell command for each change, and print nothing')
     .addHelpText('after', HELP)
     .action(async (key: string | undefined, options: WatchFlags) => {
       await withClient(options, async (client) => {

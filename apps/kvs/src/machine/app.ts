@@ -118,7 +118,7 @@ export class KvsApp implements RaftApp {
       throw new InvalidArgumentError(`maxValueBytes must be 1 to ${MAX_VALUE_BYTES}, not ${maxValueBytes}`);
     }
     if (!Number.isSafeInteger(quotaBytes) || quotaBytes < 1)
-      throw new InvalidArgumentError(`quotaBytes must be a whole number from 1, not ${quotaBytes}`);
+      throw new InvalidArgumentError(`quotaBytes must be a positive integer, not ${quotaBytes}`);
     this.#maxValueBytes = maxValueBytes;
     const warn = options.onWarning ?? ((text: string) => process.emitWarning(text, { code: 'KVS_QUOTA' }));
     this.#quota = new Quota(quotaBytes, (missing) => this.#node?.makeRoom?.(missing) ?? false);

@@ -124,7 +124,7 @@ export class Quota {
     if ((leases + 1) * LEASE_BYTES <= limit) return;
     throw new AppError(
       QUOTA_EXCEEDED,
-      `${leases} leases take as much as they may of the heap of Node.js: revoke some, or start all nodes with a larger --max-old-space-size (NODE_OPTIONS)`,
+      `${leases} leases fill their share of the heap of Node.js: revoke some, or start all nodes with a larger --max-old-space-size (NODE_OPTIONS)`,
     );
   }
 

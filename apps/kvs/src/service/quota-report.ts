@@ -11,10 +11,10 @@ export interface QuotaGauge {
 
 export const QUOTA_GAUGES: readonly QuotaGauge[] = [
   { name: 'lol_kvs_quota_bytes', help: 'The quota of this node.', value: ({ quota }) => quota },
-  { name: 'lol_kvs_quota_used_bytes', help: 'What keys, values, leases and history take.', value: ({ used }) => used },
+  { name: 'lol_kvs_quota_used_bytes', help: 'Bytes of keys, values, leases and history.', value: ({ used }) => used },
   {
     name: 'lol_kvs_quota_available_bytes',
-    help: 'What puts can still take, including history that would be compacted for them.',
+    help: 'Bytes available for puts, including history that would be compacted for them.',
     value: availableBytes,
   },
   { name: 'lol_kvs_quota_full', help: '1 while the store is full, else 0.', value: (use) => Number(isFull(use)) },

@@ -14,8 +14,8 @@ function problemWith(request: Command | Query): string | undefined {
   if (request.type === 'stats' && request.part === undefined)
     return 'no revision in common: each counts its own changes, so ask for the size of each shard';
   if (request.type === 'compact')
-    return 'no revision in common: each counts its own changes, so compact all of the past, without a revision';
+    return 'no revision in common: each counts its own changes, so compact all history, without a revision';
   if (request.type === 'setRetention')
-    return 'a past of their own, without a limit of revisions: say only how many bytes of it each shard is to keep';
+    return 'separate histories, without a revision limit: set only how many bytes of history each shard keeps';
   return undefined;
 }

@@ -220,7 +220,7 @@ export function composeSharded(
       const credential = shardTokenFile === undefined ? undefined : readTokenFile(shardTokenFile);
       if (credential === undefined && security.hasPolicy())
         throw new InvalidArgumentError(
-          'accessFile goes with shards only if shardTokenFile names a token of the role admin: nodes move keys',
+          'accessFile works with shards only if shardTokenFile names a token of the role admin: nodes move keys',
         );
       const transport = new AnyClientTransport(security.tls);
       security.onTls((tls) => transport.reload(tls));

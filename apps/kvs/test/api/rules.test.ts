@@ -83,7 +83,7 @@ describe('the rules of all APIs, at a follower', function () {
     }
   });
 
-  forEachApi('gives a large response to a write complete', async (client, id) => {
+  forEachApi('returns the complete large response to a write', async (client, id) => {
     const keys = Array.from({ length: 30 }, (_, i) => `gone${id}-${100 + i}`);
     const values = keys.map((key, i) => valueOf(key, i % 6 === 0 ? 70_000 : 1_000));
     for (const [i, key] of keys.entries()) await client.put(key, values[i] ?? '');
@@ -122,7 +122,7 @@ describe('the rules of all APIs, at a follower', function () {
   });
 
   describe('when those clients have gone', () => {
-    forEachApi('has the memory again', async (client) => {
+    forEachApi('releases the memory', async (client) => {
       let values: string[] = [];
       await until(async () => (values = await client.get(LARGE).catch(() => [])).length > 0, 'a large read is served');
       expect(LARGE.map((key, i) => values[i] === valueOf(key, 90_000))).to.deep.equal(LARGE.map(() => true));

@@ -22,6 +22,6 @@ describe('an argument of the command line', () => {
   });
 
   it('is rejected if its original bytes cannot be recovered', () => {
-    expect(() => argumentBytes('caf\ufffd', 'the value')).to.throw(InvalidArgumentError, 'the value is no UTF-8');
+    expect(() => argumentBytes('caf\ufffd', 'the value')).to.throw(InvalidArgumentError, 'the value is not UTF-8');
   });
 });

@@ -75,7 +75,7 @@ describe('kvs lease and kvs history', function () {
     expect((await kvs('lease', 'ttl', lease))[0]).to.equal(0);
     child.kill('SIGINT');
     expect(await ended).to.equal(0);
-    await until(async () => (await kvs('lease', 'ttl', lease))[0] === 3, 'nobody renews it any more');
+    await until(async () => (await kvs('lease', 'ttl', lease))[0] === 3, 'the lease has expired');
   });
 
   it('shows and sets the history retention', async () => {

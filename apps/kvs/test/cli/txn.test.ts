@@ -43,9 +43,9 @@ describe('kvs txn', function () {
 
   it('says what is wrong, and changes nothing', async () => {
     const wrong: readonly (readonly [args: readonly string[], input: string | Uint8Array, message: RegExp])[] = [
-      [[], '', /no JSON \(kvs txn --help shows one\)/],
+      [[], '', /not JSON \(kvs txn --help shows one\)/],
       [[], '{"then": [{"op": "put", "key": "a"}]}', /then\[0\]\.value is missing/],
-      [[], Buffer.from('{"then": [{"op": "put", "key": "a", "value": "\xfc"}]}', 'latin1'), /no UTF-8/],
+      [[], Buffer.from('{"then": [{"op": "put", "key": "a", "value": "\xfc"}]}', 'latin1'), /not valid UTF-8/],
       [['--hex'], '{"then": []}', /leave --hex and --base64 out/],
       [[path.join(folder, 'none')], '', /cannot be read/],
     ];

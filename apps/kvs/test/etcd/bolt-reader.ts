@@ -25,7 +25,7 @@ export class BoltReader {
     if (free.kind !== 0x10 || free.count !== 0) throw new Error('no empty free list');
     for (const page of [0, 1, newest.freeList]) this.#seen.add(page);
     for (const { key, value, flags } of this.#entries(newest.root)) {
-      if (flags !== 1) throw new Error(`${key} is no bucket`);
+      if (flags !== 1) throw new Error(`${key} is not a bucket`);
       const root = Number(value.readBigUInt64LE(0));
       const entries = root === 0 ? [] : this.#entries(root);
       if (root === 0 && value.readUInt16LE(HEAD + 8) !== LEAF) throw new Error(`${key} has no page`);
@@ -43,7 +43,7 @@ export class BoltReader {
 
   #meta(page: number): { root: number; freeList: number; pages: number; change: number } {
     const at = page * PAGE + HEAD;
-    if (this.#head(page).kind !== 4) throw new Error(`page ${page} is no meta page`);
+    if (this.#head(page).kind !== 4) throw new Error(`page ${page} is not a meta page`);
     const begin = [0, 4, 8].map((field) => this.#file.readUInt32LE(at + field));
     if (begin.join() !== [0xed0cdaed, 2, PAGE].join()) throw new Error(`page ${page} begins with ${begin.join()}`);
     let hash = 0xcbf29ce484222325n;

@@ -23,7 +23,7 @@ function callersWith(require: TlsOptions['require']): Authenticator {
     group: {} as RaftGroup,
     state: () => store,
     security: { tls, hasPolicy: () => false, authorize: () => undefined },
-    lessor: () => () => Promise.reject(new Error('nobody asks')),
+    lessor: () => () => Promise.reject(new Error('unexpected call')),
   });
 }
 

@@ -131,11 +131,11 @@ describe('etcdctl', () => {
               [...running.filter((each) => !late.includes(each)), last].every((each) =>
                 each.stdout.includes(`${prefix}end`),
               ),
-            'all are told of the last change',
+            'all watches receive the last change',
           );
           await until(
             () => late.every(({ stdout }) => stdout.includes('DELETE')),
-            'the late ones are told of the deletion',
+            'the late watches receive the deletion',
           );
           const beginnings = new RegExp(`PUT\n${prefix}2\n(begin\n${prefix}2\n)?begin\n`, 'g');
           return running.map(({ stdout }) => stdout.replaceAll(beginnings, ''));
@@ -242,7 +242,7 @@ describe('etcdctl', () => {
     const port = await freePort();
     const address = `127.0.0.1:${String(port)}`;
     const add = (): Promise<CtlResult> => etcdctl([first], ['member', 'add', 'any', `--peer-urls=http://${address}`]);
-    const absent = `no node answers at ws://${address}: start it first, with --join`;
+    const absent = `no node responds at ws://${address}: start it first, with --join`;
     expect((await add()).error).to.include(absent);
 
     const listed = await etcdctl([first], ['member', 'list', '-w', 'json']);
@@ -266,7 +266,7 @@ describe('etcdctl', () => {
     );
     try {
       let said = { error: absent, stdout: '' };
-      await until(async () => !(said = await add()).error.includes(absent), 'the node answers');
+      await until(async () => !(said = await add()).error.includes(absent), 'the node responds');
       expect(said.stdout).to.include('added to cluster');
       expect((await etcdctl([first], ['member', 'list'])).stdout).to.include(`n9, ws://${address}`);
       expect((await add()).error).to.include('etcdserver: Peer URLs already exists');

@@ -36,17 +36,17 @@ describe("messages of etcd's API as JSON", () => {
   it('are rejected with the name of the invalid field', () => {
     const wrong: readonly (readonly [unknown, string])[] = [
       [[], 'RangeRequest must be an object'],
-      ...['ä', 'hello', '1', 'YQ=', 'Y=Q=', 'YWJj=='].map((key) => [{ key }, 'key must be a text of base64'] as const),
-      [{ limit: '1.5' }, 'RangeRequest.limit must be a whole number'],
-      [{ limit: '9223372036854775808' }, 'RangeRequest.limit must be a whole number'],
-      [{ limit: 2 ** 53 }, 'RangeRequest.limit must be a whole number'],
+      ...['ä', 'hello', '1', 'YQ=', 'Y=Q=', 'YWJj=='].map((key) => [{ key }, 'key must be a base64 string'] as const),
+      [{ limit: '1.5' }, 'RangeRequest.limit must be an integer'],
+      [{ limit: '9223372036854775808' }, 'RangeRequest.limit must be an integer'],
+      [{ limit: 2 ** 53 }, 'RangeRequest.limit must be an integer'],
       [{ keys_only: 1 }, 'RangeRequest.keys_only must be true or false'],
       [{ sort_order: 'UP' }, 'RangeRequest.sort_order must be one of NONE, ASCEND, DESCEND'],
     ];
     for (const [json, text] of wrong) expect(() => fromJson('RangeRequest', json)).to.throw(text);
     expect(() => fromJson('TxnRequest', { compare: { key: 'YQ==' } })).to.throw('TxnRequest.compare must be a list');
     expect(() => fromJson('TxnRequest', { success: [{ request_put: { key: 1 } }] })).to.throw(
-      'TxnRequest.success.request_put.key must be a text of base64',
+      'TxnRequest.success.request_put.key must be a base64 string',
     );
   });
 
@@ -55,7 +55,7 @@ describe("messages of etcd's API as JSON", () => {
       fromJson('PutRequest', parseJsonValues(quoteLargeNumbers(Buffer.from(text)))[0]);
     for (const lease of ['9007199254740993', '"9007199254740993"', '9.007199254740993e15', '9007199254740993.0'])
       expect(read(`{"other": [{"a": 1e30}], "lease": ${lease}}`)).to.deep.equal({ lease: 9007199254740993n });
-    expect(() => read('{"lease": 9007199254740993.5}')).to.throw('must be a whole number');
+    expect(() => read('{"lease": 9007199254740993.5}')).to.throw('must be an integer');
     const text = Buffer.from('{"name": "a\\", :9007199254740993,", "b": 1}');
     expect(quoteLargeNumbers(text)).to.equal(text);
   });

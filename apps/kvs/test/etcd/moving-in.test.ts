@@ -36,7 +36,7 @@ async function contentsOf(endpoint: string): Promise<string[]> {
 }
 
 describe('a move from etcd to kvs', () => {
-  const folder = makeDataFolder(undefined, 'moving-in');
+  const folder = makeDataFolder(undefined, 'migration');
   const fileOf = (name: string): string => path.join(folder.path, name);
   const nodes: ServerProcess[] = [];
   let endpoints: string[] = [];

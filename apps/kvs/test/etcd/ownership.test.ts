@@ -112,7 +112,7 @@ describe('server-side locks and elections', () => {
       await until(async () => {
         seen += Buffer.from((await reader.read()).value ?? []).toString();
         return seen.includes(of('still me'));
-      }, 'the observer hears of it');
+      }, 'the observer is notified');
       ended.abort();
       const resigned = await call('election/resign', { leader });
       const late = await call('election/proclaim', { leader, value: of('again') });

@@ -55,11 +55,11 @@ describe('the readiness of a node', () => {
 
   for (const [what, changed] of Object.entries({
     'knows a leader': { leader: 'n2' },
-    'may still hear from a leader': { uptime: LEADER_WAIT_MS - 1 },
+    'is still waiting for a leader': { uptime: LEADER_WAIT_MS - 1 },
     'still applies its log': { appliedIndex: 8 },
     'has not got the entry that admits its new directory': { storeId: 'new disk' },
     'has not applied the entry that admits it': { membership: { ...RESTARTED.membership, index: 10 } },
-    'is no member': { id: 'n4' },
+    'is not a member': { id: 'n4' },
   }))
     it(`does not hold for a node that ${what}`, () => {
       expect(readinessOf(changed).isReady).to.equal(false);

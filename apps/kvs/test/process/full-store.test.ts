@@ -94,7 +94,7 @@ describe('a full store', function () {
           throw error;
         },
       );
-    for (let i = 0; i < 100; i++) await until(() => isPut(`key/${i}`), 'there is room');
+    for (let i = 0; i < 100; i++) await until(() => isPut(`key/${i}`), 'there is free space');
     expect(await client.count('all')).to.equal(102);
   });
 });

@@ -95,7 +95,7 @@ describe('leases in real processes', function () {
     const killed = await leader();
     const first = await forget();
     await fleet.kill(killed);
-    await until(async () => (await owners.count(first)) === 0, 'a new leader ends what nobody renews');
+    await until(async () => (await owners.count(first)) === 0, 'a new leader expires unrenewed leases');
     await fleet.start(killed);
 
     const paused = await leader();

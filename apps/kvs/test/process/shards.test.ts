@@ -73,7 +73,7 @@ describe('kvs serve --shards', function () {
     const calls: Record<string, () => Promise<unknown>> = {
       'the size': () => client.stats(),
       'compaction up to a revision': () => client.compact(1),
-      'how much of the past is kept': () => client.setRetention({ revisions: 1, bytes: 1 }),
+      'a history limit in revisions': () => client.setRetention({ revisions: 1, bytes: 1 }),
       'a watch from a revision': () => client.watch('all', { fromRevision: 1 })[Symbol.asyncIterator]().next(),
     };
     for (const [what, call] of Object.entries(calls))

@@ -79,7 +79,7 @@ class Scene implements AsyncDisposable {
 
   /** Kills the victim as soon as a phase begins. Returns whether it died before the phase was over. */
   async killedWhile(isInPhase: () => boolean, isOver: () => boolean): Promise<boolean> {
-    if (!(await soon(() => isInPhase() || isOver()))) throw new Error(`it never was at it:\n${this.log}`);
+    if (!(await soon(() => isInPhase() || isOver()))) throw new Error(`the phase never began:\n${this.log}`);
     await this.kill();
     return isInPhase();
   }

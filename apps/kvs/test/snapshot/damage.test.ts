@@ -35,7 +35,7 @@ async function refusal(bytes: Uint8Array): Promise<Error> {
   } catch (error) {
     return error as Error;
   }
-  throw new Error('it was taken for a state');
+  throw new Error('the damaged state was accepted');
 }
 
 /**

@@ -80,6 +80,6 @@ describe('a cluster that is bootstrapped from a backup', () => {
     const store = await stateOf(await restored(once));
     expect([store.newestToken('lock'), store.retention]).to.deep.equal([7, { revisions: 5, bytes: 1000 }]);
     expect([store.size, store.bytes, store.history.size]).to.deep.equal([2, old.bytes, 0]);
-    expect(await restored(stateBytes(old)), 'each founder makes the same').to.deep.equal(once);
+    expect(await restored(stateBytes(old)), 'the same on each initial member').to.deep.equal(once);
   });
 });

@@ -27,7 +27,7 @@ export function parseChange(text: string): MemberChange {
   const [type = '', ...words] = text.trim().split(/\s+/);
   if (!isType(type))
     throw new InvalidArgumentError(
-      `${JSON.stringify(text)} is no change: it begins with one of ${Object.keys(FORMS).join(', ')}`,
+      `${JSON.stringify(text)} is not a change: it must begin with one of ${Object.keys(FORMS).join(', ')}`,
     );
   const change = changeOf(type, words);
   if (change === undefined)

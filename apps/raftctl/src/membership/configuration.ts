@@ -14,7 +14,7 @@ import {
 export function configurationOf({ membership, clusterVersion }: NodeStatus): Configuration {
   const { members, joint, committed } = membership;
   if (joint || !committed)
-    throw new ChangeInProgressError('a change of membership is under way: wait until it is made, then look again');
+    throw new ChangeInProgressError('a change of membership is under way: wait until it completes, then try again');
   const inRole = (role: MemberStatus['role']): Member[] =>
     members.filter((member) => member.role === role).map(toMember);
   return { voters: inRole('voter'), outgoing: [], learners: inRole('learner'), clusterVersion };

@@ -50,7 +50,7 @@ export function parseDeclared(text: string): DeclaredMembership {
   try {
     value = parseJson(text);
   } catch (error) {
-    throw new InvalidArgumentError(`it is no JSON: ${errorMessage(error)}`);
+    throw new InvalidArgumentError(`it is not valid JSON: ${errorMessage(error)}`);
   }
   const { cluster, members } = fields(value, 'the file', ['cluster', 'members'], STATUS_FIELDS.file);
   if (cluster !== undefined) withLocation('cluster', () => clusterId(cluster as string));
@@ -71,7 +71,7 @@ function parseMember(value: unknown, at: string): DeclaredMember {
     throw invalid(`${at}.address`, 'must be an address such as "ws://host:7001"', address);
   if (role !== 'voter' && role !== 'learner') throw invalid(`${at}.role`, 'must be "voter" or "learner"', role);
   if (!isPriority(priority))
-    throw invalid(`${at}.priority`, `must be a whole number from 0 to ${MAX_PRIORITY}`, rawPriority);
+    throw invalid(`${at}.priority`, `must be an integer from 0 to ${MAX_PRIORITY}`, rawPriority);
   return { id: withLocation(`${at}.id`, () => memberId(id as string)), address, role, priority };
 }
 

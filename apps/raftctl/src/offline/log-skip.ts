@@ -70,7 +70,7 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   const size = skipped?.payload.length ?? 0;
   call.show(
     () => [
-      `entry ${index} of group ${group} does nothing now; what it was, a command of ${size} bytes, is in ${backup}`,
+      `entry ${index} of group ${group} does nothing now; the original, a command of ${size} bytes, is in ${backup}`,
       ...(failedTimer === undefined ? [] : ['it fired a timer, which the app lists as a failure now']),
       ...(copies.length > 0 ? [`nor do its copies, which its client had sent again: ${copies.join(', ')}`] : []),
     ],

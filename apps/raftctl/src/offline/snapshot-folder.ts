@@ -15,5 +15,5 @@ export async function snapshotFolder(directory: string, named: string | undefine
   );
   if (isFolder) return new FsSnapshots(folder, { reserveBytes: 0 });
   if (named === undefined) return undefined;
-  throw new InvalidArgumentError(`${named} is no folder of snapshots`);
+  throw new InvalidArgumentError(`${named} is not a snapshot folder`);
 }

@@ -29,7 +29,7 @@ export function requireResponse({ answers, best }: Survey): Survey & { readonly 
     );
   const reasons = answers.map((response) => ('error' in response ? response.error.message : '')).join('; ');
   const cause = answers.flatMap((response) => ('error' in response ? [response.error] : [])).find(isGroupElsewhere);
-  throw new UnavailableError(`no node answers: ${reasons}`, 'not_applied', cause);
+  throw new UnavailableError(`no node responds: ${reasons}`, 'not_applied', cause);
 }
 
 /** The member of that id. @throws {InvalidArgumentError} */

@@ -49,7 +49,7 @@ function memberRow(status: NodeStatus, { id, role, address, store, priority }: M
 async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<number> {
   const { best } = await surveyNodes(call);
   const { membership, leader, id } = best;
-  if (best.role !== 'leader') call.terminal.note(`raftctl: no leader answers; this is what ${id} knows`);
+  if (best.role !== 'leader') call.terminal.note(`raftctl: no leader responds; this is what ${id} knows`);
   if (call.options.asFile === true) {
     call.terminal.print(declarationOf(best.clusterId, configurationOf(best)));
     return EXIT.ok;
@@ -120,7 +120,7 @@ async function info(call: OnlineCall): Promise<number> {
     ['configuration', `index ${index}${isStable ? '' : ', a change is under way'}`],
     ['voters', `${count('voter') + count('incoming')}${mayLose === undefined ? '' : `, of which ${mayLose} may fail`}`],
     ['learners', String(count('learner'))],
-    ['settings', settings.map(({ name, value }) => `${name}=${String(value)}`).join(' ') || 'all as by default'],
+    ['settings', settings.map(({ name, value }) => `${name}=${String(value)}`).join(' ') || 'all defaults'],
   ];
   call.show(
     () => table(rows),
@@ -153,7 +153,7 @@ export function statusCommands(calls: Calls): Command[] {
       .description('show the status of each node')
       .addHelpText(
         'after',
-        '\nExit codes: 0 if there is a leader and every node answers, else 1.\n' +
+        '\nExit codes: 0 if there is a leader and every node responds, else 1.\n' +
           'With shards, that must hold for all groups, unless --group names one.\n',
       )
       .action(calls.online(status, { showsNodes: true })),

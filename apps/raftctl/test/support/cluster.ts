@@ -53,7 +53,7 @@ export function testTerminal(answers?: readonly string[]): TestTerminal {
     async ask(question) {
       terminal.asked.push(question);
       const answer = left.shift();
-      if (answer === undefined) throw new Error(`nobody answers: ${question}`);
+      if (answer === undefined) throw new Error(`unexpected prompt: ${question}`);
       return answer;
     },
   };
@@ -200,7 +200,7 @@ export async function until(what: string, holds: () => Promise<boolean> | boolea
   const clock = systemClock();
   const end = clock.now() + 120_000;
   while (!(await holds())) {
-    if (clock.now() > end) throw new Error(`it never came to this: ${what}`);
+    if (clock.now() > end) throw new Error(`timed out waiting until: ${what}`);
     await new Promise<void>((resolve) => void clock.setTimer(10, resolve));
   }
 }

@@ -198,7 +198,7 @@ export class KvsClient implements AsyncDisposable {
   watch(keys: WatchedKeys, options: WatchKeysOptions = {}): Watch {
     const { fromRevision, prevKv = false, only, signal } = options;
     if (fromRevision !== undefined && !(Number.isSafeInteger(fromRevision) && fromRevision > 0))
-      throw new InvalidArgumentError(`fromRevision must be a whole number from 1, not ${fromRevision}`);
+      throw new InvalidArgumentError(`fromRevision must be a positive integer, not ${fromRevision}`);
     const one = typeof keys === 'object' && 'key' in keys;
     const range = copyKeyRange(one ? singleKey(keys.key) : rangeOf(keys));
     if (range.key.length === 0) throw new InvalidArgumentError('the key is empty');

@@ -65,7 +65,7 @@ export class Leases {
     while (new ClientTime(sentAt, ttl).isOver(clock.now())) {
       sentAt = clock.now();
       if ((await this.renew(id, options)) === 0)
-        throw new LeaseLostError(id, 'it has ended before its grant was answered');
+        throw new LeaseLostError(id, 'it ended before the response to its grant arrived');
     }
     if (this.#isClosed) {
       await this.#revokeIfExists(id, { timeout: CLOSE_TIMEOUT }).catch(() => undefined);

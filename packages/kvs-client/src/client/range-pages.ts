@@ -38,7 +38,7 @@ export async function* readPages(
 ): AsyncGenerator<KeyValue, void, undefined> {
   const { limit = 0, keysOnly = false, revision = 0, ...baseOptions } = options;
   if (!Number.isSafeInteger(limit) || limit < 0)
-    throw new InvalidArgumentError(`limit must be a whole number, and 0 for all keys, not ${limit}`);
+    throw new InvalidArgumentError(`limit must be a positive integer, or 0 for all keys, not ${limit}`);
   let next: RangeRequest | undefined = {
     type: 'range',
     ...rangeOf(range),

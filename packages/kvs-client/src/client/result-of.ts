@@ -31,6 +31,6 @@ export function* resultInSteps<T extends Result['type']>(
 
 function expected<T extends Result['type']>(type: T, { revision, result }: Response): StoreResponse<T> {
   if (result.type === 'failure') throw kvsError(result);
-  if (result.type !== type) throw new ProtocolError(`a ${type} was answered with ${result.type}`);
+  if (result.type !== type) throw new ProtocolError(`a ${type} got a response of type ${result.type}`);
   return { revision, result: result as ResultOf<T> };
 }

@@ -161,7 +161,7 @@ function firstRun(bytes: Uint8Array): Run {
       }
       const length = reader.uint32();
       const end = reader.pos + length;
-      if (end > bytes.length) throw new RangeError('a field ends behind its message');
+      if (end > bytes.length) throw new RangeError('a field extends beyond its message');
       reader.pos = end;
       if (length <= STEP_BYTES) continue;
       if (start > 0) return { bytes: bytes.subarray(0, start) };

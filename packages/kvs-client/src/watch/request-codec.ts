@@ -50,7 +50,7 @@ function beginOf(message: proto.WatchBegin.$Properties): WatchBegin {
   const { id, key, rangeEnd, revision, previous, noPuts, noDeletes, credit, move } = scalars(message);
   if (id === 0) throw new InvalidArgumentError('the id of a watch is 1 or more');
   if (key.length === 0) throw new InvalidArgumentError('the key is empty');
-  if (noPuts && noDeletes) throw new InvalidArgumentError('a watch without puts and deletions has nothing to tell');
+  if (noPuts && noDeletes) throw new InvalidArgumentError('a watch without puts and deletions has no events');
   const only = noPuts ? 'deletions' : noDeletes ? 'puts' : undefined;
   return { id, range: { key: ownBytes(key), rangeEnd: ownBytes(rangeEnd) }, revision, previous, only, credit, move };
 }

@@ -141,7 +141,7 @@ export class WatchResponseDecoder {
 
   /** The result is safe to keep. @throws {ProtocolError} */
   decode(bytes: Uint8Array): WatchResponse {
-    const { updates, leader, sharded } = decodeWith('an answer to a watch', bytes, {}, (reader) =>
+    const { updates, leader, sharded } = decodeWith('a watch response', bytes, {}, (reader) =>
       proto.WatchAnswer.decode(reader),
     );
     return {

@@ -189,14 +189,14 @@ export class WatchCalls {
           onStarted();
         } else if (hasLeader === false) {
           if (this.#leaderless++ < this.#raft.addresses.length)
-            throw new UnavailableError(`${address} has lost sight of the leader`, 'not_applied');
+            throw new UnavailableError(`${address} has lost contact with the leader`, 'not_applied');
           watchdog.leaveAfter(STAY_MS);
         }
       }
       throw new UnavailableError(`${address} has ended the watches`, 'not_applied');
     } catch (error) {
       if (this.#feeds.size > 0)
-        throw watchdog.isLost ? new UnavailableError(`${address} is of no use`, 'not_applied') : error;
+        throw watchdog.isLost ? new UnavailableError(`${address} cannot serve watches`, 'not_applied') : error;
     } finally {
       this.#requests = undefined;
       watchdog.end();

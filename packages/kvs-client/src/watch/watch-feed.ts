@@ -99,7 +99,7 @@ export class WatchFeed implements ChangeSource {
     }
     const partial = this.#partial ?? { revision, changes: [], credit: 0 };
     if (revision < this.#from || partial.revision !== revision)
-      throw new ProtocolError(`a watch that is at revision ${this.#from} was told of revision ${revision}`);
+      throw new ProtocolError(`a watch that is at revision ${this.#from} received revision ${revision}`);
     for (const change of changes) {
       const credit = creditOf(change);
       this.#credit -= credit;

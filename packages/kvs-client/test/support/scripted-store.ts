@@ -29,7 +29,7 @@ type Answer = { readonly revision?: number; readonly index?: number; readonly re
 export class ScriptedStore implements ClientTransport {
   readonly asked: Asked[] = [];
   answer: (asked: Asked) => Answer = () => {
-    throw new Error('nothing to answer');
+    throw new Error('no scripted response');
   };
 
   async connect(): Promise<ClientConnection> {
@@ -52,7 +52,7 @@ export class ScriptedStore implements ClientTransport {
       return { type: 'status', status };
     }
     if (request.type === 'session') return { type: 'session', session: 1, index: 1, ttl: 60_000, window: 4_096 };
-    if (request.type !== 'write' && request.type !== 'query') throw new Error(`this store does no ${request.type}`);
+    if (request.type !== 'write' && request.type !== 'query') throw new Error(`unsupported request: ${request.type}`);
     const asked: Asked = {
       request: request.type === 'write' ? decodeCommand(request.payload) : decodeQuery(request.payload),
       level: request.type === 'query' ? request.level : undefined,

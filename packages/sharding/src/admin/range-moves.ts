@@ -46,7 +46,7 @@ export class RangeMoves {
     if (hosts.length > 0) return hosts;
     throw new AppError(
       REFUSED,
-      `too few hosts are up, and have room in their quota for a copy of about ${bytes} bytes`,
+      `too few hosts are up and have enough free quota for a copy of about ${bytes} bytes`,
     );
   }
 
@@ -101,7 +101,7 @@ export class RangeMoves {
       const hasLeftSource = last?.phase === 'clean' || (last?.phase === 'switch' && !owners.includes(last.source));
       const hasMoved = move === undefined || hasLeftSource || owners.includes(target);
       if (now?.phase === 'cancel' || (now === undefined && !hasMoved))
-        throw new AppError('SHARD_MOVE_CANCELLED', `move ${move ?? 0} was given up`);
+        throw new AppError('SHARD_MOVE_CANCELLED', `move ${move ?? 0} was cancelled`);
       return now === undefined;
     });
   }

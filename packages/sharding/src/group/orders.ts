@@ -154,7 +154,7 @@ export function decodeShardQuery(payload: Uint8Array): ShardQuery | undefined {
   const frame = decodeFrame(payload);
   if (frame === undefined) return undefined;
   const query = frame.value as ShardQuery;
-  if (!QUERIES.has(query.type)) throw new ProtocolError('this build does not know this question to a shard');
+  if (!QUERIES.has(query.type)) throw new ProtocolError('this build does not know this query to a shard');
   return query;
 }
 
@@ -162,6 +162,6 @@ export function decodeShardQuery(payload: Uint8Array): ShardQuery | undefined {
 export function decodeShardResponse<T>(response: Uint8Array): { readonly value: T; readonly bytes: Uint8Array } {
   const frame = decodeFrame(response);
   if (frame === undefined)
-    throw new ProtocolError('a group answered an order as if it were a command of its app: its app is not sharded');
+    throw new ProtocolError('a group handled an order as if it were a command of its app: its app is not sharded');
   return { value: frame.value as T, bytes: frame.bytes };
 }

@@ -132,7 +132,7 @@ export class MoveCoordinator {
     this.#groups.run(view);
     const range = nextInitialSplit(map);
     if (range !== undefined && this.#conditions !== undefined)
-      this.#tasks.run('shards to begin with', () => this.#startInitialSplit(map, range));
+      this.#tasks.run('the initial shards', () => this.#startInitialSplit(map, range));
     this.#removeEmpty(view);
     const now = clock.now();
     const scaled = SURVEY_INTERVAL.perGroup * Object.keys(map.groups).length;
@@ -201,7 +201,7 @@ export class MoveCoordinator {
     if (group === map.first) await this.#options.groups.call(group, map, checkMembersHaveShards);
     const to = placeNewWith(map, this.#conditions ?? NOTHING_KNOWN, 0);
     if (to.length === 0)
-      throw new UnavailableError('too few hosts are up and have room for a new shard', 'not_applied');
+      throw new UnavailableError('too few hosts are up and have capacity for a new shard', 'not_applied');
     await this.#options.directory.change({ type: 'move', range, to });
   }
 

@@ -64,7 +64,7 @@ function whyNoHost(placement: Placement, group: Group): string {
   const reasons = others.map(({ id, isUp }) => {
     if (!isUp) return `${id} is down`;
     if (group.left.has(id)) return `it can return to ${id} only with cluster version 5 of the directory`;
-    return `${id} has no room for ${group.bytes} bytes within its quota or on its disk`;
+    return `${id} has no capacity for ${group.bytes} bytes within its quota or on its disk`;
   });
   return reasons.length === 0 ? 'there is no other host: add one, or lower the number of replicas' : reasons.join(', ');
 }

@@ -142,7 +142,7 @@ class Relay {
   async call(bytes: Uint8Array, context: MethodContext): Promise<Uint8Array> {
     const [{ connection, queries }, { request, credential }] = this.#open(bytes);
     if (isStreamRequest(request) || request.type === 'invokeDuplex')
-      throw new InvalidArgumentError(`${request.type} is no unary request`);
+      throw new InvalidArgumentError(`${request.type} is not a unary request`);
     let release: (() => void) | undefined;
     try {
       // Writes do not wait, so they keep their order.
@@ -163,7 +163,7 @@ class Relay {
 
   async *stream(bytes: Uint8Array, context: MethodContext): AsyncGenerator<Uint8Array> {
     const [{ connection }, { request, credential }] = this.#open(bytes);
-    if (!isStreamRequest(request)) throw new InvalidArgumentError(`${request.type} is no request for a stream`);
+    if (!isStreamRequest(request)) throw new InvalidArgumentError(`${request.type} is not a stream request`);
     yield* encodeItems(connection.stream(request, this.#callOptions(context, credential)));
   }
 

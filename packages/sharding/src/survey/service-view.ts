@@ -108,7 +108,7 @@ export class ServiceView {
     const replica = this.replica(group, host);
     if (replica === undefined || replica.id !== (member?.id ?? replica.id)) return 'it is missing';
     if (replica.failure !== undefined) return `it has stopped: ${replica.failure}`;
-    return this.leader(group) !== undefined && member === undefined ? 'it is no member' : undefined;
+    return this.leader(group) !== undefined && member === undefined ? 'it is not a member' : undefined;
   }
 
   /** The hosts with a working voter. */

@@ -85,7 +85,7 @@ describe('the backup of a sharded service', function () {
   const values = { apple: LARGE, fig: 'f', melon: 'm', pear: 'p' };
   let file: Buffer;
 
-  before('is taken while keys that it has, and keys that it lacks, move', async () => {
+  before('take the backup while saved and unsaved keys move', async () => {
     await using service = await new MapService().start();
     await using admin = adminOf(service);
     for (const [key, value] of Object.entries(values)) await service.write({ op: 'put', key, value });

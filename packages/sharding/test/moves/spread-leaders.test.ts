@@ -38,7 +38,7 @@ describe('the leaders of groups', () => {
     for (const { host } of service.hosts.values())
       for (const each of host.groups.values())
         if (each.consensusState.role === 'leader') await each.transferLeadership(nodeId('h1')).catch(() => undefined);
-    await service.until('hosts lead alike many', () =>
+    await service.until('leaders are balanced', () =>
       ['h1', 'h2', 'h3'].every((id) => leadersOn(service, id).length === 2),
     );
     expect(leadersOn(service, 'h1')).to.include(chosen);

@@ -168,7 +168,7 @@ describe('a plan that knows the hosts', () => {
     const conditions = conditionsOf(viewOf(map, { quota: 100, bytes: { main: 91 } }));
     expect(planWith(map, conditions).map(({ group }) => group)).to.deep.equal(['directory']);
     expect(obstaclesOf(map, conditions)).to.deep.equal([
-      'main cannot leave h1: h4 has no room for 91 bytes within its quota or on its disk',
+      'main cannot leave h1: h4 has no capacity for 91 bytes within its quota or on its disk',
     ]);
   });
 

@@ -120,7 +120,7 @@ describe('after a recovery', function () {
       await until('the move has switched', () => stopped !== undefined);
       await stopped;
       await hosts.admin.recover({ hosts: ['h4', 'h5'], allowEmpty: true });
-      expect(await refusal).to.include('was given up');
+      expect(await refusal).to.include('was cancelled');
     } finally {
       calls.write = write;
     }

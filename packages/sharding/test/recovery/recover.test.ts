@@ -251,7 +251,7 @@ describe('ShardAdmin.recover', function () {
     await hosts.stop('h1', 'h2', 'h3');
     await hosts.start(['h3']);
     await hosts.start(['h4']);
-    await until('h4 is told', () => hosts.replica('h4', group)?.failure?.code === 'REMOVED');
+    await until('h4 is notified', () => hosts.replica('h4', group)?.failure?.code === 'REMOVED');
   });
 
   it('ends a split whose new group has no data yet, without permission to lose keys', async () => {

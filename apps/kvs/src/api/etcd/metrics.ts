@@ -9,10 +9,10 @@ const HAS_LEADER = { ...LABELS, name: 'etcd_server_has_leader', help: 'Whether t
 const IS_LEADER = { ...LABELS, name: 'etcd_server_is_leader', help: 'Whether this member leads.' };
 const ETCD_QUOTA_GAUGES: readonly QuotaGauge[] = [
   { name: 'etcd_server_quota_backend_bytes', help: 'The quota of this member.', value: ({ quota }) => quota },
-  { name: 'etcd_mvcc_db_total_size_in_bytes', help: 'What the store takes of the quota.', value: ({ used }) => used },
+  { name: 'etcd_mvcc_db_total_size_in_bytes', help: 'Bytes of the quota in use.', value: ({ used }) => used },
   {
     name: 'etcd_mvcc_db_total_size_in_use_in_bytes',
-    help: 'What the store takes of the quota, without history that would be compacted for puts.',
+    help: 'Bytes of the quota in use, without history that would be compacted for puts.',
     value: neededBytes,
   },
 ];

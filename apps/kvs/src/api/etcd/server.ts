@@ -179,5 +179,5 @@ function warnIfExposed(host: string, security: AppSecurity): void {
   const where = `etcd's API listens on ${host}, beyond this machine,`;
   if (security.tls === undefined) security.warn(`${where} without TLS: others on the network may read what is sent`);
   if (!security.hasPolicy())
-    security.warn(`${where} without an access policy: whoever reaches the port may do everything`);
+    security.warn(`${where} without an access policy: anyone who reaches the port has full access`);
 }

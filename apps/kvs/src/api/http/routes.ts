@@ -177,7 +177,7 @@ function guardOf(query: Fields): Guard | undefined {
   const name = query.text('guard');
   const token = query.number('guardToken');
   if ((name === undefined) !== (token === undefined))
-    throw new InvalidArgumentError('guard and guardToken go together');
+    throw new InvalidArgumentError('guard and guardToken must be used together');
   return name === undefined || token === undefined ? undefined : { name, token };
 }
 

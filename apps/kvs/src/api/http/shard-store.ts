@@ -159,7 +159,7 @@ async function orExpired<T>(session: number, run: () => Promise<T>): Promise<T> 
     return await run();
   } catch (error) {
     if (error instanceof AppError && error.appCode === NOT_HERE)
-      throw new RaftError('SESSION_EXPIRED', `session ${session} is of a shard without these keys: open another one`);
+      throw new RaftError('SESSION_EXPIRED', `session ${session} is for a shard without these keys: open another one`);
     throw error instanceof RaftError && GROUP_ELSEWHERE.has(error.code) ? new SessionExpiredError(session) : error;
   }
 }

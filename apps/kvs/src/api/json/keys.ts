@@ -12,7 +12,7 @@ const NAMES = ['key', 'prefix', 'from', 'all'] as const;
  */
 export function keysOf(fields: Fields, refusesEmpty = false): KeyRange | undefined {
   const [name, ...more] = NAMES.filter((one) => fields.has(one));
-  if (more.length > 0) throw new InvalidArgumentError(`${[name, ...more].join(' and ')} do not go together`);
+  if (more.length > 0) throw new InvalidArgumentError(`${[name, ...more].join(' and ')} cannot be combined`);
   if (name === undefined) return undefined;
   switch (name) {
     case 'key':
@@ -20,7 +20,7 @@ export function keysOf(fields: Fields, refusesEmpty = false): KeyRange | undefin
     case 'prefix': {
       const prefix = fields.required(name, fields.bytes(name));
       if (refusesEmpty && prefix.length === 0)
-        throw new InvalidArgumentError('every key begins with an empty prefix; to mean them all, say "all": true');
+        throw new InvalidArgumentError('every key begins with an empty prefix; to select them all, use "all": true');
       return rangeOf({ prefix });
     }
     case 'from': {

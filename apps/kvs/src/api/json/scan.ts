@@ -34,7 +34,7 @@ export function* parseJsonValuesInSteps(bytes: Uint8Array): Stepwise<unknown[]> 
       values.push(JSON.parse(text));
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      throw new InvalidArgumentError(`the request is no JSON: ${why}`);
+      throw new InvalidArgumentError(`the request is not valid JSON: ${why}`);
     }
   }
   return values;

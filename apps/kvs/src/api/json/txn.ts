@@ -47,7 +47,7 @@ function guardOf(fields: Fields | undefined): Guard | undefined {
 
 function branchesOf(fields: Fields, depth: number): TxnRequest {
   if (depth > MAX_TXN_DEPTH)
-    throw new InvalidArgumentError(`transactions lie more than ${MAX_TXN_DEPTH} deep within each other`);
+    throw new InvalidArgumentError(`transactions are nested more than ${MAX_TXN_DEPTH} levels deep`);
   const operations = (name: string): Operation[] => (fields.list(name) ?? []).map((one) => operationOf(one, depth));
   return {
     type: 'txn',
@@ -65,7 +65,7 @@ function compareOf(fields: Fields): Compare {
   const keys = requiredKeys(fields);
   const [field, ...more] = TARGETS.filter((one) => fields.has(one));
   if (field === undefined || more.length > 0)
-    throw new InvalidArgumentError(`a comparison has one of ${TARGETS.join(', ')}`);
+    throw new InvalidArgumentError(`a comparison must have one of ${TARGETS.join(', ')}`);
   const compare =
     field === 'exists' ? existence(fields) : { relation: relationOf(fields), target: targetOf(fields, field) };
   fields.end();

@@ -33,7 +33,7 @@ export const ALIAS_SECTION = {
     const used = reader.varint();
     const endedAt = reader.varint();
     const id = leaseIdOf(alias);
-    check(isAlias(alias) && used <= 1, 'an alias of a lease does not make sense');
+    check(isAlias(alias) && used <= 1, 'a lease alias is invalid');
     check(id > leases.aliases.lastId, 'aliases of leases are out of order');
     check(leases.has(id) ? endedAt === 0 : endedAt > 0 && used === 1, 'an alias contradicts its lease');
     leases.aliases.set(id, { alias, wasUsed: used === 1, endedAt });

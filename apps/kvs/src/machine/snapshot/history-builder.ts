@@ -42,7 +42,7 @@ export class HistoryBuilder {
   add(reader: ItemReader): void {
     const revision = reader.varint();
     const kind = reader.byte();
-    check(kind <= (this.#hasMoved ? 3 : 1), 'a change is neither of a key that was there nor of one that was not');
+    check(kind <= (this.#hasMoved ? 3 : 1), 'a change has an unknown kind');
     const isMove = kind >= 2;
     const replaced = reader.version(kind % 2 === 1);
     this.#checkOrder(revision);
@@ -56,7 +56,7 @@ export class HistoryBuilder {
       replaced.exists
         ? isRecord(replaced) && replaced.modRevision <= (before?.revision ?? this.#maxPriorRevision(revision))
         : hasKey(replaced),
-      'a change does not make sense',
+      'a change is invalid',
     );
     if (before !== undefined) this.#settle(changeNumber, before, replaced.exists ? replaced : undefined);
     setChangeNumber(replaced, changeNumber);
@@ -100,7 +100,7 @@ export class HistoryBuilder {
     check(newest === this.#head.revision || this.#hasMoved, 'the history does not lead to its revision');
     await this.#linkKeys(slicer);
     await this.#linkDeletions(slicer);
-    check(this.#history.bytes === this.#head.historyBytes, 'the history does not have as many bytes as it says');
+    check(this.#history.bytes === this.#head.historyBytes, 'the size of the history does not match the header');
   }
 
   /** Links each live key to the change that wrote it. */
@@ -116,7 +116,7 @@ export class HistoryBuilder {
       if (found === undefined) return true;
       if (found.modRevision <= this.#head.compactRevision && !this.#hasMoved) continue;
       const changeNumber = this.#last.seek(found);
-      check(changeNumber !== 0 || this.#hasMoved, 'a key has changed, and the history does not know');
+      check(changeNumber !== 0 || this.#hasMoved, 'a change of a key is missing from the history');
       if (changeNumber === 0) continue;
       this.#settle(changeNumber, this.#changeOf(changeNumber), found);
       setChangeNumber(found, changeNumber);
@@ -141,12 +141,12 @@ export class HistoryBuilder {
   }
 }
 
-const WRONG_CHANGE = 'a change does not lead to what its key is';
+const WRONG_CHANGE = 'a change does not match the state of its key';
 
 /** The result of a change must follow from the version that it replaced. */
 function checkChange({ revision, replaced, isMove }: LoggedChange, record: Version | undefined): void {
   if (isMove) {
-    check(replaced.exists !== (record !== undefined), 'a key has neither come nor gone');
+    check(replaced.exists !== (record !== undefined), 'a moved key was neither added nor removed');
     return;
   }
   check(

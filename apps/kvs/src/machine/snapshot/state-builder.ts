@@ -132,7 +132,7 @@ export class StateBuilder {
     const ttl = reader.varint();
     const epoch = reader.varint();
     check(id > this.#lastLease, 'leases are out of order');
-    check(ttl >= MIN_LEASE_TTL && ttl <= MAX_LEASE_TTL, 'a lease does not make sense');
+    check(ttl >= MIN_LEASE_TTL && ttl <= MAX_LEASE_TTL, 'a lease is invalid');
     this.#lastLease = id;
     this.#leases.grant(id, { ttl, epoch });
   }
@@ -140,8 +140,8 @@ export class StateBuilder {
   #addRecord(record: Version, head: Head): void {
     const { modRevision, lease } = record;
     const isLeased = lease === 0 || this.#leases.has(lease) || this.#hasMoved;
-    check(isLeased, 'a key is attached to a lease that there is not');
-    check(isRecord(record) && modRevision <= head.revision, 'a key does not make sense');
+    check(isLeased, 'a key is attached to a lease that does not exist');
+    check(isRecord(record) && modRevision <= head.revision, 'a key is invalid');
     this.#keys++;
     this.#bytes += record.size;
     if (this.#sink === undefined) this.#keep(record);
@@ -180,15 +180,15 @@ export class StateBuilder {
     const bytes = keyBytes(reader.key());
     const name = Buffer.from(bytes).toString('utf8');
     const token = reader.varint();
-    check(token > 0 && bytes.length > 0 && bytes.length <= MAX_GUARD_NAME_BYTES, 'a guard does not make sense');
-    check(Buffer.from(name).equals(bytes), 'the name of a guard is not a text');
+    check(token > 0 && bytes.length > 0 && bytes.length <= MAX_GUARD_NAME_BYTES, 'a guard is invalid');
+    check(Buffer.from(name).equals(bytes), 'the name of a guard is not valid UTF-8');
     const last = this.#guards.maxKey();
     check(last === undefined || last < name, 'guards are out of order');
     this.#guards.set(name, token);
   }
 
   #end(reader: ItemReader, checksum: number): void {
-    check(!this.#ended, 'it goes on behind its end');
+    check(!this.#ended, 'it has data after its end');
     check(reader.uint32() === checksum, 'it fails its checksum');
     this.#ended = true;
   }
@@ -198,7 +198,7 @@ export class StateBuilder {
     const head = this.#head;
     if (head === undefined || !this.#ended || left > 0)
       throw new CorruptionError('the state in a snapshot is cut short');
-    check(this.#bytes === head.bytes, 'it does not have as many bytes as it says');
+    check(this.#bytes === head.bytes, 'its size does not match its header');
     if (this.#sink === undefined) await this.#historyBuilderFor(head).finish(slicer);
     const history = this.#history;
     const { revision, compactRevision, retentionRevisions, retentionBytes } = head;
@@ -232,7 +232,7 @@ function readCounts(reader: ItemReader, version: number, { retentionRevisions }:
   const leases = version >= LEASED_STATE_VERSION ? reader.varint() : 0;
   check(
     version >= SECTIONS_STATE_VERSION || guards > MAX_GUARDS === (version === EXCESS_GUARDS_STATE_VERSION),
-    'it has as many guards as no state of its version has',
+    'its number of guards is invalid for its version',
   );
   const isNeeded =
     version === GUARDED_STATE_VERSION ? guards > 0 : leases > 0 || retentionRevisions > MAX_RETENTION_REVISIONS;
@@ -243,14 +243,14 @@ function readCounts(reader: ItemReader, version: number, { retentionRevisions }:
 function readMoveRevision(reader: ItemReader, version: number, { revision }: Head): number {
   const moveRevision = reader.varint();
   const least = version >= SECTIONS_STATE_VERSION ? 0 : 1;
-  check(moveRevision >= least && moveRevision <= revision, 'the revision of its last move does not make sense');
+  check(moveRevision >= least && moveRevision <= revision, 'the revision of its last move is invalid');
   return moveRevision;
 }
 
 function readHead(reader: ItemReader, version: number): Head {
   const fields = HEAD_FIELDS.map((field) => [field, reader.varint()] as const);
   const head = Object.fromEntries(fields) as unknown as Head;
-  check(head.revision >= 1 && head.compactRevision <= head.revision, 'its revisions do not make sense');
+  check(head.revision >= 1 && head.compactRevision <= head.revision, 'its revisions are invalid');
   check(
     version >= LEASED_STATE_VERSION || head.retentionRevisions <= MAX_RETENTION_REVISIONS,
     'it keeps more revisions than can be kept',

@@ -96,7 +96,7 @@ export class UsersBuilder {
     const permissions: Permission[] = [];
     for (let left = reader.varint(); left > 0; left--) {
       const access = ACCESS[reader.byte() - 1];
-      check(access !== undefined, 'a role allows what there is not');
+      check(access !== undefined, 'a role has an unknown permission type');
       permissions.push({ access, key: reader.key(), rangeEnd: reader.key() });
     }
     check(isAfter(this.#roles.maxKey(), name), 'roles are out of order');
@@ -110,7 +110,7 @@ export class UsersBuilder {
     const roles: string[] = [];
     for (let left = reader.varint(); left > 0; left--) roles.push(reader.text());
     check(isAfter(this.#users.maxKey(), name), 'users are out of order');
-    check(since <= revision, 'a user does not make sense');
+    check(since <= revision, 'a user is invalid');
     this.#users.set(name, { password, since, roles });
   }
 

@@ -68,7 +68,7 @@ export class Fleet implements AsyncDisposable {
 
   #port(): number {
     const port = this.#free.shift();
-    if (port === undefined) throw new Error('the fleet has no room for another node');
+    if (port === undefined) throw new Error('the fleet has no free port for another node');
     return port;
   }
 

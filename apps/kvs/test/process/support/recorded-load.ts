@@ -90,7 +90,7 @@ export class RecordedLoad {
     const goal = this.#answered + count * LOAD;
     await until(
       () => this.#answered >= goal,
-      () => `${goal} answers, but ${this.#answered}`,
+      () => `${goal} responses, but ${this.#answered}`,
       60_000,
     );
   }

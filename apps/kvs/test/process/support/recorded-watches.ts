@@ -110,7 +110,7 @@ export class RecordedWatches implements AsyncDisposable {
     await until(
       () => this.#failures.length > 0 || this.#watches.every(({ last }) => last >= revision),
       () =>
-        `all are told up to ${revision}: ${this.#watches.map(({ record, last }) => `${record.name} ${last}`).join()}`,
+        `all watches reach ${revision}: ${this.#watches.map(({ record, last }) => `${record.name} ${last}`).join()}`,
     );
     const watches = this.#watches.map(({ record, last }) => ({ ...record, last }));
     return [...this.#failures, ...checkWatches({ watches, writes: this.#writes })];

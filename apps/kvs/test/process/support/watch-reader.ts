@@ -44,7 +44,7 @@ export class WatchReader {
   #look(change: Change): void {
     const key = text(change.key);
     const before = this.counts.get(key) ?? 0;
-    if (change.type !== 'put') throw new Error(`${key} was deleted, which nobody has done`);
+    if (change.type !== 'put') throw new Error(`${key} was deleted unexpectedly`);
     const seen = { value: text(change.value), version: change.version, previous: text(change.prevKv?.value) };
     expect(seen, key).to.deep.equal({
       ...{ value: String(before + 1), version: before + 1, previous: before === 0 ? '' : String(before) },

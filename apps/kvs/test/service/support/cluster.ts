@@ -108,7 +108,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   async leader(except?: Node): Promise<Node> {
-    await this.clock.until(() => this.#find(except) !== undefined, 'somebody leads');
+    await this.clock.until(() => this.#find(except) !== undefined, 'there is a leader');
     return this.#find(except)!;
   }
 

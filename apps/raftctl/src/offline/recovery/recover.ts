@@ -169,7 +169,7 @@ async function refuseExisting(into: string): Promise<void> {
     throw new InvalidArgumentError(`${into} cannot be made: ${error instanceof Error ? error.message : String(error)}`);
   });
   if (found !== undefined)
-    throw new InvalidArgumentError(`${into} is there already: name a directory that is to be made`);
+    throw new InvalidArgumentError(`${into} already exists: name a new directory`);
 }
 
 /** Makes the survivor the only voter, and marks unlisted former members as removed. @throws {InvalidArgumentError} */
@@ -180,7 +180,7 @@ export function recoveredConfiguration(
   store: StoreId | undefined,
 ): Configuration {
   if (isBlank(former))
-    throw new InvalidArgumentError(`${node} has never had anything of its cluster: recover from another member`);
+    throw new InvalidArgumentError(`${node} has never received data from its cluster: recover from another member`);
   const known = findMember(former, node);
   // A host keeps the member id that it has in this group.
   const idOn = (host: NodeId): NodeId => (host === hostOfReplica(node) ? node : resolveMember(membersOf(former), host));

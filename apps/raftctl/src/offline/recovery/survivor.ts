@@ -191,6 +191,6 @@ async function missingFrom(
     if (problem === undefined) intact++;
   }
   if (why === undefined) return undefined;
-  const suffix = intact === 0 ? '' : `; ${intact} behind it are sound, and of no use without it`;
+  const suffix = intact === 0 ? '' : `; ${intact} after it are intact, but unusable without it`;
   return { group, from, to, why: `${from}: ${why}${suffix}` };
 }

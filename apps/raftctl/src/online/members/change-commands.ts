@@ -40,9 +40,9 @@ function replace(call: ChangeCall<ReplaceFlags>, id: string): Promise<number> {
   const { with: by, address, voter } = call.options;
   if (by === undefined && address === undefined) return renewHost(call, id);
   if (by === undefined || address === undefined)
-    throw new InvalidArgumentError('--with and --address go together: the id and the address of the new member');
+    throw new InvalidArgumentError('--with and --address must be used together: the id and address of the new member');
   if (voter === true)
-    throw new InvalidArgumentError('--voter does not go with --with: the new member gets the role of the old one');
+    throw new InvalidArgumentError('--voter cannot be used with --with: the new member gets the role of the old one');
   const change = { type: 'replace', id: memberId(id), by: { id: memberId(by), address } } as const;
   return forHost(call, { type: 'replace', id, by, address }, () => confirmAndChange(call, [change]));
 }
@@ -75,7 +75,7 @@ export function changeCommands(calls: Calls): Command[] {
     changeCommand('demote', 'make a voter a learner')
       .argument('<id>')
       .action(singleChange((_, id = '') => ({ type: 'demote', id: memberId(id) }))),
-    changeCommand('replace', 'put a new member in the place of one or, without --with, renew it')
+    changeCommand('replace', 'replace a member with a new one or, without --with, renew it')
       .argument('<id>')
       .option('--with <id>', 'id of the new member')
       .option('--address <address>', 'address at which others reach the new member')
@@ -91,7 +91,7 @@ export function changeCommands(calls: Calls): Command[] {
       .action(singleChange((_, id = '', address = '') => ({ type: 'move', id: memberId(id), address }))),
     changeCommand('prioritize', 'let leadership go to a member rather than to those of lower priority')
       .argument('<id>')
-      .argument('<priority>', 'a whole number; the default is 0')
+      .argument('<priority>', 'an integer; the default is 0')
       .action(
         singleChange((_, id = '', priority = '') => ({
           type: 'prioritize',

@@ -28,7 +28,7 @@ export interface ChangeFlags {
 export function addChangeOptions(command: Command): Command {
   return command
     .option('--expected <index>', 'only if the configuration is still that of this index (see members --json)')
-    .option('--force', 'accept slow learners, and ignore voters that do not answer')
+    .option('--force', 'accept slow learners, and ignore voters that do not respond')
     .option('--yes', 'do not ask for confirmation, not even if members or data are lost');
 }
 

@@ -141,7 +141,7 @@ export function planCommands(calls: Calls): Command[] {
       .description('change the members to those that a file declares')
       .argument('<file>')
       .option('--yes', 'do not ask for confirmation')
-      .option('--force', 'accept slow learners, and ignore voters that do not answer')
+      .option('--force', 'accept slow learners, and ignore voters that do not respond')
       .addHelpText('after', HELP)
       .action(calls.online(apply)),
   ];

@@ -3,7 +3,7 @@ import type { Calls } from '../../command.js';
 import { SHARD_ACTIONS, type ShardAction, type ShardFlags } from './shard-actions.js';
 
 const HELP = `
-Keys are texts, as the app has them. Use '' for the first one.
+Keys are strings, as in the app. Use '' for the first one.
 
 Examples:
   raftctl shards ls

@@ -73,7 +73,7 @@ async function balance(admin: ShardAdmin, call: OnlineCall<ShardFlags>): Promise
   const changes = await admin.planLeaders();
   const show = (made: readonly PlannedLeader[]): void => {
     call.show(
-      () => (changes.length === 0 ? ['hosts lead alike many groups'] : made.map(leaderLine)),
+      () => (changes.length === 0 ? ['leaders are balanced across hosts'] : made.map(leaderLine)),
       () => made,
     );
   };

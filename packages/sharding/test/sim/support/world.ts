@@ -264,7 +264,7 @@ export class ShardWorld {
     } catch (error) {
       // Only timeouts and expired sessions may surface. The client retries everything else.
       if (!(error instanceof RaftError) || !['DEADLINE_EXCEEDED', 'SESSION_EXPIRED'].includes(error.code))
-        kernel.violate('no error', `${process} is told: ${String(error)}`);
+        kernel.violate('no error', `${process} received: ${String(error)}`);
       else if (error.outcome === 'unknown') {
         this.#seen.unknown++;
         this.#history.push({ process, input, output: undefined, called, returned: Infinity });

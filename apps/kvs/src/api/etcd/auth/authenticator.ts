@@ -249,7 +249,7 @@ function rethrowLeaderError(error: unknown): never {
 }
 
 function unexpectedResponse(): never {
-  throw new InternalError('a change of users was answered with something else');
+  throw new InternalError('unexpected response to a change of users');
 }
 
 /** The token of an authorization header, without the prefix `Bearer`. */

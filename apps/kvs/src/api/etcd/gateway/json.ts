@@ -108,7 +108,7 @@ function* valueFromJson({ type }: Field, value: unknown, scope: Shape, path: str
     case 'uint64':
       return integerOf(type, value, path);
     case 'bytes':
-      return typeof value === 'string' ? yield* bytesOf(value, path) : invalid(path, 'a text of base64');
+      return typeof value === 'string' ? yield* bytesOf(value, path) : invalid(path, 'a base64 string');
     case 'bool':
       return typeof value === 'boolean' ? value : invalid(path, 'true or false');
     case 'string':
@@ -123,9 +123,9 @@ function* valueFromJson({ type }: Field, value: unknown, scope: Shape, path: str
 /** A JSON number beyond 2^53 - 1 has lost digits, so it must come as a string: see `quoteLargeNumbers`. */
 function integerOf(type: 'int64' | 'uint64', value: unknown, path: string): Int64 {
   const exact = typeof value === 'string' || Number.isSafeInteger(value) ? parseInteger(String(value)) : undefined;
-  if (exact === undefined) return invalid(path, 'a whole number');
+  if (exact === undefined) return invalid(path, 'an integer');
   const fitted = type === 'int64' ? BigInt.asIntN(64, exact) : BigInt.asUintN(64, exact);
-  if (fitted !== exact) return invalid(path, `a whole number within the range of ${type}`);
+  if (fitted !== exact) return invalid(path, `an integer within the range of ${type}`);
   return Number.isSafeInteger(Number(exact)) ? Number(exact) : exact;
 }
 
@@ -144,11 +144,11 @@ function* bytesOf(text: string, path: string): Stepwise<Uint8Array> {
   const characters = joined.slice(0, joined.length - padding);
   // `Buffer.from` would drop a leftover character.
   const hasValidLength = characters.length % 4 !== 1 && (padding === 0 || joined.length % 4 === 0);
-  if (!hasValidLength) return invalid(path, 'a text of base64');
+  if (!hasValidLength) return invalid(path, 'a base64 string');
   const bytes = Buffer.allocUnsafe(Math.floor((characters.length * 3) / 4));
   for (let at = 0; at < characters.length; at += BASE64_STEP) {
     const step = characters.slice(at, at + BASE64_STEP);
-    if (/[^A-Za-z0-9+/_-]/.test(step)) return invalid(path, 'a text of base64');
+    if (/[^A-Za-z0-9+/_-]/.test(step)) return invalid(path, 'a base64 string');
     bytes.write(step, (at / 4) * 3, 'base64');
     if (step.length === BASE64_STEP) yield;
   }

@@ -32,7 +32,7 @@ export async function nodeIdAt(
     return id;
   } catch (error) {
     if (!(error instanceof UnavailableError)) throw error;
-    throw refused(`no node answers at ${address}: start it first, with --join`, error);
+    throw refused(`no node responds at ${address}: start it first, with --join`, error);
   }
 }
 

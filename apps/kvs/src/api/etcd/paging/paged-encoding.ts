@@ -24,7 +24,7 @@ interface Field {
 /** The fields that a message has, in the order of its definition. */
 function fieldsOf(type: string, message: object): Field[] {
   const fields = shapes.nested?.['etcdserverpb']?.nested?.[type]?.fields;
-  if (fields === undefined) throw new InternalError(`a response has a long field within ${type}, which is no message`);
+  if (fields === undefined) throw new InternalError(`a response has a long field in ${type}, which is not a message`);
   const values = message as Readonly<Record<string, unknown>>;
   return Object.entries(fields).map(([name, { id, type: of }]) => ({ name, id, type: of, value: values[name] }));
 }

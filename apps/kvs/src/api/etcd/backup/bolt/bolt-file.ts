@@ -85,7 +85,7 @@ export class BoltFile {
   async #headOf(name: Buffer): Promise<Buffer | undefined> {
     let head: Buffer | undefined;
     const visitor = inOrder(({ key, value, isBucket }) => {
-      if (!isBucket) throw damaged('the list of buckets has an entry that is no bucket');
+      if (!isBucket) throw damaged('the list of buckets has an entry that is not a bucket');
       if (key.equals(name)) head = value;
     });
     await this.#visitTree(this.#meta.root, visitor);

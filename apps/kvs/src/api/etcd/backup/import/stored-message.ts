@@ -26,7 +26,7 @@ export class StoredMessage {
 
   int64(field: number): bigint {
     const value = this.#fields[field]?.at(-1) ?? 0n;
-    if (typeof value !== 'bigint') throw damaged('a record has bytes in the place of a number');
+    if (typeof value !== 'bigint') throw damaged('a record has bytes instead of a number');
     return BigInt.asIntN(64, value);
   }
 
@@ -42,7 +42,7 @@ export class StoredMessage {
 
   repeated(field: number): Buffer[] {
     return (this.#fields[field] ?? []).map((value) => {
-      if (typeof value === 'bigint') throw damaged('a record has a number in the place of bytes');
+      if (typeof value === 'bigint') throw damaged('a record has a number instead of bytes');
       return value;
     });
   }
@@ -70,7 +70,7 @@ export class StoredMessage {
       value |= BigInt(byte & 0x7f) << shift;
       if (byte < 0x80) return value;
     }
-    throw damaged('a record has a number without an end');
+    throw damaged('a record has an unterminated number');
   }
 }
 
