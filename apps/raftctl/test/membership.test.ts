@@ -186,9 +186,9 @@ describe('the text form of changes', () => {
 
   it('is rejected if malformed, with the expected syntax', () => {
     for (const [text, why] of [
-      ['', /begins with one of add, remove/],
-      ['toString n1', /begins with one of/],
-      ['drop n1', /begins with one of/],
+      ['', /must begin with one of add, remove/],
+      ['toString n1', /must begin with one of/],
+      ['drop n1', /must begin with one of/],
       ['add n1', /form: add ID ADDRESS \[learner\]/],
       ['add n1 a:1 voter', /form: add/],
       ['remove', /form: remove ID/],

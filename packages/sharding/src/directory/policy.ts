@@ -44,6 +44,6 @@ export function checkPolicy(policy: object): void {
     if (name === 'automatic') {
       if (typeof value !== 'boolean') throw new InvalidArgumentError('automatic must be true or false');
     } else if (!Number.isSafeInteger(value) || Number(value) < least)
-      throw new InvalidArgumentError(`${name} must be a whole number of at least ${least}`);
+      throw new InvalidArgumentError(`${name} must be an integer of at least ${least}`);
   }
 }
