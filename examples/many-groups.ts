@@ -9,11 +9,11 @@ const members = [{ id: 'n1', address: 'ws://127.0.0.1:7001' }];
 
 function counter(): GroupOptions {
   let orders = 0;
-  const answer = () => new TextEncoder().encode(`${orders}`);
+  const result = () => new TextEncoder().encode(`${orders}`);
   return {
     app: {
-      apply: (commands) => commands.map(() => (orders++, answer())),
-      query: answer,
+      apply: (commands) => commands.map(() => (orders++, result())),
+      query: result,
       install: () => void (orders = 0),
     },
   };

@@ -74,7 +74,7 @@ const create = ({ address, maxQueuedMessages, maxQueuedBytes }: TransportSetting
     }),
     {
       ...(address !== undefined && { listen: parse(address) }),
-      // Connections that nobody needs end soon enough for the suite to wait for it.
+      // A short idle timeout, so that the suite can wait for unused connections to close.
       timings: { idleTimeout: 100 },
       limits: {
         ...(maxQueuedMessages !== undefined && { maxQueuedMessages }),

@@ -1,4 +1,4 @@
-// The counter of the README, composed from its parts: for those who want another transport, storage or snapshots.
+// The counter of the README, composed from its parts, so that you can choose the transport, storage or snapshots.
 import { setInterval } from 'node:timers/promises';
 import { openStorage } from '@lolraft/data-directory';
 import { jsonCodec, RaftNode, typedApp, type StoredSnapshot, type TypedCommand } from '@lolraft/raft-core';

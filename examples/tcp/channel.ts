@@ -50,11 +50,11 @@ export class TcpChannel implements Channel {
       if (kind === FRAME) this.#events?.onFrame(body);
       else if (kind === PING) this.#send(PONG);
       else if (kind === CLOSE) {
-        // The first to say so gives the reason; the other side agrees, and ends.
+        // The side that closes first gives the reason. The other side confirms, and closes.
         if (this.isOpen) this.#end = { code: body.readUInt16LE(), reason: body.toString('utf8', 2) };
         this.isOpen = false;
         this.socket.end();
-      } else if (kind !== PONG) this.#events?.onViolation('a frame of no known kind');
+      } else if (kind !== PONG) this.#events?.onViolation('a frame has an unknown kind');
     }
   }
 

@@ -44,15 +44,15 @@ describe('the examples', function () {
 
   it('many-groups keeps a group for each customer until the customer is removed', async () => {
     await using shop = await Example.prepare('many-groups', folder);
-    const said = async (...args: readonly string[]): Promise<string> => {
+    const outputOf = async (...args: readonly string[]): Promise<string> => {
       shop.output = '';
       expect(await shop.run(...args), shop.output).to.equal(0);
       return shop.output;
     };
-    expect(await said('anna')).to.equal('order 1 of anna\ncustomers: anna\n');
-    expect(await said('bert')).to.equal('order 1 of bert\ncustomers: anna, bert\n');
-    expect(await said('anna')).to.equal('order 2 of anna\ncustomers: anna, bert\n');
-    expect(await said('anna', 'remove')).to.equal('customers: bert\n');
+    expect(await outputOf('anna')).to.equal('order 1 of anna\ncustomers: anna\n');
+    expect(await outputOf('bert')).to.equal('order 1 of bert\ncustomers: anna, bert\n');
+    expect(await outputOf('anna')).to.equal('order 2 of anna\ncustomers: anna, bert\n');
+    expect(await outputOf('anna', 'remove')).to.equal('customers: bert\n');
     shop.output = '';
     expect(await shop.run('anna')).to.not.equal(0);
     expect(shop.output).to.include('GROUP_REMOVED').and.include('another id, such as anna-2');
@@ -71,16 +71,16 @@ describe('the examples', function () {
   it('counter keeps counting when a node is killed', async () => {
     await using counter = await Example.prepare('counter', folder);
     const [first] = NODES.map((id) => counter.start(id));
-    await counter.says(/the counter is 3\n/);
+    await counter.prints(/the counter is 3\n/);
     first?.kill('SIGKILL');
     const last = Number([...counter.output.matchAll(/is (\d+)/g)].at(-1)?.[1]);
-    await counter.says(new RegExp(`the counter is ${last + 5}\n`));
+    await counter.prints(new RegExp(`the counter is ${last + 5}\n`));
   });
 
   it('job-queue runs the jobs added by every node', async () => {
     await using queue = await Example.prepare('job-queue', folder);
     for (const id of NODES) queue.start(id);
-    for (const id of NODES) await queue.says(new RegExp(`has sent letter \\d+ of ${id};`));
+    for (const id of NODES) await queue.prints(new RegExp(`has sent letter \\d+ of ${id};`));
   });
 
   it('config-store notifies every node of a change, and rejects a stale change', async () => {
@@ -88,16 +88,16 @@ describe('the examples', function () {
     for (const id of NODES) config.start(id);
     expect(await config.run('set', 'colour', 'blue')).to.equal(0);
     expect(await config.run('set', 'colour', 'green')).to.equal(0);
-    await config.says(/colour = green \(version 2\)/);
-    for (const id of NODES) await config.says(new RegExp(`${id}: colour is now green`));
+    await config.prints(/colour = green \(version 2\)/);
+    for (const id of NODES) await config.prints(new RegExp(`${id}: colour is now green`));
     expect(await config.run('get', 'size')).to.equal(0);
-    await config.says(/size is not set/);
+    await config.prints(/size is not set/);
   });
 
   it('chat shows in one tab what was said in another', async () => {
     await using chat = await Example.prepare('chat', folder);
     for (const id of NODES) chat.start(id);
-    for (const id of NODES) await chat.says(new RegExp(`${id}: http`));
+    for (const id of NODES) await chat.prints(new RegExp(`${id}: http`));
     const url = (port: number): string => `http://127.0.0.1:${chat.port(port)}`;
     expect(await (await fetch(url(8001))).text()).to.include('<form>');
     expect((await fetch(`${url(8001)}/lines`, { method: 'POST', body: 'hello' })).status).to.equal(204);
@@ -114,7 +114,7 @@ describe('the examples', function () {
     for (const visits of [1, 2]) {
       server.output = '';
       const running = server.start();
-      await server.says(/http:/);
+      await server.prints(/http:/);
       expect(await (await fetch(`${url}/home`, { method: 'POST' })).text()).to.equal(`${visits}\n`);
       expect(await (await fetch(url)).json()).to.deep.equal({ home: visits });
       running.kill('SIGTERM');

@@ -65,7 +65,7 @@ export function orderedTests(project, sources = testSources(project)) {
   const manifest = readManifest(project);
   const first = (manifest.tests?.first ?? []).map((name) => path.normalize(name));
   const unknown = first.filter((name) => !sources.includes(name));
-  if (unknown.length > 0) throw new Error(`package.json puts first what is no test: ${unknown.join(', ')}`);
+  if (unknown.length > 0) throw new Error(`tests.first in package.json lists unknown tests: ${unknown.join(', ')}`);
   return [...first, ...sources.filter((name) => !first.includes(name))];
 }
 

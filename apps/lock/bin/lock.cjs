@@ -9,7 +9,7 @@ const run = existsSync(start) ? require(start) : () => import('../dist/src/main.
 run().catch((error) => {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
   console.error(
-    `lock is not built, or not all that it needs: run "npm run build" in its repository (${error.message})`,
+    `lock is not built, or a dependency is missing: run "npm run build" in its repository (${error.message})`,
   );
   process.exitCode = 1;
 });

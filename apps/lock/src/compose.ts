@@ -36,11 +36,11 @@ export function compose({ groups, httpMembers }: Settings & LockSettings): Compo
       return [service.mounted];
     },
     metrics() {
-      invariant(service !== undefined, 'a host without the service that was mounted on it');
+      invariant(service !== undefined, 'the host has not mounted the lock service');
       return [lockMetricSource(service)];
     },
     attach(_host, http) {
-      invariant(service !== undefined, 'a host without the service that was mounted on it');
+      invariant(service !== undefined, 'the host has not mounted the lock service');
       const own = service;
       if (http !== undefined) {
         const access = leaderAccess(http, httpMembers);

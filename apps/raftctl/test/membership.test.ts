@@ -195,7 +195,7 @@ describe('the text form of changes', () => {
       ['remove n1 n2', /form: remove ID/],
       ['replace n1 n2', /form: replace/],
       ['move n1', /form: move/],
-      ['prioritize n1 high', /a priority must be a whole number/],
+      ['prioritize n1 high', /a priority must be an integer/],
       ['promote ../n1', /node id/],
       ['add n1 a:1 learner now', /form: add/],
     ] as const)

@@ -21,7 +21,7 @@ export class Example implements AsyncDisposable {
   readonly #folder: string;
   readonly #ports: ReadonlyMap<string, number>;
   readonly #running: ChildProcess[] = [];
-  #heard = (): void => undefined;
+  #onOutput = (): void => undefined;
   output = '';
 
   private constructor(file: string, folder: string, ports: ReadonlyMap<string, number>) {
@@ -59,9 +59,9 @@ export class Example implements AsyncDisposable {
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk) => {
         this.output += String(chunk);
-        this.#heard();
+        this.#onOutput();
       });
-    child.once('exit', () => this.#heard());
+    child.once('exit', () => this.#onOutput());
     return child;
   }
 
@@ -72,11 +72,11 @@ export class Example implements AsyncDisposable {
   }
 
   /** Resolves when the output matches. @throws an error with all output, if a process fails before. */
-  async says(goal: RegExp): Promise<void> {
+  async prints(goal: RegExp): Promise<void> {
     while (!goal.test(this.output)) {
       if (this.#running.some(({ exitCode }) => exitCode !== null && exitCode !== 0))
-        throw new Error(`it failed before it said ${String(goal)}:\n${this.output}`);
-      await new Promise<void>((resolve) => (this.#heard = resolve));
+        throw new Error(`it failed before it printed ${String(goal)}:\n${this.output}`);
+      await new Promise<void>((resolve) => (this.#onOutput = resolve));
     }
   }
 

@@ -74,7 +74,7 @@ export class AppBridge {
     const limits = bridgeLimits(options.limits);
     this.#timings = bridgeTimings(options.timings);
     if (options.token === undefined && options.command === undefined && listen.type === 'tcp')
-      throw new InvalidArgumentError('everybody on this machine can reach TCP on loopback: give a token, or a command');
+      throw new InvalidArgumentError('any local user can connect to a loopback TCP port: give a token, or a command');
     this.token = options.token ?? (options.command === undefined ? '' : randomToken());
     if (Buffer.byteLength(this.token) > 256) throw new InvalidArgumentError('a token has 256 bytes at most');
     if (Buffer.byteLength(options.name ?? '') > 256) throw new InvalidArgumentError('a name has 256 bytes at most');

@@ -130,7 +130,7 @@ export class AppConnection {
   /** @throws {OverloadedError} if too many queries or bytes are pending. */
   admitQuery(bytes: number): void {
     if (this.#queries >= this.limits.maxQueries)
-      throw new OverloadedError(`the app has ${this.#queries} queries to answer`);
+      throw new OverloadedError(`the app has ${this.#queries} pending queries`);
     if (this.#socket.writableLength + bytes > this.limits.maxQueuedBytes && this.#socket.writableLength > 0)
       throw new OverloadedError('the app does not read its queries');
     this.#queries++;
@@ -189,7 +189,7 @@ export class AppConnection {
     const limit = this.#timings.responseTimeout;
     if (this.#ping !== undefined) {
       if (now - this.#ping.since > limit)
-        this.lose('silent', `the app has not answered for ${this.#timings.responseTimeout} ms`);
+        this.lose('silent', `the app has not responded for ${this.#timings.responseTimeout} ms`);
     } else this.#sendPing(now);
     for (const open of [...this.#open.values()]) {
       const { watch } = open.exchange;

@@ -75,7 +75,7 @@ async function ensurePrivateFolder(folder: string): Promise<void> {
 async function removeStaleSocket(socketPath: string): Promise<void> {
   try {
     if (!(await lstat(socketPath)).isSocket())
-      throw new InvalidArgumentError(`${socketPath} is there already, and is no socket`);
+      throw new InvalidArgumentError(`${socketPath} already exists, and is not a socket`);
   } catch (error) {
     if (codeOf(error) === 'ENOENT') return;
     throw error;

@@ -48,7 +48,7 @@ export class HandshakeAcceptor {
   accept(socket: Socket): void {
     if (this.#unauthenticated.size >= MAX_UNAUTHENTICATED) {
       socket.destroy();
-      this.#deps.refused('too many connections that have not said hello');
+      this.#deps.refused('too many connections that have not sent a hello');
       return;
     }
     this.#unauthenticated.add(socket);
@@ -57,7 +57,7 @@ export class HandshakeAcceptor {
     const timer = setTimeout(() => {
       cleanUp();
       socket.destroy();
-      deps.refused('a connection has not said hello in time');
+      deps.refused('a connection has not sent a hello in time');
     }, deps.timings.helloTimeout);
     const onClose = (): void => {
       cleanUp();

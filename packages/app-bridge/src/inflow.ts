@@ -25,7 +25,7 @@ export class Inflow {
 
   /** @throws {ProtocolError} if the app had no credit left. */
   push(chunk: Uint8Array): void {
-    if (this.#credit <= 0) throw new ProtocolError('more bytes of a stream than there was credit for');
+    if (this.#credit <= 0) throw new ProtocolError('a stream has exceeded its credit');
     this.#credit -= chunk.length;
     this.#chunks.push(chunk);
     this.#wake();

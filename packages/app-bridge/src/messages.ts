@@ -53,7 +53,7 @@ class FieldReader {
   }
 
   end(): void {
-    if (this.#offset !== this.#bytes.length) throw new ProtocolError('a frame goes on after its last field');
+    if (this.#offset !== this.#bytes.length) throw new ProtocolError('a frame has data after its last field');
   }
 }
 

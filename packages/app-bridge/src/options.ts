@@ -44,7 +44,7 @@ const MAX_FRAME = 64 * 1024 * 1024;
 
 function checkInteger(name: string, value: number, min: number, max: number): void {
   if (!Number.isSafeInteger(value) || value < min || value > max)
-    throw new InvalidArgumentError(`${name} ${value} is not a whole number from ${min} to ${max}`);
+    throw new InvalidArgumentError(`${name} ${value} is not an integer from ${min} to ${max}`);
 }
 
 /** @throws {InvalidArgumentError} */

@@ -155,7 +155,7 @@ describe('query', () => {
   it('is rejected above the limits, and accepted again below them', async () => {
     await using pair = await Pair.open({ limits: { maxQueries: 2, maxFrameBytes: 1024 } });
     const asked = [1, 2].map(async () => pair.app.query(request));
-    expect(() => pair.app.query(request)).to.throw('2 queries to answer');
+    expect(() => pair.app.query(request)).to.throw('2 pending queries');
     for (const _ of asked) pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.query)).id);
     await Promise.all(asked);
     const third = pair.app.query(request);
@@ -225,23 +225,23 @@ describe('an app that violates the protocol is lost, and receives the reason:', 
   const cases: Readonly<Record<string, readonly [(id: number) => Buffer, string]>> = {
     'a frame over the limit': [() => Buffer.from([1, 0, 0, 0]), 'over the limit'],
     'a frame without a head': [() => Buffer.from([0, 0, 0, 0]), 'too short'],
-    'a request that there is not': [(id) => frame(FrameType.done, id + 100), 'which does not exist'],
-    'a request of nobody': [() => frame(FrameType.done, 0), 'which does not exist'],
-    'a type that there is not': [(id) => frame(99, id), 'type 99'],
-    'another kind of answer': [(id) => frame(FrameType.done, id), 'not a response to commands'],
+    'an unknown request id': [(id) => frame(FrameType.done, id + 100), 'which does not exist'],
+    'request id 0': [() => frame(FrameType.done, 0), 'which does not exist'],
+    'an unknown frame type': [(id) => frame(99, id), 'type 99'],
+    'the wrong response type': [(id) => frame(FrameType.done, id), 'not a response to commands'],
     'responses that end early': [
       (id) => frame(FrameType.responses, id, responses('x').subarray(0, 6)),
       'ends before its last field',
     ],
-    'responses that go on': [
+    'responses with trailing bytes': [
       (id) => frame(FrameType.responses, id, Buffer.concat([responses('x'), Buffer.alloc(1)])),
-      'goes on after',
+      'has data after',
     ],
     'a count without responses': [(id) => frame(FrameType.responses, id, Buffer.alloc(4, 255)), 'ends before'],
     'too many responses': [(id) => frame(FrameType.responses, id, responses('1', '2')), 'more responses'],
     'a failure without an index': [(id) => frame(FrameType.failed, id, Buffer.alloc(7)), 'ends before'],
-    'an index beyond what is exact': [(id) => frame(FrameType.failed, id, Buffer.alloc(8, 255)), '2^53'],
-    'a wish with a body': [() => frame(FrameType.wantSnapshot, 0, Buffer.alloc(1)), 'no body'],
+    'an index above 2^53 - 1': [(id) => frame(FrameType.failed, id, Buffer.alloc(8, 255)), '2^53'],
+    'a snapshot request with a body': [() => frame(FrameType.wantSnapshot, 0, Buffer.alloc(1)), 'no body'],
   };
   for (const [what, [bytes, says]] of Object.entries(cases))
     it(what, async () => {

@@ -102,7 +102,7 @@ describe('the handshake of a bridge', () => {
     await open({ timings: { helloTimeout: 20 } });
     const app = await FakeApp.open(bridge.address);
     await app.closed();
-    expect(refused).to.deep.equal(['a connection has not said hello in time']);
+    expect(refused).to.deep.equal(['a connection has not sent a hello in time']);
   });
 
   it('allows at most sixteen unauthenticated connections', async () => {

@@ -103,7 +103,7 @@ describe('an app in Python', function () {
   async function until(what: string, condition: () => boolean): Promise<void> {
     for (const end = performance.now() + 120_000; !condition(); await pause()) {
       if (performance.now() <= end) continue;
-      throw new Error([`not in time: ${what}`, ...members.map((member) => member.describe())].join('\n'));
+      throw new Error([`timed out: ${what}`, ...members.map((member) => member.describe())].join('\n'));
     }
   }
 

@@ -219,7 +219,7 @@ describe('snapshot', () => {
     for (let i = 0; i < 4; i++) pair.fake.send(FrameType.data, other, Buffer.alloc(1000));
     await read;
     const { reason, message } = await pair.app.ended;
-    expect([reason, message]).to.deep.equal(['protocol', 'more bytes of a stream than there was credit for']);
+    expect([reason, message]).to.deep.equal(['protocol', 'a stream has exceeded its credit']);
     hold.release!();
     expect(id).to.be.below(other);
   });

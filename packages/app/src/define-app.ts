@@ -83,7 +83,7 @@ function declare(definition: Definition): DeclaredApp {
       `the name of an app has 1 to 63 letters, digits, - or _, not ${JSON.stringify(name)}`,
     );
   if (!Number.isSafeInteger(version) || version < 1)
-    throw new InvalidArgumentError(`the version of ${name} must be an integer from 1 on, not ${version}`);
+    throw new InvalidArgumentError(`the version of ${name} must be an integer of at least 1, not ${version}`);
   checkState(name, state);
   const app: DeclaredApp = Object.freeze({
     name,

@@ -70,7 +70,7 @@ export function waitingFor({ answers, best }: Survey): string | undefined {
   const lacksGroup = errors.some(({ error }) => error.code === 'GROUP_NOT_FOUND' || error.code === 'GROUP_REMOVED');
   if (best === undefined && lacksGroup) return undefined;
   if (best === undefined)
-    return `no node answers: ${errors.map(({ endpoint, error }) => describeError(endpoint, error)).join('; ')}`;
+    return `no node responds: ${errors.map(({ endpoint, error }) => describeError(endpoint, error)).join('; ')}`;
   const running = answers.flatMap((response) =>
     'status' in response && response.status.failure === undefined ? [response.status] : [],
   );
@@ -90,7 +90,7 @@ export function waitingFor({ answers, best }: Survey): string | undefined {
     const half = voters.filter(({ role }) => role !== other);
     return half.filter(({ id }) => available.has(id)).length <= half.length / 2;
   });
-  if (!lacksMajority) return 'no node leads yet; a majority is there, and will elect one';
+  if (!lacksMajority) return 'no node leads yet; a majority is reachable, and will elect one';
   const reason = `there is no majority: of ${voters.length} voters, ${missing.map(nameOf).join(' and ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
   if (lost.length === 0) return reason;
   return `${reason}. The data directory of ${lost.map(({ id }) => id).join(' and ')} is lost: see docs/runbooks/damaged-directory.md`;

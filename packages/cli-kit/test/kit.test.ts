@@ -37,7 +37,7 @@ describe('numbers', () => {
     for (const text of ['0s', '5 s', '1.5s', '5d', 's', '9007199254740991h'])
       expect(() => milliseconds(text, 'timeout'), text).to.throw(InvalidArgumentError, /^timeout/);
     for (const text of ['', '-1', '1.5', '1e3', ' 1', '9007199254740993'])
-      expect(() => wholeNumber(text, 'limit'), text).to.throw(InvalidArgumentError, /limit must be a whole number/);
+      expect(() => wholeNumber(text, 'limit'), text).to.throw(InvalidArgumentError, /limit must be an integer/);
     expect(() => milliseconds('0', 'timeout')).to.throw(InvalidArgumentError, /above 0/);
   });
 });

@@ -13,7 +13,7 @@ describe('the status of nodes whose request fails', () => {
     const status = (endpoint: string): Promise<never> => Promise.reject(errors[endpoint] ?? new Error(endpoint));
     const lines = statusTable(await survey({ status }, Object.keys(errors))).split('\n');
     expect(lines.slice(1).map((line) => line.replaceAll(/ {2,}/g, '  '))).to.deep.equal([
-      '?  ws://a:1  refused  no token: show a token (--token-file)',
+      '?  ws://a:1  refused  no token: pass a token (--token-file)',
       '?  ws://b:1  refused  not for you',
       '?  ws://c:1  unreachable  nobody is there',
     ]);

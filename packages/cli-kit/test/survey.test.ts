@@ -121,7 +121,7 @@ describe('a status survey', () => {
     const waits = async (nodes: Readonly<Record<string, NodeStatus>>): Promise<string | undefined> =>
       waitingFor(await survey(client(nodes), ['ws://n2:1']));
     expect(await waits(ALL)).to.equal(undefined);
-    expect(await waits({})).to.equal('no node answers: nobody is at ws://n2:1');
+    expect(await waits({})).to.equal('no node responds: nobody is at ws://n2:1');
     expect(await waits({ 'ws://n2:1': status('n2'), 'ws://n3:1': status('n3') })).to.equal(
       'there is no majority: of 2 voters, n1 (ws://n1:1) is missing',
     );
@@ -152,7 +152,7 @@ describe('a status survey', () => {
     const peer = { id: nodeId('n3'), address: 'ws://n3:1', role: 'learner', connected: true } as const;
     const peers = [{ ...peer, versions: undefined, oldCopy: true, replication: undefined }];
     const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { peers }) }), ['ws://n1:1']);
-    expect(statusTable(found)).to.match(/^n3 .* takes its data directory for an old copy: remove nothing/m);
+    expect(statusTable(found)).to.match(/^n3 .* considers its data directory an old copy: remove nothing/m);
     expect(isHealthy(found.answers)).to.equal(false);
     expect(isHealthy((await survey(client(ALL), ['ws://n1:1'])).answers)).to.equal(true);
   });

@@ -23,7 +23,7 @@ describe('a command that reports why it is waiting', function () {
     });
     process.on('warning', onWarning);
     try {
-      expect(await withWaitReports(client, endpoints, tell, () => told)).to.include('no node answers');
+      expect(await withWaitReports(client, endpoints, tell, () => told)).to.include('no node responds');
       // Node.js emits a warning in the next tick.
       await new Promise(setImmediate);
     } finally {

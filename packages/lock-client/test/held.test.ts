@@ -100,9 +100,9 @@ describe('a hold', () => {
       const { clock, client } = start();
       const lock = await client.acquire('jobs');
       clock.freeze(USED - 1);
-      expect(look(lock), `look ${i}`).to.equal(true);
+      expect(look(lock), `probe ${i}`).to.equal(true);
       clock.freeze(1);
-      expect(look(lock), `look ${i}`).to.equal(false);
+      expect(look(lock), `probe ${i}`).to.equal(false);
       expect(lossOf(lock)).to.include({ why: 'expired' });
     }
   });
@@ -119,7 +119,7 @@ describe('a hold', () => {
       order.push('waiter');
     });
     service.script = ({ method }) => {
-      if (method === 'KeepAlive') order.push('sign of life');
+      if (method === 'KeepAlive') order.push('keep-alive');
       return undefined;
     };
     await clock.settle();
@@ -158,15 +158,15 @@ describe('a hold', () => {
   });
 
   it('ends when a keep-alive or any other response reports that the session is gone', async () => {
-    for (const how of ['sign of life', 'answer', 'event'] as const) {
+    for (const how of ['keep-alive', 'response', 'event'] as const) {
       const { clock, service, client } = start();
       const session = await client.session();
       const lock = await client.acquire('jobs', { session });
       await clock.settle();
       service.expire(session.id);
       if (how === 'event') service.notify(session.id, { sessionEnded: { session: new Uint8Array(16), expired: true } });
-      if (how === 'answer') await client.acquire('other', { session }).catch(() => undefined);
-      if (how === 'sign of life') await clock.advance(1_000);
+      if (how === 'response') await client.acquire('other', { session }).catch(() => undefined);
+      if (how === 'keep-alive') await clock.advance(1_000);
       await clock.settle();
       expect(lossOf(lock), how).to.include({ why: 'expired' });
       expect(session.isAlive).to.equal(false);

@@ -17,7 +17,7 @@ const SERVICE = 'lol.cluster.v1.Cluster';
 /** @throws {InvalidArgumentError} */
 export function checkClusterName(name: string): void {
   if (typeof name !== 'string' || !/^[\w-]{1,63}$/.test(name))
-    throw new InvalidArgumentError(`cluster ${JSON.stringify(name)} is no name: 1 to 63 letters, digits, - or _`);
+    throw new InvalidArgumentError(`cluster ${JSON.stringify(name)} is invalid: use 1 to 63 letters, digits, - or _`);
 }
 
 /** The service by which a node gives the name of its cluster, in UTF-8. */
@@ -34,7 +34,7 @@ export async function fetchClusterName(
   try {
     const request = { type: 'invoke', service: SERVICE, method: 'Name', payload: new Uint8Array() } as const;
     const response = await connection.call(request, options);
-    if (response.type !== 'invoke') throw new ProtocolError('a node gave no name when it was asked for it');
+    if (response.type !== 'invoke') throw new ProtocolError('a node did not return the name of its cluster');
     return new TextDecoder().decode(response.value);
   } catch (error) {
     if (error instanceof RaftError && error.code === 'METHOD_NOT_FOUND') return undefined;
@@ -45,7 +45,7 @@ export async function fetchClusterName(
 /** @throws {RaftError} */
 export async function fetchStatus(connection: ClientConnection, options: CallOptions): Promise<NodeStatus> {
   const response = await connection.call({ type: 'status', group: DEFAULT_GROUP }, options);
-  if (response.type !== 'status') throw new ProtocolError('a node gave no status when it was asked for it');
+  if (response.type !== 'status') throw new ProtocolError('a node did not return its status');
   return response.status;
 }
 

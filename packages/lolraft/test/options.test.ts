@@ -248,11 +248,11 @@ describe('the option restore', function () {
     const folder = path.join(nodes.folder, 'new');
     for (const end of ['.cut', '.flipped', '.missing'])
       expect((await failure(nodes.start(new Counter(), { folder, restore: restore + end }))).message).to.include(
-        'is no complete backup',
+        'is not a complete backup',
       );
     for (const state of [0, [], {}, { orders: [] }])
       expect((await failure(nodes.start({ state, apply: () => 0 }, { folder, restore }))).message).to.include(
-        'is no backup of this app',
+        'is not a backup of this app',
       );
     expect((await failure(nodes.start(new Counter(), { restore }))).message).to.include('restore needs a new folder');
     expect(await (await nodes.start(new Counter(), { folder, restore })).read()).to.deep.equal({ count: 5 });

@@ -27,7 +27,7 @@ describe('a forwarded HTTP request', () => {
   it('keeps the whole trace context', async () => {
     const leader = await serve(({ headers }) => jsonHttpResponse([headers['traceparent'], headers['tracestate']]));
     const follower = await serve(
-      (request) => passOn.forward(leader, request) ?? jsonHttpResponse('not passed on', 500),
+      (request) => passOn.forward(leader, request) ?? jsonHttpResponse('not forwarded', 500),
     );
     const headers = { traceparent: '00-1-2-01', tracestate: 'a=1,b=2' };
     const answer = await fetch(`${follower}/things/a`, { method: 'POST', headers });
@@ -37,7 +37,7 @@ describe('a forwarded HTTP request', () => {
   it('keeps path, query, body and token, and returns the response unchanged', async () => {
     const leader = await serve(told);
     const follower = await serve(
-      (request) => passOn.forward(leader, request) ?? jsonHttpResponse('not passed on', 500),
+      (request) => passOn.forward(leader, request) ?? jsonHttpResponse('not forwarded', 500),
     );
     const answer = await ask(follower);
     expect(answer.status).to.equal(201);
@@ -50,7 +50,7 @@ describe('a forwarded HTTP request', () => {
     const last = await serve(
       (request) => passOn.forward('http://127.0.0.1:1', request) ?? jsonHttpResponse('here', 200),
     );
-    const first = await serve((request) => passOn.forward(last, request) ?? jsonHttpResponse('not passed on', 500));
+    const first = await serve((request) => passOn.forward(last, request) ?? jsonHttpResponse('not forwarded', 500));
     expect(await (await ask(first)).json()).to.equal('here');
   });
 

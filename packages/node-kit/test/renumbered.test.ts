@@ -56,7 +56,7 @@ describe('nodes that get new addresses', () => {
   };
   const leader = (): Server | undefined => servers.find(({ host }) => host.group('main').status().role === 'leader');
   const write = async (): Promise<void> => {
-    await until(() => leader() !== undefined, 'somebody leads');
+    await until(() => leader() !== undefined, 'a leader is elected');
     await leader()?.host.group('main').write(Buffer.from('drop'));
   };
   /** The addresses in each node's own configuration. */

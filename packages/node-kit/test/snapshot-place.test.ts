@@ -39,7 +39,7 @@ describe('the snapshot location', () => {
   });
 
   it('is required for a restore, as is a single group', () => {
-    expect(() => checkSettings({ ...NODE, restore: 'f', snapshots: 'none' })).to.throw(/needs a place/);
+    expect(() => checkSettings({ ...NODE, restore: 'f', snapshots: 'none' })).to.throw(/needs a snapshot location/);
     expect(() => checkSettings({ ...NODE, restore: 'f', groups: 'a,b' })).to.throw(/one group/);
   });
 });

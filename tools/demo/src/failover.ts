@@ -76,7 +76,7 @@ const command = new Command('failover').option(
   (text) => {
     const value = Number(text);
     if (Number.isSafeInteger(value) && value > 0) return value;
-    throw new InvalidArgumentError('It is a whole number above 0.');
+    throw new InvalidArgumentError('It must be a positive integer.');
   },
   20,
 );

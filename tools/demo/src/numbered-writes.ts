@@ -93,12 +93,12 @@ export class NumberedWrites {
     const numbers = new Map(keys.map((stored) => [Number(stored.key.slice(PREFIX.length)), stored]));
     for (const n of this.#acknowledged) {
       const stored = numbers.get(n);
-      if (stored === undefined) return `write ${n} was acknowledged and is not there`;
+      if (stored === undefined) return `write ${n} was acknowledged but is missing`;
       if (stored.value !== String(n)) return `write ${n} holds ${JSON.stringify(stored.value)}`;
     }
     let before = 0;
     for (const [n, { version, modRevision }] of [...numbers].sort(([a], [b]) => a - b)) {
-      if (!this.#acknowledged.has(n) && !this.#unknown.has(n)) return `write ${n} is there, and was refused`;
+      if (!this.#acknowledged.has(n) && !this.#unknown.has(n)) return `write ${n} was refused but is stored`;
       if (version !== 1) return `write ${n} was applied ${version} times`;
       if (inOrder && modRevision <= before) return `write ${n} was applied before the one ahead of it`;
       before = modRevision;

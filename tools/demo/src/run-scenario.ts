@@ -15,7 +15,7 @@ export async function runScenario(
   scenario: (cluster: LocalCluster, atEnd: (close: () => Promise<unknown>) => void) => Promise<void>,
 ): Promise<number> {
   if (options.storage === 'memory')
-    throw new LocalFailure('the demo restarts nodes, which memory cannot: leave out --storage');
+    throw new LocalFailure('the demo restarts nodes, which needs durable storage: leave out --storage');
   const folder =
     options.data === undefined ? mkdtempSync(path.join(tmpdir(), 'lol-demo-')) : path.resolve(options.data);
   const cluster = await LocalCluster.open(app, folder, options, {

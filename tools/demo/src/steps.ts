@@ -46,7 +46,7 @@ export async function until(
 ): Promise<void> {
   const end = performance.now() + WAIT_TIMEOUT_MS;
   while (!(await condition())) {
-    check(performance.now() < end, `after ${WAIT_TIMEOUT_MS / 1000} s still not: ${description}`);
+    check(performance.now() < end, `timed out after ${WAIT_TIMEOUT_MS / 1000} s waiting until ${description}`);
     await sleep(pause);
   }
 }

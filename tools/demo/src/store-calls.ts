@@ -12,7 +12,7 @@ const PAGE = 10_000;
 
 function resultOf(bytes: Uint8Array): Result {
   const { result } = decodeResponse(bytes);
-  if (result.type === 'failure') throw new LocalFailure(`the store answered ${result.code}: ${result.message}`);
+  if (result.type === 'failure') throw new LocalFailure(`the store returned ${result.code}: ${result.message}`);
   return result;
 }
 
@@ -75,7 +75,7 @@ export async function readNode(
         { timeout: 20_000 },
       );
       const result = response.type === 'query' ? resultOf(response.value) : undefined;
-      if (result?.type !== 'range') throw new LocalFailure(`${address} answered a read with something else`);
+      if (result?.type !== 'range') throw new LocalFailure(`${address} sent an unexpected response to a read`);
       keys.push(...result.kvs.map(toStoredKey));
       const last = result.kvs.at(-1);
       if (!result.more || last === undefined) return keys;
@@ -101,7 +101,7 @@ export async function statusOf(transport: WsClientTransport, address: string, ti
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
       if (performance.now() >= end)
-        throw new LocalFailure(`${address} does not answer: ${error.message}`, { cause: error });
+        throw new LocalFailure(`${address} does not respond: ${error.message}`, { cause: error });
     }
     await sleep(20);
   }

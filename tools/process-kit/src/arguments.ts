@@ -25,7 +25,7 @@ export interface Range {
 export function numberIn(name: string, text: string, { min, max, whole = false }: Range): number {
   const value = text.trim() === '' ? NaN : Number(text);
   if (!(value >= min && value <= max) || (whole && !Number.isSafeInteger(value))) {
-    throw new UsageError(`${name} must be a ${whole ? 'whole ' : ''}number from ${min} to ${max}, not "${text}"`);
+    throw new UsageError(`${name} must be ${whole ? 'an integer' : 'a number'} from ${min} to ${max}, not "${text}"`);
   }
   return value;
 }

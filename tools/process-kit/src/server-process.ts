@@ -50,7 +50,7 @@ export class ServerProcess {
   check(): void {
     if (this.#ended === undefined || this.#stopping) return;
     const tail = readFileSync(this.#log, 'utf8').trimEnd().split('\n').slice(-TAIL_LINES).join('\n');
-    throw new Error(`${this.#name} ended by itself (${this.#ended}); it said:\n${tail}`);
+    throw new Error(`${this.#name} ended by itself (${this.#ended}); its output:\n${tail}`);
   }
 
   /** Whether it runs, paused or not. */

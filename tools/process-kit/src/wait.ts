@@ -14,7 +14,7 @@ export async function until(
   let pause = PAUSE.first;
   while (!(await condition())) {
     if (performance.now() >= end)
-      throw new Error(`after ${timeout} ms still not: ${typeof what === 'string' ? what : what()}`);
+      throw new Error(`timed out after ${timeout} ms waiting until ${typeof what === 'string' ? what : what()}`);
     await new Promise((resolve) => setTimeout(resolve, pause));
     pause = Math.min(PAUSE.last, pause * 1.2);
   }
@@ -24,7 +24,7 @@ export async function until(
 export async function ends<T>(promise: Promise<T>, what: string, timeout = 120_000): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const timedOut = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`after ${timeout} ms still open: ${what}`)), timeout);
+    timer = setTimeout(() => reject(new Error(`still pending after ${timeout} ms: ${what}`)), timeout);
   });
   try {
     return await Promise.race([promise, timedOut]);

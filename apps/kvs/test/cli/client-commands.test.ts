@@ -118,7 +118,7 @@ describe('the client commands', function () {
         err += String(chunk);
         if (err.includes('\n')) break;
       }
-      expect(err).to.match(/^kvs: waits: no node answers: .*127\.0\.0\.1:1/);
+      expect(err).to.match(/^kvs: waits: no node responds: .*127\.0\.0\.1:1/);
     } finally {
       nobody.kill();
       if (nobody.exitCode === null && nobody.signalCode === null) await once(nobody, 'exit');

@@ -26,7 +26,7 @@ describe('kvs serve --join', function () {
     // Both stop, so the first to restart has no member to contact.
     await Promise.all(['n1', 'n2'].map((id) => fleet.terminate(id)));
     await fleet.start('n2');
-    expect(fleet.log('n2')).to.include('no member answers yet; the directory knows its cluster');
+    expect(fleet.log('n2')).to.include('no member responds yet; using the stored cluster id');
     await fleet.start('n1');
     await put(client, 'key', 'again');
     expect(fleet.log('n2').split(waits), 'and no more, once it is a member').to.have.lengthOf(3);
@@ -54,12 +54,12 @@ describe('kvs serve --join', function () {
     try {
       const inVain = await fleet.launch('n2');
       expect(await inVain.exited).to.deep.equal({ code: 1, signal: null });
-      expect(fleet.log('n2')).to.match(/kvs: no member to join has answered in 1000 ms: .*ECONNREFUSED/);
+      expect(fleet.log('n2')).to.match(/kvs: no member to join responded in 1000 ms: .*ECONNREFUSED/);
     } finally {
       restore();
     }
     const asking = await fleet.launch('n3');
-    await until(() => fleet.log('n3').includes('asks for the cluster to join'), 'it asks');
+    await until(() => fleet.log('n3').includes('looking up the cluster to join'), 'it asks');
     asking.kill('SIGTERM');
     expect(await asking.exited).to.deep.equal({ code: 0, signal: null });
   });

@@ -95,7 +95,7 @@ describe('the files of a node', function () {
         '{ "id": "n1", "clusterName": "grün", "members": "n1=ws://127.0.0.1:1" }',
         /clusterName .* not UTF-8/,
       ],
-      ['ca.pem', 'ca', /tlsCa cannot be used: .* no PEM file/],
+      ['ca.pem', 'ca', /tlsCa cannot be used: .* not a PEM file/],
     ];
     for (const [name, content, message] of broken) {
       const before = readFileSync(file(name));

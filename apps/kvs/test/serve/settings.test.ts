@@ -119,8 +119,8 @@ describe('settings of kvs serve', () => {
       [{ httpListen: 'nowhere' }, /host:port/],
       [{ httpTls: 'server' }, /httpTls needs tlsCert/],
       [{ httpTls: 'mutual', ...tls }, /mutual needs tlsCa/],
-      [{ shutdownTimeout: 0 }, /shutdownTimeout must be a whole number from 1/],
-      [{ drainDelay: -1 }, /drainDelay must be a whole number from 0/],
+      [{ shutdownTimeout: 0 }, /shutdownTimeout must be an integer from 1/],
+      [{ drainDelay: -1 }, /drainDelay must be an integer from 0/],
     ] as const)
       expect(() => checkSettings({ ...base, ...given }), JSON.stringify(given)).to.throw(InvalidArgumentError, message);
     const document = readFileSync(new URL('../../../../../docs/operations.md', import.meta.url), 'utf8');

@@ -7,7 +7,7 @@ import { addClientOptions, type ClientOptions, withClient } from './session.js';
 /** @throws {InvalidArgumentError} if `yes` is false and there is no terminal to prompt on. */
 export async function confirmed(question: string, yes: boolean, terminal: Terminal): Promise<boolean> {
   if (yes) return true;
-  if (!terminal.canAsk) throw new InvalidArgumentError('there is no terminal to ask at; say --yes');
+  if (!terminal.canAsk) throw new InvalidArgumentError('cannot ask for confirmation without a terminal; pass --yes');
   return /^y(es)?$/i.test((await terminal.ask(`${question} [y/N] `)).trim());
 }
 
@@ -18,7 +18,7 @@ function breakCommand(): Command {
     .option('--yes', 'do not ask')
     .addHelpText(
       'after',
-      '\nThe holder goes on until it learns of this, so whatever it writes to has to check tokens.' +
+      '\nThe holder keeps running until it learns of this, so whatever it writes to has to check tokens.' +
         '\nExit codes: 0 done; 3 this token holds nothing, or you did not confirm.\n',
     )
     .action(async (name: string, options: ClientOptions & { readonly fencingToken: string; readonly yes?: true }) => {
@@ -86,7 +86,7 @@ function quota(): Command {
     .action(async (settings: readonly string[], options: ClientOptions & { readonly reset?: true }) => {
       await withClient(options, async (client) => {
         if (options.reset === true && settings.length > 0)
-          throw new InvalidArgumentError('--reset leaves nothing else to be set');
+          throw new InvalidArgumentError('--reset cannot be combined with settings');
         if (options.reset === true) await client.setQuotas(undefined);
         else if (settings.length > 0) await client.setQuotas(applySettings((await client.quotas()).quotas, settings));
         showQuotas(await client.quotas(), options.json === true);

@@ -84,7 +84,7 @@ function stakeToJson(stake: StakeView): object {
 function info(): Command {
   return addClientOptions(new Command('info').description('show who holds a lock, and who waits for it'))
     .argument('<name>')
-    .option('--limit <n>', 'most holders and waiters to show', '100')
+    .option('--limit <n>', 'maximum number of holders and waiters to show', '100')
     .addHelpText('after', '\nExit codes: 0 if it is in use, 3 if it is free.\n')
     .action(async (name: string, options: ClientOptions & { readonly limit: string }) => {
       await withClient(options, async (client) => {

@@ -29,7 +29,7 @@ terminal, all processes that it has started get them too.
 
 Exit codes: that of the command, or 128 plus the number of the signal that ended it;
    2  wrong usage
-  69  the cluster did not answer, or refused
+  69  the cluster did not respond, or refused
   75  others hold the lock
   76  the lock was lost while the command ran
  126  the command cannot be run
@@ -38,7 +38,7 @@ Exit codes: that of the command, or 128 plus the number of the signal that ended
 
 export function addHoldOptions(command: Command): Command {
   return addClientOptions(command)
-    .option('--ttl <time>', 'how long to hold it if this process stops answering: milliseconds, or as 30s', '10s')
+    .option('--ttl <time>', 'how long to hold it if this process stops responding: milliseconds, or as 30s', '10s')
     .option('--grace <time>', 'time for the command to end by itself if the lock is lost', '5s')
     .option('--wait <time>', 'longest time to wait (default: no limit)')
     .addOption(new Option('--try', 'do not wait').conflicts('wait'));
@@ -95,7 +95,7 @@ export function runCommand(): Command {
     .addOption(new Option('--exclusive', 'take a read-write lock for writing').conflicts(['permits']))
     .option('--permits <n>', 'take permits of a semaphore that has this many')
     .option('--weight <n>', 'how many permits to take (default: 1)')
-    .option('--at-least <time>', 'keep the lock at least this long, such as 30s, also if the command ends sooner')
+    .option('--at-least <time>', 'keep the lock at least this long, such as 30s, even if the command ends sooner')
     .addHelpText('after', RUN_HELP)
     .action(async (name: string, command: readonly string[], options: RunOptions) => {
       await reportFailure(options.json === true, async () => {

@@ -159,7 +159,7 @@ function toLeaveResponse(state: LeaveResult | RequestState): proto.LeaveResponse
 }
 
 function toError(state: Rejection | { readonly type: 'queued' } | { readonly type: 'unknown' }): Error {
-  if (state.type === 'queued') return new InternalError('a request that is waited for is in its queue');
+  if (state.type === 'queued') return new InternalError('a request is still queued after its wait');
   // An unknown request is below the floor: its client has promised not to retry it.
   return rejectionError(state.type === 'unknown' ? { type: 'ended', how: 'forgotten', token: 0 } : state);
 }

@@ -63,7 +63,7 @@ export class LockMethods {
       return toReleaseResponse(
         await commands.runFor(keeper, { type: 'release', session, request: request as RequestId, floor }, context),
       );
-    if (!isPresent(token)) throw new InvalidArgumentError('name the request, or the object and its token');
+    if (!isPresent(token)) throw new InvalidArgumentError('specify the request, or the object and its token');
     return toReleaseResponse(
       await commands.runFor(keeper, { type: 'releaseToken', session, name, token: token as Token, floor }, context),
     );

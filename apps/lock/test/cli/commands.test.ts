@@ -257,14 +257,14 @@ describe('the command line', function () {
       const gone = await run('break', 'one', '--namespace', 'team', '--fencing-token', '1', '--yes');
       expect([gone.code, gone.out]).to.deep.equal([3, 'nothing is held under token 1\n']);
       const unasked = await run('break', 'one', '--namespace', 'team', '--fencing-token', String(lock.token));
-      expect([unasked.code, unasked.err]).to.deep.equal([2, 'lock: there is no terminal to ask at; say --yes\n']);
+      expect([unasked.code, unasked.err]).to.deep.equal([2, 'lock: cannot ask for confirmation without a terminal; pass --yes\n']);
       expect(lock.isHeld).to.equal(true);
       expect(
         JSON.parse(
           await says('break', 'one', '--namespace', 'team', '--fencing-token', String(lock.token), '--yes', '--json'),
         ),
       ).to.deep.equal({ holds: 1 });
-      await until(() => !lock.isHeld, 'its holder hears of it');
+      await until(() => !lock.isHeld, 'its holder is notified');
     });
 
     it('shows quotas, and changes them individually', async () => {

@@ -44,7 +44,7 @@ describe('a backup of the lock machine', () => {
     const begun = new World();
     begun.run({ type: 'setQuotas', namespace: 'ns', quotas: { ...DEFAULT_QUOTAS, sessions: 3 } });
     expect(app.digest()).to.equal(begun.app.digest());
-    expect(await restored(world), 'the same at each founder').to.deep.equal(bytes);
+    expect(await restored(world), 'the same at each initial member').to.deep.equal(bytes);
   });
 
   it('restores an empty state if there are no custom quotas', async () => {

@@ -30,7 +30,7 @@ describe('the lock machine in simulated clusters', function () {
     // About one seed in thirty detects it.
     for (let seed = 3; seed <= 400; seed++) {
       try {
-        await new LockSimulation(seed, 'expires whatever has happened').run(40_000);
+        await new LockSimulation(seed, 'expires unconditionally').run(40_000);
       } catch (error) {
         expect(error).to.be.instanceOf(SimulationError);
         expect((error as SimulationError).violation.rule).to.equal('mutual exclusion');

@@ -54,7 +54,7 @@ describe('cost of the lock service, in three processes', function () {
       const all = { lol_lock_sessions: SESSIONS, lol_lock_objects: SESSIONS, lol_lock_holds: SESSIONS };
       /** Whether there are this many waiters, with their calls at the leader. */
       const waitsFor = async (waiters: number): Promise<boolean> => {
-        if (failures.length > 0) throw new Error('somebody does not wait any more', { cause: failures[0] });
+        if (failures.length > 0) throw new Error('a waiting request has failed', { cause: failures[0] });
         const nodes = await cluster.metrics('lol_lock_waiters', 'lol_lock_waiting_requests');
         const calls = nodes.reduce((sum, node) => sum + node.lol_lock_waiting_requests, 0);
         return calls === waiters && nodes.every((node) => node.lol_lock_waiters === waiters);
@@ -100,7 +100,7 @@ describe('cost of the lock service, in three processes', function () {
         if (now.term !== term) continue;
         // The comparison of the last writes may fall into the first attempts.
         if (now.lastIndex !== lastIndex && attempt < 3) continue;
-        expect(now.lastIndex, 'no sign of life is an entry of the log').to.equal(lastIndex);
+        expect(now.lastIndex, 'keep-alives append no log entries').to.equal(lastIndex);
         const to = await cluster.metrics(CPU, SYSTEM);
         const busy = to.map(
           (node, n) => 1_000 * (node[CPU] + node[SYSTEM] - (from[n]?.[CPU] ?? 0) - (from[n]?.[SYSTEM] ?? 0)),
@@ -122,7 +122,7 @@ describe('cost of the lock service, in three processes', function () {
       const { lastIndex: lastAfter } = await cluster.status((await cluster.led()) ?? 0);
       expect(
         lastAfter - lastBefore,
-        'entries are those with which leaders begin, and no repetition is one',
+        'only new leaders append entries, retries do not',
       ).to.be.below(10);
       for (const node of await cluster.metrics(...STATE, 'lol_lock_sessions_expired_total'))
         expect(node).to.include({ ...all, lol_lock_sessions_expired_total: 0 });

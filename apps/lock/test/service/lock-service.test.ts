@@ -190,7 +190,7 @@ describe('LockService', () => {
     expect(await cluster.done(cluster.acquire(leader, 2, 5, 'b'))).to.have.property('token');
     await cluster.ask(leader, 'Release', { session: sessionOf(2), request: 3 });
     void cluster.acquire(leader, 2, 6, 'a', { waitOpen: true });
-    await cluster.clock.until(() => leader.service.status().waitingRequests === 3, 'there is room again');
+    await cluster.clock.until(() => leader.service.status().waitingRequests === 3, 'there is capacity again');
   });
 
   it('responds to a retry without a new log entry, also at the next leader', async () => {

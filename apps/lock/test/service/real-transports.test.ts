@@ -97,7 +97,7 @@ async function until(holds: () => boolean, what: string): Promise<void> {
     if (holds()) return;
     await pause(5);
   }
-  throw new Error(`not in half a minute: ${what}`);
+  throw new Error(`timed out after 30 s waiting until ${what}`);
 }
 
 for (const kind of KINDS)

@@ -61,7 +61,7 @@ describe('sessions of the lock service', () => {
       ),
     );
     const disk = cluster.disks.get(leader.id);
-    if (disk === undefined) throw new Error('it has a disk');
+    if (disk === undefined) throw new Error('the node has no disk');
     const write = disk.write.bind(disk);
     let writes = 0;
     disk.write = (batch) => {
@@ -155,7 +155,7 @@ describe('sessions of the lock service', () => {
     cluster.isolate(first);
     const kept = cluster.call(first, 'KeepAlive', { sessions: [sessionOf(1)] });
     await cluster.leader(first);
-    const error = await cluster.fails(kept, 'a sign of life', 60_000);
+    const error = await cluster.fails(kept, 'a keep-alive', 60_000);
     expect(error.code).to.be.oneOf(['NOT_LEADER', 'DEADLINE_EXCEEDED']);
   });
 

@@ -15,7 +15,7 @@ class Reader {
   constructor(cluster: Cluster, node: Node, request: proto.WatchRequest.$Properties) {
     this.#cluster = cluster;
     const method = node.service.mounted.methods.Watch;
-    if (method?.kind !== 'stream') throw new Error('Watch is no stream');
+    if (method?.kind !== 'stream') throw new Error('Watch is not a stream');
     this.#iterator = method
       .handle(encodeMessage(proto.WatchRequest, request), contextOf(this.controller.signal))
       [Symbol.asyncIterator]();

@@ -41,7 +41,7 @@ export function sendQuery(
         expired: () => {
           connection.cancel(id);
           connection.queryDone();
-          reject(new DeadlineExceededError('not_applied', 'the app has not answered a query in time'));
+          reject(new DeadlineExceededError('not_applied', 'the app has not responded to a query in time'));
         },
       },
     });

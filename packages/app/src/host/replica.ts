@@ -148,7 +148,7 @@ export class Replica {
     if (this.#hasWarnedOfKeyOrder) return;
     this.#hasWarnedOfKeyOrder = true;
     this.#options.log(
-      `at index ${index} the nodes, or this node and its past, list the keys of some object in different orders. ` +
+      `at index ${index} the nodes, or two runs of this node, list the keys of some object in different orders. ` +
         'That is harmless if the code has only reordered fields. If an order is data, such as a waiting list, ' +
         'queries may give different results now: go back to the previous code, and keep it in an array or a Map',
     );

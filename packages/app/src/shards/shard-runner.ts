@@ -25,7 +25,7 @@ export function checkShardable(app: DeclaredApp): void {
     const what = `version ${each.version} of ${each.name} cannot run on shards`;
     const [field] = otherFields(state);
     if (field !== undefined)
-      throw new InvalidArgumentError(`${what}: state.${field} is no Table. Keep all data in rows of tables`);
+      throw new InvalidArgumentError(`${what}: state.${field} is not a Table. Keep all data in rows of tables`);
     for (const [name, { size }] of state.tables)
       if (size > 0) throw new InvalidArgumentError(`${what}: state.${name} begins with rows. Add them by a command`);
   }

@@ -8,7 +8,7 @@ const SHELLS = ['bash', 'zsh', 'fish'] as const;
  */
 export function completionCommand(print: (script: string) => void): Command {
   return new Command('completion')
-    .description('print a script by which a shell completes commands and options')
+    .description('print a shell completion script')
     .addArgument(new Argument('<shell>').choices(SHELLS))
     .addHelpText('after', (context) => {
       const program = context.command.parent?.name() ?? '';

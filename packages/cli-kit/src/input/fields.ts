@@ -53,7 +53,7 @@ export class Fields {
   static ofQuery(query: URLSearchParams): Fields {
     const fields = new Map<string, unknown>();
     for (const [name, value] of query) {
-      if (fields.has(name)) throw new InvalidArgumentError(`${name} is there twice`);
+      if (fields.has(name)) throw new InvalidArgumentError(`${name} appears twice`);
       fields.set(name, value);
     }
     return new Fields(fields, true, '');
@@ -85,7 +85,7 @@ export class Fields {
     if (input === undefined) return undefined;
     const value = this.#isText && typeof input === 'string' && /^\d{1,16}$/.test(input) ? Number(input) : input;
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value;
-    throw this.#invalid(name, 'must be a whole number from 0 to 2^53 - 1');
+    throw this.#invalid(name, 'must be an integer from 0 to 2^53 - 1');
   }
 
   /** An unsigned 32-bit integer. */
@@ -114,9 +114,9 @@ export class Fields {
     const input = this.#take(name);
     if (input === undefined) return undefined;
     if (this.#isText && typeof input === 'string' && input.includes(REPLACEMENT))
-      throw this.#invalid(name, 'is no UTF-8, and a URL has no other way to say it');
+      throw this.#invalid(name, 'is not UTF-8, which a URL requires');
     const bytes = bytesFromJson(input);
-    if (bytes === undefined) throw this.#invalid(name, 'must be a text, or {"base64": "..."}');
+    if (bytes === undefined) throw this.#invalid(name, 'must be a string, or {"base64": "..."}');
     return bytes;
   }
 

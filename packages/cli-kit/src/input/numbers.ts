@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 export function wholeNumber(text: string, what: string): number {
   const value = Number(text);
   if (!/^\d+$/.test(text) || !Number.isSafeInteger(value))
-    throw new InvalidArgumentError(`${what} must be a whole number, not ${JSON.stringify(text)}`);
+    throw new InvalidArgumentError(`${what} must be an integer of at least 0, not ${JSON.stringify(text)}`);
   return value;
 }
 

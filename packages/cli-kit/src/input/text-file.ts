@@ -16,7 +16,7 @@ export function decodeText(bytes: Uint8Array): string {
   const text = new TextDecoder(encoding).decode(bytes);
   if (text.includes('\0'))
     throw new InvalidArgumentError(
-      'it is no text in UTF-8, but binary, or UTF-16 without a byte-order mark: save it as UTF-8',
+      'it is not UTF-8 text, but binary, or UTF-16 without a byte-order mark: save it as UTF-8',
     );
   return text.replaceAll(/\r\n?/g, '\n');
 }
@@ -54,7 +54,7 @@ export function appendLine(file: string, line: string, mode: number): void {
 export function readPemFile(file: string, name = file): string {
   const text = readTextFile(file, name);
   if (!text.includes('-----BEGIN '))
-    throw new InvalidArgumentError(`${name} cannot be used: ${file} is no PEM file, it has no line with -----BEGIN`);
+    throw new InvalidArgumentError(`${name} cannot be used: ${file} is not a PEM file: it has no -----BEGIN line`);
   // OpenSSL rejects indented lines, such as those copied from YAML.
   return text.replaceAll(/^[ \t]+|[ \t]+$/gm, '');
 }
@@ -69,7 +69,7 @@ export function readTokenFile(file: string): string | undefined {
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
   if (lines.length > 1)
-    throw new InvalidArgumentError(`${file} cannot be used: it has ${lines.length} lines, and a token is one`);
+    throw new InvalidArgumentError(`${file} cannot be used: it has ${lines.length} lines, but a token is one line`);
   return lines[0];
 }
 

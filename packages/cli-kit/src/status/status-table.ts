@@ -12,7 +12,7 @@ const HEADER = [
 const STORE_DIGITS = 8;
 /** A node that is refused runs on only if it refuses the others too. Either side may have the originals. */
 const REFUSED_BUT_RUNNING =
-  'another node takes its data directory for an old copy: remove nothing, and read docs/runbooks/damaged-directory.md';
+  'another node considers its data directory an old copy: remove nothing, and read docs/runbooks/damaged-directory.md';
 
 /** Formats one row per node, then the membership, then the leader's replication progress. */
 export function statusTable({ answers, best }: Survey): string {
@@ -62,7 +62,7 @@ function row(response: NodeResponse, best: NodeStatus | undefined, refused: Read
     const note = isOldCopy
       ? oldCopyNote(response.id, best)
       : code === 'UNAUTHENTICATED'
-        ? `${message}: show a token (--token-file)`
+        ? `${message}: pass a token (--token-file)`
         : message;
     return [...known, isRefused ? 'refused' : 'unreachable', '', '', '', '', '', '', note];
   }

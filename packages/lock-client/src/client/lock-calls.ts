@@ -41,7 +41,7 @@ export class LockCalls {
     } catch (error) {
       throw asLockError(error);
     }
-    return decodeMessage(`an answer to ${name}`, response, responseBytes);
+    return decodeMessage(`a response to ${name}`, response, responseBytes);
   }
 
   /** Streams events from one node, starting with the current state. Throws if the stream from that node breaks. */

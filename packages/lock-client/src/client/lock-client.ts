@@ -87,7 +87,7 @@ export class LockClient implements AsyncDisposable {
     if (session === undefined)
       return this.#pool.shared(checkedSession(defined({ ttl, namespace }), this.#defaults), signal);
     if (session instanceof ClientSession && this.#pool.has(session)) return session;
-    throw new InvalidArgumentError('the session is of another client');
+    throw new InvalidArgumentError('the session belongs to another client');
   }
 
   async #acquire(name: string, want: Want, options: AcquireOptions): Promise<{ hold: Hold; session: ClientSession }> {

@@ -67,7 +67,7 @@ export interface CheckedSession {
 export function checkedSession(options: SessionOptions, defaults: CheckedSession): CheckedSession {
   const { ttl = defaults.ttl, owner = defaults.owner, namespace = defaults.namespace } = options;
   if (!Number.isSafeInteger(ttl) || ttl < MIN_TTL_MS || ttl > MAX_TTL_MS)
-    throw new InvalidArgumentError(`ttl must be ${MIN_TTL_MS} to ${MAX_TTL_MS} whole milliseconds, not ${ttl}`);
+    throw new InvalidArgumentError(`ttl must be an integer from ${MIN_TTL_MS} to ${MAX_TTL_MS} ms, not ${ttl}`);
   return { ttl, owner, namespace };
 }
 

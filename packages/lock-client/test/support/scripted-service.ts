@@ -136,7 +136,7 @@ export class ScriptedService implements ClientTransport {
     if (asked === undefined) throw new Error(`no ${request.type} here`);
     if (address !== this.leader) throw new NotLeaderError({ id: this.leader, address: this.leader });
     const answer = await Promise.resolve(this.script(asked, options.signal) ?? this.#play(asked, options.signal));
-    if (this.loses(asked)) throw new UnavailableError('the answer is lost', 'unknown');
+    if (this.loses(asked)) throw new UnavailableError('the response is lost', 'unknown');
     return { type: 'invoke', value: encodeMessage(messages[`${asked.method}Response`] as AnyMessage, answer) };
   }
 

@@ -29,13 +29,13 @@ export async function openBackup(
   async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
     yield* (await openResource(createReadStream(file))).state;
   }
-  const { index, term, time } = await step(`${file} is no complete backup`, async () => {
+  const { index, term, time } = await step(`${file} is not a complete backup`, async () => {
     const { header, state } = await openResource(createReadStream(file));
     // Reading verifies the checksums.
     for await (const _ of state);
     return header;
   });
-  await step(`${file} is no backup of this app`, () => checkState({ index, term, time, read }));
+  await step(`${file} is not a backup of this app`, () => checkState({ index, term, time, read }));
   return () =>
     changeSnapshot(createReadStream(file), {
       index: (original) => original + RESTORE_GAP,

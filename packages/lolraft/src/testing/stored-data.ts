@@ -77,7 +77,7 @@ async function openCopy(directory: string): Promise<StoredData> {
   const format = await existingFormat(directory);
   const names = await readdir(directory);
   if (!names.includes(format.files[0]))
-    throw new InvalidArgumentError(`${directory} is no data directory of a node, such as data/shop/n1`);
+    throw new InvalidArgumentError(`${directory} is not the data directory of a node, such as data/shop/n1`);
   const copy = await mkdtemp(path.join(tmpdir(), 'lolraft-replay-'));
   const snapshots = new FsSnapshots(path.join(copy, SNAPSHOTS));
   let storage: RaftStorage | undefined;

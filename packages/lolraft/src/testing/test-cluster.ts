@@ -108,7 +108,7 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
    */
   async advance(milliseconds: number): Promise<void> {
     if (!Number.isInteger(milliseconds) || milliseconds < 0 || !isDate(this.#cluster.clock.date() + milliseconds))
-      throw new InvalidArgumentError(`advance needs a whole number of milliseconds from 0 on, not ${milliseconds}`);
+      throw new InvalidArgumentError(`advance needs milliseconds as a non-negative integer, not ${milliseconds}`);
     await this.#cluster.advance(milliseconds);
   }
 

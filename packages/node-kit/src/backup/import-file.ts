@@ -38,7 +38,7 @@ export async function importFile(file: string, backup: AppBackup | undefined): P
   if (imported !== undefined) return imported;
   const others = backup?.importedFiles === undefined ? '' : `, or ${backup.importedFiles}`;
   throw new CorruptionError(
-    `${file} is no backup that can be read: ${problem.message}. Name a file of "snapshot save"${others}. ` +
+    `${file} is not a readable backup: ${problem.message}. Name a file of "snapshot save"${others}. ` +
       'Unpack it first if it is compressed',
     problem,
   );

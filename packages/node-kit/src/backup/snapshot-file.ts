@@ -89,7 +89,7 @@ async function sendParts(
 
 function checkComplete(last: SnapshotPart | undefined, received: number): SnapshotPart {
   if (last === undefined || received !== last.size)
-    throw new CorruptionError(`only ${received} of ${last?.size ?? 0} bytes of the snapshot came`);
+    throw new CorruptionError(`only ${received} of ${last?.size ?? 0} bytes of the snapshot arrived`);
   return last;
 }
 
@@ -124,7 +124,7 @@ async function verifyFile(file: string, readState: StateReader, { index }: Snaps
 }
 
 function fileExistsError(file: string): InvalidArgumentError {
-  return new InvalidArgumentError(`${file} is there already: name another file, or say --force`);
+  return new InvalidArgumentError(`${file} already exists: name another file, or pass --force`);
 }
 
 /** The error codes of file systems without hard links. */

@@ -56,7 +56,7 @@ export async function streamTarget(file: string, force: boolean): Promise<Stream
   if (found === undefined || found.isFile()) return undefined;
   if (found.isDirectory()) throw new LocalFileError(`${file} cannot be written`, 'it is a folder');
   if (found.isBlockDevice() && !force)
-    throw new InvalidArgumentError(`${file} is a disk, and what is on it would be lost: say --force if that is meant`);
+    throw new InvalidArgumentError(`${file} is a disk, and its contents would be lost: pass --force to overwrite it`);
   const context = `${file} cannot be written`;
   const probe = found.isFIFO() ? await waitForReader(file) : undefined;
   const handle = await withFileError(context, open(file, constants.O_WRONLY));
@@ -79,7 +79,7 @@ async function waitForReader(file: string): Promise<FileHandle> {
     } catch (error) {
       const context = `${file} cannot be written`;
       if ((error as NodeJS.ErrnoException).code !== 'ENXIO') throw new LocalFileError(context, error);
-      if (performance.now() >= end) throw new LocalFileError(context, 'nobody reads the pipe');
+      if (performance.now() >= end) throw new LocalFileError(context, 'the pipe has no reader');
     }
     await sleep(POLL_MS);
   }

@@ -60,7 +60,7 @@ export async function clusterToJoin({ identity }: StoredState, options: JoinOpti
       );
   } catch (error) {
     if (!(error instanceof UnavailableError)) throw error;
-    options.log.info({ cluster: identity.cluster }, 'no member answers yet; the directory knows its cluster');
+    options.log.info({ cluster: identity.cluster }, 'no member responds yet; using the stored cluster id');
   }
   return identity.cluster;
 }
@@ -74,7 +74,7 @@ export async function discoverCluster(options: JoinOptions): Promise<DiscoveredC
   setMaxListeners(0, signal);
   const end = performance.now() + timeout;
   let lastLoggedAt = performance.now();
-  log.info({ members }, 'asks for the cluster to join');
+  log.info({ members }, 'looking up the cluster to join');
   for (;;) {
     const left = end - performance.now();
     try {
@@ -85,12 +85,12 @@ export async function discoverCluster(options: JoinOptions): Promise<DiscoveredC
       const details = reasons(error, members);
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       if (performance.now() + RETRY_DELAY_MS >= end)
-        throw new UnavailableError(`no member to join has answered in ${timeout} ms: ${details}`, 'not_applied', error);
+        throw new UnavailableError(`no member to join responded in ${timeout} ms: ${details}`, 'not_applied', error);
       if (performance.now() - lastLoggedAt >= PROGRESS_MS) {
         lastLoggedAt = performance.now();
         log.warn(
           { seconds: Math.round((end - lastLoggedAt) / 1000) },
-          `no member to join answers, trying on: ${details}`,
+          `no member to join responds, retrying: ${details}`,
         );
       }
     }

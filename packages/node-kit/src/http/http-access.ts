@@ -56,7 +56,7 @@ export class HttpAccess {
   authorize(needed: AccessRole, { headers, certificate }: HttpCaller): string | undefined {
     if (this.#authenticator === undefined) {
       if (this.#requiresCertificate && certificate === undefined)
-        throw new UnauthenticatedError('everybody has to show a certificate here, which takes --http-tls mutual');
+        throw new UnauthenticatedError('every caller must present a certificate, which needs --http-tls mutual');
       return undefined;
     }
     const security = certificate === undefined ? undefined : { authorized: true, problem: '', certificate };
@@ -72,6 +72,6 @@ export class HttpAccess {
 function credentialOf({ authorization }: IncomingHttpHeaders): string | undefined {
   if (authorization === undefined) return undefined;
   const [, token] = BEARER.exec(authorization) ?? [];
-  if (token === undefined) throw new UnauthenticatedError('the authorization is no bearer token');
+  if (token === undefined) throw new UnauthenticatedError('the authorization is not a bearer token');
   return token;
 }

@@ -40,7 +40,7 @@ export class HttpForwarder {
     } catch (error) {
       const reason = errorMessage(error);
       throw new UnavailableError(
-        `the leader at ${url} does not answer: ${reason}`,
+        `the leader at ${url} does not respond: ${reason}`,
         isSent() ? 'unknown' : 'not_applied',
         error,
       );

@@ -48,7 +48,7 @@ export class EventReporter implements LocalEvents {
   }
 
   #howToRestart({ logFile }: LocalNode): string {
-    if (this.#cluster?.plan.storage === 'memory') return 'What it had was in memory, so it cannot come back.';
+    if (this.#cluster?.plan.storage === 'memory') return 'Its data was in memory, so it cannot come back.';
     const how = process.stdin.isTTY ? 'Press r' : `Run kill -USR2 ${process.pid}`;
     return `${how} to restart it; its log is ${logFile}`;
   }
@@ -57,7 +57,7 @@ export class EventReporter implements LocalEvents {
     const cluster = this.#cluster;
     if (cluster === undefined) return;
     const { dead } = cluster;
-    if (dead.length === 0) this.#print('no node is gone');
+    if (dead.length === 0) this.#print('all nodes are running');
     else if (cluster.plan.storage === 'memory')
       this.#print('nodes in memory cannot come back: end the cluster and start it again');
     else {

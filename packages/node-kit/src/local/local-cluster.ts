@@ -204,7 +204,7 @@ export class LocalCluster {
         ({ status }) => status?.term === leader?.status?.term && status?.leader === leader?.status?.id,
       );
       if (leader !== undefined && agree) return;
-      if (this.#stopping !== undefined) throw new LocalFailure('the cluster was ended before a node led');
+      if (this.#stopping !== undefined) throw new LocalFailure('the cluster was stopped before it had a leader');
       for (const { node, process } of started) {
         if (process?.exit !== undefined) throw nodeFailure(node, process, `has ended (${describeExit(process.exit)})`);
       }

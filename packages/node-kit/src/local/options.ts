@@ -24,7 +24,7 @@ export function integerParser(name: string, min: number, max: number): (text: st
   return (text) => {
     const value = Number(text);
     if (/^\d+$/.test(text) && value >= min && value <= max) return value;
-    throw new InvalidArgumentError(`${name} is a whole number from ${min} to ${max}.`);
+    throw new InvalidArgumentError(`${name} must be an integer from ${min} to ${max}.`);
   };
 }
 

@@ -48,7 +48,7 @@ async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & O
   const restoreLevel = switchLevelOnSignal(log);
   // Without a listener, SIGHUP would kill the process, and that would look like a deliberate stop.
   const onHangUp = (): void => {
-    log.info('SIGHUP: certificates and access file are read anew, where there are any');
+    log.info('SIGHUP: certificates and access file are read anew, if configured');
   };
   process.on('SIGHUP', onHangUp);
   const stopped = new AbortController();

@@ -145,7 +145,7 @@ export function watchSecrets(
     },
     (error) => {
       const why = errorMessage(error);
-      log.error({ files, why }, 'certificates and access file cannot be used: the node goes on with what it had');
+      log.error({ files, why }, 'certificates and access file cannot be used: the node keeps the previous ones');
     },
   );
   const onHangUp = (): void => void watched.reload();

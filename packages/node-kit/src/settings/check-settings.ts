@@ -133,11 +133,11 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
   const location = parseSnapshotLocation(snapshots);
   const restore = pathOf(raw, 'restore');
   if (restore !== undefined && groups.length !== 1)
-    throw new InvalidArgumentError('restore goes with one group: a file holds the state of one');
+    throw new InvalidArgumentError('restore needs exactly one group: a file holds the state of one');
   if (restore !== undefined && location.type === 'none')
-    throw new InvalidArgumentError('restore needs a place for snapshots');
+    throw new InvalidArgumentError('restore needs a snapshot location');
   if (restore === undefined && raw['restoreIndex'] !== undefined)
-    throw new InvalidArgumentError('restoreIndex goes with restore: other clusters begin with the first index');
+    throw new InvalidArgumentError('restoreIndex needs restore: other clusters begin with the first index');
   const httpListen = text(raw, 'httpListen');
   if (httpListen !== undefined) listenAddress(httpListen);
   const httpTls = choice(raw, 'httpTls', 'off', HTTP_TLS);

@@ -34,7 +34,7 @@ export function integer(raw: RawSettings, key: string, defaultValue: number, max
   if (value === undefined) return defaultValue;
   const number = typeof value === 'string' && /^\s*\d+\s*$/.test(value) ? Number(value) : value;
   if (typeof number !== 'number' || !Number.isSafeInteger(number) || number < min || number > max)
-    fail(key, `a whole number from ${String(min)} to ${String(max)}`, value);
+    fail(key, `an integer from ${String(min)} to ${String(max)}`, value);
   return number;
 }
 

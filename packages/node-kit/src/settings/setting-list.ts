@@ -102,7 +102,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'tlsRequire',
     flag: '--tls-require <peers|everybody>',
-    description: 'who has to show a certificate: only other nodes, or clients too (default: peers)',
+    description: 'who must present a certificate: only other nodes, or clients too (default: peers)',
   },
   {
     key: 'accessFile',
@@ -180,7 +180,7 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'drainDelay',
     flag: '--drain-delay <ms>',
-    description: 'after SIGTERM, go on for this long, but report "not ready" (default: 0)',
+    description: 'after SIGTERM, keep serving for this long, but report "not ready" (default: 0)',
   },
   {
     key: 'drainTimeout',

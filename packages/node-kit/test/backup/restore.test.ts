@@ -119,7 +119,7 @@ describe('a cluster that is restored from a file', function () {
     writeFileSync(wrong, '');
     const alone = { members: 'n1=ws://127.0.0.1:7001', listen: '127.0.0.1:0' };
     for (const [name, overrides] of Object.entries({ alone, three: {} })) {
-      expect(await clusterOf(PLACING, name, { ...overrides, restore: wrong })).to.include(`${wrong} is no backup`);
+      expect(await clusterOf(PLACING, name, { ...overrides, restore: wrong })).to.include(`${wrong} is not a readable backup`);
       expect(await clusterOf(PLACING, name, { ...overrides, clusterToken: 'other' })).to.match(/^[0-9a-f]{32}$/);
     }
   });
@@ -183,7 +183,7 @@ describe('a cluster that is restored from a file', function () {
     const last = await write(await start('last', { restore: file, restoreIndex: MAX_RESTORE_INDEX }));
     expect(last.index).to.be.above(MAX_RESTORE_INDEX);
     expect(() => checkSettings(POT, { id: 'n1', members: 'n1=ws://x:1', restoreIndex: 9 })).to.throw(
-      /goes with restore/,
+      /restoreIndex needs restore/,
     );
     const tooFar = { id: 'n1', members: 'n1=ws://x:1', restore: file, restoreIndex: MAX_RESTORE_INDEX + 1 };
     expect(() => checkSettings(POT, tooFar)).to.throw(/restoreIndex/);

@@ -18,7 +18,7 @@ async function dropsOf(state: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> 
   const bytes = Buffer.concat(pieces);
   const drops: Uint8Array[] = [];
   for (let at = 0; at < bytes.length; ) {
-    if (bytes.length < at + HEAD_BYTES || bytes.readUInt32LE(at) !== MARK) throw new CorruptionError('no pot is so');
+    if (bytes.length < at + HEAD_BYTES || bytes.readUInt32LE(at) !== MARK) throw new CorruptionError('invalid pot');
     const end = at + HEAD_BYTES + bytes.readUInt32LE(at + 4);
     drops.push(new Uint8Array(bytes.subarray(at + HEAD_BYTES, end)));
     at = end;

@@ -73,7 +73,7 @@ export class HeaderDecoder {
     const isHuffman = (this.#block[this.#offset] ?? 0) >= 0x80;
     const length = this.#number(0x7f);
     const end = this.#offset + length;
-    if (end > this.#block.length) throw compressionError('a text ends too early');
+    if (end > this.#block.length) throw compressionError('a string ends too early');
     const begin = this.#offset;
     this.#offset = end;
     if (!isHuffman) return this.#block.toString('latin1', begin, end);

@@ -118,7 +118,7 @@ export const HOST_LINES = [
   line(
     'groupMissing',
     'warn',
-    'a node takes this one for a member of a group that does not run here',
+    'a peer considers this node a member of a group that does not run here',
     ['group', 'peer', 'state'],
     (event) => ({ ...event }),
   ),

@@ -23,7 +23,7 @@ export async function drainHost(host: RaftHost, limit: number, log: Logger): Pro
   for (const group of led) {
     const { role, leader } = group.status();
     // If the transfer failed, the others elect a leader once this node is gone.
-    if (role === 'leader') log.info({ group: group.id }, 'nobody takes over');
+    if (role === 'leader') log.info({ group: group.id }, 'no node took over leadership');
     else log.info({ group: group.id, leader }, 'leadership handed over');
   }
   const end = performance.now() + limit;

@@ -53,7 +53,7 @@ export async function supervise<S extends Supervised>(options: SuperviseOptions<
   };
   let timer: NodeJS.Timeout | undefined;
   const startShutdownTimer = (): void => {
-    timer ??= setTimeout(() => exitNow(`the end took longer than ${shutdownTimeout} ms`), shutdownTimeout);
+    timer ??= setTimeout(() => exitNow(`the shutdown took longer than ${shutdownTimeout} ms`), shutdownTimeout);
   };
   for (const name of SIGNALS) process.on(name, onSignal);
   try {

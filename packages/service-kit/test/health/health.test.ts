@@ -183,7 +183,7 @@ describe('health', () => {
     expect(page).to.match(/^nodejs_eventloop_lag_seconds /m);
     await http.close();
     await probeHealth({ url: http.url, endpoint: 'livez', timeout: 10_000 }).then(
-      () => expect.fail('it answered'),
+      () => expect.fail('it responded'),
       (error: unknown) => expect(error).to.be.instanceOf(UnavailableError),
     );
   });

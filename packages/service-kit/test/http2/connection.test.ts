@@ -76,7 +76,7 @@ describe('an HTTP/2 connection', () => {
     written.length = 0;
     socket.emit('data', bytesOf([FrameType.Ping, 0, Buffer.from('12345678')]));
     socket.emit('data', bytesOf([FrameType.Headers, Flag.EndHeaders | Flag.EndStream, REQUEST]));
-    await until(() => written.length > 0, 'the answer');
+    await until(() => written.length > 0, 'the response');
     expect(frames()).to.deep.equal([FrameType.Ping, FrameType.Headers]);
     written.length = 0;
     const pings = 100;
@@ -84,7 +84,7 @@ describe('an HTTP/2 connection', () => {
       socket.emit('data', bytesOf([FrameType.Ping, 0, Buffer.from('12345678')]));
       await new Promise(setImmediate);
     }
-    await until(() => frames().length === pings, 'all answers');
+    await until(() => frames().length === pings, 'all responses');
     expect(written.length, 'writes').to.be.below(pings / 2);
     const answer = bytesOf([FrameType.Ping, Flag.Ack, Buffer.from('12345678')]);
     expect(written[0]?.subarray(0, 5)).to.deep.equal(answer.subarray(0, 5));

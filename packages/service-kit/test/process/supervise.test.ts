@@ -15,7 +15,7 @@ describe('the shutdown of a process', () => {
     child = spawn(process.execPath, [PROGRAM, what], { stdio: ['ignore', 'pipe', 'inherit'] });
     child.stdout?.on('data', (piece) => (said += String(piece)));
   };
-  const says = (text: string): Promise<void> => until(`it says ${text}`, () => said.includes(`"msg":"${text}"`));
+  const says = (text: string): Promise<void> => until(`it logs ${text}`, () => said.includes(`"msg":"${text}"`));
   const ended = async (): Promise<number | string | null> => {
     if (child?.exitCode !== null) return child?.exitCode ?? null;
     const [code, signal] = (await once(child, 'exit')) as [number | null, string | null];
@@ -64,6 +64,6 @@ describe('the shutdown of a process', () => {
     await says('ready');
     child?.kill('SIGTERM');
     expect(await ended()).to.equal(4);
-    expect(said).to.contain('the end took longer than 50 ms');
+    expect(said).to.contain('the shutdown took longer than 50 ms');
   });
 });

@@ -263,7 +263,7 @@ describe('shardApp', () => {
   it('refuses a state that has something else than empty tables', () => {
     const shard = (state: () => object) => () =>
       shardApp(defineApp({ name: 'x', state, commands: { run: () => 1 } }), { run: () => 'key' });
-    expect(shard(() => ({ rows: new Table(), total: 0 }))).to.throw('state.total is no Table');
+    expect(shard(() => ({ rows: new Table(), total: 0 }))).to.throw('state.total is not a Table');
     expect(shard(() => ({ rows: new Table([['a', 1]]) }))).to.throw('state.rows begins with rows');
   });
 

@@ -107,7 +107,7 @@ async function outages(targets: readonly TargetName[], options: BenchOptions): P
   });
   const many = await onEach(targets, options, async (cluster) => {
     const { leader } = await fill(cluster, options, MANY_KEYS, SMALL_VALUE);
-    logProgress(`${cluster.target}: ${MANY_KEYS} keys are there`);
+    logProgress(`${cluster.target}: ${MANY_KEYS} keys are written`);
     return { memory: leader.rss, restarted: await restartAll(cluster) };
   });
   const keys = (count: number): string => `${count.toLocaleString('en-US')} keys`;

@@ -40,7 +40,7 @@ const IDLE = '(idle)';
 export function parseProfile(text: string): CpuProfile {
   const profile = JSON.parse(text) as Partial<CpuProfile>;
   if (!Array.isArray(profile.nodes) || !Array.isArray(profile.samples) || !Array.isArray(profile.timeDeltas)) {
-    throw new Error('this is no CPU profile');
+    throw new Error('this is not a CPU profile');
   }
   return profile as CpuProfile;
 }

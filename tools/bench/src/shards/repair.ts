@@ -40,5 +40,5 @@ export async function measureRepair(store: ShardedStore, { keys, valueBytes }: B
     await store.until('the hosts confirm the map', isFullyReplicated);
     return { replicas, replaceAfter: REPLACE_AFTER, begun: begun ?? elapsed, replicated: elapsed };
   }
-  throw new Error(`not in time: the replicas of ${id} are rebuilt`);
+  throw new Error(`timed out waiting until the replicas of ${id} are rebuilt`);
 }

@@ -81,7 +81,7 @@ export class ShardedStore {
       }
       await sleep(POLL_INTERVAL);
     }
-    throw new Error(`not in time: ${what}`, { cause });
+    throw new Error(`timed out waiting until ${what}`, { cause });
   }
 
   async fill(count: number, keyOf: (n: number) => string, value: Uint8Array): Promise<void> {

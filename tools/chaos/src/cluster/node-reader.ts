@@ -46,9 +46,9 @@ export class NodeReader {
     try {
       const payload = encodeQuery(range);
       const response = await connection.call({ type: 'query', group: groupId(group), level, payload }, { timeout });
-      if (response.type !== 'query') throw new ProtocolError(`a query was answered with ${response.type}`);
+      if (response.type !== 'query') throw new ProtocolError(`a query got a response of type ${response.type}`);
       const { result } = decodeResponse(response.value);
-      if (result.type !== 'range') throw new ProtocolError(`a range was answered with ${result.type}`);
+      if (result.type !== 'range') throw new ProtocolError(`a range got a response of type ${result.type}`);
       return { index: response.index, kvs: result.kvs, more: result.more };
     } catch (error) {
       if (error instanceof UnavailableError) await this.close();

@@ -26,7 +26,7 @@ export class EtcdApi implements Api {
   async #call<T>(...call: Parameters<EtcdConnection['responses']>): Promise<T> {
     const responses: unknown[] = [];
     for await (const response of this.#connection.responses(...call)) responses.push(response);
-    if (responses.length !== 1) throw new Error(`${call[0]} has ended well with ${responses.length} responses`);
+    if (responses.length !== 1) throw new Error(`${call[0]} succeeded with ${responses.length} responses`);
     return responses[0] as T;
   }
 

@@ -151,5 +151,5 @@ export function randomFault(cluster: ChaosCluster, random: Random, target: strin
     if (at < weight) return kind(cluster, random, target);
     at -= weight;
   }
-  throw new Error('no kind of fault');
+  throw new Error('no fault kind was selected');
 }

@@ -232,7 +232,7 @@ export class Caller implements AsyncDisposable {
     const command = encodeCommand(putKey(this.#counter, text));
     const { index, value } = await this.#client.raft.write(command, { timeout: this.#options.writeTimeout });
     const { result } = decodeResponse(value);
-    if (result.type !== 'put') throw new Error(`a put was answered with ${result.type}`);
+    if (result.type !== 'put') throw new Error(`a put got a response of type ${result.type}`);
     return index;
   }
 

@@ -84,7 +84,7 @@ export function checkHistory(operations: readonly MapOperation[]): void {
   const window = result.type === 'violation' ? violationWindow(model, operations, BOUND) : undefined;
   const drawing = window === undefined ? '' : `\n\n${drawText(window, { width: 120 })}`;
   throw new HistoryViolation(
-    `${result.type} at ${String(result.key)}: no order of the calls is known that explains their answers${drawing}`,
+    `${result.type} at ${String(result.key)}: no order of the calls was found that explains their results${drawing}`,
     operations,
   );
 }

@@ -58,7 +58,7 @@ export class KeyWatcher implements AsyncDisposable {
     const replaced = prevKv?.modRevision ?? 0;
     if (known !== undefined && known !== replaced)
       throw new Error(
-        `a watch was told ${key} of revision ${known}, and then a change of that of revision ${replaced}`,
+        `a watch received ${key} at revision ${known}, and then a change that replaces revision ${replaced}`,
       );
     last.set(key, type === 'put' ? revision : 0);
     if (type === 'delete') this.#leases.deleted(key, revision);

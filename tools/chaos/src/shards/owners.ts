@@ -32,7 +32,7 @@ export function checkMatchesMap(map: Pick<ShardMap, 'shards'>, reports: readonly
     const held = reports.find((report) => report.group === group)?.held ?? [];
     const isServed = commonRanges(held, [range]).some((both) => sameRange(both, range));
     if (!isServed)
-      throw new Error(`${group} does not serve the keys from ${describeRange(range)}, and the map says so`);
+      throw new Error(`${group} does not serve the keys from ${describeRange(range)}, which the map assigns to it`);
   }
 }
 

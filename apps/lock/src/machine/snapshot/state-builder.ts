@@ -82,7 +82,7 @@ export class StateBuilder {
   #addSession(reader: ByteReader): void {
     const item = this.#next('sessions', sessionItem, reader, ({ id }) => id);
     check(this.#store.trees.namespaces.has(item.namespace), 'a session has no namespace');
-    check(item.no > 0 && item.epoch >= item.no && !this.#sessions.has(item.no), 'a session does not make sense');
+    check(item.no > 0 && item.epoch >= item.no && !this.#sessions.has(item.no), 'a session is invalid');
     const session: Session = { ...item, requests: 0 };
     this.#sessions.set(session.no, session);
     this.#store.addSession(session);
@@ -91,7 +91,7 @@ export class StateBuilder {
   #addObject(reader: ByteReader): void {
     const item = this.#next('objects', objectItem, reader, ({ namespace, name }) => objectKey(namespace, name));
     check(this.#store.trees.namespaces.has(item.namespace), 'an object has no namespace');
-    check(item.no > 0 && item.size > 0 && !this.#objects.has(item.no), 'an object does not make sense');
+    check(item.no > 0 && item.size > 0 && !this.#objects.has(item.no), 'an object is invalid');
     const object: LockObject = { ...item, holds: 0, used: 0, waiters: 0, leaving: 0 };
     const key = objectKey(object.namespace, object.name);
     this.#objects.set(object.no, { key, object });
@@ -114,7 +114,7 @@ export class StateBuilder {
         (token === 0 || token >= no) &&
         requests.length > 0 &&
         (leaves.length === 0 || (token > 0 && want.kind === 'barrier')),
-      'a stake does not make sense',
+      'a stake is invalid',
     );
     this.#stakeRequests += requests.length + leaves.length;
     this.#store.addStake({ ...item, object: key, objectNo, session: session.id, sessionNo });
@@ -130,7 +130,7 @@ export class StateBuilder {
     if (claim.type === 'live') {
       const stake = this.#store.stake(claim.stake);
       const belongsToStake = stake?.requests.includes(request) === true || stake?.leaves.includes(request) === true;
-      check(stake?.sessionNo === sessionNo && belongsToStake, 'a request is not one of its stake');
+      check(stake?.sessionNo === sessionNo && belongsToStake, 'a request does not belong to its stake');
       this.#liveClaims++;
     } else check(request >= session.floor, 'a finished request is below the floor');
     this.#store.putClaim(session.id, request, claim);
@@ -150,7 +150,7 @@ export class StateBuilder {
   }
 
   #end(reader: ByteReader, checksum: number): void {
-    check(!this.#ended, 'it goes on behind its end');
+    check(!this.#ended, 'it has data after its end');
     const stored = reader.byte() + reader.byte() * 0x100 + reader.byte() * 0x1_0000 + reader.byte() * 0x100_0000;
     check(stored === checksum, 'it fails its checksum');
     this.#ended = true;
@@ -161,7 +161,7 @@ export class StateBuilder {
     if (!this.#ended || trailingBytes > 0) throw new CorruptionError('the state in a snapshot is cut short');
     const store = this.#store;
     // Each live claim belongs to one stake, and each request of a stake has a claim.
-    check(this.#liveClaims === this.#stakeRequests, 'a stake has requests that are not there');
+    check(this.#liveClaims === this.#stakeRequests, 'a stake refers to missing requests');
     for (const { sessions, quotas } of store.trees.namespaces.values())
       check(sessions > 0 || quotas !== undefined, 'a namespace has neither sessions nor quotas');
     for (const [no, { key }] of this.#objects) {
@@ -174,7 +174,7 @@ export class StateBuilder {
       check(!isGrantable, 'a free object has a waiter');
       const { kind, size, holds, used, leaving } = object;
       const maxHolds = kind === 'barrier' ? size : kind === 'mutex' || kind === 'election' || used > 0 ? 1 : Infinity;
-      check(used <= size && (kind === 'semaphore' || holds <= maxHolds), 'an object is held by too many');
+      check(used <= size && (kind === 'semaphore' || holds <= maxHolds), 'an object has too many holders');
       check(holds === 0 || leaving < holds, 'a barrier is still held after all parties have left');
       if (slicer.areDue()) await slicer.pause();
     }

@@ -90,7 +90,7 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
       if (ttl > 0) return { ttl };
       return new StatusResponse(410, {
         code: 'SESSION_GONE',
-        message: 'there is no such session, or not any more',
+        message: 'the session does not exist, or has ended',
         outcome: 'not_applied',
         retryable: false,
         details: {},
@@ -110,7 +110,7 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
         if (typeof position === 'number') return new StatusResponse(202, { position });
         return new StatusResponse(409, {
           code: 'BUSY',
-          message: 'it was not granted in time, and this request does not wait any more',
+          message: 'the request was not granted in time, and is no longer queued',
           outcome: 'not_applied',
           retryable: false,
           details: {},
@@ -124,7 +124,7 @@ export function lockRoutes<R extends LockHttpRequest = LockHttpRequest>(
       const floor = query.number('floor') ?? 0;
       query.end();
       if ((token === undefined) === (request === undefined))
-        throw new InvalidArgumentError('name the token of the hold, or the request');
+        throw new InvalidArgumentError('specify the token of the hold, or the request');
       const target = token === undefined ? { request: request ?? 0 } : { token };
       const { left } = await methods.release(new proto.ReleaseRequest({ session, name, floor, ...target }), context);
       return { left };
@@ -271,7 +271,7 @@ function wantOf(body: Fields): proto.Want.$Properties {
 function valueOf(body: Fields): Uint8Array {
   const text = body.text('value');
   const base64 = body.text('valueBase64');
-  if (text !== undefined && base64 !== undefined) throw new InvalidArgumentError('name value or valueBase64, not both');
+  if (text !== undefined && base64 !== undefined) throw new InvalidArgumentError('set value or valueBase64, not both');
   if (base64 === undefined) return new TextEncoder().encode(text ?? '');
   const bytes = Buffer.from(base64, 'base64');
   if (bytes.toString('base64') !== base64) throw new InvalidArgumentError('valueBase64 is not base64');

@@ -32,19 +32,19 @@ export function rejectionError(result: Rejection): AppError {
   switch (result.type) {
     case 'sessionGone':
       // The outcome of earlier attempts is no longer known.
-      return lockError('SESSION_GONE', 'there is no such session, or not any more', {}, 'unknown');
+      return lockError('SESSION_GONE', 'the session does not exist, or has ended', {}, 'unknown');
     case 'notHeld':
-      return lockError('NOT_HELD', 'this is not held');
+      return lockError('NOT_HELD', 'the object is not held');
     case 'kindMismatch':
-      return lockError('KIND_MISMATCH', `as long as it is used, this is a ${result.kind}`, {
+      return lockError('KIND_MISMATCH', `the object is in use with kind ${result.kind}`, {
         kind: kindNumber(result.kind),
       });
     case 'sizeMismatch':
-      return lockError('SIZE_MISMATCH', `as long as it is used, its size is ${result.size}`, { size: result.size });
+      return lockError('SIZE_MISMATCH', `the object is in use with size ${result.size}`, { size: result.size });
     case 'upgradeRefused':
-      return lockError('UPGRADE_REFUSED', 'the session reads already: release that before you write');
+      return lockError('UPGRADE_REFUSED', 'the session holds the read lock: release it before you write');
     case 'reused':
-      return lockError('REUSED', 'this number, or id, stands for something else already');
+      return lockError('REUSED', 'this request number or id is already used for something else');
     case 'quotaExceeded':
       return lockError('QUOTA_EXCEEDED', `the quota of ${result.limit} ${result.which} is reached`, {
         quota: result.which,

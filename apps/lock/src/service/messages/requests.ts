@@ -31,13 +31,13 @@ export function wantOf(message: proto.Want.$Properties | null | undefined): Want
   if (isPresent(rwlock)) {
     if (rwlock.mode === proto.Mode.READ) return { kind: 'rwlock', mode: 'read' };
     if (rwlock.mode === proto.Mode.WRITE) return { kind: 'rwlock', mode: 'write' };
-    throw new InvalidArgumentError('a lock is wanted for reading or for writing: name the mode');
+    throw new InvalidArgumentError('a read-write lock needs a mode: read or write');
   }
   if (isPresent(semaphore))
     return { kind: 'semaphore', permits: semaphore.permits ?? 0, weight: semaphore.weight ?? 0 };
   if (isPresent(election)) return { kind: 'election', value: copy(election.value) };
   if (isPresent(barrier)) return { kind: 'barrier', parties: barrier.parties ?? 0 };
-  throw new InvalidArgumentError('name what is wanted: a mutex, rwlock, semaphore, election or barrier');
+  throw new InvalidArgumentError('specify what to acquire: a mutex, rwlock, semaphore, election or barrier');
 }
 
 export function quotasOf(message: proto.Quotas.$Properties): Quotas {

@@ -48,7 +48,7 @@ export class Watches {
     const { signal } = context;
     const topic = topicOf(request);
     const query: Query = topic.type === 'object' ? topic.query : { type: 'session', session: topic.session };
-    if (this.#count >= maxWatches) throw new OverloadedError(`${maxWatches} watch at this node`);
+    if (this.#count >= maxWatches) throw new OverloadedError(`this node already has ${maxWatches} watches`);
     this.#count++;
     try {
       // The read ensures that the first state is no older than the call. Later events come from locally applied
@@ -124,7 +124,7 @@ function topicOf({ namespace: requestedNamespace, name, session: id }: proto.Wat
     const query = { type: 'object', namespace, name, limit: DEFAULT_LIST } as const;
     return { type: 'object', key: objectTopic(namespace, name), query };
   }
-  if (!isPresent(id)) throw new InvalidArgumentError('name the object, or the session, that is to be watched');
+  if (!isPresent(id)) throw new InvalidArgumentError('specify the object or the session to watch');
   const session = sessionOf(id);
   return { type: 'session', key: sessionTopic(session), session };
 }

@@ -42,7 +42,7 @@ export class LiveCluster {
   static async start(): Promise<LiveCluster> {
     const cluster = new LiveCluster((await freePorts(3)).map((port) => `ws://127.0.0.1:${port}`));
     await Promise.all(cluster.addresses.map((address, i) => cluster.#startNode(`n${i + 1}`, address)));
-    await until(() => cluster.leader !== undefined, 'somebody leads');
+    await until(() => cluster.leader !== undefined, 'a leader is elected');
     return cluster;
   }
 
@@ -90,7 +90,7 @@ export async function until(
 ): Promise<void> {
   const end = Date.now() + within;
   while (!(await condition())) {
-    if (Date.now() > end) throw new Error(`it was waited for in vain: ${what}`);
+    if (Date.now() > end) throw new Error(`timed out waiting until ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }

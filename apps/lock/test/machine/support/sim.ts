@@ -22,11 +22,11 @@ const WATCH = 200;
 export type Variant =
   | 'right'
   /** A faulty machine that applies stale expiries. */
-  | 'expires whatever has happened';
+  | 'expires unconditionally';
 
 /** Implements the correct machine or a deliberately faulty variant. */
 function variantOf(app: LockApp, command: Command, { term }: AppliedCommand, variant: Variant): Command {
-  if (variant !== 'expires whatever has happened' || command.type !== 'expireSessions') return command;
+  if (variant !== 'expires unconditionally' || command.type !== 'expireSessions') return command;
   const sessions = command.sessions.map((each) => ({ ...each, epoch: app.session(each.session)?.epoch ?? each.epoch }));
   return { ...command, term, sessions };
 }
@@ -48,7 +48,7 @@ export class LockLedger {
     const before = this.#results.get(index);
     if (before !== undefined) {
       if (before !== told)
-        this.#kernel.violate('determinism', `${node.id} answers entry ${index} with ${told}, another with ${before}`);
+        this.#kernel.violate('determinism', `${node.id} applies entry ${index} with result ${told}, another with ${before}`);
       return;
     }
     this.#results.set(index, told);
@@ -57,7 +57,7 @@ export class LockLedger {
     if (!isRight) return;
     const expected = JSON.stringify(this.naive.apply(command, index, term));
     if (expected !== told)
-      this.#kernel.violate('naive model', `entry ${index}, ${command.type}: ${told}, where ${expected} is right`);
+      this.#kernel.violate('naive model', `entry ${index}, ${command.type}: ${told}, expected ${expected}`);
   }
 }
 

@@ -28,8 +28,8 @@ async function textOf(page: string): Promise<string> {
     said = typeof response === 'string' ? response : await response.text();
     if (typeof response !== 'string' && response.ok) text = said;
     return text !== undefined;
-  }, `${page} answers`).catch((error: unknown) => {
-    throw new Error(`${page} says ${said.slice(0, 200)}`, { cause: error });
+  }, `${page} responds`).catch((error: unknown) => {
+    throw new Error(`${page} returned ${said.slice(0, 200)}`, { cause: error });
   });
   return text ?? '';
 }
@@ -61,7 +61,7 @@ export class ThreeProcesses implements AsyncDisposable {
         cluster.#args.push(args);
         await cluster.#launch(n, program);
       }
-      await until(async () => (await cluster.led()) !== undefined, 'somebody leads, and all follow', 60_000);
+      await until(async () => (await cluster.led()) !== undefined, 'all nodes follow one leader', 60_000);
       return cluster;
     } catch (error) {
       await cluster[Symbol.asyncDispose]();
@@ -77,7 +77,7 @@ export class ThreeProcesses implements AsyncDisposable {
   async restart(n: number, program = PROGRAM): Promise<void> {
     await this.#nodes[n]?.stop(10_000);
     await this.#launch(n, program);
-    await until(async () => (await this.led()) !== undefined, 'somebody leads, and all follow', 60_000);
+    await until(async () => (await this.led()) !== undefined, 'all nodes follow one leader', 60_000);
   }
 
   /** The index of the leader, or undefined if the nodes disagree. */
@@ -96,7 +96,7 @@ export class ThreeProcesses implements AsyncDisposable {
   async handOver(to: number): Promise<void> {
     const { membership } = await this.status(to);
     const found = membership.members.find(({ id }) => id === `n${to}`);
-    if (found === undefined) throw new Error(`n${to} is no member`);
+    if (found === undefined) throw new Error(`n${to} is not a member`);
     await this.#client.transferLeadership(found.id);
   }
 

@@ -133,7 +133,7 @@ export class Cluster {
   }
 
   async leader(except?: Node): Promise<Node> {
-    await this.clock.until(() => this.find() !== undefined && this.find() !== except, 'somebody leads');
+    await this.clock.until(() => this.find() !== undefined && this.find() !== except, 'a leader is elected');
     return this.find()!;
   }
 
@@ -145,7 +145,7 @@ export class Cluster {
   call<N extends Name>(node: Node, name: N, request: RequestOf<N>, context = contextOf()): Promise<ResponseOf<N>> {
     const [requestType, responseType] = TYPES[name];
     const method: MountedMethod | undefined = node.service.mounted.methods[name];
-    if (method?.kind !== 'unary') throw new Error(`${name} is not a method that answers once`);
+    if (method?.kind !== 'unary') throw new Error(`${name} is not a unary method`);
     const bytes = (requestType.encode as (message: unknown) => { finish(): Uint8Array })(request).finish();
     const answer = method
       .handle(bytes, context)

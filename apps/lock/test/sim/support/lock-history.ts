@@ -90,7 +90,7 @@ export class LockHistory {
       if (verdict.type === 'violation')
         this.#kernel.violate(
           'lock history',
-          `what clients saw of ${name} is nothing that a lock does (${verdict.stuck})`,
+          `the history of ${name} is not linearizable (${verdict.stuck})`,
         );
     }
   }

@@ -77,7 +77,7 @@ export class LockLog {
     const before = this.told[index];
     if (before !== undefined) {
       if (before !== told)
-        this.#kernel.violate('determinism', `${node} makes ${told} of entry ${index}, another node ${before}`);
+        this.#kernel.violate('determinism', `${node} gets ${told} for entry ${index}, another node ${before}`);
       return;
     }
     if (index < this.#applied) this.#kernel.violate('determinism', `entry ${index} comes after ${this.#applied}`);
@@ -105,7 +105,7 @@ export class LockLog {
     let at = queue.findIndex((place) => place.session === session && place.request === request);
     if (at < 0) at = queue.push({ session, request }) - 1;
     if (at + 1 !== position)
-      this.#kernel.violate('order', `${session} is told place ${position} for ${name}, and has ${at + 1}`);
+      this.#kernel.violate('order', `${session} got position ${position} for ${name}, but is at ${at + 1}`);
   }
 
   #happens(event: LockEvent): void {
@@ -119,7 +119,7 @@ export class LockLog {
       case 'released': {
         const mutex = this.mutex(event.name);
         if (mutex.holder?.token !== event.token)
-          this.#kernel.violate('mutual exclusion', `${event.name} is released by who does not hold it`);
+          this.#kernel.violate('mutual exclusion', `${event.name} is released by a non-holder`);
         if (event.left === 0) mutex.holder = undefined;
         return;
       }
@@ -170,7 +170,7 @@ export class LockLog {
     known.promised = Math.max(known.promised, until);
     const { ended } = known;
     if (ended?.how === 'expired' && ended.at < until)
-      this.#kernel.violate('never early', `${id} is said to live until ${until}, and has expired at ${ended.at}`);
+      this.#kernel.violate('never early', `${id} was promised until ${until}, but expired at ${ended.at}`);
   }
 }
 

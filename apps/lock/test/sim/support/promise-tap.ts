@@ -51,12 +51,12 @@ function promisesOf(request: ServiceRequest, response: ServiceResponse): readonl
   switch (method) {
     case 'OpenSession': {
       const { session } = decodeMessage('a request', proto.OpenSessionRequest, payload);
-      const { ttl } = decodeMessage('an answer', proto.OpenSessionResponse, value);
+      const { ttl } = decodeMessage('a response', proto.OpenSessionResponse, value);
       return [{ session: id(session), ttl }];
     }
     case 'KeepAlive': {
       const { sessions } = decodeMessage('a request', proto.KeepAliveRequest, payload);
-      const kept = decodeMessage('an answer', proto.KeepAliveResponse, value).sessions;
+      const kept = decodeMessage('a response', proto.KeepAliveResponse, value).sessions;
       return sessions.map((session, i) => ({ session: id(session), ttl: kept[i]?.ttl ?? 0 }));
     }
     // Any other command also renews the session.

@@ -229,14 +229,14 @@ export class LockWorld implements FaultTarget {
     if (!this.scenario.isWild && holder?.token !== token)
       this.#kernel.violate(
         'mutual exclusion',
-        `${who} takes ${name} for held (token ${token}), and ${holder === undefined ? 'nobody holds it' : `${holder.session} has it (token ${holder.token})`}`,
+        `${who} considers ${name} held (token ${token}), and ${holder === undefined ? 'nobody holds it' : `${holder.session} has it (token ${holder.token})`}`,
       );
     return true;
   }
 
   outlived(user: string, session: SessionId): void {
     if (!this.scenario.isWild)
-      this.#kernel.violate('never early', `${user} takes ${session} for alive, and it has expired`);
+      this.#kernel.violate('never early', `${user} considers ${session} alive, but it has expired`);
   }
 
   // ---- running ----
@@ -251,7 +251,7 @@ export class LockWorld implements FaultTarget {
     this.#faults.stop();
     this.isOver = true;
     const everybody = (): boolean => this.users.every(({ isDone }) => isDone);
-    await cluster.until('everybody who waits is served', everybody, 20_000);
+    await cluster.until('all waiters are served', everybody, 20_000);
     for (const user of this.users) user.takeEach();
     await cluster.until('everybody is served once more', everybody, 20_000);
     for (const user of this.users) user.close();

@@ -181,7 +181,7 @@ export class Requests implements Holder {
         const { token, busy } = await calls.call(ACQUIRE, message, options);
         if (busy === true) throw new NotAcquiredError(name);
         if (typeof token === 'number') return token;
-        throw new ProtocolError('a request that waits was answered with its place in the queue');
+        throw new ProtocolError('a blocking request got a queue position as its response');
       } catch (error) {
         if (!isLong || !isTimeout(error)) throw error;
       }
@@ -281,7 +281,7 @@ export class Requests implements Holder {
       this.#endIfExpired(error);
       if (!(error instanceof LockError)) this.#deps.background(this.#release(request));
       throw isTimeout(error) && !ended.isOver
-        ? new NotAcquiredError(hold.name, `not all have left ${hold.name}`)
+        ? new NotAcquiredError(hold.name, `not all parties have left ${hold.name}`)
         : this.#callerError(error, signal);
     } finally {
       this.#numbers.settle(request);
