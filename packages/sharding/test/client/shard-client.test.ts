@@ -35,7 +35,7 @@ class Tap implements ClientTransport {
       closed: connection.closed,
       call: async (request: ServiceRequest, given?: CallOptions): Promise<ServiceResponse> => {
         const answer = await connection.call(request, given);
-        if (this.losesAnswers && request.type === 'write') throw new UnavailableError('the response is lost', 'unknown');
+        if (this.losesAnswers && request.type === 'write') throw new UnavailableError('response lost', 'unknown');
         return answer;
       },
       stream: (request, given) => connection.stream(request, given),
