@@ -248,11 +248,11 @@ function run({ command: [program, ...args], env, resultLines }) {
       text = (text + chunk).slice(-200_000);
     });
     const end = (code) => {
-      const told = text
+      const figures = text
         .split('\n')
         .map((line) => line.trim())
         .filter((line) => resultLines.test(line));
-      resolve({ code, seconds: Math.round((Date.now() - began) / 1000), told: told.slice(-6) });
+      resolve({ code, seconds: Math.round((Date.now() - began) / 1000), figures: figures.slice(-6) });
     };
     child.on('error', (error) => {
       text += `\nfailing: ${error.message}`;

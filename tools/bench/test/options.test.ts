@@ -72,7 +72,7 @@ describe('options', () => {
       [['--target', 'redis'], /--target/],
       [['--concurrency', '1,,2'], /--concurrency/],
       [['--concurrency', '0'], /--concurrency/],
-      [['--concurrency', '1.5'], /whole/],
+      [['--concurrency', '1.5'], /integer/],
       [['--reads', '2'], /--reads/],
       [['--read-level', 'dirty'], /--read-level/],
       [['--duration', 'x'], /--duration/],

@@ -105,7 +105,7 @@ describe('lint rules', function () {
       ['raft-wire/src', `import '@lolraft/raft-core/dist/src/index.js';`, layering],
       ['raft-wire/src', `import 'chai';`, layering],
     ],
-    'raft-core is free of Node and of chance': [
+    'raft-core is free of Node APIs and of randomness': [
       ['raft-core/src', `import 'node:fs';`, layering],
       ['raft-core/src', `import 'fs';`, layering],
       ['raft-core/src', `export const a = Buffer.alloc(1);`, globals],

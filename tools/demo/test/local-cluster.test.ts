@@ -44,10 +44,10 @@ class Start {
     };
     await until(
       () => found() || this.over,
-      () => `it says ${String(text)}, but:\n${this.output}`,
+      () => `it prints ${String(text)}, but:\n${this.output}`,
       40_000,
     );
-    if (!found()) throw new Error(`it ended without saying ${String(text)}:\n${this.output}`);
+    if (!found()) throw new Error(`it ended without printing ${String(text)}:\n${this.output}`);
   }
 
   /** The last leader that the output has named. */
@@ -200,6 +200,6 @@ describe('the local cluster', function () {
       expect(help.output).to.include(option);
     const wrong = start('--nodes', 'many');
     expect(await wrong.exited).to.equal(2);
-    expect(wrong.output).to.include('whole number');
+    expect(wrong.output).to.include('must be an integer');
   });
 });

@@ -85,7 +85,7 @@ describe('flow control, in processes over WebSockets and RocksDB', function () {
       after = await cluster.report(leader, true);
       return after.memory - before.memory < 40 * MIB;
     }, 'the leader has grown by less than 40 MiB');
-    expect([after.role, after.term], 'nobody minds').to.deep.equal(['leader', before.term]);
+    expect([after.role, after.term], 'the leader is unchanged').to.deep.equal(['leader', before.term]);
     expect(Math.max(...after.inflight), 'maxInflightBytes, and one message').to.be.at.most(4 * MIB + 2 * MIB);
     console.log(
       `      ${STALLED_MIB} MiB were written past it: the leader grew by ${((after.memory - before.memory) / MIB).toFixed(0)} MiB`,

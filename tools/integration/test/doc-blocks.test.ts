@@ -122,7 +122,7 @@ function faultOfNpm([command = '', ...words]: readonly string[]): string | undef
   if (isFromRegistry && words.some((word) => /^@?lolraft\b/.test(word))) return 'lol is in no public registry';
   if (command === 'start' || command === 'test')
     return scripts[command] === undefined ? `there is no script ${command} in ${folder}` : undefined;
-  return ['ci', 'install', 'ls', 'publish', 'sbom'].includes(command) ? undefined : `what is npm ${command}?`;
+  return ['ci', 'install', 'ls', 'publish', 'sbom'].includes(command) ? undefined : `unknown npm command ${command}`;
 }
 
 /** The reason why `npx` would not run the intended command, if any. */

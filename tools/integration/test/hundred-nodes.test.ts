@@ -119,7 +119,7 @@ class GrowingCluster implements AsyncDisposable {
     const { commitIndex } = (await this.leader()).group.status();
     await until(
       () => this.nodes.every(({ group }) => group.status().appliedIndex >= commitIndex),
-      'all have applied all',
+      'all nodes have caught up',
     );
     const [first] = this.nodes;
     const digests = new Set(this.nodes.map(({ journal }) => journal.digest));

@@ -55,7 +55,7 @@ describe('nginx in front of a node, set up as the documentation says', function 
         ({ status }) => status === 502,
         () => false,
       );
-    }, 'nginx answers');
+    }, 'nginx responds');
   });
 
   after(async () => {

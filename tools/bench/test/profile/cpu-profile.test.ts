@@ -46,6 +46,6 @@ describe('CPU profiles', () => {
   });
 
   it('refuses input that is not a profile', () => {
-    expect(() => parseProfile('{"nodes": []}')).to.throw('no CPU profile');
+    expect(() => parseProfile('{"nodes": []}')).to.throw('not a CPU profile');
   });
 });

@@ -86,14 +86,14 @@ describe('histories of the lock service, on real processes', function () {
       'the leader is killed': async () => {
         const leader = await cluster.leader();
         await leader.process?.stop('SIGKILL');
-        await more(3, 'without the leader it goes on');
+        await more(3, 'progress without the leader');
         await cluster.run(leader);
         await cluster.joined(leader);
       },
       'the leader is paused': async () => {
         const leader = await cluster.leader();
         leader.process?.pause();
-        await more(3, 'beside a leader that hangs it goes on');
+        await more(3, 'progress while the leader hangs');
         leader.process?.resume();
         await cluster.joined(leader);
       },
@@ -101,12 +101,12 @@ describe('histories of the lock service, on real processes', function () {
     await more(2, 'it begins');
     for (const what of random.shuffled(Object.keys(faults) as (keyof typeof faults)[])) {
       await faults[what]();
-      await more(random.between(1, 5), `it goes on after: ${what}`);
+      await more(random.between(1, 5), `progress after: ${what}`);
     }
 
     // The faults are over: all waiters are granted, and each client gets each lock once more.
     isOver = true;
-    await ends(work, 'a worker waits in vain', TIMEOUT);
+    await ends(work, 'a worker is stuck', TIMEOUT);
     await ends(Promise.all(workers.map((worker) => worker.onceEach())), 'a worker was forgotten', TIMEOUT);
     holder.send('end');
     await holder.waitFor('done');

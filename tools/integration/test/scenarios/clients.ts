@@ -77,7 +77,7 @@ export function clients(surroundings: Surroundings): void {
       })();
       await until(() => leaders.includes(leader.id), 'the first status');
       await cluster.stop(leader.id);
-      await ends(watching, 'the stream that tells of the next leader');
+      await ends(watching, 'the stream that reports the next leader');
     });
   });
 

@@ -61,7 +61,7 @@ export function diskFaults(surroundings: Surroundings): void {
     leader.disk.full = true;
     expect(await full).to.equal(true);
     await writer.more(20);
-    await until(() => cluster.findLeader() !== undefined && cluster.findLeader() !== leader, 'one with room leads');
+    await until(() => cluster.findLeader() !== undefined && cluster.findLeader() !== leader, 'a node with space leads');
     expect(leader.group().failure).to.equal(undefined);
     leader.disk.full = false;
     await writer.more(20);
@@ -94,7 +94,7 @@ export function diskFaults(surroundings: Surroundings): void {
     expect(JSON.parse(text(value))).to.deep.equal(['first']);
     // Free the leader's disk first, for the same reason.
     leader.disk.full = false;
-    await until(() => !isFull(leader), 'the disk of the leader has room');
+    await until(() => !isFull(leader), 'the disk of the leader has free space');
     for (const { disk } of cluster.running) disk.full = false;
     await leader.group().write(bytes('room'));
     expect(leader.status()).to.include({ role: 'leader', term });

@@ -25,12 +25,12 @@ export function forwarding(surroundings: Surroundings): void {
       const answer = await ends(connection.call(write, { timeout: 10_000 }), "a client's write at a follower");
       expect(answer).to.have.property('type', 'write');
       expect(answer).to.have.property('index').that.is.above(committed.index);
-      const refused = await failureOf(connection.call(write, { forwarded: true }), 'one that was passed on before');
+      const refused = await failureOf(connection.call(write, { forwarded: true }), 'an already forwarded write');
       expect(refused).to.include({ code: 'NOT_LEADER', outcome: 'not_applied' });
     } finally {
       await connection.close();
     }
-    const moved = await ends(follower.group().transferLeadership(nodeId(other.id)), 'a transfer asked of a follower');
+    const moved = await ends(follower.group().transferLeadership(nodeId(other.id)), 'a transfer at a follower');
     expect(moved.leader).to.equal(other.id);
     await until(() => cluster.findLeader() === other, 'the new leader');
     const late = await ends(leader.group().write(bytes('four')), 'a write at the former leader');

@@ -133,7 +133,7 @@ export function services(surroundings: Surroundings): void {
       details,
     });
     expect(error).to.include({ outcome: 'not_applied', retryable: false });
-    const unknown = await failureOf(client.call(NAME, 'Nothing', details), 'a method that is not there');
+    const unknown = await failureOf(client.call(NAME, 'Nothing', details), 'an unknown method');
     expect(unknown).to.be.instanceOf(MethodNotFoundError);
 
     const waits = client.call(NAME, 'Wait', bytes('3'), { waits: true, idempotent: true, timeout: 90_000 });
@@ -149,17 +149,17 @@ export function services(surroundings: Surroundings): void {
     const before = signals.length;
     const given = failureOf(
       client.call(NAME, 'Wait', bytes('99'), { waits: true, signal: controller.signal }),
-      'a call that is given up',
+      'an aborted call',
     );
     await until(() => signals.length > before, 'it waits');
     controller.abort();
     expect(await given).to.include({ code: 'ABORTED' });
-    await until(() => signals[before]?.aborted === true, 'its method is told');
+    await until(() => signals[before]?.aborted === true, 'its method is notified');
 
     const held = signals.length;
     const last = failureOf(client.call(NAME, 'Hold', bytes(''), { waits: true }), 'a call whose node closes');
     await until(() => signals.length > held, 'it is held');
-    const third = failureOf(watch.next(), 'a stream whose node goes');
+    const third = failureOf(watch.next(), 'a stream whose node stops');
     await cluster.stop(leader.id);
     const end = await third;
     expect(end.code).to.be.oneOf(['UNAVAILABLE', 'CLOSED', 'NOT_LEADER', 'APP_ERROR'], end.message);
@@ -204,21 +204,21 @@ export function services(surroundings: Surroundings): void {
       }
     };
     const open = client.duplex(NAME, 'Dictate', endless());
-    expect(text((await ends(open.next(), 'an answer')).value ?? bytes(''))).to.equal('201');
+    expect(text((await ends(open.next(), 'a response')).value ?? bytes(''))).to.equal('201');
     await open.return();
-    await until(() => signals[1]?.aborted === true, 'the method is told that its caller has left');
+    await until(() => signals[1]?.aborted === true, 'the method is notified that its caller has left');
     // The caller's generator is blocked on its own promise, so it has not finished.
     expect(isClosed).to.equal(false);
 
     const last = client.duplex(NAME, 'Dictate', endless());
-    expect(text((await ends(last.next(), 'an answer')).value ?? bytes(''))).to.equal('202');
-    const end = failureOf(last.next(), 'a call whose node goes');
+    expect(text((await ends(last.next(), 'a response')).value ?? bytes(''))).to.equal('202');
+    const end = failureOf(last.next(), 'a call whose node stops');
     await cluster.stop(leader.id);
     expect(await end).to.include({ outcome: 'unknown' });
     expect((await end).code).to.be.oneOf(['UNAVAILABLE', 'CLOSED']);
     expect(signals[2]?.aborted).to.equal(true);
     await cluster.leader();
     const next = client.duplex(NAME, 'Dictate', [bytes('after it')]);
-    expect(text((await ends(next.next(), 'an answer of the next leader')).value ?? bytes(''))).to.equal('203');
+    expect(text((await ends(next.next(), 'a response of the next leader')).value ?? bytes(''))).to.equal('203');
   });
 }

@@ -144,7 +144,7 @@ export function snapshots(surroundings: Surroundings): void {
     const stores = new SnapshotStores();
     let broken = true;
     stores.before = (_node, { what }) => {
-      if (broken && what === 'commit') throw new SnapshotStoreError('the bucket is away', { retryable: true });
+      if (broken && what === 'commit') throw new SnapshotStoreError('the bucket is down', { retryable: true });
     };
     await using cluster = await start(stores);
     const leader = await cluster.leader();
@@ -153,7 +153,7 @@ export function snapshots(surroundings: Surroundings): void {
     await until(() => failed.length >= 2, 'two failures');
     expect(failed[0]).to.include({ what: 'take' });
     expect(leader.status()).to.include({ snapshotIndex: 0, firstIndex: 1 });
-    expect(leader.status().snapshot.failure).to.include('the bucket is away');
+    expect(leader.status().snapshot.failure).to.include('the bucket is down');
     const byHand = await failureOf(leader.group().takeSnapshot(), 'a snapshot by hand');
     expect(byHand).to.include({ code: 'SNAPSHOT_STORE', retryable: true });
     broken = false;
@@ -174,7 +174,7 @@ export function snapshots(surroundings: Surroundings): void {
     let away = true;
     stores.before = (node, { what }) => {
       if (away && node === blind.id && what === 'open')
-        throw new SnapshotStoreError('the bucket is away', { retryable: true });
+        throw new SnapshotStoreError('the bucket is down', { retryable: true });
     };
     // Keeps the other nodes from sending it a new snapshot.
     for (const node of [leader, other]) node.group().tuneCompaction({ entries: Infinity });

@@ -141,7 +141,7 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       await Promise.all(replays);
       a.beat(b, 7);
       b.beat(a, 7);
-      await until('they still hear each other', () => a.round === 7 && b.round === 7);
+      await until('they still exchange messages', () => a.round === 7 && b.round === 7);
       expect([a.downs, b.downs, [...a.up]]).to.deep.equal([[], [], ['b']]);
     });
 
@@ -162,7 +162,7 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       twin.transport.setPeers(new Map([[to.id, `${adapter.secure}://127.0.0.1:${String(port)}`]]));
       await until('it is up', () => twin.up.has(to.id));
       twin.beat(to, 1);
-      await until('it was heard', () => to.round === 1);
+      await until('it was received', () => to.round === 1);
       for (const socket of sockets) socket.destroy();
       await twin.transport.close();
       await new Promise((resolve) => proxy.close(resolve));

@@ -10,7 +10,7 @@ export async function failureOf(call: Promise<unknown>, what: string): Promise<R
     if (error instanceof RaftError) return error;
     throw error;
   }
-  throw new Error(`${what} should have failed, but answered ${JSON.stringify(value)}`);
+  throw new Error(`${what} should have failed, but returned ${JSON.stringify(value)}`);
 }
 
 /** How a write ended: its index, or its error. */

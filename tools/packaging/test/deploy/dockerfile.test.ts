@@ -15,7 +15,7 @@ function problemsOf(text: string): string[] {
   const stages = new Set<string>();
   for (const instruction of DockerfileParser.parse(text).getInstructions()) {
     const keyword = instruction.getKeyword();
-    if (!KNOWN.has(keyword)) problems.push(`${keyword} is no instruction`);
+    if (!KNOWN.has(keyword)) problems.push(`${keyword} is not an instruction`);
     if (instruction instanceof From) stages.add(instruction.getBuildStage() ?? '');
     if (!(instruction instanceof Copy)) continue;
     const from = instruction.getFlags().find((flag) => flag.getName() === 'from');
@@ -39,7 +39,7 @@ for (const app of APPS)
     it('uses only valid instructions, and copies only existing files', () => {
       expect(problemsOf(text)).to.deep.equal([]);
       expect(problemsOf('FROM node AS build\nCOPPY . .\nCOPY nothing .\nCOPY --from=other /a /b\n')).to.deep.equal([
-        'COPPY is no instruction',
+        'COPPY is not an instruction',
         'there is no nothing',
         'there is no stage other',
       ]);

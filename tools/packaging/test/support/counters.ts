@@ -38,7 +38,7 @@ export class Counters implements AsyncDisposable {
     });
     while (!this.#output.includes(goal)) {
       if (this.#children.some(({ exitCode }) => exitCode !== null)) throw new Error(`one ended:\n${this.#output}`);
-      if (signal.aborted) throw new Error(`none said "${goal}":\n${this.#output}`);
+      if (signal.aborted) throw new Error(`no counter printed "${goal}":\n${this.#output}`);
       await new Promise<void>((resolve) => {
         this.#heard = resolve;
       });

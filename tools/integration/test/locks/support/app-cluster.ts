@@ -93,7 +93,7 @@ export class AppCluster implements AsyncDisposable {
         if (found === undefined) for (const { process } of this.nodes) process?.check();
         return found !== undefined;
       },
-      `somebody leads the ${this.#app} cluster`,
+      `the ${this.#app} cluster has a leader`,
       TIMEOUT,
     );
     return found!;

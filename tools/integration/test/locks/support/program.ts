@@ -7,14 +7,14 @@ import { until } from '../../support/wait.js';
 const TIMEOUT = 120_000;
 
 /** Runs a test program in a child process, which prints JSON lines and reads command lines. */
-export class Program<Said extends { readonly type: string }> implements AsyncDisposable {
-  readonly said: Said[] = [];
+export class Program<Message extends { readonly type: string }> implements AsyncDisposable {
+  readonly said: Message[] = [];
   readonly #name: string;
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
   #errors = '';
 
-  constructor(name: string, settings: object, onSaid: (said: Said) => void = () => undefined) {
+  constructor(name: string, settings: object, onMessage: (said: Message) => void = () => undefined) {
     this.#name = name;
     const file = fileURLToPath(new URL(`../${name}.js`, import.meta.url));
     const child = spawn(process.execPath, ['--enable-source-maps', file, JSON.stringify(settings)], { stdio: 'pipe' });
@@ -24,9 +24,9 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
     child.stdin.on('error', () => undefined);
     child.stderr.setEncoding('utf8').on('data', (text: string) => (this.#errors += text));
     createInterface({ input: child.stdout }).on('line', (line) => {
-      const said = JSON.parse(line) as Said;
+      const said = JSON.parse(line) as Message;
       this.said.push(said);
-      onSaid(said);
+      onMessage(said);
     });
   }
 
@@ -38,8 +38,8 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
    * Waits for the first event of this type.
    * @throws if the process fails first.
    */
-  async waitFor<T extends Said['type']>(type: T): Promise<Extract<Said, { type: T }>> {
-    const find = () => this.said.find((said): said is Extract<Said, { type: T }> => said.type === type);
+  async waitFor<T extends Message['type']>(type: T): Promise<Extract<Message, { type: T }>> {
+    const find = () => this.said.find((said): said is Extract<Message, { type: T }> => said.type === type);
     await until(
       () => {
         const { exitCode, signalCode } = this.#child;
@@ -47,7 +47,7 @@ export class Program<Said extends { readonly type: string }> implements AsyncDis
           throw new Error(`${this.#name} ended (${exitCode ?? signalCode}): ${this.#errors}`);
         return find() !== undefined;
       },
-      `${this.#name} says ${type}: ${this.#errors}`,
+      `${this.#name} reports ${type}: ${this.#errors}`,
       TIMEOUT,
     );
     return find()!;

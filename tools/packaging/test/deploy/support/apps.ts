@@ -42,7 +42,7 @@ function deployed<App extends object>(app: NodeApp<App>, { systemName }: Pick<De
       for (const [one, value] of Object.entries(environment)) {
         if (!one.startsWith(variable('')) || OF_CLIENTS.map(variable).includes(one)) continue;
         const key = keys.get(one);
-        if (key === undefined) throw new Error(`${one} is no setting`);
+        if (key === undefined) throw new Error(`${one} is not a setting`);
         given[key] = value;
       }
       return checkSettings(app, given);
