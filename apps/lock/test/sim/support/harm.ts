@@ -115,7 +115,7 @@ export class FaultInjector {
     const user = users.find((one) => one.has(session));
     const leader = cluster.leader();
     switch (this.#random.pick(scenario.afterAnswer)) {
-      case 'befall':
+      case 'fault':
         if (leader !== undefined) this.#befall(leader);
         return;
       // No further keep-alive arrives.

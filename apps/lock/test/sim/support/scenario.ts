@@ -60,7 +60,7 @@ export interface LockScenario {
   /** The probability of a leader fault at an expiry decision, and right after a keep-alive response. */
   readonly atExpiry: number;
   readonly atAnswer: number;
-  readonly afterAnswer: readonly ('befall' | 'block' | 'cut')[];
+  readonly afterAnswer: readonly ('fault' | 'block' | 'cut')[];
   /** The maximum delay between an expiry decision and its write. */
   readonly lateExpiry: number;
 }
@@ -208,7 +208,7 @@ function drawAny(random: SimRandom): LockScenario {
     harms: harmsOf(random),
     atExpiry: random.pick([0, 0.3, 0.8]),
     atAnswer: random.pick([0, 0.05, 0.15]),
-    afterAnswer: ['befall', 'block', 'cut'],
+    afterAnswer: ['fault', 'block', 'cut'],
     lateExpiry: random.pick([0, 0, 1_000]),
   };
 }
