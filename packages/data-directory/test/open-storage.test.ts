@@ -58,8 +58,8 @@ describe('opening a data directory', () => {
       return (await promisify(execFile)(process.execPath, args)).stdout;
     };
     expect(await make('a', '', 'EPERM')).to.equal('rocksdb');
-    expect(await make('b', 'wal', 'ENOTSUP')).to.match(/takes no sockets.*or have storage rocksdb keep it/);
-    expect(await make('c', '', 'EMFILE'), 'any other trouble is none of the file system').to.match(/EPERM: operation/);
+    expect(await make('b', 'wal', 'ENOTSUP')).to.match(/does not support sockets.*or storage rocksdb/);
+    expect(await make('c', '', 'EMFILE'), 'other errors are reported unchanged').to.match(/EPERM: operation/);
   });
 
   it('creates no store among unrelated files, or if creation is not allowed', async () => {

@@ -5,7 +5,7 @@ try {
 } catch (error) {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
   console.error(
-    `lol-history is not built, or not all that it needs: run "npm run build" in its repository (${error.message})`,
+    `lol-history or a dependency is not built: run "npm run build" in its repository (${error.message})`,
   );
   process.exitCode = 1;
 }

@@ -58,7 +58,7 @@ export async function* readResource(
   check: () => void,
 ): AsyncGenerator<Uint8Array> {
   if (!isCount(from) || (length !== undefined && !isCount(length)) || from > header.size) {
-    throw new InvalidArgumentError(`no range from ${from} of ${path}, which has ${header.size} bytes`);
+    throw new InvalidArgumentError(`invalid range from byte ${from} of ${path}, which has ${header.size} bytes`);
   }
   const end = Math.min(header.size, from + (length ?? header.size));
   let checksum = 0;

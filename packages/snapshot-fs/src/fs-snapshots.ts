@@ -65,7 +65,7 @@ export class FsSnapshots implements SnapshotStore {
   ) {
     checkOptionNames('FsSnapshots', options, { shared: true, reserveBytes: true });
     const { shared, reserveBytes = DEFAULT_RESERVE } = options;
-    if (folder === '') throw new InvalidArgumentError('the folder of snapshots has no name');
+    if (folder === '') throw new InvalidArgumentError('the snapshot folder path is empty');
     if (shared === '') throw new InvalidArgumentError('the name of a shared folder is empty');
     if (!Number.isSafeInteger(reserveBytes) || reserveBytes < 0) {
       throw new InvalidArgumentError(`reserveBytes ${reserveBytes} is not a number of bytes`);
@@ -118,7 +118,7 @@ export class FsSnapshots implements SnapshotStore {
     return this.#run('deleting', undefined, async () => {
       const parsed = parseSnapshotTag(tag);
       if (parsed === undefined || !sameSnapshotOwner(parsed.owner, owner)) {
-        throw new InvalidArgumentError(`the snapshot to delete is not of ${snapshotOwnerPath(owner)}`);
+        throw new InvalidArgumentError(`the snapshot to delete does not belong to ${snapshotOwnerPath(owner)}`);
       }
       const files = this.#layout.files(owner, parsed.name);
       if (this.#creating.has(files.committed)) throw new InvalidArgumentError(`${files.committed} is being written`);

@@ -215,7 +215,7 @@ export class FsWriter implements SnapshotWriter {
       try {
         await body(isHealthy);
       } catch (error) {
-        throw failure(error, 'ending the writing', this.#deps.files.partial);
+        throw failure(error, 'closing the writer', this.#deps.files.partial);
       } finally {
         this.#deps.ended();
       }

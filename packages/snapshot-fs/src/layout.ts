@@ -62,7 +62,7 @@ export class Layout {
     this.#durable.set(directory, making);
     making.catch(() => this.#durable.delete(directory));
     await making;
-    if (!(await this.exists(owner))) throw new SnapshotStoreError(`${directory} has gone again`, { retryable: true });
+    if (!(await this.exists(owner))) throw new SnapshotStoreError(`${directory} has disappeared`, { retryable: true });
   }
 
   /**

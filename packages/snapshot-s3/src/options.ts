@@ -139,5 +139,5 @@ export function isClient(client: S3Client | S3ClientConfig): client is S3Client 
 
 function integerInRange(name: string, value: number, min: number, max: number): number {
   if (Number.isSafeInteger(value) && value >= min && value <= max) return value;
-  throw new InvalidArgumentError(`${name} ${value} is not a whole number from ${min} to ${max}`);
+  throw new InvalidArgumentError(`${name} ${value} is not an integer from ${min} to ${max}`);
 }

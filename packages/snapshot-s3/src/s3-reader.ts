@@ -31,7 +31,7 @@ export async function* readObject(
 ): AsyncGenerator<Uint8Array> {
   const location = bucket.location(key);
   if (!isCount(from) || (length !== undefined && !isCount(length))) {
-    throw new InvalidArgumentError(`no range from ${from} of ${location}`);
+    throw new InvalidArgumentError(`invalid range from byte ${from} of ${location}`);
   }
   const { maxResumes, idleTimeoutMs } = bucket.settings;
   const slicer = newTimeSlicer();
@@ -51,7 +51,7 @@ export async function* readObject(
         if (next.done === true)
           throw new SnapshotStoreError(`${location} was cut after ${offset} bytes`, { retryable: true });
         if (offset + next.value.length > end)
-          throw new CorruptionError(`${location}: more bytes came than were asked for`);
+          throw new CorruptionError(`${location}: received more bytes than requested`);
         for (let chunkStart = 0; chunkStart < next.value.length; chunkStart += MAX_CHUNK_BYTES) {
           const chunk = next.value.subarray(chunkStart, chunkStart + MAX_CHUNK_BYTES);
           offset += chunk.length;
@@ -107,15 +107,15 @@ async function startDownload(
   if (first !== offset || offset + length !== Math.min(end ?? total, total)) {
     body.destroy();
     throw new SnapshotStoreError(
-      `GetObject of ${location}: asked for ${range ?? 'everything'}, the response has ` +
-        `${response.ContentRange ?? 'no range'} and ${length} bytes: does the server know ranges?`,
+      `GetObject of ${location}: requested ${range ?? 'everything'}, the response has ` +
+        `${response.ContentRange ?? 'no range'} and ${length} bytes: does the server support ranges?`,
       { retryable: false },
     );
   }
   // Servers may ignore `If-Match`.
   if (etag !== undefined && ETag !== etag) {
     body.destroy();
-    throw new CorruptionError(`${location} has become another object while it was read`);
+    throw new CorruptionError(`${location} was replaced while it was read`);
   }
   return { body, etag: ETag, end: offset + length };
 }
@@ -125,14 +125,14 @@ async function expectWithin(bucket: Bucket, key: string, offset: number, work: I
   const found = await bucket.head(key, { signal: work.signal });
   if (found === undefined) throw new SnapshotNotFoundError(`there is no snapshot ${bucket.location(key)}`);
   if (offset > found.size) {
-    throw new InvalidArgumentError(`no range from ${offset} of ${bucket.location(key)}, which has ${found.size} bytes`);
+    throw new InvalidArgumentError(`no offset ${offset} in ${bucket.location(key)}, which has ${found.size} bytes`);
   }
 }
 
 function describe(error: unknown, location: string, etag: string | undefined): Error {
   if (isNotFound(error)) return new SnapshotNotFoundError(`there is no snapshot ${location}`);
   if (etag !== undefined && statusOf(error) === 412) {
-    return new CorruptionError(`${location} has become another object while it was read`);
+    return new CorruptionError(`${location} was replaced while it was read`);
   }
   return failure(error, 'GetObject', location);
 }

@@ -122,7 +122,7 @@ export class S3Snapshots implements SnapshotStore {
     return this.#run(undefined, async () => {
       const parsed = parseSnapshotTag(tag);
       if (parsed === undefined || !sameSnapshotOwner(parsed.owner, owner)) {
-        throw new InvalidArgumentError(`the snapshot to delete is not of ${snapshotOwnerPath(owner)}`);
+        throw new InvalidArgumentError(`the snapshot to delete does not belong to ${snapshotOwnerPath(owner)}`);
       }
       const key = this.#key(tag);
       if (this.#creating.has(key)) throw new InvalidArgumentError(`${this.#bucket.location(key)} is being written`);

@@ -138,7 +138,7 @@ for (const server of servers()) {
       proxy.fault = ({ action }) => (action === 'GetObject' ? { kind: 'without', header: 'range' } : undefined);
       for (const options of [{ from: 10 }, { length: 10 }, { from: 10, length: 10 }]) {
         const { message, retryable } = await refusal(getSnapshot(s3, tag, options), 'SNAPSHOT_STORE');
-        expect(message).to.match(/does the server know ranges/);
+        expect(message).to.match(/does the server support ranges/);
         expect(retryable).to.equal(false);
       }
     });

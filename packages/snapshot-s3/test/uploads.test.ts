@@ -233,7 +233,7 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
 
   itIf(
     server.isReal,
-    'a name that somebody else took meanwhile: refused where the server looks, never taken for ours',
+    'a name that another writer took meanwhile is refused if the server checks, and never treated as ours',
     async () => {
       const { store, direct, bucket } = world();
       const s3 = store();

@@ -133,7 +133,7 @@ export class ByteReader {
 
   /** @throws {RangeError} if bytes are left. */
   end(): void {
-    if (!this.isAtEnd) throw new RangeError('there is more than the format has');
+    if (!this.isAtEnd) throw new RangeError('unexpected trailing bytes');
   }
 
   /** Skips bytes, and returns their offset. */

@@ -85,7 +85,7 @@ const FAULTS: Readonly<Record<string, () => RaftStorage>> = {
       }
     })();
   },
-  'gives away its own bytes': () => {
+  'exposes its internal buffers': () => {
     const given = new Map<string, EntryBatch>();
     return new (class extends Wrapped {
       override async read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
@@ -96,13 +96,13 @@ const FAULTS: Readonly<Record<string, () => RaftStorage>> = {
       }
     })();
   },
-  'reads more bytes than it was asked for': () =>
+  'reads more bytes than requested': () =>
     new (class extends Wrapped {
       override read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
         return this.inner.read(group, from, to, maxBytes + 1000);
       }
     })(),
-  'answers emptily where entries are missing': () =>
+  'returns an empty batch for missing entries': () =>
     new (class extends Wrapped {
       override async read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
         return this.inner.read(group, from, to, maxBytes).catch(() => EntryBatch.pack(from, 1, 0, []));
@@ -127,7 +127,7 @@ const FAULTS: Readonly<Record<string, () => RaftStorage>> = {
         await this.inner.bind(identity).catch(() => undefined);
       }
     })(),
-  'goes on after close': () =>
+  'keeps working after close': () =>
     new (class extends Wrapped {
       override async close(): Promise<void> {
         // Stays open.

@@ -36,5 +36,5 @@ export function checkOptions(options: RocksStorageOptions): Required<RocksStorag
 
 function integerInRange(name: string, value: number, low: number, high: number): number {
   if (Number.isSafeInteger(value) && value >= low && value <= high) return value;
-  throw new InvalidArgumentError(`${name} is ${value}: expected a whole number from ${low} to ${high}`);
+  throw new InvalidArgumentError(`${name} is ${value}: expected an integer from ${low} to ${high}`);
 }

@@ -225,13 +225,13 @@ describe('a store that has lost what it acknowledged', function () {
       ['the last block is gone', /entries 35\.\.37 are missing/, async () => [{ type: 'del', key: key(37, 1) }]],
       ['the record is gone', /its record is missing/, async () => [{ type: 'del', key: recordKey(groupPrefix(A)) }]],
       [
-        'a deleted tail is there again',
-        /entries 38\.\.40 were deleted and are there again/,
+        'a deleted tail reappears',
+        /entries 38\.\.40 were deleted but have reappeared/,
         async () => [{ type: 'put', key: key(40, 0), value: Buffer.from(entries(38, 3).bytes) }],
       ],
       [
-        'a deleted block is there again in the middle',
-        /entries 25\.\.33 were deleted and are there again/,
+        'a deleted block reappears in the middle',
+        /entries 25\.\.33 were deleted but have reappeared/,
         async () => [{ type: 'put', key: key(33, 0), value: Buffer.from(entries(25, 9).bytes) }],
       ],
       [
@@ -255,7 +255,7 @@ describe('a store that has lost what it acknowledged', function () {
         },
       ],
       [
-        'a key is none of ours',
+        'a key has an unknown format',
         /a key that this build cannot have written/,
         async () => [{ type: 'put', key: Buffer.from('hello'), value: Buffer.from('world') }],
       ],

@@ -47,7 +47,7 @@ describe('a walk along a stored log', () => {
   });
 
   it('reports blocks that a truncation had deleted', () => {
-    const back = 'it was deleted, and is there again';
+    const back = 'it was deleted but has reappeared';
     expect(problems([block(entries(1, 10)), block(entries(11, 1), 0)])).to.deep.equal([[11, back]]);
     expect(problems([block(entries(1, 10)), block(entries(10, 2), 1)])).to.deep.equal([
       [10, back],

@@ -194,7 +194,7 @@ describe('files', function () {
   it('the space guard refreshes before it refuses, and counts the bytes written meanwhile', async () => {
     const roomy = new RocksSpaceGuard(folder.path, 0);
     await roomy.admit(1000);
-    expect(roomy.admit(1000), 'known to have room').to.equal(undefined);
+    expect(roomy.admit(1000), 'known to have free space').to.equal(undefined);
     const error = await refusal(roomy.admit(Number.MAX_SAFE_INTEGER / 8) ?? Promise.resolve(), 'STORAGE_FULL');
     expect(error.message).to.include(folder.path);
     expect(roomy.isShort).to.equal(true);

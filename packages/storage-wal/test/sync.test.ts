@@ -38,7 +38,7 @@ describe('what is synced before a call is acknowledged', function () {
     expect(during('bind')).to.deep.equal([['identity.new', 'data']]);
     const formatting = during('open')[0] ?? [];
     // Skip the sync of the directory's own name.
-    expect(formatting.slice(1, 7), 'the segment and its name, and what says that there is one').to.deep.equal([
+    expect(formatting.slice(1, 7), 'the segment and its name, and the file that refers to it').to.deep.equal([
       'identity.new',
       'data',
       'log',

@@ -57,7 +57,7 @@ export interface MethodCodec {
 }
 
 function unexpectedResponse(type: string): InternalError {
-  return new InternalError(`a method was answered with a ${type}`);
+  return new InternalError(`unexpected response type ${type}`);
 }
 
 export function raftCodec(type: MethodType): MethodCodec {

@@ -30,7 +30,7 @@ export function resolveSettings(options: GrpcOptions): GrpcSettings {
   const check = (name: string, value: number, min: number, max: number): void => {
     if (!Number.isInteger(value) || value < min || value > max)
       throw new InvalidArgumentError(
-        `${name} is ${String(value)}, expected a whole number from ${String(min)} to ${String(max)}`,
+        `${name} is ${String(value)}, expected an integer from ${String(min)} to ${String(max)}`,
       );
   };
   check('maxStreams', maxStreams, 1, 2 ** 31 - 1);

@@ -129,7 +129,7 @@ describe("an app's own service over gRPC", () => {
     stream.on('error', () => undefined);
     await until('all have come', () => seen.length === 3);
     stream.cancel();
-    await until('the method is told', () => aborted);
+    await until('the method is notified', () => aborted);
     expect(seen).to.deep.equal([7, 7, 7]);
   });
 
@@ -158,7 +158,7 @@ describe("an app's own service over gRPC", () => {
       };
       const first = talk();
       for (const name of ['a', 'b', 'c']) first.stream.write({ name });
-      await until('all are answered', () => first.tokens.length === 3);
+      await until('all have responses', () => first.tokens.length === 3);
       first.stream.end();
       expect(await first.end).to.equal(status.OK);
       expect(first.tokens).to.deep.equal([1, 2, 3, 99]);
@@ -187,9 +187,9 @@ describe("an app's own service over gRPC", () => {
       const left = talk();
       await until('it is there', () => left.tokens.length === 1);
       left.stream.cancel();
-      await until('the method is told', () => ends.length === 1);
+      await until('the method is notified', () => ends.length === 1);
       expect(await talk({ deadline: Date.now() + 300 }).end).to.equal(status.DEADLINE_EXCEEDED);
-      await until('the method is told again', () => ends.length === 2);
+      await until('the method is notified again', () => ends.length === 2);
       expect(ends[0]).to.equal('AbortedError');
       // The client cancels at its deadline, which may pass just before the node's.
       expect(ends[1]).to.be.oneOf(['AbortedError', 'DeadlineExceededError']);
@@ -217,7 +217,7 @@ describe("an app's own service over gRPC", () => {
       expect(taken * size, 'what the method has not read').to.be.below(8 * 1024 * 1024);
       deaf.end();
       goOn();
-      await until('the method answers', () => made > 0);
+      await until('the method responds', () => made > 0);
       expect(heard).to.be.above(500 * size);
       for (let i = 0; i < 20; i++) expect((await acquire()).response).to.deep.equal({ token: 7 });
       expect(made * size, 'what the caller has not read').to.be.below(8 * 1024 * 1024);
@@ -270,7 +270,7 @@ describe("an app's own service over gRPC", () => {
     expect(contexts[0]?.remaining).to.be.within(0, 300);
     expect((await acquire()).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     expect((await late).error?.code).to.equal(status.DEADLINE_EXCEEDED);
-    await until('the method is told', () => contexts[0]?.signal.aborted === true);
+    await until('the method is notified', () => contexts[0]?.signal.aborted === true);
     await node.close();
     expect((await waits).error).to.not.equal(undefined);
     expect(contexts[1]?.signal.aborted).to.equal(true);
@@ -309,7 +309,7 @@ describe("an app's own service over gRPC", () => {
     stream.write({ listServices: '' });
     stream.write({ fileContainingSymbol: NAME });
     stream.write({ fileContainingSymbol: 'lol.v1.Raft' });
-    await until('all is answered', () => answers.length === 3);
+    await until('all have responses', () => answers.length === 3);
     stream.end();
     reflection.close();
     const names = answers[0].listServicesResponse.service.map(({ name }: { name: string }) => name);

@@ -93,7 +93,7 @@ describe('a node that receives untrusted input', () => {
   });
 
   const refusal = async (raw: Raw, code: number, text: string): Promise<void> => {
-    await until('it is told goodbye', () => raw.goodbye !== undefined);
+    await until('it receives a goodbye', () => raw.goodbye !== undefined);
     expect(raw.goodbye?.code, raw.goodbye?.reason).to.equal(code);
     expect(raw.goodbye?.reason).to.include(text);
     await until('the stream has ended', () => raw.end !== undefined);
@@ -225,7 +225,7 @@ describe('a node that receives untrusted input', () => {
     const second = connect(node.port, '127.0.0.1');
     sockets.push(second);
     await firstGone;
-    expect(node.refused).to.deep.equal(['too many connections that have not said who they are']);
+    expect(node.refused).to.deep.equal(['too many connections with a pending handshake']);
     second.destroy();
     const clients = new GrpcClientTransport();
     const [one, other] = [await clients.connect(node.address), await clients.connect(node.address)];

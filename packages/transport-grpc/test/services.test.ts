@@ -145,12 +145,12 @@ describe('a generic gRPC client', () => {
     expect(error?.code).to.equal(status.DEADLINE_EXCEEDED);
     expect(seen).to.deep.include({ credential: 'abc.def', traceparent: '00-1-2-01', tracestate: 'a=1,b=2' });
     expect(seen?.remaining).to.be.within(0, 300);
-    await until('the handler hears of the deadline', () => aborted === 1);
+    await until('the handler is notified of the deadline', () => aborted === 1);
     const call = genericClient.raft['status']!({ group: 'main' }, () => undefined);
     seen = undefined;
-    await until('it is asked', () => seen !== undefined);
+    await until('the handler is called', () => seen !== undefined);
     call.cancel();
-    await until('the handler hears of the cancellation', () => aborted === 2);
+    await until('the handler is notified of the cancellation', () => aborted === 2);
   });
 
   it('is refused as overloaded above the limits of a connection', async () => {
@@ -160,7 +160,7 @@ describe('a generic gRPC client', () => {
       new Promise((resolve) => release.push(() => resolve({ type: 'query', index: 1, value: new Uint8Array() })));
     const query = { group: 'main', linearizable: {} };
     const two = [genericClient.call('query', query), genericClient.call('query', query)];
-    await until('both are asked', () => release.length === 2);
+    await until('both reach the handler', () => release.length === 2);
     expect((await genericClient.call('query', query)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     for (const each of release) each();
     for (const { response } of await Promise.all(two)) expect(response.index).to.equal(1);
@@ -175,12 +175,12 @@ describe('a generic gRPC client', () => {
       new Promise((resolve) => release.push(() => resolve({ type: 'write', index: 1, value: undefined })));
     const write = { group: 'main', payload: Buffer.alloc(20_000) };
     const first = genericClient.call('write', write);
-    await until('it is asked', () => release.length === 1);
+    await until('the handler is called', () => release.length === 1);
     expect((await genericClient.call('write', write)).error?.code).to.equal(status.RESOURCE_EXHAUSTED);
     release[0]?.();
     expect((await first).response.index).to.equal(1);
     const second = genericClient.call('write', write);
-    await until('it is asked once there is room', () => release.length === 2);
+    await until('the handler is called once there is capacity', () => release.length === 2);
     release[1]?.();
     await second;
   });
@@ -245,7 +245,7 @@ describe('a generic gRPC client', () => {
     stream.write({ calls: [call(1), call(2)] });
     stream.write({ calls: [call(3)] });
     stream.end();
-    await until('all are asked', () => release.length === 3);
+    await until('all reach the handler', () => release.length === 3);
     expect(ended).to.equal(undefined);
     for (const each of release.reverse()) each();
     await until('it has ended', () => ended !== undefined);
@@ -278,7 +278,7 @@ describe('a generic gRPC client', () => {
       new Promise((resolve) => (answer = () => resolve({ type: 'query', index: 5, value: new Uint8Array() })));
     const query = { group: 'main', linearizable: {} };
     const pending = genericClient.call('query', query);
-    await until('it is asked', () => answer !== undefined);
+    await until('the handler is called', () => answer !== undefined);
     let late = 0;
     const closing = node.close();
     node.onCallWith = async () => ({ type: 'query', index: ++late, value: new Uint8Array() });
@@ -303,7 +303,7 @@ describe('the health service', () => {
     const node = await Node.start('a', { reflection: false });
     let failure: string | undefined;
     node.onCallWith = async (request) => {
-      if (request.type !== 'status') throw new Error('a status was to be asked for');
+      if (request.type !== 'status') throw new Error('expected a status request');
       if (request.group !== 'main') throw new GroupNotFoundError(request.group);
       return { type: 'status', status: { failure } as NodeStatus };
     };
@@ -328,7 +328,7 @@ describe('the health service', () => {
       watch.on('error', () => undefined);
       await until('the watch has begun', () => seen.length === 1);
       failure = 'its app has failed';
-      await until('it is told of the failure', () => seen.length === 2);
+      await until('it is notified of the failure', () => seen.length === 2);
       expect(await check('lol.v1.Raft/main')).to.equal('NOT_SERVING');
       expect(seen).to.deep.equal(['SERVING', 'NOT_SERVING']);
       failure = undefined;
@@ -340,7 +340,7 @@ describe('the health service', () => {
       other.on('end', () => (isOver = true));
       await until('the other watch has begun', () => open.length === 1);
       await node.close();
-      await until('it is told that the node closes', () => isOver);
+      await until('it is notified that the node closes', () => isOver);
       expect(open).to.deep.equal(['SERVING', 'NOT_SERVING']);
     } finally {
       health.close();

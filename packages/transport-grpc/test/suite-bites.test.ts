@@ -82,7 +82,7 @@ const never = new AbortController().signal;
 
 /** Each fault, with part of the title of the case that detects it. */
 const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
-  'turns the order of messages round': [
+  'reverses the order of messages': [
     reporting((sound) => ({ onMessages: (from, envelopes) => sound.onMessages(from, [...envelopes].reverse()) })),
     'stay in order within their class',
   ],
@@ -92,12 +92,12 @@ const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
     })),
     'arrive as they were sent',
   ],
-  'sets no bound to the bytes of snapshots': [
+  'does not limit queued snapshot bytes': [
     ({ maxQueuedBytes: _, ...settings }) => new Wrapped({ ...settings, maxQueuedBytes: 64 * 1024 * 1024 }, () => ({})),
     'of the background class are dropped and counted',
   ],
-  'does not say that a peer is down': [reporting(() => ({ onPeerDown: () => undefined })), 'go down at once'],
-  'keeps its refusals to itself': [
+  'does not report that a peer is down': [reporting(() => ({ onPeerDown: () => undefined })), 'go down at once'],
+  'does not report refusals': [
     reporting(() => ({ onRefused: () => undefined })),
     'with another cluster are refused',
   ],
@@ -105,15 +105,15 @@ const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
     (settings) => Object.assign(new Wrapped(settings, () => ({})), { close: () => Promise.resolve() }),
     'close is idempotent',
   ],
-  'does not tell a handler that its caller has gone': [
+  'does not notify a handler that its caller has gone': [
     seeing(() => ({ signal: never })),
     'end when their caller gives up',
   ],
-  'does not tell a handler how long its caller waits': [
+  'does not pass the deadline of the caller to a handler': [
     seeing(() => ({ remaining: undefined })),
-    'carry deadline, trace, credential, and whether a node has passed them on',
+    'carry deadline, trace, credential, and the forwarded flag',
   ],
-  'does not put the source of a stream away': [
+  'does not close the source of a stream': [
     reporting((sound) => ({
       onStream: (request, context) => {
         const iterator = sound.onStream(request, context)[Symbol.asyncIterator]();
@@ -122,7 +122,7 @@ const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
     })),
     'end at the node when their reader leaves',
   ],
-  'reads a stream ahead without end': [
+  'reads a stream ahead without limit': [
     reporting((sound) => ({
       onStream: (request, context) => {
         const iterator = sound.onStream(request, context)[Symbol.asyncIterator]();
@@ -135,7 +135,7 @@ const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
         };
       },
     })),
-    'ask for no more than their reader does',
+    'pull items only as their reader does',
   ],
 };
 
@@ -168,13 +168,13 @@ function failing(change: (error: RaftError) => Error): () => ClientTransport {
 }
 
 const CLIENT_FAULTS: Readonly<Record<string, readonly [() => ClientTransport, string]>> = {
-  'says that nothing was applied whatever happens': [
+  'reports every failure as not applied': [
     failing(({ code, message, retryable }) => new RaftError(code, message, { outcome: 'not_applied', retryable })),
     'fail when the node goes away',
   ],
-  'makes a status of each error, and no more': [
+  'reduces each error to a status': [
     failing(({ code, message, outcome, retryable }) => new RaftError(code, message, { outcome, retryable })),
-    'fail as the node says, with class',
+    'fail with the error of the node, with class',
   ],
   'ignores the signals of callers': [
     calling((connection) => ({ call: (request, { signal: _, ...rest } = {}) => connection.call(request, rest) })),
@@ -184,7 +184,7 @@ const CLIENT_FAULTS: Readonly<Record<string, readonly [() => ClientTransport, st
     calling((connection) => ({ call: (request, { timeout: _, ...rest } = {}) => connection.call(request, rest) })),
     'end at their deadline',
   ],
-  'takes the status of a stream that failed for its end': [
+  'treats a failed stream as ended normally': [
     calling((connection) => ({
       stream: async function* (request: StreamRequest, options?: CallOptions): AsyncGenerator<StreamItem> {
         try {
@@ -194,7 +194,7 @@ const CLIENT_FAULTS: Readonly<Record<string, readonly [() => ClientTransport, st
         }
       },
     })),
-    'fail as the node says, after',
+    'fail with the error of the node, after',
   ],
 };
 

@@ -70,7 +70,7 @@ const SCHEMES_WITH_DEFAULT_PORT = new Set(['ws', 'wss']);
  */
 export function checkMemberAddress(address: string, schemes: readonly string[]): void {
   const fail = (reason: string): never => {
-    throw new InvalidArgumentError(`nobody can dial ${JSON.stringify(address)}: ${reason}`);
+    throw new InvalidArgumentError(`cannot dial ${JSON.stringify(address)}: ${reason}`);
   };
   const [scheme = ''] = schemes;
   const known = schemes.map((each) => `${each}:`).join(' or ');

@@ -111,7 +111,7 @@ describe('a pump', () => {
     state.room = false;
     one.grant(4);
     await turn();
-    expect(state.asked, 'there is no room').to.equal(3);
+    expect(state.asked, 'there is no capacity').to.equal(3);
     state.room = true;
     one.wake();
     await turn();
@@ -213,7 +213,7 @@ describe('a duplex call', () => {
     const stuck: AsyncIterableIterator<Uint8Array> = {
       [Symbol.asyncIterator]: () => stuck,
       next: () => new Promise(() => undefined),
-      return: () => Promise.reject(new Error('it cannot be put away')),
+      return: () => Promise.reject(new Error('it cannot be closed')),
     };
     const { answers } = call(async function* () {
       yield item(1);

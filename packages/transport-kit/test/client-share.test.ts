@@ -61,7 +61,7 @@ describe('the time slice for clients', () => {
     // After 6 ms, part of the 10 ms slice remains. After 12 ms, none does.
     expect(done).to.deep.equal(['a', 'a']);
     time.share.add(worker(time, done, 'b', 1, 6));
-    expect(done, 'also for those who come later').to.deep.equal(['a', 'a']);
+    expect(done, 'also for later clients').to.deep.equal(['a', 'a']);
     await turn();
     expect(done).to.deep.equal(['a', 'a', 'a', 'b']);
     await turn();

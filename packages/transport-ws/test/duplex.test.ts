@@ -119,7 +119,7 @@ describe('duplex calls', () => {
     const tooLong = await failure(open(connection, say(1, 2 * MIB)));
     expect(tooLong.code).to.equal('INVALID_ARGUMENT');
     expect(tooLong.message).to.include('maxMessageBytes');
-    await until('the method is told', () => contexts[0]?.signal.aborted === true);
+    await until('the method is notified', () => contexts[0]?.signal.aborted === true);
 
     node.onDuplexWith = async function* () {
       yield item(2 * MIB);
@@ -135,7 +135,7 @@ describe('duplex calls', () => {
     for (const call of calls) await call.next();
     expect(await failure(open(connection))).to.include({ code: 'OVERLOADED', outcome: 'not_applied' });
     await calls[0]?.return?.();
-    await until('the method is told', () => contexts[0]?.signal.aborted === true);
+    await until('the method is notified', () => contexts[0]?.signal.aborted === true);
     expect((await open(connection).next()).done).to.equal(false);
   });
 
@@ -161,9 +161,9 @@ describe('duplex calls', () => {
     await connection.call(queryRequest());
     expect(broken).to.have.length(3);
     for (const error of broken) expect(error).to.include({ code: 'OVERLOADED', outcome: 'unknown', retryable: true });
-    await until('their methods are told', () => contexts.filter(({ signal }) => signal.aborted).length === 3);
+    await until('their methods are notified', () => contexts.filter(({ signal }) => signal.aborted).length === 3);
     for (const call of calls) await call.return?.();
-    await until('all are told', () => contexts.every(({ signal }) => signal.aborted));
+    await until('all are notified', () => contexts.every(({ signal }) => signal.aborted));
     // Their memory has been released.
     const again = Array.from({ length: 5 }, () => open(connection, speak()));
     for (const call of again) await call.next();

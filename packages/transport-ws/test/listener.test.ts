@@ -121,7 +121,7 @@ describe('listener', () => {
     await until('both are connected', () => first.every(({ readyState }) => readyState === 'open'));
     const third = dial(node);
     await until('one is cut off', () => first.some(({ ended }) => ended));
-    expect(node.refused).to.deep.equal(['too many connections that have not said who they are']);
+    expect(node.refused).to.deep.equal(['too many connections with a pending handshake']);
     const raw = await Raw.client(node.address);
     await until('another is let in', () => raw.received.length === 1);
     await until('it has taken the place of the other', () => first.every(({ ended }) => ended));

@@ -54,7 +54,7 @@ describe('many clients', function () {
       const raw = await Raw.client(node.address);
       const isRefused = await Promise.race([
         raw.closed.then(() => true),
-        until('it has an answer', () => raw.received.length > 0).then(() => false),
+        until('it has a response', () => raw.received.length > 0).then(() => false),
       ]);
       const [reply] = raw.received;
       raw.ws.terminate();

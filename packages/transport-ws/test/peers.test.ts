@@ -70,7 +70,7 @@ describe('peers', () => {
       for (let i = 0; i < 3; i++) {
         expect(a.transport.send(b.id, [heartbeat(i)])).to.equal(true);
         expect(b.transport.send(a.id, [heartbeat(i)])).to.equal(true);
-        await until('both hear each other', () => a.rounds.length === i + 1 && b.rounds.length === i + 1);
+        await until('both receive messages', () => a.rounds.length === i + 1 && b.rounds.length === i + 1);
       }
       expect(sockets()).to.equal(before + 2);
       for (const node of [a, b]) expect([node.ups.length, node.downs.length, node.dropped]).to.deep.equal([1, 0, 0]);
@@ -255,7 +255,7 @@ describe('peers', () => {
       await until('it is up', () => a.up.has(b.id) && b.up.has(a.id));
       a.setPeers([b.id, first.address]);
       a.setPeers([b.id, first.address]);
-      await until('both hear each other', () => {
+      await until('both receive messages', () => {
         a.transport.send(b.id, [heartbeat(1)]);
         return b.rounds.length > 0;
       });
@@ -263,7 +263,7 @@ describe('peers', () => {
       a.setPeers([b.id, second.address]);
       await until('it is dialled there', () => second.connections === 1);
       b.rounds.length = 0;
-      await until('they hear each other still', () => {
+      await until('both still receive messages', () => {
         a.transport.send(b.id, [heartbeat(2)]);
         b.transport.send(a.id, [heartbeat(2)]);
         return b.rounds.includes(2) && a.rounds.includes(2);
@@ -383,7 +383,7 @@ describe('peers', () => {
     expect((await first.closed).reason).to.include('replaced');
     expect(a.downs).to.deep.equal(['it has opened a newer connection']);
     second.send('peer', 'control', encodePeerBatch([heartbeat(5)]));
-    await until('it is heard', () => a.rounds.length === 1);
+    await until('the message arrives', () => a.rounds.length === 1);
     second.ws.terminate();
   });
 

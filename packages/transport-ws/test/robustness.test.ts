@@ -199,7 +199,7 @@ describe('a node that receives untrusted input', () => {
       raw.received.flatMap(({ type, bytes }) =>
         type === 'server' ? decodeServerFrame(bytes).map(({ id }) => id) : [],
       );
-    await until('all are answered', () => answered().length === total, 20_000);
+    await until('all have responses', () => answered().length === total, 20_000);
     expect(seenAfter, 'calls before the heartbeat came').to.be.within(2, total - 1);
     expect(answered()).to.deep.equal(Array.from({ length: total }, (_, i) => i + 1));
     raw.ws.terminate();
@@ -234,7 +234,7 @@ describe('a node that receives untrusted input', () => {
     const answered = (): number =>
       raw.received.reduce((sum, { type, bytes }) => sum + (type === 'server' ? decodeServerFrame(bytes).length : 0), 0);
     await until('all that were sent are asked for', () => raw.received.length > 1 && node.calls >= sent, 20_000);
-    await until('every answer has arrived', () => answered() === sent, 20_000);
+    await until('every response has arrived', () => answered() === sent, 20_000);
     raw.ws.terminate();
   }).timeout(60_000);
 

@@ -154,25 +154,25 @@ function holdingBack(type: PeerMessage['type'], count: number, back: readonly Pe
 }
 
 const FAULTS: Readonly<Record<string, Make>> = {
-  'turns the order of messages round': reporting(({ onMessages }) => ({
+  'reverses the order of messages': reporting(({ onMessages }) => ({
     onMessages: (from, envelopes) => onMessages(from, [...envelopes].reverse()),
   })),
   'delivers messages twice': reporting(({ onMessages }) => ({
     onMessages: (from, envelopes) => onMessages(from, [...envelopes, ...envelopes]),
   })),
-  'loses messages and says nothing': reporting(({ onMessages }) => ({
+  'loses messages silently': reporting(({ onMessages }) => ({
     onMessages: (from, envelopes) =>
       onMessages(
         from,
         envelopes.filter((_, i) => i % 7 !== 6),
       ),
   })),
-  'hands out the very objects that were sent': handingOut,
-  'hands out the very bytes of snapshots that were sent': handingOut,
+  'delivers objects without copying them': handingOut,
+  'delivers snapshot bytes without copying them': handingOut,
   'lets bulk go first': holdingBack('append', 40, ['heartbeat']),
   'lets the bytes of snapshots go before entries': holdingBack('snapshotChunk', 300, ['append']),
   'lets the bytes of snapshots go before heartbeats': holdingBack('snapshotChunk', 300, ['heartbeat']),
-  'keeps the bytes of snapshots for when there is nothing else': (settings) => {
+  'starves snapshot chunks': (settings) => {
     const transport = new Wrapped(settings);
     const held: (readonly [NodeId, PeerEnvelope])[] = [];
     return Object.assign(transport, {
@@ -191,10 +191,10 @@ const FAULTS: Readonly<Record<string, Make>> = {
       onMessages(from, envelopes);
     },
   })),
-  'sets no bound to the bytes of snapshots': ({ maxQueuedBytes: _, ...settings }) =>
+  'does not limit queued snapshot bytes': ({ maxQueuedBytes: _, ...settings }) =>
     new Wrapped({ ...settings, maxQueuedBytes: 64 * 1024 * 1024 }),
   'does not count what it drops': reporting(() => ({ onDropped: () => undefined })),
-  'says of dropped messages that they were taken': withMethods(({ inner }) => ({
+  'reports dropped messages as accepted': withMethods(({ inner }) => ({
     send: (to, envelopes) => {
       inner.send(to, envelopes);
       return true;
@@ -222,14 +222,14 @@ const FAULTS: Readonly<Record<string, Make>> = {
         envelopes.map((each) => ({ ...each, group: 'main' as PeerEnvelope['group'] })),
       ),
   })),
-  'does not say that a peer is down': reporting(() => ({ onPeerDown: () => undefined })),
-  'says twice that a peer is up': reporting(({ onPeerUp }) => ({
+  'does not report that a peer is down': reporting(() => ({ onPeerDown: () => undefined })),
+  'reports twice that a peer is up': reporting(({ onPeerUp }) => ({
     onPeerUp: (peer) => {
       onPeerUp(peer);
       onPeerUp(peer);
     },
   })),
-  'keeps to itself what it does not know': reporting(({ onMessages }) => ({
+  'does not report unknown messages': reporting(({ onMessages }) => ({
     onMessages: (from, envelopes) => {
       onMessages(
         from,
@@ -237,13 +237,13 @@ const FAULTS: Readonly<Record<string, Make>> = {
       );
     },
   })),
-  'keeps its refusals to itself': reporting(() => ({ onRefused: () => undefined })),
-  'asks nobody for the cluster': claiming((identity) => ({
+  'does not report refusals': reporting(() => ({ onRefused: () => undefined })),
+  'does not check the cluster id': claiming((identity) => ({
     ...identity,
     cluster: 'f'.repeat(32) as LocalIdentity['cluster'],
   })),
   'claims the same incarnation after each start': claiming((identity) => ({ ...identity, incarnation: 1 })),
-  'does not listen where it was told to': ({ address: _, ...settings }) => new Wrapped(settings),
+  'ignores its listen address': ({ address: _, ...settings }) => new Wrapped(settings),
   'forgets a change of peers': (settings) => {
     const transport = new Wrapped(settings);
     let set = false;
@@ -254,7 +254,7 @@ const FAULTS: Readonly<Record<string, Make>> = {
       },
     });
   },
-  'keeps peers that are wanted no more': (settings) => {
+  'keeps removed peers': (settings) => {
     const transport = new Wrapped(settings);
     const wanted = new Map<NodeId, string>();
     return Object.assign(transport, {
@@ -264,7 +264,7 @@ const FAULTS: Readonly<Record<string, Make>> = {
       },
     });
   },
-  'answers nobody but its own peers': (settings) => {
+  'responds only to its own peers': (settings) => {
     const transport = new Wrapped(settings);
     let wanted: ReadonlyMap<NodeId, string> = new Map();
     return Object.assign(transport, {
@@ -299,12 +299,12 @@ const FAULTS: Readonly<Record<string, Make>> = {
     setTimeout(() => undefined, 5000);
     return new Wrapped(settings);
   },
-  'does not tell a handler that its caller has gone': seeing(() => ({ signal: never })),
-  'does not tell a handler how long its caller waits': seeing(() => ({ remaining: undefined })),
+  'does not notify a handler that its caller has gone': seeing(() => ({ signal: never })),
+  'does not pass the deadline of the caller to a handler': seeing(() => ({ remaining: undefined })),
   'loses credentials': seeing(() => ({ credential: undefined })),
   'loses traces': seeing(() => ({ traceparent: undefined })),
-  'loses that a node has passed a call on': seeing(() => ({ forwarded: false })),
-  'tells callers what broke in a handler': reporting(({ onCall }) => ({
+  'loses the forwarded flag': seeing(() => ({ forwarded: false })),
+  'leaks internal errors to callers': reporting(({ onCall }) => ({
     onCall: (request, context) =>
       onCall(request, context).catch((error: unknown) => {
         throw error instanceof RaftError
@@ -312,13 +312,13 @@ const FAULTS: Readonly<Record<string, Make>> = {
           : new RaftError('INTERNAL', (error as Error).message, { outcome: 'unknown' });
       }),
   })),
-  'does not put the source of a stream away': reporting(({ onStream }) => ({
+  'does not close the source of a stream': reporting(({ onStream }) => ({
     onStream: (request, context) => {
       const iterator = onStream(request, context)[Symbol.asyncIterator]();
       return { [Symbol.asyncIterator]: () => ({ next: () => iterator.next() }) };
     },
   })),
-  'reads a stream ahead without end': reporting(({ onStream }) => ({
+  'reads a stream ahead without limit': reporting(({ onStream }) => ({
     onStream: (request, context) => {
       const iterator = onStream(request, context)[Symbol.asyncIterator]();
       const ahead = Array.from({ length: 500 }, () => iterator.next());
@@ -361,10 +361,10 @@ function failing(change: (error: RaftError) => Error): () => ClientTransport {
 }
 
 const CLIENT_FAULTS: Readonly<Record<string, () => ClientTransport>> = {
-  'says that nothing was applied whatever happens': failing(
+  'reports every failure as not applied': failing(
     (error) => new RaftError(error.code, error.message, { outcome: 'not_applied', retryable: error.retryable }),
   ),
-  'says of everything that it may be applied': failing(
+  'reports every outcome as unknown': failing(
     (error) => new RaftError(error.code, error.message, { outcome: 'unknown', retryable: error.retryable }),
   ),
   'loses the class of errors': failing(
@@ -385,7 +385,7 @@ const CLIENT_FAULTS: Readonly<Record<string, () => ClientTransport>> = {
       }
     },
   })),
-  'reads payloads when it is their turn': calling((connection) => ({
+  'reads payloads late': calling((connection) => ({
     call: async (request, options) => {
       await new Promise(setImmediate);
       return connection.call(request, options);
@@ -401,52 +401,52 @@ const CLIENT_FAULTS: Readonly<Record<string, () => ClientTransport>> = {
 
 /** The case that finds each fault, by a part of its title. */
 const FOUND_BY: Readonly<Record<string, string>> = {
-  'turns the order of messages round': 'stay in order within their class',
+  'reverses the order of messages': 'stay in order within their class',
   'delivers messages twice': 'arrive as they were sent',
-  'loses messages and says nothing': 'arrive as they were sent',
-  'hands out the very objects that were sent': 'are copies: neither',
-  'hands out the very bytes of snapshots that were sent': 'of snapshots are copies too',
+  'loses messages silently': 'arrive as they were sent',
+  'delivers objects without copying them': 'are copies: neither',
+  'delivers snapshot bytes without copying them': 'of snapshots are copies too',
   'lets bulk go first': 'overtake a backlog of bulk',
   'lets the bytes of snapshots go before entries': 'overtake a backlog of background',
   'lets the bytes of snapshots go before heartbeats': 'overtake a backlog of background',
-  'keeps the bytes of snapshots for when there is nothing else': 'do not keep those of the background waiting',
+  'starves snapshot chunks': 'do not starve the background class',
   'damages the bytes of snapshots': 'arrive as they were sent',
-  'sets no bound to the bytes of snapshots': 'of the background class are dropped and counted',
+  'does not limit queued snapshot bytes': 'of the background class are dropped and counted',
   'does not count what it drops': 'without a connection are dropped and counted',
-  'says of dropped messages that they were taken': 'without a connection are dropped and counted',
+  'reports dropped messages as accepted': 'without a connection are dropped and counted',
   'reports a drop from within the call': 'without a connection are dropped and counted',
   'mixes up groups': 'of many groups',
-  'does not say that a peer is down': 'go down at once',
-  'says twice that a peer is up': 'are reported on both sides',
-  'keeps to itself what it does not know': 'that the receiver does not know',
-  'keeps its refusals to itself': 'with another cluster are refused',
-  'asks nobody for the cluster': 'with another cluster are refused',
+  'does not report that a peer is down': 'go down at once',
+  'reports twice that a peer is up': 'are reported on both sides',
+  'does not report unknown messages': 'that the receiver does not know',
+  'does not report refusals': 'with another cluster are refused',
+  'does not check the cluster id': 'with another cluster are refused',
   'claims the same incarnation after each start': 'come up again after a restart',
-  'does not listen where it was told to': 'an address that is taken',
+  'ignores its listen address': 'an address that is taken',
   'forgets a change of peers': 'follow a change of address',
-  'keeps peers that are wanted no more': 'to a peer that is wanted no more end',
-  'answers nobody but its own peers': 'are kept to a node that is no peer of ours',
-  'stays with the first address of a peer': 'although its former self still answers',
+  'keeps removed peers': 'to a removed peer end',
+  'responds only to its own peers': 'are kept to a node that is not a peer',
+  'stays with the first address of a peer': 'although its old process still responds',
   'does not close': 'close is idempotent',
   'reports after it has closed': 'after close nothing is sent',
   'leaves a timer behind': 'close leaves nothing behind',
-  'does not tell a handler that its caller has gone': 'end when their caller gives up',
-  'does not tell a handler how long its caller waits':
-    'carry deadline, trace, credential, and whether a node has passed them on',
-  'loses credentials': 'carry deadline, trace, credential, and whether a node has passed them on',
-  'loses traces': 'carry deadline, trace, credential, and whether a node has passed them on',
-  'loses that a node has passed a call on': 'carry deadline, trace, credential, and whether a node has passed them on',
-  'tells callers what broke in a handler': 'fail as internal',
-  'does not put the source of a stream away': 'end at the node when their reader leaves',
-  'reads a stream ahead without end': 'ask for no more than their reader does',
-  'says that nothing was applied whatever happens': 'fail when the node goes away',
-  'says of everything that it may be applied': 'fail when the node goes away',
-  'loses the class of errors': 'fail as the node says, with class',
+  'does not notify a handler that its caller has gone': 'end when their caller gives up',
+  'does not pass the deadline of the caller to a handler':
+    'carry deadline, trace, credential, and the forwarded flag',
+  'loses credentials': 'carry deadline, trace, credential, and the forwarded flag',
+  'loses traces': 'carry deadline, trace, credential, and the forwarded flag',
+  'loses the forwarded flag': 'carry deadline, trace, credential, and the forwarded flag',
+  'leaks internal errors to callers': 'fail as internal',
+  'does not close the source of a stream': 'end at the node when their reader leaves',
+  'reads a stream ahead without limit': 'pull items only as their reader does',
+  'reports every failure as not applied': 'fail when the node goes away',
+  'reports every outcome as unknown': 'fail when the node goes away',
+  'loses the class of errors': 'fail with the error of the node, with class',
   'ignores the signals of callers': 'end when their caller gives up',
   'ignores deadlines': 'end at their deadline',
-  'swallows the end of a stream that failed': 'fail as the node says, after',
-  'reads payloads when it is their turn': 'though their caller uses the memory again',
-  'skips items of streams': 'bring their items in order',
+  'swallows the end of a stream that failed': 'fail with the error of the node, after',
+  'reads payloads late': 'though their caller reuses the memory',
+  'skips items of streams': 'deliver their items in order',
 };
 
 /** Runs the case that must detect the fault. */

@@ -178,6 +178,6 @@ describe('the checks of a run', () => {
     told.watched({ name: 'w1', first: 4, last: 5, changes: [{ revision: 5, key: 'k', value: 'v' }] });
     told.check();
     told.watched({ name: 'w2', first: 4, last: 6, changes: [] });
-    expect(() => told.check()).to.throw(/w2 was never told of revision 5: k = v/);
+    expect(() => told.check()).to.throw(/w2 missed revision 5: k = v/);
   });
 });

@@ -61,10 +61,10 @@ const CORE: readonly Stage[] = [
   { project: 'tools/integration', only: /^memory\b/ },
 ];
 const KIT: Stage = { project: 'packages/transport-kit' };
-const WS: Stage = { project: 'packages/transport-ws', except: /^suite-bites\b/ };
+const WS: Stage = { project: 'packages/transport-ws', except: /^broken-variants\b/ };
 /** The conformance suite runs last: it is slowest, and mostly finds faults in code that the transports share. */
 const GRPC: readonly Stage[] = [
-  { project: 'packages/transport-grpc', except: /^(suite-bites|conformance)\b/ },
+  { project: 'packages/transport-grpc', except: /^(broken-variants|conformance)\b/ },
   { project: 'packages/transport-grpc', only: /^conformance\b/ },
 ];
 
@@ -91,7 +91,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'packages/proto-kit': [{ project: 'packages/proto-kit' }],
   'packages/raft-wire': [{ project: 'packages/raft-wire', except: /^docs\b/ }, WS],
-  'packages/storage-memory': [{ project: 'packages/storage-memory', except: /^suite-bites\b/ }],
+  'packages/storage-memory': [{ project: 'packages/storage-memory', except: /^broken-variants\b/ }],
   'packages/storage-kit': [{ project: 'packages/storage-kit' }, { project: 'packages/storage-rocksdb' }],
   'packages/storage-rocksdb': [{ project: 'packages/storage-rocksdb' }],
   'packages/storage-wal': [{ project: 'packages/storage-wal' }],

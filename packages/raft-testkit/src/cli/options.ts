@@ -16,7 +16,7 @@ settings, load and faults. After every step, all safety rules are checked.
   --trace          print every event of each run
   --shrink         with --seed or --scenario: look for a smaller run that breaks the same rule
   --out FILE       file for the result of --shrink (default lol-sim-SEED.json)
-  --keep-going     go on after a failure
+  --keep-going     continue after a failure
   --json           print one line of JSON per seed, and one at the end
   --help, --version
 
@@ -45,7 +45,7 @@ function* freshSeeds(): Generator<number> {
 function parseInteger(name: string, text: string, min: number, max: number): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < min || value > max)
-    throw new Error(`--${name} ${text}: expected a whole number from ${min} to ${max}`);
+    throw new Error(`--${name} ${text}: expected an integer from ${min} to ${max}`);
   return value;
 }
 
@@ -72,10 +72,10 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
   if (values.help) return 'help';
   if (values.version) return 'version';
   const named = [values.seeds, values.seed, values.scenario].filter((value) => value !== undefined);
-  if (named.length > 1) throw new Error('--seeds, --seed and --scenario exclude each other');
+  if (named.length > 1) throw new Error('--seeds, --seed and --scenario are mutually exclusive');
   if (values.shrink && values.seed === undefined && values.scenario === undefined)
     throw new Error('--shrink needs the --seed or --scenario that fails');
-  if (values.steady && values.scenario !== undefined) throw new Error('--steady and --scenario exclude each other');
+  if (values.steady && values.scenario !== undefined) throw new Error('--steady and --scenario are mutually exclusive');
   const fresh = values.seeds === 'fresh';
   if (fresh && values.for === undefined) throw new Error('--seeds fresh needs --for, or it would never end');
   const list = fresh ? undefined : parseSeeds(values.seed ?? values.seeds ?? '1..100');

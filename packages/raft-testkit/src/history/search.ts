@@ -216,7 +216,7 @@ export class Search<State extends string | number, Input, Output> {
         const overused = this.#overused(result === 'violation' ? this.#deepest() : [this.#explained]);
         if (overused.size === 0) {
           if (result === 'linearizable' && failed !== undefined)
-            throw new Error('a search that gives more freedom has failed before, so one of the two is wrong');
+            throw new Error('a less constrained search failed earlier, so one of the two is wrong');
           return result;
         }
         for (const [kind, position] of overused) this.#counted.set(kind, 2 * position + 1);

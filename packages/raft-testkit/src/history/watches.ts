@@ -52,9 +52,9 @@ export function checkWatches({ watches, writes }: WatchHistory, maxProblems = 20
     const seen = new Set<string>();
     for (const change of watch.changes) {
       learn(change, watch.name);
-      if (!covers(watch, change)) add(`${watch.name} was told of ${describe(change)}, which it does not watch`);
-      if (change.revision < before) add(`${watch.name} was told of ${describe(change)} after revision ${before}`);
-      if (seen.has(nameOf(change))) add(`${watch.name} was told twice of ${describe(change)}`);
+      if (!covers(watch, change)) add(`${watch.name} received ${describe(change)}, which it does not watch`);
+      if (change.revision < before) add(`${watch.name} received ${describe(change)} after revision ${before}`);
+      if (seen.has(nameOf(change))) add(`${watch.name} received ${describe(change)} twice`);
       seen.add(nameOf(change));
       before = Math.max(before, change.revision);
     }
@@ -66,7 +66,7 @@ export function checkWatches({ watches, writes }: WatchHistory, maxProblems = 20
     for (const change of inOrder) {
       if (change.revision > last) break;
       if (covers(watch, change) && !seen.has(nameOf(change)))
-        add(`${watch.name} was never told of ${describe(change)}, and of all up to revision ${last}`);
+        add(`${watch.name} missed ${describe(change)}, although it reached revision ${last}`);
     }
   }
   return problems;

@@ -93,7 +93,7 @@ describe('lol-sim', function () {
     expect(help.out[0]).to.match(/^Usage: lol-sim/);
     for (const [args, what] of [
       [['--seeds', '9..1'], /expected a number/],
-      [['--seed', '1', '--seeds', '2'], /exclude each other/],
+      [['--seed', '1', '--seeds', '2'], /are mutually exclusive/],
       [['--shrink'], /needs the --seed/],
       [['--seeds', 'fresh'], /needs --for/],
       [['--nodes', '8'], /from 1 to 7/],

@@ -73,7 +73,7 @@ describe('lol-history', () => {
     'an unknown operation': [
       ['{"called":0,"input":{"type":"pop","key":"x"}}'],
       [],
-      'line 1: a map knows get, put and cas',
+      'line 1: a map supports get, put and cas',
     ],
     'a misspelt member': [[PUT.replace('"output":{}', '"output":{"valeu":"a"}')], [], 'unknown member "valeu"'],
     'a value of another type': [[get('1')], [], '"value" that is a string or null'],

@@ -25,21 +25,21 @@ describe('the linearizability checker, on a register', () => {
   const check = (operations: RegisterOp[]) => checkLinearizability(registerModel(), operations);
   cases('linearizable', check, {
     nothing: [],
-    'only calls that nobody knows the end of': [lost(put('a', 1, [0, 1])), lost(get('b', 7, [0, 1]))],
+    'only calls of unknown outcome': [lost(put('a', 1, [0, 1])), lost(get('b', 7, [0, 1]))],
     'one after another': [put('a', 1, [0, 1]), get('b', 1, [2, 3]), put('a', 2, [4, 5]), get('b', 2, [6, 7])],
-    'a read beside a write, which may see either': [
+    'a read concurrent with a write, which may see either': [
       put('a', 1, [0, 10]),
       get('b', 0, [1, 2]),
       get('b', 1, [3, 4]),
       get('b', 1, [5, 6]),
     ],
-    'two writes at once, in the order that the reads tell': [
+    'two writes at once, in the order that the reads show': [
       put('a', 1, [0, 10]),
       put('b', 2, [0, 10]),
       get('c', 2, [11, 12]),
       get('c', 2, [13, 14]),
     ],
-    'reads beside two writes, which see them one after the other': [
+    'reads concurrent with two writes, which see them one after the other': [
       put('a', 1, [0, 10]),
       put('b', 2, [0, 10]),
       get('c', 1, [1, 2]),
@@ -53,7 +53,7 @@ describe('the linearizability checker, on a register', () => {
       get('a', 2, [5, 6]),
     ],
     'a lost write that never shows up': [put('a', 1, [0, 1]), lost(put('b', 2, [2, 3])), get('a', 1, [3, 4])],
-    'hundreds of lost writes that nobody has read, beside others': [
+    'hundreds of unread lost writes among other calls': [
       ...Array.from({ length: 300 }, (_, i) => lost(put('a', 100 + i, [0, 1]))),
       ...Array.from({ length: 20 }, (_, i) => put('b', i, [10 * i + 2, 10 * i + 9])),
       ...Array.from({ length: 20 }, (_, i) => get('c', i, [10 * i + 3, 10 * i + 4])),
@@ -89,13 +89,13 @@ describe('the linearizability checker, on a register', () => {
     ],
   });
   cases('violation', check, {
-    'a value that nobody wrote': [put('a', 1, [0, 1]), get('b', 3, [2, 3])],
+    'a value that was never written': [put('a', 1, [0, 1]), get('b', 3, [2, 3])],
     'a stale read': [put('a', 1, [0, 1]), put('a', 2, [2, 3]), get('b', 1, [4, 5])],
     'reads that go back': [put('a', 1, [0, 10]), get('b', 1, [1, 2]), get('c', 0, [3, 4])],
     'a write that is gone': [put('a', 1, [0, 1]), get('b', 0, [2, 3])],
     'a write that is seen before it is called': [get('b', 1, [0, 1]), put('a', 1, [2, 3])],
     'a lost write that is seen before it is called': [get('b', 1, [0, 1]), lost(put('a', 1, [2, 3]))],
-    'a lost write that is there and gone again': [
+    'a lost write that appears and disappears': [
       put('a', 1, [0, 1]),
       lost(put('b', 2, [2, 3])),
       get('a', 2, [3, 4]),
@@ -158,7 +158,7 @@ describe('the linearizability checker, on a map', () => {
       on({ type: 'cas', key: 'x', expected: null, value: 'a' }, { done: true, value: null }, 0, 1),
       on({ type: 'cas', key: 'x', expected: null, value: 'b' }, { done: false, value: 'a' }, 2, 3),
     ],
-    'the string null, which is no absent key': [set('x', 'null', 0, 1), read('x', 'null', 2, 3)],
+    'the string null, which is not an absent key': [set('x', 'null', 0, 1), read('x', 'null', 2, 3)],
   });
   cases('violation', check, {
     'a stale read of one key among others': [set('x', 'a', 0, 1), set('y', 'b', 0, 1), read('x', null, 2, 3)],
@@ -187,12 +187,12 @@ describe('the linearizability checker, on a lock', () => {
       lock('b', 'acquire', ok, [4, 7]),
       owner('c', { owner: 'b' }, [8, 9]),
     ],
-    'one who waited': [
+    'a client that waited': [
       lock('a', 'acquire', ok, [0, 1]),
       lock('b', 'acquire', ok, [2, 7]),
       lock('a', 'release', ok, [4, 5]),
     ],
-    'one who gave up waiting': [lock('a', 'acquire', ok, [0, 1]), lock('b', 'acquire', refused, [2, 3])],
+    'a client that gave up waiting': [lock('a', 'acquire', ok, [0, 1]), lock('b', 'acquire', refused, [2, 3])],
     'tokens that grow, with gaps': [
       lock('a', 'try', { done: true, token: 5 }, [0, 1]),
       lock('a', 'release', ok, [2, 3]),
@@ -214,22 +214,22 @@ describe('the linearizability checker, on a lock', () => {
     ],
   });
   cases('violation', check, {
-    'two who have it at once (a split brain)': [
+    'two holders at once (a split brain)': [
       lock('a', 'acquire', ok, [0, 1]),
       lock('b', 'acquire', ok, [2, 3]),
       lock('a', 'release', ok, [4, 5]),
     ],
     'two at once that both get it': [lock('a', 'try', ok, [0, 5]), lock('b', 'try', ok, [0, 5])],
-    'one who gets it again while having it': [lock('a', 'acquire', ok, [0, 1]), lock('a', 'acquire', ok, [2, 3])],
+    'a client that gets it again while having it': [lock('a', 'acquire', ok, [0, 1]), lock('a', 'acquire', ok, [2, 3])],
     'a release by another': [lock('a', 'acquire', ok, [0, 1]), lock('b', 'release', ok, [2, 3])],
     'a refusal of a free lock': [lock('a', 'try', refused, [0, 1])],
-    'an owner that is not': [lock('a', 'acquire', ok, [0, 1]), owner('c', { owner: null }, [2, 3])],
+    'a wrong owner': [lock('a', 'acquire', ok, [0, 1]), owner('c', { owner: null }, [2, 3])],
     'a token that is used again': [
       lock('a', 'try', { done: true, token: 5 }, [0, 1]),
       lock('a', 'release', ok, [2, 3]),
       lock('b', 'try', { done: true, token: 5 }, [4, 5]),
     ],
-    'a token that leaves no room for the grant between': [
+    'a token that leaves no gap for the grant between': [
       lock('a', 'try', { done: true, token: 5 }, [0, 1]),
       lock('a', 'release', ok, [2, 3]),
       lock('b', 'try', ok, [4, 5]),

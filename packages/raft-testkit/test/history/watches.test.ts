@@ -56,9 +56,9 @@ describe('the checker of watches', () => {
   it('describes each problem', () => {
     const watches = [watch('w', [TRUTH[1]!, TRUTH[0]!, { revision: 7, key: 'd', value: '5' }], { to: 'c' })];
     expect(checkWatches({ watches, writes: TRUTH.slice(0, 3) })).to.deep.equal([
-      'w was told of revision 2: a = 1 after revision 3',
-      'w was told of revision 7: d = 5, which it does not watch',
-      'w was never told of revision 4: a deleted, and of all up to revision 7',
+      'w received revision 2: a = 1 after revision 3',
+      'w received revision 7: d = 5, which it does not watch',
+      'w missed revision 4: a deleted, although it reached revision 7',
     ]);
     expect(checkWatches({ watches, writes: TRUTH }, 1)).to.have.length(1);
   });

@@ -25,7 +25,7 @@ async function costOf(cluster: SimCluster, commands: number): Promise<Cost> {
   const ends: CallEnd[] = [];
   for (let key = 0; key < commands; key++)
     cluster.write(leader, cluster.put(key % 8, key), {}, (end) => ends.push(end));
-  await cluster.until('all are answered', () => ends.length === commands);
+  await cluster.until('all have responses', () => ends.length === commands);
   expect(ends.every(({ type }) => type === 'ok')).to.equal(true);
   observer.release();
   const writes = (node: SimNode): number => node.disk.writes - (before.get(node) ?? 0);

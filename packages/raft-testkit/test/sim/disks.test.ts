@@ -46,7 +46,7 @@ describe('disk scenarios', () => {
       const leader = leaderOf(cluster);
       leader.disk.failWrite(1, point);
       const ends = startWrite(cluster, leader, 1, 1);
-      await cluster.until('an answer', () => ends.length > 0);
+      await cluster.until('a response', () => ends.length > 0);
       expect(ends[0]).to.have.property('type', 'unknown');
       expect(leader.group(0)?.failure).to.have.property('code', 'STORAGE_FAILED');
       const rest = othersOf(cluster, leader);
@@ -101,7 +101,7 @@ describe('disk scenarios', () => {
     cluster.network.reset(old.index, next.index);
     await cluster.pass(100);
     old.process!.resume();
-    await cluster.until('an answer', () => ends.length > 0);
+    await cluster.until('a response', () => ends.length > 0);
     expect(ends[0]).to.have.property('type', 'unknown');
     kept.drop();
     away.drop();

@@ -95,7 +95,7 @@ describe('election scenarios', () => {
     split(cluster, [old], rest);
     const grants = hold(cluster, ['preVoteReply']);
     const writes = rest.map((node) => node.disk.writes);
-    await cluster.until('pre-votes are asked', () => grants.count >= 4);
+    await cluster.until('pre-votes are requested', () => grants.count >= 4);
     expect(rest.map((node) => node.disk.writes)).to.deep.equal(writes);
     expect(rest.map((node) => stateOf(node).term)).to.deep.equal([term, term]);
     const votes = hold(cluster, ['voteReply']);

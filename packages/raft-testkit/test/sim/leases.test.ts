@@ -57,7 +57,7 @@ describe('lease scenarios', () => {
 
   for (const [what, more, rule] of [
     ['the check of leases', {}, 'lease'],
-    ['what clients are told', { leaseChecks: false }, 'lease read'],
+    ['the responses to clients', { leaseChecks: false }, 'lease read'],
   ] as const) {
     it(`R5: beyond the declared drift, two leaders serve at once, and ${what} shows it`, async () => {
       let found: unknown;
@@ -91,7 +91,7 @@ describe('lease scenarios', () => {
     const ends: CallEnd[] = [];
     const from = cluster.now;
     cluster.read(follower!, 0, 1, { level: 'lease' }, (end) => ends.push(end));
-    await cluster.until('the answer', () => ends.length > 0);
+    await cluster.until('the response', () => ends.length > 0);
     expect(ends[0]).to.include({ type: 'ok', value: 5 });
     // One round trip. Confirming leadership would take two.
     expect(cluster.now - from).to.be.below(3.5);

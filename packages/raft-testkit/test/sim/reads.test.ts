@@ -18,7 +18,7 @@ describe('read scenarios', () => {
     expect(stateOf(leader).role).to.equal('leader');
     expect(ends).to.deep.equal([]);
     acks.release();
-    await cluster.until('the answer', () => ends.length > 0);
+    await cluster.until('the response', () => ends.length > 0);
     expect(ends[0]).to.include({ type: 'ok', value: 5 });
   });
 

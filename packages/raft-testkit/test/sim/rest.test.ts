@@ -65,7 +65,7 @@ describe('rest scenarios', () => {
       const level = leases ? 'lease' : 'linearizable';
       cluster.read(old, 0, 1, { level }, (end) => ends.push(end.type === 'ok' ? end.value : 'failed'));
       old.process?.resume();
-      await cluster.until('an answer', () => ends.length > 0);
+      await cluster.until('a response', () => ends.length > 0);
       expect(ends[0], level).to.be.oneOf([6, 'failed']);
       await atRest(cluster);
     }
@@ -81,7 +81,7 @@ describe('rest scenarios', () => {
     old.restartGroup(0);
     await cluster.pass(150);
     lost.drop();
-    await cluster.until('somebody leads', () => cluster.leader() !== undefined, 5_000);
+    await cluster.until('a leader is elected', () => cluster.leader() !== undefined, 5_000);
     await write(cluster, 1, 7);
     await atRest(cluster);
   });

@@ -36,7 +36,7 @@ export async function agreed(cluster: SimCluster): Promise<SimNode> {
 
 export function leaderOf(cluster: SimCluster): SimNode {
   const leader = cluster.leader();
-  if (leader === undefined) throw new Error('nobody leads');
+  if (leader === undefined) throw new Error('there is no leader');
   return leader;
 }
 
@@ -88,7 +88,7 @@ export async function write(cluster: SimCluster, key: number, value: number): Pr
     const ends: CallEnd[] = [];
     if (leader !== undefined) {
       const call = cluster.write(leader, cluster.put(key, value), {}, (end) => ends.push(end));
-      if (call !== undefined) await cluster.until('an answer', () => ends.length > 0);
+      if (call !== undefined) await cluster.until('a response', () => ends.length > 0);
     }
     if (ends[0]?.type === 'ok') return;
     await cluster.pass(50);
@@ -100,7 +100,7 @@ export async function write(cluster: SimCluster, key: number, value: number): Pr
 export async function read(cluster: SimCluster, node: SimNode, key: number): Promise<CallEnd> {
   const ends: CallEnd[] = [];
   cluster.read(node, 0, key, {}, (end) => ends.push(end));
-  await cluster.until('an answer', () => ends.length > 0);
+  await cluster.until('a response', () => ends.length > 0);
   return ends[0]!;
 }
 

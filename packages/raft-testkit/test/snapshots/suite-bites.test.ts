@@ -127,9 +127,9 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       return saved;
     },
   })),
-  'says a wrong checksum': committing(({ checksum }) => ({ checksum: checksum ^ 1 })),
-  'says a wrong size': committing(({ size }) => ({ size: size + 1 })),
-  'says the checksum of the last chunk': writing((inner) => {
+  'reports a wrong checksum': committing(({ checksum }) => ({ checksum: checksum ^ 1 })),
+  'reports a wrong size': committing(({ size }) => ({ size: size + 1 })),
+  'reports the checksum of the last chunk': writing((inner) => {
     let last = new Uint8Array(0);
     return {
       write: (chunk: Uint8Array) => {
@@ -149,7 +149,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       },
     };
   }),
-  'writes the whole buffer of a part': writing((inner) => ({
+  'writes the entire buffer of a subarray': writing((inner) => ({
     write: (chunk: Uint8Array) => inner.write(new Uint8Array(chunk.buffer)),
   })),
   'drops chunks of one byte': writing((inner) => ({
@@ -157,7 +157,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       if (chunk.length !== 1) await inner.write(chunk);
     },
   })),
-  'gives away its own bytes': (place) =>
+  'exposes its internal buffers': (place) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
         for await (const _ of super.open(tag, options)) break;
@@ -210,7 +210,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         return super.open(tag, options);
       }
     })(place),
-  'takes a range beyond the end for an empty one': (place) =>
+  'treats a range beyond the end as empty': (place) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
         const size = place.whole.get(text(tag))?.length ?? 0;
@@ -231,8 +231,8 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         else yield partial;
       }
     })(place),
-  'lists what is not committed as whole': listing((each) => [{ ...each, partial: false }]),
-  'makes whole what is suspended': writing((inner) => ({
+  'lists uncommitted snapshots as complete': listing((each) => [{ ...each, partial: false }]),
+  'commits on suspend': writing((inner) => ({
     suspend: async () => {
       await inner.commit().catch(() => undefined);
     },
@@ -264,8 +264,8 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       },
     };
   }),
-  'says a wrong offset when it goes on': writing((inner) => ({ offset: Math.max(0, inner.offset - 1) })),
-  'goes on with what was aborted': writing((inner, place, path) => ({
+  'reports a wrong offset on resume': writing((inner) => ({ offset: Math.max(0, inner.offset - 1) })),
+  'resumes an aborted write': writing((inner, place, path) => ({
     abort: async () => {
       await inner.abort();
       place.partial.set(path, new Uint8Array(5));
@@ -337,14 +337,14 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   'lists groups whose names begin as the owner’s': owning((path, { cluster, group }) =>
     path.startsWith(`${cluster}/${group}`),
   ),
-  'does not tell capital letters from small ones': owning((path, { cluster, group, node, store }) =>
+  'ignores the case of names': owning((path, { cluster, group, node, store }) =>
     path.toLowerCase().startsWith(`${cluster}/${group}/${node}/${store}/`.toLowerCase()),
   ),
   'lists the other stores of a node': owning((path, { cluster, group, node }) =>
     path.startsWith(`${cluster}/${group}/${node}/`),
   ),
   'lists other clusters': owning((path, { group, node, store }) => path.includes(`/${group}/${node}/${store}/`)),
-  'deletes another owner’s': (place) =>
+  'deletes another owner’s snapshot': (place) =>
     new (class extends Wrapped {
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
         await super.delete(owner, tag).catch(() => {
@@ -352,7 +352,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         });
       }
     })(place),
-  'refuses nothing to delete': (place) =>
+  'never refuses a delete': (place) =>
     new (class extends Wrapped {
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
         await super.delete(owner, tag).catch((error: unknown) => {
@@ -416,7 +416,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         return super.adopt(...args);
       }
     })(place),
-  'adopts over what is there': (place) =>
+  'overwrites a snapshot on adopt': (place) =>
     new (class extends Wrapped {
       override async adopt(...args: Parameters<SnapshotStore['adopt']>): Promise<SnapshotTag> {
         const [{ cluster, group, node, store }, { index, term, nonce }] = args;
@@ -424,20 +424,20 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         return super.adopt(...args);
       }
     })(place),
-  'is of another realm each time': (place) =>
+  'has a different realm each time': (place) =>
     new (class extends Wrapped {
       readonly #realm = String(++realms);
       override get realm(): string {
         return this.#realm;
       }
     })(place),
-  'goes on after close': (place) =>
+  'keeps working after close': (place) =>
     new (class extends Wrapped {
       override async close(): Promise<void> {
         // Stays open.
       }
     })(place),
-  'makes whole what is in the making, on close': (place) =>
+  'commits open writers on close': (place) =>
     new (class extends Wrapped {
       readonly #writers: SnapshotWriter[] = [];
       override async create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
@@ -450,7 +450,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         await super.close();
       }
     })(place),
-  'lets a reader go on after close': (place) =>
+  'lets a reader continue after close': (place) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
         const all: Uint8Array[] = [];
@@ -472,14 +472,14 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         place.whole.delete([...place.whole.keys()].at(-1) ?? '');
       }
     })(place),
-  'makes whole what is in the making, in a crash': (place) =>
+  'commits open writers in a crash': (place) =>
     new (class extends Wrapped {
       override crash(): void {
         super.crash();
         for (const [path, partial] of place.partial) place.whole.set(path, partial);
       }
     })(place),
-  'goes on with bytes that a crash has torn': (place) =>
+  'resumes with bytes that a crash has torn': (place) =>
     new (class extends Wrapped {
       override crash(): void {
         super.crash();

@@ -229,7 +229,7 @@ async function checkHeader(path: string, handle: FileHandle, store: StoreId): Pr
       );
     }
     if (header.equals(expected)) return;
-    throw mixed(`${path} belongs to another store than the store file beside it`);
+    throw mixed(`${path} belongs to another store, according to the store file beside it`);
   }
   throw damage(`${path} is not a hard state file, or its beginning is damaged: terms and votes are lost`);
 }

@@ -99,7 +99,7 @@ class GroupLoader {
     const wrongEpoch = last > record.lastIndex ? epoch !== record.epoch : epoch > record.epoch;
     const overlaps = before !== undefined && (batch.firstIndex < expected || epoch < log.blocks.epoch(before));
     if (wrongEpoch || overlaps) {
-      throw this.#damage(`entries ${batch.firstIndex}..${last} were deleted and are there again`);
+      throw this.#damage(`entries ${batch.firstIndex}..${last} were deleted but have reappeared`);
     }
     const term = batch.term(batch.firstIndex);
     if (term < log.last.term) throw this.#damage(`entry ${batch.firstIndex} has term ${term} after ${log.last.term}`);

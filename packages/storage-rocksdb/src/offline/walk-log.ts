@@ -39,7 +39,7 @@ export class LogWalk {
     this.#last = last;
     for (const [i, bytes] of entries.entries()) {
       const entry = this.#entries.judge(first + i, bytes);
-      const blockProblem = hasReappeared ? 'it was deleted, and is there again' : undefined;
+      const blockProblem = hasReappeared ? 'it was deleted but has reappeared' : undefined;
       if (entry.index >= this.#from) yield { ...entry, problem: entry.problem ?? blockProblem };
     }
   }

@@ -49,7 +49,7 @@ export function bootstrapWrite(group: GroupId, term = 1): GroupWrite {
 
 export function snapshotAt(group: GroupId, index: number, term: number, compactTo: number): GroupWrite {
   const { snapshot } = bootstrapWrite(group);
-  if (snapshot === undefined) throw new Error('a founding write has a record');
+  if (snapshot === undefined) throw new Error('a bootstrap write needs a record');
   return { group, compactTo, snapshot: { ...snapshot, index, term, tag: new Uint8Array([1, 2, 3]) } };
 }
 

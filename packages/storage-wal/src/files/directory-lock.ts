@@ -174,7 +174,7 @@ export class DirectoryLock {
     }).catch((error: unknown) => {
       if (!NO_SOCKETS.has(errorCode(error) ?? '')) throw error;
       throw new NoSocketsError(
-        `${this.#folder} cannot be locked, since its file system takes no sockets: name a directory on a local disk, or have storage rocksdb keep it`,
+        `${this.#folder} cannot be locked, since its file system does not support sockets: use a directory on a local disk, or storage rocksdb`,
         error,
       );
     });

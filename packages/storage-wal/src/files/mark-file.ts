@@ -47,7 +47,7 @@ export class MarkFile {
   /** @throws {CorruptionError} if the file is missing or both copies are damaged. */
   static async open(path: string, store: StoreId): Promise<MarkFile> {
     const bytes = await readFile(path).catch((error: unknown) => {
-      if (errorCode(error) === 'ENOENT') throw damage(`${path} is missing, which says how far the log reaches`);
+      if (errorCode(error) === 'ENOENT') throw damage(`${path} is missing: it records where the log ends`);
       throw error;
     });
     const marks = [0, PAGE_BYTES].flatMap((offset) =>
@@ -55,7 +55,7 @@ export class MarkFile {
     );
     const [first, second = first] = marks;
     if (first === undefined || second === undefined)
-      throw damage(`${path}, which says how far the log reaches, is damaged or of another store`);
+      throw damage(`${path}, which records where the log ends, is damaged or from another store`);
     const newest = second.opened > first.opened || second.write > first.write ? second : first;
     return new MarkFile(await SyncedFile.open(path, 'change'), store, newest);
   }

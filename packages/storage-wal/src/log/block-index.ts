@@ -97,7 +97,7 @@ export class BlockIndex {
       return;
     }
     if (this.first(position) !== first || this.last(position) !== last)
-      throw new InternalError(`entries ${first}..${last} were moved, and are no block`);
+      throw new InternalError(`entries ${first}..${last} were moved, but are not a block`);
     this.#release(position);
     this.#cells.set(cells, (this.#start + position) * FIELDS);
     this.#usage.add(segment, bytes);

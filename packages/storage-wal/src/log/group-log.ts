@@ -93,7 +93,7 @@ export class GroupLog {
     const record = snapshot === undefined ? undefined : RECORDS.intern(snapshot);
     if (record !== undefined) this.#snapshotBytes = record.bytes;
     if (bounds !== undefined) {
-      invariant(hardState !== undefined && record !== undefined, `group ${this.group} begins with a part of a state`);
+      invariant(hardState !== undefined && record !== undefined, `group ${this.group} begins with a partial state`);
       const { firstIndex, lastIndex } = bounds;
       this.#state = { group: this.group, hardState, snapshot: record.value, firstIndex, lastIndex };
       this.#terms.reset(bounds.terms);

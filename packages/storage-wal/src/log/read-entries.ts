@@ -32,7 +32,7 @@ export async function readEntries(
   to: number,
   maxBytes: number,
 ): Promise<EntryBatch> {
-  if (!(from <= to)) throw new InvalidArgumentError(`a read from ${from} to ${to}`);
+  if (!(from <= to)) throw new InvalidArgumentError(`invalid read range from ${from} to ${to}`);
   const { firstIndex, lastIndex } = log.state ?? { firstIndex: 1, lastIndex: 0 };
   if (!(from >= firstIndex && from <= lastIndex)) {
     throw new CorruptionError(`group ${log.group} holds entries ${firstIndex}..${lastIndex}, not ${from}`);

@@ -106,7 +106,7 @@ class Replay {
       write ??= header.write;
       if (header.write !== write || header.previous !== (checksum ?? header.previous))
         throw damage(
-          `${file} does not go on at byte ${at} where the log before it ends: a part of the log is missing or another`,
+          `${file} does not continue the preceding log at byte ${at}: a part of the log is missing or was replaced`,
         );
       const extent = { segment, offset: at, length: HEADER_BYTES + header.bodyLength };
       this.#read(file, bytes, extent, header, (change) => changes.push({ change, extent }));
@@ -160,7 +160,7 @@ class Replay {
 
   #checkMark(file: string, write: number, checksum: number): void {
     if (write === this.#marked.write && checksum !== this.#marked.checksum)
-      throw new DamagedDirectoryError(`${file} holds another log than the one that was written last`);
+      throw new DamagedDirectoryError(`${file} does not hold the log that was written last`);
   }
 
   async #pause(): Promise<void> {

@@ -51,7 +51,7 @@ export class StoreInspector implements StoreInspection {
     return withLocked(directory, false, async ({ directory: { root, markFile, log }, lock, file }) => {
       if (file?.isFormatting !== false)
         throw new StorageFormatError(
-          `${root} holds no store of lol: its making was interrupted, and it has nothing yet`,
+          `${root} holds no store of lol: its creation was interrupted, and it has no data yet`,
         );
       const folder = new SegmentFolder(log, file.store);
       const { mark, problems } = await readMark(markFile, file.store);

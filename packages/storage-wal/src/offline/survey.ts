@@ -120,9 +120,9 @@ class Survey implements Surveyed {
   #checkChain(file: string, at: number, { previous, write, checksum, endsWrite }: RecordHeader): void {
     const last = this.#last;
     if (last !== undefined && (previous !== last.checksum || write < last.write || write > last.write + 1))
-      this.problems.push(`${file} does not go on at byte ${at} where the log before it ends: a part is missing`);
+      this.problems.push(`${file} does not continue the preceding log at byte ${at}: a part is missing`);
     if (endsWrite && write === this.#marked.write && checksum !== this.#marked.checksum)
-      this.problems.push(`${file} holds another log than the one that was written last`);
+      this.problems.push(`${file} does not hold the log that was written last`);
   }
 
   #read(file: string, bytes: Buffer, extent: Extent, header: RecordHeader): void {

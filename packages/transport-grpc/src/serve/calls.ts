@@ -64,7 +64,7 @@ export class Calls {
     if (message === undefined) return;
     const { request } = message;
     if (request.type === 'invokeDuplex' || isStreamRequest(request)) {
-      fail(new ProtocolError(`a ${request.type} is answered by a stream`));
+      fail(new ProtocolError(`a ${request.type} has a streaming response`));
       return;
     }
     const served = new ServedCall(message, performance.now(), call.getPeer());
@@ -78,7 +78,7 @@ export class Calls {
         // grpc-js emits this at the end of every call, also of one that has succeeded.
         const onEnd = (release: () => void): void => void call.once('cancelled', release);
         if (bytes.length > this.#context.limits.maxMessageBytes)
-          fail(tooLarge(response, `an answer of ${String(bytes.length)} bytes is over the limit`));
+          fail(tooLarge(response, `a response of ${String(bytes.length)} bytes is over the limit`));
         else if (this.unread.hold(call.getPeer(), bytes.length, onEnd)) callback(null, bytes);
         else fail(tooLarge(response, 'the node has no memory left for its clients'));
       })
@@ -92,7 +92,7 @@ export class Calls {
     if (message === undefined) return;
     const { request } = message;
     if (request.type === 'invokeDuplex' || !isStreamRequest(request)) {
-      fail(new ProtocolError(`a ${request.type} is answered once`));
+      fail(new ProtocolError(`a ${request.type} has a single response`));
       return;
     }
     const served = new ServedStream(message, performance.now(), call.getPeer());

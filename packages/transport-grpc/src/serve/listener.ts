@@ -176,7 +176,7 @@ export class GrpcListener implements CarrierListener {
     socket.on('error', () => undefined);
     const victim = this.#admission.arrive(socket, this.#context.now());
     if (victim === undefined) return;
-    this.#context.onRefused('too many connections that have not said who they are', remoteOf(victim));
+    this.#context.onRefused('too many connections with a pending handshake', remoteOf(victim));
     victim.destroy();
   }
 

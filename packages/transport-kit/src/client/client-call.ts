@@ -111,7 +111,7 @@ export class UnaryCall extends ClientCall {
   override onServerMessage(message: ServerMessage): void {
     if (message.type === 'failure') this.fail(message.error);
     else if (message.type !== 'reply' || message.response.type !== this.request.type) {
-      throw new ProtocolError(`a ${this.request.type} was answered with a ${message.type} of another kind`);
+      throw new ProtocolError(`a ${this.request.type} received a ${message.type} of another kind`);
     } else if (this.finish()) this.#end.resolve(message.response);
   }
 

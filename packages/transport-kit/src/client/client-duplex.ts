@@ -75,7 +75,7 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
     const maxBytes = this.#deps.maxMessageBytes;
     if (bytes.length > maxBytes) {
       throw new InvalidArgumentError(
-        `a message of ${String(bytes.length)} bytes is larger than what a connection carries: ` +
+        `a message of ${String(bytes.length)} bytes exceeds the message size limit: ` +
           `${String(maxBytes)} bytes (see maxMessageBytes)`,
       );
     }
@@ -106,7 +106,7 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
     else if (message.type === 'item' && message.item.type === 'invokeItem')
       this.#responses.push(message.item, creditFor(message.item.bytes));
     else if (message.type !== 'end')
-      throw new ProtocolError(`a call that streams both ways was answered with a ${message.type} of another kind`);
+      throw new ProtocolError(`a duplex call received a ${message.type} of another kind`);
     else if (this.finish()) this.#responses.finish(message.error);
   }
 

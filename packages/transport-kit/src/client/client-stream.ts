@@ -62,7 +62,7 @@ export class ClientStream extends ClientCall implements AsyncIterator<StreamItem
     }
     const waiter = message.type === 'item' ? this.#waiters.shift() : undefined;
     if (message.type !== 'item' || waiter === undefined) {
-      throw new ProtocolError(`a stream got a ${message.type} that it has not asked for`);
+      throw new ProtocolError(`a stream received a ${message.type} that it did not request`);
     }
     waiter.resolve({ done: false, value: message.item });
   }

@@ -109,7 +109,7 @@ export class FrameClientTransport implements ClientTransport {
             if (reply.type === 'client') resolve(new PipelinedClient(connection, this.#limits, this.#timings, reply));
             else {
               connection.close(CloseCode.Refused, 'this is a client');
-              reject(new ProtocolError(`${address} took us for a peer`));
+              reject(new ProtocolError(`${address} treated this client as a peer`));
             }
           },
           onFailed: (reason, refused, cause) => {

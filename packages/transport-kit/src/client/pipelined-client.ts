@@ -158,14 +158,14 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
     if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
     if (timeout !== undefined && !(timeout > 0)) return new DeadlineExceededError('not_applied');
     if (request.type === 'invokeDuplex' && this.#features.duplex !== true) {
-      const reason = 'its build is older than calls that stream both ways; upgrade it';
+      const reason = 'its build does not support duplex calls; upgrade it';
       return new MethodNotFoundError(request.service, request.method, reason);
     }
     const bytes = 'payload' in request ? request.payload.length : 0;
     const maxBytes = this.#limits.maxMessageBytes - ENVELOPE_RESERVE;
     if (bytes > maxBytes) {
       return new InvalidArgumentError(
-        `a request of ${String(bytes)} bytes is larger than what a connection carries: ` +
+        `a request of ${String(bytes)} bytes exceeds the message size limit: ` +
           `${String(maxBytes)} bytes (see maxMessageBytes)`,
       );
     }
@@ -260,7 +260,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       const call = this.#calls.get(id);
       if (call === undefined) {
         // A late response to an abandoned call is ignored. An id that was never issued is a protocol error.
-        if (id > this.#lastId) throw new ProtocolError(`an answer to call ${String(id)}, which has not been made`);
+        if (id > this.#lastId) throw new ProtocolError(`a response to call ${String(id)}, which has not been made`);
         continue;
       }
       call.onServerMessage(message);

@@ -3,6 +3,6 @@ import type { Socket } from 'node:net';
 /** The remote address of a socket, for messages. */
 export function remoteOf(socket: Socket): string {
   const { remoteAddress, remotePort } = socket;
-  if (remoteAddress === undefined) return 'a socket that has gone';
+  if (remoteAddress === undefined) return 'a closed socket';
   return `${remoteAddress.includes(':') ? `[${remoteAddress}]` : remoteAddress}:${String(remotePort)}`;
 }

@@ -215,7 +215,7 @@ export class PeerLink implements PeerSessionEvents {
   #onAccepted(address: string, connection: Connection, reply: Exclude<HelloReply, { readonly type: 'refused' }>): void {
     this.#dial = undefined;
     if (reply.type !== 'peer') {
-      this.#refuse(address, connection, 'it took us for a client');
+      this.#refuse(address, connection, 'it treated this node as a client');
       return;
     }
     if (reply.identity.cluster !== this.#context.local.cluster)
@@ -233,7 +233,7 @@ export class PeerLink implements PeerSessionEvents {
       this.#primary !== undefined &&
       !isSameProcess(this.#primary.peer, identityOf(reply.identity))
     ) {
-      this.#refuse(address, connection, 'another process of it answers there');
+      this.#refuse(address, connection, 'another process of that node responds there');
       return;
     }
     this.#addresses.responded(address, reply.address);

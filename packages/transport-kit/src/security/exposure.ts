@@ -12,10 +12,10 @@ export function exposureOf(setup: {
   const problems: string[] = [];
   const where = `listening on ${setup.host}, beyond this machine,`;
   if (!setup.tls)
-    problems.push(`${where} without TLS: whoever reaches the port can speak as a node, and read what is sent`);
+    problems.push(`${where} without TLS: anyone who reaches the port can act as a node, and read what is sent`);
   else if (!setup.verifies)
-    problems.push(`${where} without asking nodes for certificates: whoever reaches the port can speak as a node`);
-  if (!setup.policy) problems.push(`${where} without an access policy: whoever reaches the port may do everything`);
+    problems.push(`${where} without requiring node certificates: anyone who reaches the port can act as a node`);
+  if (!setup.policy) problems.push(`${where} without an access policy: anyone who reaches the port has full access`);
   return problems;
 }
 

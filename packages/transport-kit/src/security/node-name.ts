@@ -17,7 +17,7 @@ export class NodeName {
     const [before = '', after = ''] = parts;
     if (parts.length !== 2 || !/^(URI|DNS|CN):/.test(before) || /[{}]/.test(before + after))
       throw new InvalidArgumentError(
-        `the name of nodes ${JSON.stringify(pattern)} is not valid: expected URI:, DNS: or CN:, and {node} in it once`,
+        `the node name ${JSON.stringify(pattern)} is not valid: expected URI:, DNS: or CN:, and {node} in it once`,
       );
     this.#before = before;
     this.#after = after;

@@ -154,5 +154,5 @@ export function peerProblem(
   const [names, expected] = [namesOf(certificate), nodes.of(peer.node)];
   if (names.includes(expected)) return undefined;
   const shown = names.length === 0 ? 'nobody' : names.join(', ').slice(0, MAX_SHOWN);
-  return `the certificate is of ${shown}, and not of ${expected}`;
+  return `the certificate is for ${shown}, not for ${expected}`;
 }

@@ -111,7 +111,7 @@ export class Admission {
     if (socket.destroyed || this.#admitted.has(name)) return undefined;
     const address = addressOf(socket.remoteAddress);
     const { maxConnections, maxConnectionsPerAddress, maxPeerConnections } = this.#limits;
-    if (as === 'peer' && this.#counts.peer >= maxPeerConnections) return 'too many connections of nodes';
+    if (as === 'peer' && this.#counts.peer >= maxPeerConnections) return 'too many peer connections';
     if (as === 'client') {
       if (this.#counts.client >= maxConnections) return 'too many connections';
       if ((this.#clientsOf.get(address) ?? 0) >= maxConnectionsPerAddress)

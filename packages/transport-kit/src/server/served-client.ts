@@ -337,13 +337,13 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
     const isReserved = size <= call.reservedBytes;
     const hasMemory = isReserved || size <= SMALL_BYTES || this.#responses.allows(size);
     let problem: string | undefined;
-    if (size > maxMessageBytes) problem = `an answer of ${String(size)} bytes is over the limit`;
+    if (size > maxMessageBytes) problem = `a response of ${String(size)} bytes is over the limit`;
     else if (!isReserved && waiting > 0 && (waiting + size > maxAnswerBytes || !hasMemory)) {
       if (query !== undefined) {
         this.#handleLater(call, query);
         return;
       }
-      problem = 'too many bytes of answers wait to be read on one connection';
+      problem = 'too many bytes of responses wait to be read on one connection';
     } else if (!hasMemory) problem = NO_MEMORY;
     if (!this.#end(call)) return;
     this.#send(problem === undefined ? reply : { type: 'failure', id, error: tooLarge(response, problem) });
@@ -472,7 +472,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
   onFlush(): void {
     this.#flushOutgoing();
     if (this.#isHalfClosed && !this.#hasBacklog && this.#calls.size === 0)
-      this.close(CloseCode.GoingAway, 'everything is answered');
+      this.close(CloseCode.GoingAway, 'all calls have completed');
   }
 
   #flushOutgoing(): void {

@@ -25,7 +25,7 @@ export function toCallerError(
 
 /** A fault of a handler, for logs. */
 export function describeFault(error: unknown): string {
-  return `answering a call failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
+  return `handling a call failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
 }
 
 /** The error for a response that cannot be sent. A write has been applied anyway, so its outcome is `unknown`. */

@@ -53,7 +53,7 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
       this.#options.onFreed?.(credit);
       return;
     }
-    if (this.#credit <= 0) throw new ProtocolError('a stream brought more than it had credit for');
+    if (this.#credit <= 0) throw new ProtocolError('a stream exceeded its credit');
     this.#credit -= credit;
     const waiter = this.#waiters.shift();
     if (waiter === undefined) this.#buffered.push({ message, credit });

@@ -58,7 +58,7 @@ describe('admission', () => {
     expect(come('10.0.0.3', 'client')[1]).to.equal('too many connections');
     const [peer, peerProblem] = come('10.0.0.1', 'peer');
     expect(peerProblem).to.equal(undefined);
-    expect(come('10.0.0.4', 'peer')[1]).to.equal('too many connections of nodes');
+    expect(come('10.0.0.4', 'peer')[1]).to.equal('too many peer connections');
     peer.end();
     expect(come('10.0.0.4', 'peer')[1]).to.equal(undefined);
     first.end();

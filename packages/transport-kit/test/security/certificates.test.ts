@@ -79,8 +79,8 @@ describe('a peer', () => {
   it('needs a trusted certificate with its name', () => {
     expect(problem(shown('URI:lol://node/n1'))).to.equal(undefined);
     expect(problem(shown('URI:lol://node/n1', false))).to.match(/no trusted certificate: untrusted/);
-    expect(problem(shown('URI:lol://node/n2'))).to.match(/URI:lol:\/\/node\/n2, and not of URI:lol:\/\/node\/n1/);
-    expect(problem(shown('DNS:n1'))).to.match(/not of/);
+    expect(problem(shown('URI:lol://node/n2'))).to.match(/URI:lol:\/\/node\/n2, not for URI:lol:\/\/node\/n1/);
+    expect(problem(shown('DNS:n1'))).to.match(/not for/);
     expect(problem({ authorized: true, problem: '', certificate: undefined })).to.equal('no certificate');
     expect(problem(shown(`URI:${'x'.repeat(5000)}`)))
       .to.be.a('string')

@@ -72,16 +72,16 @@ describe('an access file', () => {
   const hash = 'sha256:'.padEnd(71, 'a');
   for (const [what, line] of Object.entries({
     'a token in the clear': `token ci write never lol_ci_${'s'.repeat(43)}`,
-    'a role that there is not': `token ci root never ${hash}`,
-    'an expiry that is no time': `token ci write soon ${hash}`,
+    'an unknown role': `token ci root never ${hash}`,
+    'an invalid expiry': `token ci write soon ${hash}`,
     'a time before 1970': `token ci write 1960-01-01 ${hash}`,
     'a token without an expiry': `token ci write ${hash}`,
     'a hash that is too short': 'token ci write never sha256:aa',
     'a hash in capitals': `token ci write never ${hash.replaceAll('a', 'A')}`,
-    'a token id that cannot be': `token c_i write never ${hash}`,
-    'a certificate of no kind': 'certificate alice admin',
+    'an invalid token id': `token c_i write never ${hash}`,
+    'a certificate name without a kind': 'certificate alice admin',
     'a certificate without a role': 'certificate CN:alice',
-    'a word that it does not know': 'user alice admin',
+    'an unknown keyword': 'user alice admin',
     'a word too many': 'anonymous read write',
   })) {
     it(`with ${what} is rejected, without quoting it`, () => {

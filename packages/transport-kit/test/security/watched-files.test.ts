@@ -8,7 +8,7 @@ import { exposureOf, WatchedFiles } from '../../src/index.js';
 async function until(condition: () => boolean): Promise<void> {
   const end = performance.now() + 120_000;
   while (!condition()) {
-    if (performance.now() >= end) throw new Error('waited in vain');
+    if (performance.now() >= end) throw new Error('timed out');
     await new Promise((resolve) => setTimeout(resolve, 2));
   }
 }
@@ -87,7 +87,7 @@ describe('exposure warnings', () => {
   it('are given if other machines can reach the node', () => {
     expect(exposureOf(setup)).to.deep.equal([]);
     expect(exposureOf({ ...setup, tls: false, verifies: false })[0]).to.match(/without TLS/);
-    expect(exposureOf({ ...setup, verifies: false })[0]).to.match(/without asking nodes for certificates/);
+    expect(exposureOf({ ...setup, verifies: false })[0]).to.match(/without requiring node certificates/);
     expect(exposureOf({ ...setup, policy: false })[0]).to.match(/without an access policy/);
     expect(exposureOf({ host: '0.0.0.0', tls: false, verifies: false, policy: false })).to.have.length(2);
   });

@@ -77,7 +77,7 @@ export class Node implements TransportHandlers {
   };
 
   onDuplexWith: NonNullable<TransportHandlers['onDuplex']> = () => {
-    throw new Error('no calls that stream both ways here');
+    throw new Error('no duplex calls here');
   };
 
   private constructor(id: string, options: WsTransportOptions) {

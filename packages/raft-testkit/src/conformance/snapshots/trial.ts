@@ -85,7 +85,7 @@ export class Trial {
   async verify(tag: SnapshotTag, bytes: Uint8Array, what: string, store = this.store): Promise<void> {
     const read = await this.get(tag, {}, store);
     check(read.length === bytes.length, `${what}: ${read.length} bytes were read, ${bytes.length} written`);
-    check(sameBytes(read, bytes), `${what}: other bytes were read than written`);
+    check(sameBytes(read, bytes), `${what}: the bytes read differ from those written`);
   }
 
   async list(owner: SnapshotOwner = OWNER, store = this.store): Promise<ListedSnapshot[]> {
@@ -111,7 +111,7 @@ export class Trial {
       const read = await this.get(tag);
       check(
         written.some((bytes) => sameBytes(read, bytes)),
-        `${what}: other bytes were read than written`,
+        `${what}: the bytes read differ from those written`,
       );
     }
   }

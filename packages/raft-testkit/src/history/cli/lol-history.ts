@@ -32,7 +32,7 @@ time after it began, or never. Leave out calls that certainly had no effect. "pr
   --model M    map (default) or lock
   --svg OUT    also write the drawing to an SVG file
   --width N    columns of the drawing (default: those of the terminal, or 100)
-  --bound N    most steps of the search for each key (default ${DEFAULT_BOUND})
+  --bound N    maximum search steps per key (default ${DEFAULT_BOUND})
   --json       print the result as one line of JSON
   --help       print this text
 

@@ -24,7 +24,7 @@ export const mapNotation: Notation<MapInput, MapOutput> = {
     if (type === 'get') return { type, key };
     if (type === 'put') return { type, key, value: value('value') };
     if (type === 'cas') return { type, key, expected: value('expected'), value: value('value') };
-    return fields.fail(`a map knows get, put and cas, not ${JSON.stringify(type)}`);
+    return fields.fail(`a map supports get, put and cas, not ${JSON.stringify(type)}`);
   },
   output: (fields) => ({
     ...fields.optional('value', isTextOrNull, 'a string or null'),
@@ -39,7 +39,7 @@ export const lockNotation: Notation<LockInput & { readonly key: string }, LockOu
     if (type === 'owner') return { type, key };
     if (type === 'acquire' || type === 'try' || type === 'release')
       return { type, key, holder: fields.required('holder', isText, 'a string') };
-    return fields.fail(`a lock knows acquire, try, release and owner, not ${JSON.stringify(type)}`);
+    return fields.fail(`a lock supports acquire, try, release and owner, not ${JSON.stringify(type)}`);
   },
   output: (fields) => ({
     ...fields.optional('done', isBoolean, 'a boolean'),

@@ -83,7 +83,7 @@ export class Duplicates {
     this.#host = host;
     this.#later(consensus.electionTimeoutMax * this.#random.pick([0.5, 2, 4]), () => {
       const wasRefused = kernel.now > refusedAt + SETTLE_MS;
-      if (wasRefused) this.#checkStopped(host, `the copy of ${node.id} runs on after it was refused`);
+      if (wasRefused) this.#checkStopped(host, `the copy of ${node.id} still runs after it was refused`);
       host.kill();
       if (wasRefused) this.#restartAlone(node, disk);
       else this.#next();

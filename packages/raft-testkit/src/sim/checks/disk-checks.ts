@@ -41,5 +41,5 @@ function checkRecord(ledger: Ledger, node: string, { snapshot }: GroupWrite): vo
   if (snapshot === undefined) return;
   const { index, term } = snapshot;
   if (ledger.committedTerm(index) !== term)
-    ledger.violate('snapshot', `${node} records one at ${index} of term ${term}, which is not committed`);
+    ledger.violate('snapshot', `${node} records a snapshot at ${index} of term ${term}, which is not committed`);
 }

@@ -146,7 +146,7 @@ export class GroupChecker {
     const l = s.leadership;
     if (l === undefined) return;
     if (this.#ledger.newestLeadership > s.term && holdsLease(s, l, this.leaseNow()))
-      this.#fail('lease', `holds one of term ${s.term}, and term ${this.#ledger.newestLeadership} has a leader`);
+      this.#fail('lease', `holds a lease of term ${s.term}, but term ${this.#ledger.newestLeadership} has a leader`);
   }
 
   #fail(rule: string, what: string): void {
@@ -196,7 +196,7 @@ export class GroupChecker {
     if (stored !== s.log.termAt(index))
       this.#fail(
         'durable',
-        `takes entry ${index} for synced, but its disk has ${stored === undefined ? 'none' : `term ${stored}`} there`,
+        `treats entry ${index} as synced, but its disk has ${stored === undefined ? 'none' : `term ${stored}`} there`,
       );
   }
 
@@ -225,7 +225,7 @@ export class GroupChecker {
 
   /** An entry that arrived in a snapshot must already be committed. */
   #checkCovered(index: number, known: number | undefined): void {
-    if (known === undefined) this.#fail('snapshot', `installs entry ${index}, which nobody has committed`);
+    if (known === undefined) this.#fail('snapshot', `installs entry ${index}, which is not committed`);
   }
 
   /**
@@ -248,7 +248,7 @@ export class GroupChecker {
       // Rule 7: one change at a time. Any further uncommitted configurations must come from earlier leaders.
       const uncommitted = s.configurations.possibleFrom(s.commitIndex).filter((each) => each.index > s.commitIndex);
       const own = uncommitted.filter((each) => s.log.termAt(each.index) === s.term);
-      if (own.length > 1) this.#fail('configuration', `has appended ${own.length} that are not committed`);
+      if (own.length > 1) this.#fail('configuration', `has appended ${own.length} uncommitted configurations`);
       this.onConfiguration();
     }
   }
@@ -257,7 +257,7 @@ export class GroupChecker {
   checkRemoved(): void {
     if (this.#removalChecked || this.#group.failure?.code !== 'REMOVED') return;
     this.#removalChecked = true;
-    if (!this.#ledger.wasRemoved(this.#node.id)) this.#fail('configuration', 'stops as removed, and it was not');
+    if (!this.#ledger.wasRemoved(this.#node.id)) this.#fail('configuration', 'stops as removed, but was not');
   }
 
   #isOnQuorum({ voters, outgoing }: Configuration, index: number, term: number): boolean {
@@ -277,7 +277,7 @@ export class GroupChecker {
     if (index > s.log.lastIndex) this.#fail('configuration', `entry ${index} is in effect, beyond its log`);
     const term = s.log.termAt(index);
     if (index > s.log.baseIndex && index <= s.log.durableIndex && !this.#ledger.isConfiguration(index, term ?? 0))
-      this.#fail('configuration', `entry ${index} is in effect, and is no configuration`);
+      this.#fail('configuration', `entry ${index} is in effect, but is not a configuration`);
   }
 
   /** Checks after a start that the log has no configuration newer than the active one. */

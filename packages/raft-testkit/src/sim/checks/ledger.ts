@@ -165,7 +165,7 @@ export class Ledger {
     if (known.id !== command.id)
       this.violate('state machine safety', `${node} applies #${command.id} at ${index}, others #${known.id}`);
     else if (known.digest !== digest)
-      this.violate('state machine safety', `${node} has another state than others after ${index}`);
+      this.violate('state machine safety', `${node} differs in state from other nodes after ${index}`);
   }
 
   /** Checks that a snapshot at `index` has the state that all replicas had after the last command up to that index. */
@@ -174,7 +174,7 @@ export class Ledger {
     while (last > 0 && this.#effects[last] === undefined) last--;
     const digest = this.#effects[last]?.digest ?? 0;
     if (state.applied !== last || state.digest !== digest)
-      this.violate('snapshot', `${node} installs another state at ${index} than others have`);
+      this.violate('snapshot', `${node} installs a state at ${index} that differs from other nodes`);
   }
 
   /** Rule 23: no alarm without a corrupt replica, and a single one never makes a correct replica lose its state. */

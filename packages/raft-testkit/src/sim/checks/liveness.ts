@@ -220,7 +220,7 @@ function checkSessions(cluster: SimCluster, group: number): void {
     if (appliedIndex === first.index && digest !== first.digest)
       cluster
         .ledger(group)
-        .violate('sessions', `${node.id} has other sessions after ${appliedIndex} than ${first.node.id}`);
+        .violate('sessions', `${node.id} has different sessions after ${appliedIndex} from ${first.node.id}`);
   }
 }
 

@@ -59,10 +59,10 @@ export class LogTimeChecker {
     const added = timeBase - this.#last.time;
     const maxAdded = Math.max(0, this.#ledUntil - this.#arrivedAfter);
     if (added > maxAdded + ROUNDING)
-      this.#fail(`adds ${added.toFixed(0)} ms to log time, and has known a leader for ${maxAdded.toFixed(0)} ms`);
+      this.#fail(`adds ${added.toFixed(0)} ms to log time, but has known a leader for ${maxAdded.toFixed(0)} ms`);
     if (added < this.#contactDuration - ROUNDING)
       this.#fail(
-        `adds ${added.toFixed(0)} ms to log time, and has heard a leader for ${this.#contactDuration.toFixed(0)} ms`,
+        `adds ${added.toFixed(0)} ms to log time, but had leader contact for ${this.#contactDuration.toFixed(0)} ms`,
       );
   }
 }

@@ -18,7 +18,7 @@ export class MembershipLedger {
     if (this.#committed !== undefined)
       for (const { id } of membersOf(this.#committed))
         if (findMember(configuration, id) === undefined && !removed.includes(id))
-          this.#violate('removed for ever', `configuration ${index} is without ${id}, and does not remember it`);
+          this.#violate('removed for ever', `configuration ${index} drops ${id} without recording its removal`);
     for (const id of removed) this.#removed.add(id);
     this.#committed = configuration;
   }

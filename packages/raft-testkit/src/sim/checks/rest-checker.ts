@@ -61,7 +61,7 @@ export class RestChecker {
     if (state.leadership !== undefined || state.atRest)
       ledger.violate('rest', `${node.id} rests for ${time} without a reason, in term ${state.term}`);
     else if (now - since > this.#gracePeriod(state) + this.#electionDelay(state))
-      ledger.violate('silent leader', `${node.id} follows ${String(state.leader)}, which it has not heard for ${time}`);
+      ledger.violate('silent leader', `${node.id} follows ${String(state.leader)}, which has been silent for ${time}`);
   }
 
   /** The group's state, if its process is alive and it has not failed. */

@@ -48,14 +48,14 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
   };
   switch (m.type) {
     case 'preVoteRequest':
-      if ((stored?.term ?? 0) < m.term - 1) early(`a question about term ${m.term}`);
+      if ((stored?.term ?? 0) < m.term - 1) early(`a pre-vote for term ${m.term}`);
       return;
     case 'preVoteReply':
       if (!m.granted && !holdsTerm(stored, m.term)) early(`term ${m.term}`);
       return;
     case 'voteRequest':
       if (stored?.term !== m.term || stored.votedFor !== storedMemberName(sender.id))
-        early(`a candidacy in term ${m.term}`);
+        early(`a vote request in term ${m.term}`);
       ledger.votes(voterOf(sender), m.term, sender.id);
       return;
     case 'voteReply':
@@ -80,7 +80,7 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
       // Rule 5: a heartbeat has no log consistency check, so its commit index may only cover entries that the receiver
       // is known to hold.
       if (m.commit > 0 && receiver.image?.held(m.commit, ledger.committedTerm(m.commit)) !== true)
-        ledger.violate('commit', `${sender.id} tells ${to} of commit index ${m.commit}, where ${to} has another entry`);
+        ledger.violate('commit', `${sender.id} sends commit index ${m.commit} to ${to}, whose entry there differs`);
       break;
     case 'appendReply':
       if (m.accepted) checkAcknowledged(ledger, sender, m.term, m.matchIndex, receiver.leading);
@@ -88,7 +88,7 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
     case 'snapshotOffer':
       ledger.leads(sender.id, m.term);
       if (ledger.committedTerm(m.record.index) !== m.record.term)
-        ledger.violate('snapshot', `${sender.id} offers one at ${m.record.index}, which is not committed`);
+        ledger.violate('snapshot', `${sender.id} offers a snapshot at ${m.record.index}, which is not committed`);
       break;
     case 'timeoutNow':
       ledger.leads(sender.id, m.term);
@@ -96,7 +96,7 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
       break;
     case 'memberRemoved':
       if (!ledger.wasRemoved(to))
-        ledger.violate('removed for ever', `${sender.id} tells ${to} that it was removed, and no committed entry does`);
+        ledger.violate('removed for ever', `${sender.id} notifies ${to} of a removal that is not committed`);
       break;
     case 'readIndexReply':
       checkCommit(ledger, sender.id, m.index);
@@ -139,7 +139,7 @@ function holdsTerm(stored: HardState | undefined, term: number): boolean {
 
 function checkCommit(ledger: Ledger, node: string, commit: number): void {
   if (commit > ledger.committed)
-    ledger.violate('commit', `${node} tells of commit index ${commit}, but ${ledger.committed} is committed`);
+    ledger.violate('commit', `${node} reports commit index ${commit}, but ${ledger.committed} is committed`);
 }
 
 /** Rule 12: `timeoutNow` goes only to a voter that has the complete log, in the term that the sender leads. */
@@ -155,13 +155,13 @@ function checkTakeover(
   if (state === undefined || state.term !== term) return;
   const { log, configuration, leadership } = state;
   if (leadership?.abdicated === false)
-    ledger.violate('transfer', `${id} tells ${to} to take over, and would go on leading as if it had not`);
+    ledger.violate('transfer', `${id} transfers leadership to ${to}, but acts as if it had not`);
   // The transfer may have failed in the same turn, and queued writes been appended. The target was up to date before.
   if (leadership !== undefined && leadership.transfer === undefined) return;
   if (!configuration.voters.some((member) => member.id === to))
-    ledger.violate('transfer', `${id} tells ${to} to take over, which is not a voter`);
+    ledger.violate('transfer', `${id} transfers leadership to ${to}, which is not a voter`);
   if (image?.held(log.lastIndex, log.lastTerm) !== true)
-    ledger.violate('transfer', `${id} tells ${to} to take over, which does not have all up to ${log.lastIndex}`);
+    ledger.violate('transfer', `${id} transfers leadership to ${to}, whose log does not match up to ${log.lastIndex}`);
 }
 
 /** A leaving member is in no quorum, so a leader may also replicate to a second process with its id. */

@@ -11,7 +11,7 @@ function copyObject(value: object): object {
   const prototype: unknown = Object.getPrototypeOf(value);
   // A class instance cannot be copied field by field.
   if (prototype !== Object.prototype && prototype !== null)
-    throw new TypeError(`no plain data: a ${value.constructor.name}`);
+    throw new TypeError(`not plain data: a ${value.constructor.name}`);
   const copy = { ...value } as Record<string, unknown>;
   for (const key in copy) copy[key] = copyPlain(copy[key]);
   return copy;

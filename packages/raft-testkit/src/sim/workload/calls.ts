@@ -93,7 +93,7 @@ export class SessionWrite {
     if (id !== this.call.command?.id)
       this.#ledger.violate(
         'sessions',
-        `#${this.call.command?.id ?? 0} is said to be applied at ${index}, where #${id ?? 0} is`,
+        `#${this.call.command?.id ?? 0} is reported as applied at ${index}, where #${id ?? 0} is`,
       );
   }
 
@@ -224,7 +224,7 @@ export class SimCalls {
     const call = this.#begin(callee, 'snapshot', undefined, 0);
     let floor = 0;
     const settle = this.#settler(callee, call, done, (index) => {
-      if (index < floor) callee.ledger.violate('snapshot', `one that was asked for at ${floor} has only ${index}`);
+      if (index < floor) callee.ledger.violate('snapshot', `a snapshot requested at ${floor} covers only ${index}`);
     });
     callee.process.input(() => {
       floor = callee.group.status().appliedIndex;
@@ -246,7 +246,7 @@ export class SimCalls {
     const settle = this.#settler(callee, call, done, (index) => {
       const { commitIndex, configurations } = callee.group.consensusState;
       if (index > commitIndex || configurations.at(index).index !== index)
-        callee.ledger.violate('configuration', `that of ${index} is said to be committed, and is not`);
+        callee.ledger.violate('configuration', `entry ${index} is wrongly reported as committed`);
     });
     callee.process.input(() => {
       callee.group.changeConfiguration(changes, options).then(({ index }) => {
@@ -329,10 +329,10 @@ export class SimCalls {
       if (effect?.id !== command.id || end.response?.id !== command.id)
         ledger.violate(
           'acknowledged write',
-          `${describeCommand(command)} was answered as entry ${end.index}, where #${effect?.id ?? 'none'} is`,
+          `${describeCommand(command)} was acknowledged as entry ${end.index}, where #${effect?.id ?? 'none'} is`,
         );
       else if (effect.response.done !== end.response.done || effect.response.before !== end.response.before)
-        ledger.violate('acknowledged write', `${describeCommand(command)} was answered otherwise than it was applied`);
+        ledger.violate('acknowledged write', `${describeCommand(command)} did not return its applied result`);
     } else if (end.value !== ledger.valueAt(call.key, end.index)) {
       ledger.violate(
         'read',
@@ -357,7 +357,7 @@ export class SimCalls {
     if (promised !== undefined && effect !== undefined && effect.id !== promised)
       ledger.violate(
         'acknowledged commit',
-        `command #${promised} was said to be committed at ${index}, where #${effect.id} is applied`,
+        `command #${promised} was reported as committed at ${index}, where #${effect.id} is applied`,
       );
   }
 
@@ -368,7 +368,7 @@ export class SimCalls {
         if (ledger.effectAt(index)?.id !== id)
           ledger.violate(
             'acknowledged commit',
-            `command #${id} was said to be committed at ${index}, and is not there`,
+            `command #${id} was reported as committed at ${index}, but is not there`,
           );
       }
   }
@@ -378,7 +378,7 @@ export class SimCalls {
     const call = this.#refused.get(id);
     const at = ledger.indexOf(id);
     if (call !== undefined && at !== undefined)
-      ledger.violate('not applied', `command #${id} was said to have no effect, and is applied at ${at}`);
+      ledger.violate('not applied', `command #${id} was reported as not applied, but is applied at ${at}`);
   }
 
   /** Settles the pending calls to a dead process with an unknown outcome. */

@@ -12,13 +12,13 @@ export function adoptionCases(factory: SnapshotFactory): ConformanceGroup {
   return {
     title: 'adoption',
     cases: [
-      trial('stores of one place agree on their realm', async (trial) => {
+      trial('stores with the same backend have the same realm', async (trial) => {
         const other = await trial.openAnother();
         equal(other.realm, trial.store.realm, 'realm');
         if (other.realm !== undefined) check(other.realm.length > 0, 'an empty realm');
       }),
 
-      trial('a copy is the adopter’s own, and outlives its source', async (trial) => {
+      trial('a copy belongs to the adopter, and outlives its source', async (trial) => {
         for (const size of [0, 1, 1000, 2 * MIB + 3, ...(factory.borders ?? []).flatMap((n) => [n, n + 1])]) {
           const bytes = pattern(size, size + 1);
           const source = await trial.put(bytes);
@@ -39,7 +39,7 @@ export function adoptionCases(factory: SnapshotFactory): ConformanceGroup {
         }
       }),
 
-      trial('a copy that is deleted leaves its source', async (trial) => {
+      trial('deleting a copy keeps its source', async (trial) => {
         const bytes = pattern(100_000);
         const source = await trial.put(bytes);
         const tag = await trial.store.adopt(PEER, nextName(), source.tag);
@@ -65,7 +65,7 @@ export function adoptionCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.verify(copy, bytes, 'after close and open');
       }),
 
-      trial('a source that is not there is not found', async (trial) => {
+      trial('a missing or partial source is not found', async (trial) => {
         const missing = snapshotTag(OWNER, nextName());
         await refusal(trial.store.adopt(PEER, nextName(), missing), 'SNAPSHOT_NOT_FOUND', 'a missing source');
         const writer = await trial.store.create(OWNER, nextName());
@@ -81,7 +81,7 @@ export function adoptionCases(factory: SnapshotFactory): ConformanceGroup {
         equal(await trial.list(PEER), [], 'after that');
       }),
 
-      trial('a signal that has fired refuses it', async (trial) => {
+      trial('adopt rejects an aborted signal', async (trial) => {
         const { tag } = await trial.put(pattern(1000));
         const adoption = trial.store.adopt(PEER, nextName(), tag, AbortSignal.abort());
         await refusal(adoption, 'ABORTED', 'adopt with a signal that has fired');

@@ -17,7 +17,7 @@ export function contentCases(factory: SnapshotFactory): ConformanceGroup {
   return {
     title: 'content',
     cases: [
-      trial('what is written is read, at sizes around every border', async (trial) => {
+      trial('data round-trips at sizes around every boundary', async (trial) => {
         for (const size of around(BOUNDARIES)) {
           const bytes = pattern(size, size + 1);
           const { tag } = await trial.put(bytes);
@@ -26,7 +26,7 @@ export function contentCases(factory: SnapshotFactory): ConformanceGroup {
       }),
 
       ...around(factory.borders ?? []).map((size) =>
-        trial(`a border of this store: ${size} bytes`, async (trial) => {
+        trial(`a boundary of this store: ${size} bytes`, async (trial) => {
           const bytes = pattern(size, size + 1);
           const { tag } = await trial.put(bytes, { chunk: MIB - 1 });
           await trial.verify(tag, bytes, `${size} bytes`);
@@ -41,7 +41,7 @@ export function contentCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.verify(tag, bytes, 'after close and open');
       }),
 
-      trial('chunks of every size, and of none', async (trial) => {
+      trial('chunks of every size, including empty ones', async (trial) => {
         const bytes = pattern(300_000);
         for (const chunk of [777, 4096, 65_537, bytes.length]) {
           const { tag } = await trial.put(bytes, { chunk });
@@ -86,7 +86,7 @@ export function contentCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.verify(tag, bytes, 'written from one buffer');
       }),
 
-      trial('a part of a larger buffer is written as that part', async (trial) => {
+      trial('a subarray is written without the rest of its buffer', async (trial) => {
         const buffer = pattern(50_000);
         const writer = await trial.store.create(OWNER, nextName());
         await writer.write(buffer.subarray(100, 40_000));
@@ -94,7 +94,7 @@ export function contentCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.verify(tag, copyBytes(buffer.subarray(100, 40_000)), 'a part');
       }),
 
-      trial('what is read is the reader’s to keep and to change', async (trial) => {
+      trial('a reader may keep and modify its chunks', async (trial) => {
         const bytes = pattern(200_000);
         const { tag } = await trial.put(bytes);
         for await (const chunk of trial.store.open(tag)) chunk.fill(0);
@@ -106,7 +106,7 @@ export function contentCases(factory: SnapshotFactory): ConformanceGroup {
         equal(crc32c(join(kept)), crc32c(bytes), 'chunks that were kept');
       }),
 
-      trial('tags are as long as a storage takes them, and of one name each', async (trial) => {
+      trial('tags fit the storage limit and are unique per name', async (trial) => {
         const names: SnapshotName[] = [
           nextName(0, 0),
           nextName(Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),

@@ -24,7 +24,7 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
         await refusal(trial.list(), 'CLOSED', 'list');
       }),
 
-      trial('close suspends what is in the making', async (trial) => {
+      trial('close suspends open writers', async (trial) => {
         const bytes = pattern(2 * MIB);
         const name = nextName();
         const saved = await trial.put(pattern(10));
@@ -45,10 +45,10 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
         check(again.offset <= MIB + 5, `offset ${again.offset}`);
         await writeAll(again, bytes.subarray(again.offset));
         const { tag } = await again.commit();
-        await trial.verify(tag, bytes, 'gone on with');
+        await trial.verify(tag, bytes, 'after resuming');
       }),
 
-      trial('close ends what is under way', async (trial) => {
+      trial('close ends operations in progress', async (trial) => {
         const bytes = pattern(3 * MIB);
         const { tag } = await trial.put(bytes);
         const settled: string[] = [];
@@ -80,7 +80,7 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.expectPartials(PEER, 1, 'after close');
       }),
 
-      trial('close during commit: whole, or not there', async (trial) => {
+      trial('close during commit leaves a complete snapshot or none', async (trial) => {
         const bytes = pattern(MIB + 1, 4);
         const writer = await trial.store.create(OWNER, nextName());
         await writeAll(writer, bytes);
@@ -96,7 +96,7 @@ export function lifecycleCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.expectCompleteAmong([bytes], 'after close');
       }),
 
-      trial('many stores come and go', async (trial) => {
+      trial('many stores open and close', async (trial) => {
         const bytes = pattern(1000);
         const { tag } = await trial.put(bytes);
         for (let i = 0; i < 10; i++) {
@@ -118,7 +118,7 @@ function crashCases(factory: SnapshotFactory): ConformanceCase[] {
       if (fixture.crash !== undefined) await body(trial, (store) => fixture.crash?.(store) ?? Promise.resolve());
     });
   return [
-    trial('a crash keeps what was committed, and nothing else becomes whole', async (trial, crash) => {
+    trial('a crash keeps committed snapshots and completes no others', async (trial, crash) => {
       const bytes = pattern(MIB);
       const saved = [await trial.put(bytes), await trial.put(pattern(0))];
       const adopted = await trial.store.adopt(OWNER, nextName(), (saved[0] ?? { tag: new Uint8Array() }).tag);
@@ -137,7 +137,7 @@ function crashCases(factory: SnapshotFactory): ConformanceCase[] {
       await trial.expectComplete(OWNER, complete, 'after the remains were deleted');
     }),
 
-    trial('what a crash interrupted is gone on with, or begun again', async (trial, crash) => {
+    trial('a write interrupted by a crash resumes or restarts', async (trial, crash) => {
       const bytes = pattern(3 * MIB, 2);
       const name = nextName();
       let offset = 0;
@@ -154,7 +154,7 @@ function crashCases(factory: SnapshotFactory): ConformanceCase[] {
       await trial.verify(tag, bytes, 'after several crashes');
     }),
 
-    trial('a crash during commit: whole, or not there', async (trial, crash) => {
+    trial('a crash during commit leaves a complete snapshot or none', async (trial, crash) => {
       for (let round = 0; round < 4; round++) {
         const bytes = pattern(200_000, round + 1);
         const writer = await trial.store.create(OWNER, nextName(round));

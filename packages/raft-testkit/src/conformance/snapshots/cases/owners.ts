@@ -18,7 +18,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         equal(await trial.list(), [], 'beside another');
       }),
 
-      trial('each owner lists its own, whole and partial', async (trial) => {
+      trial('each owner lists its own snapshots, complete and partial', async (trial) => {
         const saved = new Map<object, SavedSnapshot[]>();
         for (const [i, owner] of [OWNER, ...NEIGHBOURS].entries()) {
           saved.set(owner, [
@@ -69,7 +69,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         equal(await trial.list(), [], 'after everything was deleted');
       }),
 
-      trial('another owner’s is not deleted', async (trial) => {
+      trial('another owner’s snapshot is not deleted', async (trial) => {
         const bytes = pattern(100);
         const { tag } = await trial.put(bytes);
         for (const owner of [PEER, ...NEIGHBOURS]) {
@@ -79,7 +79,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.verify(tag, bytes, 'after that');
       }),
 
-      trial('tags that no store makes are not deleted', async (trial) => {
+      trial('malformed tags delete nothing', async (trial) => {
         const saved = await trial.put(pattern(100));
         for (const tag of foreignTags()) {
           await refusal(trial.store.delete(OWNER, tag), 'INVALID_ARGUMENT', `delete of ${JSON.stringify(textOf(tag))}`);
@@ -87,7 +87,7 @@ export function ownerCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.expectComplete(OWNER, [saved], 'after that');
       }),
 
-      trial('owners and names that are none are refused', async (trial) => {
+      trial('invalid owners and names are refused', async (trial) => {
         const bad = { ...OWNER, node: '../b' as never };
         await refusal(trial.store.create(bad, nextName()), 'INVALID_ARGUMENT', 'create for a path');
         await refusal(trial.list(bad), 'INVALID_ARGUMENT', 'list for a path');

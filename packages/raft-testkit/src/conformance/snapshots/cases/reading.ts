@@ -15,7 +15,7 @@ export function readingCases(factory: SnapshotFactory): ConformanceGroup {
   return {
     title: 'readers',
     cases: [
-      trial('ranges at every border', async (trial) => {
+      trial('ranges at every boundary', async (trial) => {
         const bytes = pattern(MIB + 777);
         const { tag } = await trial.put(bytes);
         const ends = [...EDGES, bytes.length - 1, bytes.length];
@@ -37,13 +37,13 @@ export function readingCases(factory: SnapshotFactory): ConformanceGroup {
         }
       }),
 
-      trial('ranges of an empty one', async (trial) => {
+      trial('ranges of an empty snapshot', async (trial) => {
         const { tag } = await trial.put(new Uint8Array(0));
         for (const length of [undefined, 0, 1]) await expectRange(trial, tag, new Uint8Array(0), 0, length);
-        await refusal(trial.get(tag, { from: 1 }), 'INVALID_ARGUMENT', 'a byte behind the end');
+        await refusal(trial.get(tag, { from: 1 }), 'INVALID_ARGUMENT', 'a byte past the end');
       }),
 
-      trial('a range beyond the end, or that is none, is refused', async (trial) => {
+      trial('an invalid or out-of-bounds range is refused', async (trial) => {
         const { tag } = await trial.put(pattern(1000));
         for (const from of [1001, 5000, Number.MAX_SAFE_INTEGER, -1, 0.5, Number.NaN]) {
           await refusal(trial.get(tag, { from }), 'INVALID_ARGUMENT', `from ${from}`);
@@ -100,12 +100,12 @@ export function readingCases(factory: SnapshotFactory): ConformanceGroup {
         check(sameBytes(join(chunks), bytes), 'a slow reader got other bytes');
       }),
 
-      trial('what is not there is not found', async (trial) => {
+      trial('a missing snapshot is not found', async (trial) => {
         const { tag } = await trial.put(pattern(100));
-        await refusal(trial.get(snapshotTag(OWNER, nextName())), 'SNAPSHOT_NOT_FOUND', 'one that never was');
+        await refusal(trial.get(snapshotTag(OWNER, nextName())), 'SNAPSHOT_NOT_FOUND', 'an unknown snapshot');
         for (const options of [{ from: 0, length: 0 }, { from: 5 }, { from: 5, length: 5 }]) {
           const read = trial.get(snapshotTag(OWNER, nextName()), options);
-          await refusal(read, 'SNAPSHOT_NOT_FOUND', `a range of one that never was: ${JSON.stringify(options)}`);
+          await refusal(read, 'SNAPSHOT_NOT_FOUND', `a range of an unknown snapshot: ${JSON.stringify(options)}`);
         }
         await trial.store.delete(OWNER, tag);
         await refusal(trial.get(tag), 'SNAPSHOT_NOT_FOUND', 'one that was deleted');
@@ -113,7 +113,7 @@ export function readingCases(factory: SnapshotFactory): ConformanceGroup {
         await refusal(trial.get(tag), 'SNAPSHOT_NOT_FOUND', 'one that was deleted, after close and open');
       }),
 
-      trial('tags that no store makes name nothing', async (trial) => {
+      trial('malformed tags match no snapshot', async (trial) => {
         for (const tag of foreignTags()) {
           await refusal(trial.get(tag), 'SNAPSHOT_NOT_FOUND', `open of ${JSON.stringify(textOf(tag))}`);
         }

@@ -14,7 +14,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
   return {
     title: 'writers',
     cases: [
-      trial('nothing is to be seen before commit', async (trial) => {
+      trial('nothing is visible before commit', async (trial) => {
         for (const size of SIZES) {
           const name = nextName();
           const writer = await trial.store.create(OWNER, name);
@@ -63,7 +63,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
       }),
 
       ...[false, true].map((reopen) =>
-        trial(`a suspended one is gone on with${reopen ? ', by the next process' : ''}`, async (trial) => {
+        trial(`a suspended write is resumed${reopen ? ', by the next process' : ''}`, async (trial) => {
           for (const written of [0, 1, 64 * KIB, 300_000, 2 * MIB + 5]) {
             const bytes = pattern(3 * MIB, written + 1);
             const name = nextName();
@@ -87,7 +87,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         }),
       ),
 
-      trial('one is suspended, gone on with and aborted', async (trial) => {
+      trial('a write is suspended, resumed and aborted', async (trial) => {
         const name = nextName();
         const first = await trial.store.create(OWNER, name);
         await writeAll(first, pattern(2 * MIB));
@@ -100,7 +100,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         await third.abort();
       }),
 
-      trial('a suspended one is listed as partial, and deleted', async (trial) => {
+      trial('a suspended write is listed as partial, and deleted', async (trial) => {
         const name = nextName();
         const writer = await trial.store.create(OWNER, name);
         await writeAll(writer, pattern(MIB));
@@ -127,7 +127,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         await trial.verify(tag, bytes, 'the first one');
       }),
 
-      trial('a name in the making is refused to others', async (trial) => {
+      trial('a name that is being written is refused to other writers', async (trial) => {
         const name = nextName();
         const bytes = pattern(5000);
         const outcomes = await Promise.allSettled([
@@ -146,7 +146,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         await refusal(
           trial.store.delete(OWNER, snapshotTag(OWNER, name)),
           'INVALID_ARGUMENT',
-          'delete of one in the making',
+          'delete of a snapshot that is being written',
         );
         const { tag } = await writer.commit();
         await trial.verify(tag, bytes, 'the one writer’s');
@@ -170,7 +170,7 @@ export function writerCases(factory: SnapshotFactory): ConformanceGroup {
         equal([(await trial.list(OWNER)).length, (await trial.list(PEER)).length], [4, 3], 'resources of each');
       }),
 
-      trial('a signal that has fired refuses create', async (trial) => {
+      trial('create rejects an aborted signal', async (trial) => {
         const name = nextName();
         const create = trial.store.create(OWNER, name, AbortSignal.abort());
         await refusal(create, 'ABORTED', 'create with a signal that has fired');

@@ -17,12 +17,12 @@ export function compactionCases(factory: StorageFactory): ConformanceGroup {
   return {
     title: 'snapshot record and compaction',
     cases: [
-      trial('the founding record is kept as it is', async (trial) => {
+      trial('the bootstrap record is stored unchanged', async (trial) => {
         await trial.write(bootstrapWrite());
         await trial.verify();
       }),
 
-      trial('so is that of a node that joins, which knows nobody yet', async (trial) => {
+      trial('the record of a joining node, without members, is stored unchanged', async (trial) => {
         const noMembers = { voters: [], outgoing: [], learners: [], clusterVersion: 1 };
         const { snapshot = snapshotAt(0, 0) } = bootstrapWrite();
         await trial.write({ group: GROUP, snapshot: { ...snapshot, configuration: noMembers } });
@@ -62,7 +62,7 @@ export function compactionCases(factory: StorageFactory): ConformanceGroup {
         }),
       ),
 
-      trial('compact everything, then append behind the snapshot', async (trial) => {
+      trial('compact everything, then append after the snapshot', async (trial) => {
         await fourBlocks(trial);
         await trial.write({ group: GROUP, snapshot: snapshotAt(40, 1), compactTo: 40 });
         await trial.verify();
@@ -82,7 +82,7 @@ export function compactionCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
       }),
 
-      trial('truncate and append right behind what is compacted', async (trial) => {
+      trial('truncate and append right after the compacted prefix', async (trial) => {
         await fourBlocks(trial);
         await trial.write({ group: GROUP, snapshot: snapshotAt(25, 1), compactTo: 25 });
         await trial.write({ group: GROUP, truncateFrom: 26 });

@@ -15,7 +15,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
   return {
     title: 'groups',
     cases: [
-      trial('many groups in one write keep apart', async (trial) => {
+      trial('many groups in one write stay separate', async (trial) => {
         await trial.write(...GROUPS.map((group) => bootstrapWrite(group, 1)));
         await trial.write(...GROUPS.map((group, i) => ({ group, entries: [entries(1, 5 + i, { seed: i })] })));
         await trial.verify();
@@ -34,7 +34,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
       }),
 
-      trial('a write may do something else for each group', async (trial) => {
+      trial('a write may do something different for each group', async (trial) => {
         const [a, b, c, d] = GROUPS as [GroupId, GroupId, GroupId, GroupId];
         await trial.write(bootstrapWrite(a, 1), bootstrapWrite(b, 1), bootstrapWrite(c, 1));
         await trial.write({ group: a, entries: [entries(1, 8)] }, { group: b, entries: [entries(1, 8, { seed: 1 })] });
@@ -47,7 +47,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
       }),
 
-      trial('a removed group is gone, wholly, and its neighbours are not', async (trial) => {
+      trial('removing a group deletes all its data and keeps other groups', async (trial) => {
         await trial.write(...GROUPS.map((group) => bootstrapWrite(group, 1)));
         await trial.write(...GROUPS.map((group, i) => ({ group, entries: [entries(1, 30, { seed: i })] })));
         for (const name of ['aa', 'a', 'B']) {
@@ -56,7 +56,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         }
       }),
 
-      trial('removing what is not there does nothing', async (trial) => {
+      trial('removing an unknown group does nothing', async (trial) => {
         await trial.removeGroup(groupId('nobody'));
         await trial.write(bootstrapWrite(GROUP, 1));
         await trial.removeGroup(groupId('mai'));
@@ -64,7 +64,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
       }),
 
-      trial('a group founded again knows nothing of its former self', async (trial) => {
+      trial('a recreated group has none of its old state', async (trial) => {
         await trial.write(bootstrapWrite(GROUP, 9));
         await trial.write({
           group: GROUP,
@@ -78,7 +78,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
       }),
 
-      trial('a removed group is known by its name, and one that begins anew is no removed one', async (trial) => {
+      trial('a removed group is listed as removed until it is recreated', async (trial) => {
         await trial.write(
           bootstrapWrite(GROUP, 1),
           bootstrapWrite(groupId('other'), 1),
@@ -105,7 +105,7 @@ export function groupCases(factory: StorageFactory): ConformanceGroup {
         );
       }),
 
-      trial('one group can be loaded by itself, as it is by then', async (trial) => {
+      trial('one group can be loaded by itself, in its current state', async (trial) => {
         const { store } = trial;
         if (store.loadGroup === undefined) return;
         equal(await store.loadGroup(GROUP), undefined, 'a group that is not there');

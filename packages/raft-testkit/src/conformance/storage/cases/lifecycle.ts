@@ -13,7 +13,7 @@ export function lifecycleCases(factory: StorageFactory): ConformanceGroup {
   const trial = (title: string, body: (trial: Trial) => Promise<void>) =>
     testCase(title, () => Trial.run(factory, body));
   return {
-    title: 'birth, identity and end',
+    title: 'creation, identity and close',
     cases: [
       trial('a fresh store has an id, no owner and no groups', async ({ store }) => {
         const state = await store.load();
@@ -21,7 +21,7 @@ export function lifecycleCases(factory: StorageFactory): ConformanceGroup {
         equal([state.identity, state.groups], [undefined, []], 'fresh state');
       }),
 
-      trial('two stores have two ids, and one keeps its own', async (trial) => {
+      trial('store ids are unique and stable', async (trial) => {
         const first = (await trial.store.load()).store;
         await Trial.run(factory, async (other) => {
           check((await other.store.load()).store !== first, 'two stores with one id');

@@ -42,7 +42,7 @@ export function metadataCases(factory: StorageFactory): ConformanceGroup {
         if (remembers) equal((await stored(trial))?.notes?.length, 1, 'shorter notes');
       }),
 
-      trial('notes are kept that came with the first write of a group', async (trial, remembers) => {
+      trial('notes from the first write of a group are kept', async (trial, remembers) => {
         const other = groupId('other');
         await trial.store.write([{ ...bootstrapWrite(other), notes: NOTES }]);
         const reopens = trial.store.capabilities.durable;
@@ -75,7 +75,7 @@ export function metadataCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
       }),
 
-      trial('a commit that was noted is known after a close, and what it covers stays', async (trial, remembers) => {
+      trial('a stored commit index survives close and protects its entries', async (trial, remembers) => {
         const hardState = { term: 1, votedFor: undefined };
         await trial.store.write([{ group: GROUP, hardState, entries: [entries(1, 5)] }]);
         trial.store.noteCommit?.(GROUP, 4);

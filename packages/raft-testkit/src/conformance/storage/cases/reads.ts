@@ -33,7 +33,7 @@ export function readCases(factory: StorageFactory): ConformanceGroup {
         }
       }),
 
-      trial('reads on from where the bytes ended', async (trial) => {
+      trial('the next read continues where the byte limit ended the last', async (trial) => {
         await mixedLog(trial);
         for (const maxBytes of [0, 300, 4000, 1_000_000]) {
           let reads = 0;
@@ -43,7 +43,7 @@ export function readCases(factory: StorageFactory): ConformanceGroup {
         }
       }),
 
-      trial('what is not there is an error, never an empty answer', async (trial) => {
+      trial('reading missing entries is an error, never an empty result', async (trial) => {
         const { store } = trial;
         await refusal(store.read(GROUP, 1, 1, 1000), 'CORRUPTION', 'an unknown group');
         await mixedLog(trial);
@@ -65,7 +65,7 @@ export function readCases(factory: StorageFactory): ConformanceGroup {
         );
       }),
 
-      trial('beside a write that appends', async (trial) => {
+      trial('during a write that appends', async (trial) => {
         await mixedLog(trial);
         for (let round = 0; round < 25; round++) {
           const { lastIndex } = await trial.read(1, LAST, 1_000_000);
@@ -78,7 +78,7 @@ export function readCases(factory: StorageFactory): ConformanceGroup {
         await trial.verify();
       }),
 
-      trial('beside a write that removes other entries', async (trial) => {
+      trial('during a write that removes other entries', async (trial) => {
         await mixedLog(trial);
         for (let cut = LAST; cut >= 8; cut -= 4) {
           const write = { group: GROUP, truncateFrom: cut, entries: [entries(cut, 2, { seed: cut })] };

@@ -15,15 +15,15 @@ async function setUp(trial: Trial): Promise<void> {
 }
 
 const BAD: readonly (readonly [string, GroupWrite])[] = [
-  ['a new group without a founding record', { group: groupId('new'), hardState: { term: 1, votedFor: NODE } }],
+  ['a new group without a bootstrap record', { group: groupId('new'), hardState: { term: 1, votedFor: NODE } }],
   ['entries that leave a gap', { group: GROUP, entries: [entries(22, 1, { term: 3 })] }],
-  ['entries over others', { group: GROUP, entries: [entries(20, 1, { term: 3 })] }],
+  ['overlapping entries', { group: GROUP, entries: [entries(20, 1, { term: 3 })] }],
   ['a gap between batches', { group: GROUP, entries: [entries(21, 2, { term: 3 }), entries(24, 1, { term: 3 })] }],
-  ['a gap behind a truncation', { group: GROUP, truncateFrom: 15, entries: [entries(16, 1, { term: 3 })] }],
+  ['a gap after a truncation', { group: GROUP, truncateFrom: 15, entries: [entries(16, 1, { term: 3 })] }],
   ['entries of a term that the hard state has not reached', { group: GROUP, entries: [entries(21, 1, { term: 4 })] }],
   ['entries of a lower term than the last one', { group: GROUP, entries: [entries(21, 1, { term: 2 })] }],
   [
-    'terms that fall from batch to batch',
+    'terms that decrease from batch to batch',
     {
       group: GROUP,
       hardState: { term: 5, votedFor: undefined },
@@ -34,10 +34,10 @@ const BAD: readonly (readonly [string, GroupWrite])[] = [
     'entries of a lower term than what a truncation leaves',
     { group: GROUP, truncateFrom: 15, entries: [entries(15, 1, { term: 2 })] },
   ],
-  ['a term that falls', { group: GROUP, hardState: { term: 2, votedFor: undefined } }],
+  ['a term that decreases', { group: GROUP, hardState: { term: 2, votedFor: undefined } }],
   ['a second vote in one term', { group: GROUP, hardState: { term: 3, votedFor: OTHER_NODE } }],
   ['a vote taken back', { group: GROUP, hardState: { term: 3, votedFor: undefined } }],
-  ['a term that is no safe integer', { group: GROUP, hardState: { term: 2 ** 53, votedFor: undefined } }],
+  ['a term that is not a safe integer', { group: GROUP, hardState: { term: 2 ** 53, votedFor: undefined } }],
   ['truncation of what the snapshot covers', { group: GROUP, truncateFrom: 10 }],
   ['truncation beyond the end', { group: GROUP, truncateFrom: 22 }],
   ['truncation from a fraction', { group: GROUP, truncateFrom: 12.5 }],
@@ -47,7 +47,7 @@ const BAD: readonly (readonly [string, GroupWrite])[] = [
   ['a snapshot of a term that the hard state has not reached', { group: GROUP, snapshot: snapshotAt(20, 4) }],
   ['a snapshot beyond the end that keeps the log', { group: GROUP, snapshot: snapshotAt(21, 3) }],
   ['a checksum of more than 32 bits', { group: GROUP, snapshot: snapshotAt(12, 2, { checksum: 2 ** 32 }) }],
-  ['a size that is no whole number', { group: GROUP, snapshot: snapshotAt(12, 2, { size: 0.5 }) }],
+  ['a size that is not an integer', { group: GROUP, snapshot: snapshotAt(12, 2, { size: 0.5 }) }],
   [
     'a configuration without voters',
     {
@@ -71,7 +71,7 @@ export function refusalCases(factory: StorageFactory): ConformanceGroup {
           await trial.write(bootstrapWrite(other, 1));
           await refusal(trial.store.write([write]), 'INVALID_ARGUMENT', title);
           const good: GroupWrite = { group: other, entries: [entries(1, 2)] };
-          await refusal(trial.store.write([good, write]), 'INVALID_ARGUMENT', `${title}, behind a good part`);
+          await refusal(trial.store.write([good, write]), 'INVALID_ARGUMENT', `${title}, after a valid part`);
           await trial.compare('after the refusal');
           // The store still accepts writes.
           await trial.write({ group: GROUP, truncateFrom: 18, entries: [entries(18, 1, { term: 3 })] }, good);

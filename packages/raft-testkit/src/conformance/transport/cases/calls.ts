@@ -132,7 +132,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('carry deadline, trace, credential, and whether a node has passed them on', () =>
+      testCase('carry deadline, trace, credential, and the forwarded flag', () =>
         inWorld(factory, async (world) => {
           const seen: unknown[] = [];
           const a = await world.node('a', {
@@ -158,7 +158,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('may be in flight by the hundred, and are answered in any order', () =>
+      testCase('may be in flight by the hundred, and complete in any order', () =>
         inWorld(factory, async (world) => {
           const waiting: (() => void)[] = [];
           const count = 500;
@@ -188,7 +188,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('carry what they were given, though their caller uses the memory again at once', () =>
+      testCase('carry the original payload, though their caller reuses the memory at once', () =>
         inWorld(factory, async (world) => {
           const a = await world.node('a', {
             onCall: async (request) => {
@@ -210,7 +210,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('carry payloads and answers of 32 MiB', () =>
+      testCase('carry payloads and responses of 32 MiB', () =>
         inWorld(factory, async (world) => {
           const a = await world.node('a', {
             onCall: async (request) => {
@@ -232,7 +232,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('fail as the node says, with class, code, outcome and hints', () =>
+      testCase('fail with the error of the node, with class, code, outcome and hints', () =>
         inWorld(factory, async (world) => {
           const errors = [
             new NotLeaderError({ id: 'n2', address: 'ws://127.0.0.1:7002' }),
@@ -259,7 +259,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('fail as internal, without its text, where the handler broke its promise', () =>
+      testCase('fail as internal, without the message, if the handler throws an unexpected error', () =>
         inWorld(factory, async (world) => {
           const a = await world.node('a', { onCall: () => Promise.reject(new TypeError('a secret of the node')) });
           const connection = await world.connect(a);
@@ -298,7 +298,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('that are given up before they begin are never sent', () =>
+      testCase('that are aborted before they begin are never sent', () =>
         inWorld(factory, async (world) => {
           const { contexts, onCall } = hanging();
           const a = await world.node('a', { onCall });
@@ -338,7 +338,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('fail when the node goes away: unknown where they may have been applied', () =>
+      testCase('fail when the node goes away: unknown if they may have been applied', () =>
         inWorld(factory, async (world) => {
           const { contexts, onCall } = hanging();
           const a = await world.node('a', { onCall });
@@ -375,7 +375,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('cannot be made where nobody answers', () =>
+      testCase('cannot be made if no node responds', () =>
         inWorld(factory, async (world) => {
           const gone = await world.node('a');
           const { address } = gone;
@@ -384,7 +384,7 @@ export function callCases(factory: TransportFactory): ConformanceGroup {
           const signal = AbortSignal.abort();
           await failure(
             world,
-            'connect that is given up',
+            'an aborted connect',
             factory.createClient().connect(address, { signal }),
             'ABORTED',
             'not_applied',

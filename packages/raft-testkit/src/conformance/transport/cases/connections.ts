@@ -53,7 +53,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('are opened whichever side asks for them', () =>
+      testCase('are opened whichever side dials', () =>
         inWorld(factory, async (world) => {
           for (const [first, second] of [
             ['a', 'b'],
@@ -89,7 +89,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           await b.close();
           await world.until('a has seen it', () => a.downs.length === 1);
           check(a.downs[0]?.reason !== '', 'no reason was given');
-          check(!a.send(b, heartbeat(1)), 'a message was taken for a peer that is down');
+          check(!a.send(b, heartbeat(1)), 'a message was accepted for a peer that is down');
         }),
       ),
 
@@ -179,17 +179,17 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           await world.until('both know why', () => a.refused.length > 0 && stranger.refused.length > 0);
           check(
             a.refused.some((reason) => reason.includes('cluster')),
-            `a was told: ${a.refused.join('; ')}`,
+            `a reported: ${a.refused.join('; ')}`,
           );
           check(
             stranger.refused.some((reason) => reason.includes('cluster')),
-            `b was told: ${stranger.refused.join('; ')}`,
+            `b reported: ${stranger.refused.join('; ')}`,
           );
           equal(a.ups.length + stranger.ups.length, 0, 'peers that came up');
         }),
       ),
 
-      testCase('with another node than the one meant are refused', () =>
+      testCase('with an unexpected node are refused', () =>
         inWorld(factory, async (world) => {
           const a = await world.node('a');
           const b = await world.node('b');
@@ -201,7 +201,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('with ourselves are refused; our own id among the peers is none of them', () =>
+      testCase('with ourselves are refused; our own id among the peers is ignored', () =>
         inWorld(factory, async (world) => {
           const a = await world.node('a');
           const b = world.prepare('b');
@@ -215,7 +215,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
       ),
 
       testCase(
-        'are kept to a node that is no peer of ours, for as long as it wants: a voter answers whoever asks',
+        'are kept to a node that is not a peer, for as long as it wants: a voter responds to any node',
         () =>
           inWorld(factory, async (world) => {
             const a = await world.node('a');
@@ -234,7 +234,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
           }),
       ),
 
-      testCase('to a peer that is wanted no more end, once what was sent has gone out', () =>
+      testCase('to a removed peer end, once what was sent has gone out', () =>
         inWorld(factory, async (world) => {
           const [a, b] = [await world.node('a'), await world.node('b')];
           a.setPeers(b);
@@ -250,7 +250,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('of a peer that is wanted no more, and wants us, are taken on all the same', () =>
+      testCase('from a removed peer that dials us are still accepted', () =>
         inWorld(factory, async (world) => {
           const [a, b] = [await world.node('a'), await world.node('b')];
           a.setPeers(b);
@@ -267,7 +267,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('move with a peer although its former self still answers', () =>
+      testCase('move with a peer although its old process still responds', () =>
         inWorld(factory, async (world) => {
           const [a, former] = [await world.node('a'), await world.node('b')];
           a.setPeers(former);
@@ -286,7 +286,7 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('move with a peer also where it had dialled us', () =>
+      testCase('move with a peer even if it had dialled us', () =>
         inWorld(factory, async (world) => {
           const [a, former] = [await world.node('a'), await world.node('b')];
           former.setPeers(a);

@@ -55,7 +55,7 @@ export function copyCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('that are connected never have the original taken for a copy', () =>
+      testCase('that are connected never cause the original to be refused as a copy', () =>
         inWorld(factory, async (world) => {
           const [a, copy] = [await world.node('a'), await world.node('b', { incarnation: 2, history: [1] })];
           copy.setPeers(a);

@@ -26,7 +26,7 @@ const CHUNK_BYTES = 64 * 1024;
 const item = (bytes: Uint8Array): InvokeItem => ({ type: 'invokeItem', bytes });
 
 function open(connection: ClientConnection, messages: Messages, options?: CallOptions): AsyncIterator<InvokeItem> {
-  check(connection.duplex !== undefined, 'the connection has no calls that stream both ways');
+  check(connection.duplex !== undefined, 'the connection does not support duplex calls');
   return connection.duplex(TALK, messages, options)[Symbol.asyncIterator]();
 }
 
@@ -114,9 +114,9 @@ function failure(what: string, error: Error, code: string, outcome = 'unknown'):
 /** Both sides send independently, a slow side blocks no other call, and ending a call frees its resources. */
 export function duplexCases(factory: TransportFactory): ConformanceGroup {
   return {
-    title: 'calls that stream both ways',
+    title: 'duplex calls',
     cases: [
-      testCase('bring what each side says as it is, in order', () =>
+      testCase('deliver the messages of both sides unchanged, in order', () =>
         inWorld(factory, async (world) => {
           const requests: unknown[] = [];
           const a = await world.node('a', {
@@ -133,7 +133,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('take memory that their sources use again at once', () =>
+      testCase('let their sources reuse memory at once', () =>
         inWorld(factory, async (world) => {
           const reusing = async function* (count: number): AsyncGenerator<Uint8Array, void, undefined> {
             const memory = new Uint8Array(100);
@@ -171,10 +171,10 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           });
           const connection = await world.connect(a);
           const responses = await world.settled(
-            'the answers',
+            'the responses',
             read(open(connection, streamOf(pattern(1), pattern(2)))),
           );
-          equal(responses, [pattern(5, 0), pattern(5, 1)], 'answers after the end of the caller');
+          equal(responses, [pattern(5, 0), pattern(5, 1)], 'responses after the end of the caller');
           equal(end, 1, 'ends of the method');
 
           const b = await world.node('b', {
@@ -187,12 +187,12 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           });
           const source = new CountingSource(3);
           const brief = await world.settled('the brief call', read(open(await world.connect(b), source)));
-          equal(brief, [pattern(1, 0)], 'the one answer');
+          equal(brief, [pattern(1, 0)], 'the one response');
           await world.until('the caller’s iterator is closed', () => source.returned === 1);
         }),
       ),
 
-      testCase('end with the errors of their method, after what it said before', () =>
+      testCase('end with the errors of their method, after its earlier responses', () =>
         inWorld(factory, async (world) => {
           const expected = new AppError('ROOM_CLOSED', 'the room is closed', { details: pattern(9) });
           const a = await world.node('a', {
@@ -213,7 +213,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('can be refused, which touches nobody else', () =>
+      testCase('can be refused, without affecting other calls', () =>
         inWorld(factory, async (world) => {
           const a = await world.node('a', {
             onCall: async () => ({ type: 'invoke', value: pattern(1) }),
@@ -238,13 +238,13 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           await world.until('the handler has received both', () => handler.received.length === 2);
           const pendingNext = responses.next();
           await world.settled('the leaving', Promise.resolve(responses.return?.()));
-          equal((await world.settled('what was asked for', pendingNext)).done, true, 'the end');
+          equal((await world.settled('the pending read', pendingNext)).done, true, 'the end');
           await world.until('the handler is notified', () => handler.isCancelled);
           await world.until('the caller’s iterator is closed', () => source.returned === 1);
         }),
       ),
 
-      testCase('end when the signal fires, and when their time is over', () =>
+      testCase('end when the signal fires, and at their deadline', () =>
         inWorld(factory, async (world) => {
           for (const code of ['ABORTED', 'DEADLINE_EXCEEDED']) {
             const handler = new RecordingHandler();
@@ -304,7 +304,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('stop a method whose caller does not read, and nobody else', () =>
+      testCase('apply backpressure only to a method whose caller does not read', () =>
         inWorld(factory, async (world) => {
           const endless = new CountingSource(Infinity, CHUNK_BYTES);
           let hasEnded = false;
@@ -322,7 +322,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
           });
           const connection = await world.connect(a);
           const flood = connection.duplex?.({ ...TALK, method: 'Flood' }, emptyStream())[Symbol.asyncIterator]();
-          await world.settled('the first answer', Promise.resolve(flood?.next()));
+          await world.settled('the first response', Promise.resolve(flood?.next()));
           const sent = Array.from({ length: 200 }, (_, i) => pattern(CHUNK_BYTES, i));
           const [echoed] = await world.settled(
             'the others',
@@ -331,20 +331,20 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
               connection.call({ ...TALK, type: 'invoke', payload: pattern(1) }),
             ]),
           );
-          equal(echoed.length, sent.length, 'answers to one that reads');
+          equal(echoed.length, sent.length, 'responses to one that reads');
           const made = endless.pulled * CHUNK_BYTES;
           check(made <= MAX_UNREAD_BYTES, () => `${made} bytes were made for a reader that has taken one piece`);
           // The stream resumes without losing an item.
           for (let i = 1; i < 300; i++) {
-            const next = await world.settled('a later answer', Promise.resolve(flood?.next()));
-            equal(next?.value, item(pattern(CHUNK_BYTES, i)), `answer ${i}`);
+            const next = await world.settled('a later response', Promise.resolve(flood?.next()));
+            equal(next?.value, item(pattern(CHUNK_BYTES, i)), `response ${i}`);
           }
           await flood?.return?.();
           await world.until('the method ends', () => hasEnded);
         }),
       ),
 
-      testCase('stop a caller whose method does not read, and nobody else', () =>
+      testCase('apply backpressure only to a caller whose method does not read', () =>
         inWorld(factory, async (world) => {
           let resume: () => void = () => undefined;
           const pause = new Promise<void>((resolve) => (resume = resolve));
@@ -372,11 +372,11 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
               connection.call({ ...TALK, type: 'invoke', payload: pattern(1) }),
             ]),
           );
-          equal(echoed.length, sent.length, 'answers to one that is read');
+          equal(echoed.length, sent.length, 'responses to one that is read');
           const taken = endless.pulled * CHUNK_BYTES;
           check(taken <= MAX_UNREAD_BYTES, () => `${taken} bytes were taken for a method that reads nothing`);
           resume();
-          await world.settled('the answer', response);
+          await world.settled('the response', response);
           equal(
             received.slice(0, 300),
             Array.from({ length: 300 }, (_, i) => pattern(CHUNK_BYTES, i)),
@@ -387,7 +387,7 @@ export function duplexCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('go on beside each other, each in its own order', () =>
+      testCase('run concurrently, each in its own order', () =>
         inWorld(factory, async (world) => {
           const connection = await world.connect(await world.node('a', { onDuplex: echo }));
           const conversations = Array.from({ length: 100 }, (_, talk) =>

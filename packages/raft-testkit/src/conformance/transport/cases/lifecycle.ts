@@ -51,9 +51,9 @@ export function lifecycleCases(factory: TransportFactory): ConformanceGroup {
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair();
           const closing = a.close();
-          check(!a.send(b, heartbeat(1)), 'a message was taken after close had begun');
+          check(!a.send(b, heartbeat(1)), 'a message was accepted after close had begun');
           await closing;
-          check(!a.send(b, heartbeat(1)), 'a message was taken after close');
+          check(!a.send(b, heartbeat(1)), 'a message was accepted after close');
           a.setPeers(b);
           await world.until('b has seen it', () => !b.isUp(a));
           // Connecting two other nodes gives late events of `a` time to show up.
@@ -63,7 +63,7 @@ export function lifecycleCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('close ends what is under way: dials, calls, full queues', () =>
+      testCase('close ends work in progress: dials, calls, full queues', () =>
         inWorld(factory, async (world) => {
           const gone = await world.node('d');
           const { address } = gone;
@@ -102,7 +102,7 @@ function leakCases(factory: TransportFactory): ConformanceCase[] {
           const [a, b] = await world.pair();
           const connection = await world.connect(a);
           a.send(b, heartbeat(1));
-          await rejection('a call that nobody answers', connection.call(WRITE, { timeout: 10_000 }));
+          await rejection('a call without a response', connection.call(WRITE, { timeout: 10_000 }));
         });
       }
       const end = performance.now() + (factory.patience ?? 60_000);

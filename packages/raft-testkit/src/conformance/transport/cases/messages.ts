@@ -40,7 +40,7 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
   return {
     title: 'messages between peers',
     cases: [
-      testCase('that the receiver does not know are reported to it, for their group, and the connection goes on', () =>
+      testCase('that the receiver does not know are reported to it, for their group, and the connection stays up', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair();
           const entries = EntryBatch.pack(1, 1, 0, [
@@ -152,7 +152,7 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('of the bulk class without end do not keep those of the background waiting for ever', () =>
+      testCase('of the bulk class do not starve the background class', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair({ maxQueuedBytes: 64 * MIB });
           const payload = pattern(MIB);
@@ -173,7 +173,7 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('arrive whole where they are large', () =>
+      testCase('arrive intact if they are large', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair({ maxQueuedBytes: 64 * MIB });
           const size = Math.min(32 * MIB, a.transport.capabilities.maxMessageBytes - 1024);
@@ -186,7 +186,7 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('are dropped and counted where they are larger than the transport carries', () =>
+      testCase('are dropped and counted if they are larger than the transport carries', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair();
           const tooLarge = append(1, new Uint8Array(a.transport.capabilities.maxMessageBytes + MIB));
@@ -197,7 +197,7 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('are dropped and counted where the queue is full; what was taken arrives', () =>
+      testCase('are dropped and counted if the queue is full; accepted ones arrive', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair({ maxQueuedMessages: 1000, maxQueuedBytes: MIB });
           const sent = 3000;
@@ -206,14 +206,14 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
           check(accepted > 0 && accepted < sent, `${accepted} of ${sent} were taken`);
           // Each message class has its own queue limits.
           check(a.send(b, heartbeat(1)), 'a control message was dropped because bulk was full');
-          await world.until('what was taken has arrived', () => b.arrived.length === accepted + 1);
+          await world.until('the accepted messages have arrived', () => b.arrived.length === accepted + 1);
           await world.until('the drops are reported', () => a.dropped(b.id) === sent - accepted);
           check(a.send(b, append(sent + 1, pattern(2000))), 'the queue has not emptied');
           await world.until('the next one arrives', () => b.arrived.length === accepted + 2);
         }),
       ),
 
-      testCase('of the background class are dropped and counted where their queue is full', () =>
+      testCase('of the background class are dropped and counted if their queue is full', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair({ maxQueuedBytes: MIB });
           const sent = 200;
@@ -225,20 +225,20 @@ export function messageCases(factory: TransportFactory): ConformanceGroup {
             a.send(b, heartbeat(1), append(1, pattern(10))),
             'another message was dropped because background was full',
           );
-          await world.until('what was taken has arrived', () => b.arrived.length === accepted + 2);
+          await world.until('the accepted messages have arrived', () => b.arrived.length === accepted + 2);
           await world.until('the drops are reported', () => a.dropped(b.id) === sent - accepted);
           check(a.send(b, chunk(0, bytes)), 'the queue has not emptied');
           await world.until('the next one arrives', () => b.arrived.length === accepted + 3);
         }),
       ),
 
-      testCase('of the control class are dropped and counted where their queue is full', () =>
+      testCase('of the control class are dropped and counted if their queue is full', () =>
         inWorld(factory, async (world) => {
           const [a, b] = await world.pair({ maxQueuedMessages: 100 });
           let accepted = 0;
           for (let i = 1; i <= 500; i++) if (a.send(b, heartbeat(i))) accepted++;
           equal(accepted, 100, 'taken messages');
-          await world.until('what was taken has arrived', () => b.arrived.length === accepted);
+          await world.until('the accepted messages have arrived', () => b.arrived.length === accepted);
           await world.until('the drops are reported', () => a.dropped(b.id) === 400);
         }),
       ),

@@ -58,9 +58,9 @@ async function read(connection: ClientConnection, request = WATCH): Promise<Uint
 /** App payloads and errors arrive unchanged, and long-running app calls do not block other calls. */
 export function serviceCases(factory: TransportFactory): ConformanceGroup {
   return {
-    title: "services of the app's own",
+    title: "app-defined services",
     cases: [
-      testCase('fail in words of the app, with code, outcome and details', () =>
+      testCase('fail with app errors, with code, outcome and details', () =>
         inWorld(factory, async (world) => {
           const calls = [...ERRORS];
           const streams = [...ERRORS];
@@ -79,7 +79,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('bring items of any size as they are, in order', () =>
+      testCase('deliver items of any size unchanged, in order', () =>
         inWorld(factory, async (world) => {
           const items = [1, 1024 * 1024, 0, 70_000, 3].map((length, i) => pattern(length, i));
           const requests: unknown[] = [];
@@ -120,7 +120,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('wait without keeping others waiting, and are told when their caller has gone', () =>
+      testCase('wait without blocking other calls, and are notified when their caller has gone', () =>
         inWorld(factory, async (world) => {
           const waiting: CallContext[] = [];
           const a = await world.node('a', {
@@ -151,7 +151,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('have streams whose slow reader is nobody else’s trouble', () =>
+      testCase('have streams whose slow reader does not block other streams', () =>
         inWorld(factory, async (world) => {
           const pulled = new Map<string, number>();
           const a = await world.node('a', {
@@ -180,7 +180,7 @@ export function serviceCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('have streams that end with a typed error when their node leads no more', () =>
+      testCase('have streams that end with a typed error when their node loses leadership', () =>
         inWorld(factory, async (world) => {
           let stepDown: () => void = () => undefined;
           const down = new Promise<void>((resolve) => (stepDown = resolve));

@@ -80,7 +80,7 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
   return {
     title: 'streams',
     cases: [
-      testCase('bring their items in order, and end', () =>
+      testCase('deliver their items in order, and end', () =>
         inWorld(factory, async (world) => {
           const source = new Source(100);
           const connection = await world.connect(await world.node('a', source));
@@ -89,7 +89,7 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('bring the bytes of a snapshot as they are', () =>
+      testCase('deliver snapshot bytes unchanged', () =>
         inWorld(factory, async (world) => {
           const parts: SnapshotPart[] = [];
           const lengths = [1, 1024 * 1024, 0, 70_000];
@@ -118,7 +118,7 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('ask for no more than their reader does', () =>
+      testCase('pull items only as their reader does', () =>
         inWorld(factory, async (world) => {
           const source = new Source(Infinity);
           const connection = await world.connect(await world.node('a', source));
@@ -126,7 +126,7 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
           for (let i = 1; i <= 10; i++) {
             await stream.next();
             // A transport may prefetch a bounded number of items.
-            check(source.pulled <= i + 64, `${source.pulled} items were asked for where ${i} were wanted`);
+            check(source.pulled <= i + 64, `${source.pulled} items were pulled for ${i} reads`);
           }
           await stream.return?.();
           await world.until('the source is closed', () => source.returned === 1);
@@ -143,7 +143,7 @@ export function streamCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase('fail as the node says, after what came before', () =>
+      testCase('fail with the error of the node, after what came before', () =>
         inWorld(factory, async (world) => {
           const source = new Source(2, new NotLeaderError(undefined));
           const connection = await world.connect(await world.node('a', source));
