@@ -98,6 +98,6 @@ describe('a peer', () => {
     expect(problem(shown('URI:lol://node/n1'), { authorizePeer })).to.equal('no');
     expect(problem(undefined, { require: 'nobody' })).to.equal(undefined);
     expect(problem(shown('DNS:other', false), { require: 'nobody' })).to.equal(undefined);
-    expect(problem(shown('CN:x'), { nodeName: 'DNS:{node}' })).to.match(/not of DNS:n1/);
+    expect(problem(shown('CN:x'), { nodeName: 'DNS:{node}' })).to.match(/not for DNS:n1/);
   });
 });

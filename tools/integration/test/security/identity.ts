@@ -62,8 +62,8 @@ export function identityScenarios(adapter: TransportUnderTest): void {
     const impostors: readonly (readonly [string, RegExp, () => TlsOptions])[] = [
       ['of another authority', /certificate/, () => ({ ...foreign.issue('b'), ca: authority.cert })],
       ['that has expired', /certificate/, () => ({ ...authority.issue('b', -1), ca: authority.cert })],
-      ['of another node', /not of URI:lol:\/\/node\/b/, () => own('c')],
-      ['of a client', /not of URI:lol:\/\/node\/b/, () => ({ ...authority.issueFor('b'), ca: authority.cert })],
+      ['of another node', /not for URI:lol:\/\/node\/b/, () => own('c')],
+      ['of a client', /not for URI:lol:\/\/node\/b/, () => ({ ...authority.issueFor('b'), ca: authority.cert })],
     ];
     for (const [what, pattern, certificate] of impostors) {
       it(`is not proven by a certificate ${what}, whichever side dials`, async () => {
@@ -123,7 +123,7 @@ export function identityScenarios(adapter: TransportUnderTest): void {
       // The same identity as b, including store and incarnation, but with another node's certificate.
       const impostor = await start('b', own('c'));
       impostor.reach(a);
-      await until('the impostor is refused', () => a.wasRefused(/not of URI:lol:\/\/node\/b/));
+      await until('the impostor is refused', () => a.wasRefused(/not for URI:lol:\/\/node\/b/));
       expect([a.downs, b.downs]).to.deep.equal([[], []]);
     });
 
