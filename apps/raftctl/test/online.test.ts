@@ -363,7 +363,7 @@ describe('commands against a cluster', function () {
       expect(await roles()).to.include({ n7: 'learner' });
       const { code, err } = await cluster.ctl(['remove', 'n7', '--expected', String(index)]);
       expect(code).to.equal(1);
-      expect(err).to.match(/the configuration is that of index \d+, not of \d+: look again/);
+      expect(err).to.match(/the configuration is that of index \d+, not of \d+: read it again/);
       await succeeds('move', 'n7', 'mem:elsewhere');
       expect((await members()).members.find(({ id }) => id === 'n7')?.address).to.equal('mem:elsewhere');
       await succeeds('prioritize', one, '0');

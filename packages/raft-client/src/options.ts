@@ -152,5 +152,5 @@ function positive(name: string, value: number): number {
 
 function positiveInteger(name: string, value: number): number {
   if (Number.isSafeInteger(value) && value > 0) return value;
-  throw new InvalidArgumentError(`${name} must be a whole number above 0, not ${value}`);
+  throw new InvalidArgumentError(`${name} must be an integer above 0, not ${value}`);
 }

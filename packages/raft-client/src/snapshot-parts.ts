@@ -16,7 +16,7 @@ export async function* checkedSnapshotParts(
     first ??= item;
     const { index, size, offset, bytes } = item;
     if (index !== first.index || size !== first.size)
-      throw new ProtocolError(`the snapshot at ${first.index} goes on as the one at ${index}`);
+      throw new ProtocolError(`the snapshot at ${first.index} continues with a part of the one at ${index}`);
     if (offset !== nextOffset || offset + bytes.length > size)
       throw new ProtocolError(
         `a part of ${bytes.length} bytes comes at ${offset} of ${size}, expected at ${nextOffset}`,

@@ -19,7 +19,7 @@ describe('deadlines', () => {
     expect(write.isOpen).to.equal(true);
     await clock.advance(10);
     expect(write.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
-    expect(write.error?.message).to.match(/nobody listens at [abc]/);
+    expect(write.error?.message).to.match(/nothing is listening at [abc]/);
   });
 
   it('fail a sent write as unknown, and a read as not applied', async () => {

@@ -104,7 +104,7 @@ describe('a leader whose address is unreachable', () => {
     expect(read.value && text(read.value.value)).to.equal('b answers y');
     await clock.advance(4_000);
     expect(write.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
-    expect(write.error?.message).to.include('nobody listens at');
+    expect(write.error?.message).to.include('nothing is listening at');
     // The client retried only occasionally.
     expect(cluster.node('b').requests.filter(({ type }) => type !== 'query')).to.have.length.within(1, 3);
   });

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 /** @throws {InvalidArgumentError} unless `value` is an integer from `min` to `max`. */
 export function checkInteger(what: string, value: number, min: number, max: number): number {
   if (!Number.isSafeInteger(value) || value < min || value > max) {
-    throw new InvalidArgumentError(`${what} is ${value}, expected a whole number from ${min} to ${max}`);
+    throw new InvalidArgumentError(`${what} is ${value}, expected an integer from ${min} to ${max}`);
   }
   return value;
 }
@@ -11,7 +11,7 @@ export function checkInteger(what: string, value: number, min: number, max: numb
 /** @throws {InvalidArgumentError} over `limit` messages. */
 export function atMost(count: number, limit: number): void {
   if (count > limit)
-    throw new InvalidArgumentError(`${count} messages are more than the ${limit} that travel together`);
+    throw new InvalidArgumentError(`${count} messages are over the batch limit of ${limit}`);
 }
 
 const PRINTABLE = /^[\x20-\x7e]+$/;

@@ -48,7 +48,7 @@ export class KillRecord {
 export function describeKill(kill: Kill): string {
   if (kill.by === 'seeds') {
     const { first, failed, of, broke } = kill;
-    if (broke) return `seed ${String(first)} brings it down`;
+    if (broke) return `seed ${String(first)} crashes it`;
     return of === first ? `seed ${String(first)}` : `${String(failed)} of ${String(of)} seeds`;
   }
   const { project, file, title, how } = kill;

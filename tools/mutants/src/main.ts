@@ -32,7 +32,7 @@ interface Options {
 
 function positive(text: string): number {
   const value = Number(text);
-  if (!Number.isSafeInteger(value) || value < 1) throw new InvalidArgumentError('expected a whole number above 0');
+  if (!Number.isSafeInteger(value) || value < 1) throw new InvalidArgumentError('expected an integer above 0');
   return value;
 }
 
@@ -40,7 +40,7 @@ function suiteNames(text: string): string[] {
   const names = text.split(',');
   for (const name of names)
     if (!['tests', 'simulator', 'locks'].includes(name))
-      throw new InvalidArgumentError('choose of tests, simulator and locks');
+      throw new InvalidArgumentError('choose from tests, simulator and locks');
   return names;
 }
 

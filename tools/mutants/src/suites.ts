@@ -256,7 +256,7 @@ export class Tests implements Suite {
       if (failed === undefined || !REAL_TIME.test(project)) return failed;
       if ((await this.#runOnce(project, [failed.kill.file]))?.kill.title === failed.kill.title) return failed;
     }
-    throw new Error(`tests of ${project} fail now and then: the machine is too busy, or they are not sound`);
+    throw new Error(`tests of ${project} fail intermittently: the machine is too busy, or they are flaky`);
   }
 
   async #runOnce(project: string, tests: readonly string[]): Promise<Failed | undefined> {

@@ -169,7 +169,7 @@ describe('snapshots of three processes', function () {
       const file = path.join(folder, 'nonsense');
       writeFileSync(file, 'nonsense');
       const err =
-        `kvs: ${file} is not a readable backup: this is no snapshot of lol. Name a file of "snapshot save", or a ` +
+        `kvs: ${file} is not a readable backup: this is not a lol snapshot. Name a file of "snapshot save", or a ` +
         'file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd. Unpack it first if it is ' +
         'compressed\n';
       expect(await kvs('snapshot', 'info', file)).to.include({ code: 1, err });

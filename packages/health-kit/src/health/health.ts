@@ -85,7 +85,7 @@ export class Health implements Disposable {
   /** The readiness checks: this node knows a leader for each of its groups, and has caught up with that leader. */
   ready(): CheckResult[] {
     const checks: CheckResult[] = [
-      { name: 'shutdown', problem: this.#isDraining ? 'the server is about to end' : undefined },
+      { name: 'shutdown', problem: this.#isDraining ? 'the server is shutting down' : undefined },
       { name: 'started', problem: this.#startProblem() },
     ];
     const groups = new Map([...this.#watched].map(([id, watched]) => [id, checkGroup(id, watched)]));
@@ -124,7 +124,7 @@ function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup
     leader !== undefined
       ? undefined
       : membership.members.length === 0
-        ? 'the node waits to be added'
+        ? 'the node is waiting to be added'
         : 'no leader is known';
   const lagProblem = lag.problem(performance.now(), appliedIndex, commitIndex);
   const applyProblem = catchUp.isDone ? lagProblem : 'the node is not known to have what the leader had committed';

@@ -35,7 +35,7 @@ export async function probeHealth({
   return new Promise((resolve, reject) => {
     const fail = (error: unknown): void => {
       const reason = errorMessage(error);
-      reject(new UnavailableError(`${url} does not answer: ${reason}`, 'not_applied', error));
+      reject(new UnavailableError(`${url} does not respond: ${reason}`, 'not_applied', error));
     };
     const outgoing = request(
       `${url}/${endpoint}?verbose`,

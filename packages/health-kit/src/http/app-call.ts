@@ -118,7 +118,7 @@ async function authorize<R extends AppRequest, A>(
   // development server. The page cannot read the response, but a write would take effect. The browser marks such
   // requests, and they carry no token.
   if (role !== 'read' && isCrossOrigin(request) && request.headers['authorization'] === undefined)
-    throw new PermissionDeniedError('pages of other sites may change nothing here');
+    throw new PermissionDeniedError('cross-origin writes are not allowed');
   await options.authorize?.(role, request);
 }
 

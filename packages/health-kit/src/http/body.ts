@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { HttpError } from './route.js';
 
 function tooLarge(maxBytes: number): HttpError {
-  return new HttpError(413, maxBytes === 0 ? 'no body is taken here' : `the body is over ${maxBytes} bytes`);
+  return new HttpError(413, maxBytes === 0 ? 'this route accepts no body' : `the body is over ${maxBytes} bytes`);
 }
 
 /** The declared length of a request body, or `maxBytes` if there is none. @throws {HttpError} 413 */

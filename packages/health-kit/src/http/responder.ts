@@ -147,7 +147,7 @@ export class Responder {
     const timedOut = new Promise<never>((_resolve, reject) => {
       timer = setTimeout(() => {
         // Reject first: an abort listener may make the route respond at once.
-        reject(new HttpError(503, 'it takes too long'));
+        reject(new HttpError(503, 'the request timed out'));
         ended.abort();
       }, route.timeout ?? DEFAULT_ROUTE_TIMEOUT_MS);
     });

@@ -32,7 +32,7 @@ export class Router {
     for (const compiled of all) {
       const key = `${compiled.route.method} ${shape(compiled)}`;
       if (!compiled.route.path.startsWith('/') || known.has(key))
-        throw new InvalidArgumentError(`the route ${compiled.route.method} ${compiled.route.path} is there twice`);
+        throw new InvalidArgumentError(`the route ${compiled.route.method} ${compiled.route.path} is defined twice`);
       known.add(key);
     }
     this.#routes = all;
@@ -54,7 +54,7 @@ export class Router {
       .sort((a, b) => a.segments.filter(isParameter).length - b.segments.filter(isParameter).length);
     if (found === undefined) {
       const methods = new Set(matching.flatMap(({ route: r }) => (r.method === 'GET' ? ['GET', 'HEAD'] : [r.method])));
-      throw new HttpError(405, `${method} is not possible here`, { allow: [...methods].join(', ') });
+      throw new HttpError(405, `${method} is not allowed here`, { allow: [...methods].join(', ') });
     }
     const parameters: Record<string, string> = {};
     for (const [i, segment] of found.segments.entries())

@@ -162,7 +162,7 @@ export class HttpServer implements AsyncDisposable {
 
   /** Connections that begin from now on see these certificates. @throws {InvalidArgumentError} */
   renewTls(tls: HttpTls): void {
-    if (!('setSecureContext' in this.#server)) throw new InvalidArgumentError('this server speaks no TLS');
+    if (!('setSecureContext' in this.#server)) throw new InvalidArgumentError('this server does not use TLS');
     this.#server.setSecureContext(secureOptions(tls));
   }
 

@@ -21,7 +21,7 @@ export function parserFailure({ code }: NodeJS.ErrnoException, maxHeaderBytes: n
   if (code === 'HPE_HEADER_OVERFLOW') return new HttpError(431, `the URL and headers are over ${maxHeaderBytes} bytes`);
   if (code === 'HPE_CHUNK_EXTENSIONS_OVERFLOW') return new HttpError(413, 'the extensions of a chunk are too long');
   if (code === 'ERR_HTTP_REQUEST_TIMEOUT') return new HttpError(408, 'the request has not arrived in time');
-  return new HttpError(400, 'the request is no valid HTTP');
+  return new HttpError(400, 'the request is not valid HTTP');
 }
 
 /**

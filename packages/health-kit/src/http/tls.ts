@@ -22,7 +22,7 @@ const pem = (value: Pem): string | Buffer => (typeof value === 'string' ? value 
 /** @throws {InvalidArgumentError} if the certificates cannot be used. */
 export function secureOptions({ cert, key, ca, requireCertificate }: HttpTls): SecureContextOptions {
   if (requireCertificate === true && ca === undefined)
-    throw new InvalidArgumentError('callers cannot be asked for certificates without the authority that signs them');
+    throw new InvalidArgumentError('client certificates require the authority that signs them');
   const options: SecureContextOptions = {
     minVersion: 'TLSv1.2',
     cert: pem(cert),

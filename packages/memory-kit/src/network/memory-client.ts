@@ -38,7 +38,7 @@ export class MemoryClientTransport implements ClientTransport {
   async connect(address: string, options: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
     if (options.signal?.aborted === true) throw new AbortedError('not_applied', options.signal.reason);
     const server = this.#network.at(address);
-    if (server === undefined) throw new UnavailableError(`nobody listens at ${address}`, 'not_applied');
+    if (server === undefined) throw new UnavailableError(`nothing is listening at ${address}`, 'not_applied');
     return new MemoryClientConnection(this.#network, server);
   }
 }

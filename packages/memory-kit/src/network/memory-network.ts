@@ -127,7 +127,7 @@ export class MemoryNetwork implements Exchange {
   #dial(dialler: Endpoint, peer: NodeId, address: string, isCheck = false): void {
     const found = this.#nodes.get(address);
     if (found === undefined || this.#isCut(dialler, found)) {
-      dialler.refused(peer, `nobody answers at ${address}, where ${peer} ought to be`);
+      dialler.refused(peer, `no response at ${address}, the address of ${peer}`);
       return;
     }
     if (found.identity.cluster !== dialler.identity.cluster)
@@ -148,7 +148,7 @@ export class MemoryNetwork implements Exchange {
       if (former === undefined) continue;
       const known = knownOf(near, former.other(near), far);
       if (known === far) {
-        former.close('the node that the cluster knows has come');
+        former.close('the node that the cluster knows has connected');
         continue;
       }
       if (known !== undefined) {
@@ -159,7 +159,7 @@ export class MemoryNetwork implements Exchange {
         dialler.refused(peer, `${near.identity.node} is connected to a later start of ${far.identity.node}`);
         return;
       }
-      former.close('a later start of the node has taken its place');
+      former.close('replaced by a later start of the node');
     }
     new MemoryConnection(this.clock, dialler, found);
   }

@@ -103,7 +103,7 @@ export class MemorySnapshots implements SnapshotStore {
     const named = parseSnapshotTag(tag);
     if (named === undefined || !sameSnapshotOwner(named.owner, owner)) {
       this.#check();
-      throw new InvalidArgumentError(`${path} is not of ${snapshotOwnerPath(owner)}`);
+      throw new InvalidArgumentError(`${path} does not belong to ${snapshotOwnerPath(owner)}`);
     }
     await this.#step({ what: 'delete', path, bytes: 0 }, undefined, () => {
       if (this.#writers.has(path)) throw new InvalidArgumentError(`${path} is being written`);

@@ -236,6 +236,6 @@ function matchesRequest(response: ServiceResponse, request: ServiceRequest): boo
 }
 
 export function unexpectedResponse({ type }: AnyRequest): InternalError {
-  const what = type === 'invoke' ? 'a call of a service was answered' : `a node answered a call of type ${type}`;
-  return new InternalError(`${what} with something else`);
+  const what = type === 'invoke' ? 'a service call' : `a call of type ${type}`;
+  return new InternalError(`unexpected response to ${what}`);
 }

@@ -106,7 +106,7 @@ export class ServiceCalls {
   #acquireSlot(): () => void {
     const { maxWaiting } = this.#options;
     if (this.#waiting >= maxWaiting)
-      throw new OverloadedError(`${maxWaiting} calls that wait, and streams, of this client have not ended`);
+      throw new OverloadedError(`${maxWaiting} waiting calls and streams of this client are still open`);
     this.#waiting++;
     return () => {
       this.#waiting--;
@@ -216,7 +216,7 @@ export class ServiceCalls {
       const link = search.leader ?? search.standInFor(leaderMethod);
       if (link !== undefined) return link;
     }
-    throw new UnavailableError('the node that was found has gone again', 'not_applied');
+    throw new UnavailableError('the selected node has disconnected', 'not_applied');
   }
 
   #pause(delay: number, signal: AbortSignal | undefined): Promise<void> {

@@ -148,7 +148,7 @@ export class Link implements AttemptLink {
     return this.#trackStream(() => {
       const responses = this.#connection.duplex?.(request, messages, this.#withCredential(options));
       if (responses !== undefined) return responses;
-      const reason = 'the transport of this client has no calls that stream both ways';
+      const reason = 'the transport of this client does not support duplex calls';
       throw new MethodNotFoundError(request.service, request.method, reason);
     });
   }

@@ -346,7 +346,7 @@ export class FakeCluster implements ClientTransport {
         }
         this.dialing--;
         if (node?.listening === true) resolve(new FakeConnection(node));
-        else reject(new UnavailableError(`nobody listens at ${address}`, 'not_applied'));
+        else reject(new UnavailableError(`nothing is listening at ${address}`, 'not_applied'));
       });
     });
   }
@@ -374,7 +374,7 @@ export class FakeCluster implements ClientTransport {
     if (verdict.type === 'apply') this.applied.push(text(entry.payload));
     const applied = this.sessions.settle(entry, verdict, payload(`${address} answers ${text(entry.payload)}`));
     if (applied instanceof RaftError) throw applied;
-    if (applied === undefined) throw new Error('nobody asks for this');
+    if (applied === undefined) throw new Error('the entry has no result');
     if (request.type === 'session') {
       const { sessionTtl: ttl, sessionWindow: window } = this.settings;
       return { type: 'session', session: request.operation === 'open' ? index : request.session, index, ttl, window };

@@ -153,7 +153,7 @@ export class Consensus {
     const s = this.#s;
     s.emitConfiguration();
     s.emitState();
-    invariant(s.commitIndex <= s.log.lastIndex, 'what was committed is not in the log');
+    invariant(s.commitIndex <= s.log.lastIndex, 'the commit index is beyond the end of the log');
     if (s.commitIndex > s.snapshot.index) s.emit({ type: 'commit', index: s.commitIndex });
     if (s.isOldCopy) s.stop(refusalOf(s), s.appliedIndex);
     else if (s.isAlone) s.electionAt = s.now;

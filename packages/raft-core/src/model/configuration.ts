@@ -136,7 +136,7 @@ export function validateConfiguration(configuration: Configuration): Configurati
   if (removed.length > MAX_REMOVED) fail(`it remembers more than ${MAX_REMOVED} removed members`);
   for (const id of removed) if (addresses.has(memberId(id))) fail(`${id} is a member, and was removed`);
   if (!Number.isSafeInteger(configuration.clusterVersion) || configuration.clusterVersion < 1)
-    fail('clusterVersion is no positive integer');
+    fail('clusterVersion is not a positive integer');
   checkGroupSettings(configuration.settings ?? {});
   return configuration;
 }
@@ -145,7 +145,7 @@ export function validateConfiguration(configuration: Configuration): Configurati
 export function checkPriority({ id, priority }: Member): void {
   if (priority === undefined) return;
   if (!Number.isSafeInteger(priority) || priority < 0 || priority > MAX_PRIORITY)
-    throw new InvalidArgumentError(`the priority of ${id} must be a whole number from 0 to ${MAX_PRIORITY}`);
+    throw new InvalidArgumentError(`the priority of ${id} must be an integer from 0 to ${MAX_PRIORITY}`);
 }
 
 function plainMember({ id, address, store, priority }: Member): Member {
@@ -181,13 +181,13 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
     const parsed = value as Record<string, unknown>;
     const list = (name: string): Member[] => {
       const members = parsed[name];
-      if (!Array.isArray(members)) throw new TypeError(`${name} is no list`);
+      if (!Array.isArray(members)) throw new TypeError(`${name} is not a list`);
       return members.map((m: Member) => plainMember(m));
     };
     const { removed, settings } = parsed;
-    if (removed !== undefined && !Array.isArray(removed)) throw new TypeError('removed is no list');
+    if (removed !== undefined && !Array.isArray(removed)) throw new TypeError('removed is not a list');
     if (settings !== undefined && (typeof settings !== 'object' || settings === null || Array.isArray(settings)))
-      throw new TypeError('settings is no object');
+      throw new TypeError('settings is not an object');
     const plain: Configuration = {
       clusterVersion: parsed['clusterVersion'] as number,
       voters: list('voters'),

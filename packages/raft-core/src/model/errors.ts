@@ -346,7 +346,7 @@ export class PermissionDeniedError extends RaftError {
 /** The configuration is not the one that the change expected. Read it again. */
 export class ConfigurationChangedError extends RaftError {
   constructor(expected: number, index: number) {
-    super('CONFIGURATION_CHANGED', `the configuration is that of index ${index}, not of ${expected}: look again`);
+    super('CONFIGURATION_CHANGED', `the configuration is that of index ${index}, not of ${expected}: read it again`);
   }
 }
 

@@ -149,7 +149,7 @@ class Draft {
         const { store, ...rest } = requireMember(this.#listOf(id), id);
         if (store === undefined)
           throw new InvalidArgumentError(
-            `${id} is bound to no data directory: start it, and promote it where it is to vote`,
+            `${id} is bound to no data directory: start it, and promote it if it should vote`,
           );
         this.renewed.set(id, store);
         this.#set(rest);
@@ -176,7 +176,7 @@ class Draft {
 export function goalOf(configuration: Configuration, changes: readonly ConfigurationChange[]): MembershipGoal {
   if (isJoint(configuration)) throw new InvalidArgumentError('the configuration is joint: a change is under way');
   const [first] = changes;
-  if (first === undefined) throw new InvalidArgumentError('no change is asked for');
+  if (first === undefined) throw new InvalidArgumentError('no change was requested');
   if (first.type === 'settings' || first.type === 'clusterVersion') {
     if (changes.length > 1) throw new InvalidArgumentError(`${first.type} cannot be combined with other changes`);
     const ignoresAbsent = first.type === 'clusterVersion' && first.ignoresAbsent;
@@ -199,7 +199,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   };
   if (goal.voters.length === 0) throw new InvalidArgumentError('no voter would be left');
   if (configuration.voters.every(({ id }) => draft.renewed.has(id)))
-    throw new InvalidArgumentError('every voter would lose its data directory: nobody would be left who has the data');
+    throw new InvalidArgumentError('every voter would lose its data directory: no copy of the data would remain');
   validateConfiguration(goal);
   checkReplicas(configuration, goal);
   checkAddresses(configuration, goal, changes);
@@ -210,7 +210,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
       `there would be more than ${MAX_MEMBERS} members, with those that leave: change fewer at once`,
     );
   if (draft.renewed.size === 0 && sameMembership(configuration, goal))
-    throw new InvalidArgumentError('the membership is as asked for already');
+    throw new InvalidArgumentError('the membership is already as requested');
   return { configuration: goal, renewed: draft.renewed };
 }
 
@@ -257,7 +257,7 @@ function applyAgreementChange(configuration: Configuration, change: AgreementCha
   if (change.type === 'clusterVersion') {
     const { version } = change;
     if (!Number.isSafeInteger(version) || version < 1)
-      throw new InvalidArgumentError(`a cluster version must be a whole number above 0, not ${version}`);
+      throw new InvalidArgumentError(`a cluster version must be an integer above 0, not ${version}`);
     if (version < clusterVersion)
       throw new InvalidArgumentError(`the cluster has version ${clusterVersion}: there is no way back to ${version}`);
     return { ...configuration, clusterVersion: version };

@@ -101,8 +101,8 @@ export function decodeNotes(bytes: Uint8Array | undefined): Notes {
     if (typeof seated !== 'boolean' || typeof late !== 'boolean' || !starts.every(([, at]) => Number.isSafeInteger(at)))
       throw new TypeError('a part is of the wrong type');
     if (diverged !== undefined && ![0, 1, 2, 3].every((i) => Number.isSafeInteger(diverged[i])))
-      throw new TypeError('an index is no integer');
-    if (copiedAt !== undefined && !Number.isSafeInteger(copiedAt)) throw new TypeError('an index is no integer');
+      throw new TypeError('an index is not an integer');
+    if (copiedAt !== undefined && !Number.isSafeInteger(copiedAt)) throw new TypeError('an index is not an integer');
     const withHistory = new Set(starts.filter(([, , flag]) => flag === WITH_HISTORY).map(([store]) => storeId(store)));
     return {
       seated,

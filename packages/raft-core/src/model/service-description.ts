@@ -42,13 +42,13 @@ export function checkServices(services: readonly ServiceDescription[]): void {
   const names = new Set<string>();
   for (const { name, methods, duplex = {} } of services) {
     if (!NAME.test(name) || name.length > MAX_SERVICE_NAME)
-      throw new InvalidArgumentError(`${JSON.stringify(name)} is no name of a service: expected package.Service`);
+      throw new InvalidArgumentError(`${JSON.stringify(name)} is not a service name: expected package.Service`);
     if (RESERVED.test(name)) throw new InvalidArgumentError(`the name of service ${name} is reserved`);
     if (names.has(name)) throw new InvalidArgumentError(`service ${name} is mounted twice`);
     names.add(name);
     for (const method of [...Object.keys(methods), ...Object.keys(duplex)])
       if (!METHOD.test(method) || method.length > MAX_SERVICE_NAME)
-        throw new InvalidArgumentError(`${JSON.stringify(method)} is no name of a method of ${name}`);
+        throw new InvalidArgumentError(`${JSON.stringify(method)} is not a valid method name for ${name}`);
     const duplicate = Object.keys(duplex).find((method) => Object.hasOwn(methods, method));
     if (duplicate !== undefined) throw new InvalidArgumentError(`${name} has two methods ${duplicate}`);
   }

@@ -50,7 +50,7 @@ export function checkSettingValue(name: string, definition: SettingDefinition, v
     case 'number': {
       const { min, max, whole = false } = definition;
       const isNumber = whole ? Number.isSafeInteger(value) : typeof value === 'number' && !Number.isNaN(value);
-      const number = whole ? 'a whole number' : 'a number';
+      const number = whole ? 'an integer' : 'a number';
       if (isNumber && Number(value) >= min && Number(value) <= max) return;
       must(max >= FINITE ? `${number} of at least ${min}` : `${number} from ${min} to ${max}`);
     }

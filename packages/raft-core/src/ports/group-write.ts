@@ -33,7 +33,7 @@ export function planGroupWrite(before: StoredGroup | undefined, write: GroupWrit
   let lastIndex = before.lastIndex;
   const { truncateFrom, entries, compactTo } = write;
   if (truncateFrom !== undefined) {
-    if (truncateFrom <= (before.commitIndex ?? 0)) refuse(write, `entry ${truncateFrom} is committed, and stays`);
+    if (truncateFrom <= (before.commitIndex ?? 0)) refuse(write, `entry ${truncateFrom} is already committed`);
     if (!isIndex(truncateFrom) || truncateFrom <= base || truncateFrom > lastIndex + 1) {
       refuse(write, `truncateFrom ${truncateFrom} is not within ${base + 1}..${lastIndex + 1}`);
     }
@@ -89,7 +89,7 @@ export function checkTermOrder(before: number, write: GroupWrite): void {
 }
 
 function checkHardState(write: GroupWrite, before: HardState, next: HardState): void {
-  if (!isIndex(next.term)) refuse(write, `term ${next.term} is no safe integer`);
+  if (!isIndex(next.term)) refuse(write, `term ${next.term} is not a safe integer`);
   if (next.term < before.term) refuse(write, `term ${next.term} is below ${before.term}`);
   if (next.term === before.term && before.votedFor !== undefined && next.votedFor !== before.votedFor) {
     refuse(write, `the vote of term ${next.term} belongs to ${before.votedFor}, not to ${String(next.votedFor)}`);

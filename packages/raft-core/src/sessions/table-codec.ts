@@ -114,7 +114,7 @@ export function* decodeSessions(pieces: readonly Uint8Array[]): Generator<Stored
     active = session.state.active;
     yield session;
   }
-  if (reader.remaining > 0) throw new CorruptionError('the session table of a snapshot goes on behind its end');
+  if (reader.remaining > 0) throw new CorruptionError('the session table of a snapshot has trailing bytes');
 }
 
 function decodeSession(reader: PieceReader): StoredSession {

@@ -348,9 +348,9 @@ describe('membership', () => {
     expect(add('d', 'voter', '')).to.match(/address/);
     expect(add('d', 'voter', 'x'.repeat(513))).to.match(/address/);
     for (const priority of [-1, 0.5, NaN, 1_000_001, Infinity])
-      expect(refused({ type: 'prioritize', id: nodeId('a'), priority })).to.match(/whole number/);
+      expect(refused({ type: 'prioritize', id: nodeId('a'), priority })).to.match(/an integer/);
     expect(refused({ type: 'renew', id: nodeId('a') })).to.match(/bound to no data directory/);
-    expect(refused({ type: 'move', id: nodeId('a'), address: 'mem:a' })).to.match(/as asked for already/);
+    expect(refused({ type: 'move', id: nodeId('a'), address: 'mem:a' })).to.match(/already as requested/);
   });
 });
 

@@ -102,17 +102,17 @@ describe('settings', () => {
 
   const refused: Record<string, [string, SettingValue, RegExp]> = {
     'a name that is not known': ['consensus.nothing', 1, /no setting "consensus.nothing"/],
-    'a name of every object': ['consensus.constructor', 1, /no setting/],
+    'an inherited property name': ['consensus.constructor', 1, /no setting/],
     'a name without its part': ['heartbeatInterval', 1, /no setting/],
     'the promise of voters, which is fixed for the cluster (rule 9)': ['consensus.electionTimeoutMin', 2_000, /fixed/],
-    'what is built in when a group starts': ['consensus.logCacheBytes', 1, /fixed/],
-    'a bound beyond what there may be': ['limits.maxEntryBytes', 34 * 1024 * 1024, /from 1 to/],
-    'half a call': ['limits.maxPendingWrites', 1.5, /a whole number of at least 1/],
-    'a word that is none': ['compaction.method', 'guess', /copy or fold/],
-    'a number in place of a switch': ['group.leases', 1, /takes a boolean/],
-    'a setting of the group that there is not': ['group.nothing', true, /no setting/],
+    'a setting that is fixed at the start': ['consensus.logCacheBytes', 1, /fixed/],
+    'a limit above its maximum': ['limits.maxEntryBytes', 34 * 1024 * 1024, /from 1 to/],
+    'a fractional count': ['limits.maxPendingWrites', 1.5, /an integer of at least 1/],
+    'an unknown choice': ['compaction.method', 'guess', /copy or fold/],
+    'a number instead of a boolean': ['group.leases', 1, /takes a boolean/],
+    'an unknown group setting': ['group.nothing', true, /no setting/],
     'another type': ['consensus.heartbeatInterval', '50', /takes a number/],
-    'a number in place of a word': ['compaction.method', 1, /takes a string/],
+    'a number instead of a string': ['compaction.method', 1, /takes a string/],
   };
   for (const [what, [name, value, message]] of Object.entries(refused))
     it(`refuses ${what}`, () => {

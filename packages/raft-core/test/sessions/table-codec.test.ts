@@ -55,7 +55,7 @@ describe('a session table as bytes', () => {
     const bytes = bytesOf(table());
     for (let length = 1; length < bytes.length; length++)
       expect(() => [...decodeSessions([bytes.subarray(0, length)])], String(length)).to.throw(CorruptionError);
-    expect(() => [...decodeSessions([bytes, Uint8Array.of(0)])]).to.throw(CorruptionError, /behind its end/);
+    expect(() => [...decodeSessions([bytes, Uint8Array.of(0)])]).to.throw(CorruptionError, /trailing bytes/);
   });
 
   it('that contradicts itself is damaged', () => {

@@ -7,7 +7,7 @@ export const HOST_METRICS = {
     help: 'Always 1. The labels name the node and its cluster.',
     labels: ['node', 'cluster'],
   }),
-  groups: gauge({ name: 'lol_raft_groups', help: 'Groups of the host, with failed ones.' }),
+  groups: gauge({ name: 'lol_raft_groups', help: 'Groups of the host, including failed ones.' }),
   connectionsRefused: counter({
     name: 'lol_raft_connections_refused_total',
     help: 'Connections that were refused, and dials that failed.',

@@ -24,13 +24,13 @@ export const PEER_METRICS = {
   inflightMessages: gauge({
     name: 'lol_raft_peer_inflight_messages',
     unit: 'messages',
-    help: 'Unanswered messages with entries to the peer. Leader only.',
+    help: 'Unacknowledged messages with entries to the peer. Leader only.',
     labels: groupLabels,
   }),
   inflightBytes: gauge({
     name: 'lol_raft_peer_inflight_bytes',
     unit: 'bytes',
-    help: 'Bytes of unanswered entries to the peer. Leader only.',
+    help: 'Bytes of unacknowledged entries to the peer. Leader only.',
     labels: groupLabels,
   }),
   lastContact: gauge({

@@ -53,7 +53,7 @@ export class MetricsService implements Disposable {
   constructor(host: RaftHost, options: MetricsServiceOptions = {}) {
     const { metrics, sources = [], maxWatchers = DEFAULT_MAX_WATCHERS, clock = systemClock() } = options;
     if (!Number.isSafeInteger(maxWatchers) || maxWatchers < 1)
-      throw new InvalidArgumentError(`maxWatchers must be a whole number above 0, not ${maxWatchers}`);
+      throw new InvalidArgumentError(`maxWatchers must be an integer above 0, not ${maxWatchers}`);
     this.#host = host;
     this.#isOwn = metrics === undefined;
     this.#counted = metrics ?? new CountedMetrics(host);
@@ -128,7 +128,7 @@ export class MetricsService implements Disposable {
 function catalogueOf(sources: readonly MetricSource[]): readonly MetricDescription[] {
   const byName = new Map<string, MetricDescription>();
   for (const metric of sources.flatMap(({ metrics }) => metrics)) {
-    if (byName.has(metric.name)) throw new InvalidArgumentError(`there are two metrics of the name ${metric.name}`);
+    if (byName.has(metric.name)) throw new InvalidArgumentError(`there are two metrics named ${metric.name}`);
     byName.set(metric.name, metric);
   }
   return [...byName.values()];

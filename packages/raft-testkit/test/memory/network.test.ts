@@ -92,7 +92,7 @@ describe('MemoryNetwork', () => {
     expect(a.events).to.deep.equal([
       'up b.1',
       'down b.1: the link was cut',
-      'refused: nobody answers at mem:b, where b ought to be',
+      'refused: no response at mem:b, the address of b',
       'up b.1',
     ]);
     expect(b.events).to.deep.equal(['up a.1', 'down a.1: the link was cut', 'up a.1']);

@@ -57,7 +57,7 @@ export interface FrameHeader {
 
 /** @throws {InvalidArgumentError} if this type is not allowed in this class. */
 export function checkClass(type: FrameType, cls: FrameClass): void {
-  if (!CLASSES_OF[type].includes(cls)) throw new InvalidArgumentError(`a ${type} message does not travel as ${cls}`);
+  if (!CLASSES_OF[type].includes(cls)) throw new InvalidArgumentError(`a ${type} message cannot be sent as ${cls}`);
 }
 
 export function writeFrameHeader(view: DataView, offset: number, header: FrameHeader): void {
@@ -75,7 +75,7 @@ export function writeFrameHeader(view: DataView, offset: number, header: FrameHe
  */
 export function readFrameHeader(view: DataView, offset: number): FrameHeader {
   const left = view.byteLength - offset;
-  if (left < FRAME_HEADER_BYTES) throw new ProtocolError(`a frame ends within a header, ${left} bytes after its begin`);
+  if (left < FRAME_HEADER_BYTES) throw new ProtocolError(`a frame ends within a header, ${left} bytes after its start`);
   const version = view.getUint8(offset);
   if (version !== FRAME_VERSION) throw new ProtocolError(`a frame has version ${version}, expected ${FRAME_VERSION}`);
   const type = TYPES[view.getUint8(offset + 1) - 1];

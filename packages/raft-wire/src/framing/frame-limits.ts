@@ -33,7 +33,7 @@ export function frameLimits(limits: Partial<FrameLimits> = {}): FrameLimits {
   const check = (name: keyof FrameLimits, min: number, max: number): void => {
     const value = merged[name];
     if (!Number.isSafeInteger(value) || value < min || value > max) {
-      throw new InvalidArgumentError(`${name} is ${value}, expected a whole number from ${min} to ${max}`);
+      throw new InvalidArgumentError(`${name} is ${value}, expected an integer from ${min} to ${max}`);
     }
   };
   check('maxFrameBytes', MIN_FRAME_BYTES, MAX_UINT32);

@@ -103,7 +103,7 @@ export class FrameReader {
       partial = new PartialMessage(type, total);
       this.#partial.set(header.class, partial);
     }
-    if (partial === undefined) throw new ProtocolError(`a ${header.class} message goes on that has not begun`);
+    if (partial === undefined) throw new ProtocolError(`a ${header.class} message continues but has not begun`);
     if (partial.type !== type || partial.total !== total) {
       throw new ProtocolError(`a ${header.class} message changes its type or size between its pieces`);
     }

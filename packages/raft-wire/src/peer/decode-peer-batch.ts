@@ -170,7 +170,7 @@ function appendRequest(m: proto.AppendRequest.$Properties): AppendRequest {
   if (packed.length === 0) return { type: 'append', term, prevIndex, prevTerm, commit, entries: undefined, ...seat };
   // Every entry has a header, so the byte length is an upper bound on the entry count.
   if (prevIndex + packed.length > Number.MAX_SAFE_INTEGER)
-    throw new ProtocolError('entries go on above index 2^53 - 1');
+    throw new ProtocolError('entries extend above index 2^53 - 1');
   const entries = EntryBatch.decode(prevIndex + 1, ownBytes(packed));
   if (entries.term(entries.firstIndex) < prevTerm)
     throw new ProtocolError('an entry has a lower term than the one before it');

@@ -88,7 +88,7 @@ function snapshotFromProto(m: proto.SnapshotStatus.$Properties | null | undefine
   if (!m) return NO_SNAPSHOT;
   const { size, activity, received, total } = scalars(m);
   const failure = typeof m.failure === 'string' ? bounded('a failure', m.failure, MAX_FAILURE_BYTES) : undefined;
-  return { size, activity: present('what is done', ACTIVITIES.nameOf(activity)), received, total, failure };
+  return { size, activity: present('the activity', ACTIVITIES.nameOf(activity)), received, total, failure };
 }
 
 function peerToProto({

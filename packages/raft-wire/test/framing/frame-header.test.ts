@@ -65,8 +65,8 @@ describe('frame header', () => {
     'of type 0': [frame((v) => v.setUint8(1, 0)), /unknown type 0/],
     'of an unknown type': [frame((v) => v.setUint8(1, 6)), /unknown type 6/],
     'of an unknown class': [frame((v) => v.setUint8(2, 4)), /class 4/],
-    'of a class that is none of its type': [frame((v) => v.setUint8(2, 2)), /class 2/],
-    'of background that is no peer message': [
+    'of a class that its type does not allow': [frame((v) => v.setUint8(2, 2)), /class 2/],
+    'of the background class without a peer message': [
       frame((v) => {
         v.setUint8(1, 4);
         v.setUint8(2, 3);
@@ -75,7 +75,7 @@ describe('frame header', () => {
     ],
     'with an unknown flag': [frame((v) => v.setUint8(3, 4)), /flags 4/],
     'of an empty piece': [frame((v) => v.setUint32(4, 0, true)), /empty piece/],
-    'of a piece that is not all there': [frame((v) => v.setUint32(4, 6, true)), /has 5 bytes of a piece of 6/],
+    'of a piece that is truncated': [frame((v) => v.setUint32(4, 6, true)), /has 5 bytes of a piece of 6/],
     'of a piece larger than its message': [frame((v) => v.setUint32(8, 4, true)), /of a message of 4/],
   };
   for (const [what, [view, message]] of Object.entries(refused)) {
@@ -95,7 +95,7 @@ describe('frame limits', () => {
       { maxQueuedBytes: '5' as never },
     ];
     for (const limits of bad)
-      expect(() => frameLimits(limits)).to.throw(InvalidArgumentError, /expected a whole number/);
+      expect(() => frameLimits(limits)).to.throw(InvalidArgumentError, /expected an integer/);
   });
 
   it('let a value of 32 MiB through by default', () => {

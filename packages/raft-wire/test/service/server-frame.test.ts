@@ -150,16 +150,16 @@ describe('server frames', function () {
       'an index of 2^53': [delimited(1, [...number(1, 1), ...delimited(3, number(1, 2n ** 53n))]), /2\^53/],
       'a status without role': [changed(...number(5, 0)), /role is missing or not known/],
       'an unknown role': [changed(...number(5, 9)), /role is missing or not known/],
-      'a leader that is no node': [changed(...delimited(7, '/')), /node id/],
-      'a phi that is no number': [changed(0x89, 0x01, ...nan), /phi is NaN/],
+      'a leader with an invalid id': [changed(...delimited(7, '/')), /node id/],
+      'a phi that is NaN': [changed(0x89, 0x01, ...nan), /phi is NaN/],
       'a negative phi': [changed(0x89, 0x01, ...minusOne), /phi is -1/],
       'a long failure': [changed(...delimited(19, 'x'.repeat(4097))), /over the limit/],
       'a long address': [changed(...delimited(8, 'x'.repeat(1537))), /over the limit/],
       'a peer without id': [changed(...delimited(18, [])), /node id/],
       'a peer of an unknown role': [changed(...peer(...number(3, 3))), /role of a peer/],
       'a replication in an unknown state': [changed(...peer(...delimited(5, number(1, 7)))), /state of a replication/],
-      'a snapshot of unknown activity': [changed(...delimited(20, number(2, 6))), /what is done/],
-      'a snapshot without activity': [changed(...delimited(20, number(1, 6))), /what is done/],
+      'a snapshot of unknown activity': [changed(...delimited(20, number(2, 6))), /the activity/],
+      'a snapshot without activity': [changed(...delimited(20, number(1, 6))), /the activity/],
       'a long failure to take a snapshot': [
         changed(...delimited(20, [...number(2, 1), ...delimited(5, 'x'.repeat(4097))])),
         /over the limit/,
@@ -170,7 +170,7 @@ describe('server frames', function () {
         changed(...delimited(21, delimited(4, [...delimited(1, 'n2'), ...number(3, 5)]))),
         /role of a member/,
       ],
-      'a member whose store is none': [
+      'a member with an invalid store': [
         changed(...delimited(21, delimited(4, [...delimited(1, 'n2'), ...number(3, 1), ...delimited(4, 'x')]))),
         /store id/,
       ],
@@ -178,7 +178,7 @@ describe('server frames', function () {
         changed(...delimited(21, delimited(4, [...delimited(1, 'n2'), ...number(3, 1), ...number(5, 1_000_001)]))),
         /priority/,
       ],
-      'one that catches up, without id': [changed(...delimited(21, delimited(5, number(2, 1)))), /node id/],
+      'a catching-up member without id': [changed(...delimited(21, delimited(5, number(2, 1)))), /node id/],
       'more than 1,024 members': [
         changed(
           ...delimited(
@@ -226,7 +226,7 @@ describe('server frames', function () {
     slab.set(frame);
     const [received] = decodeServerFrame(slab.subarray(0, frame.length));
     slab.fill(0);
-    if (received?.type !== 'reply' || received.response.type !== 'query') throw new Error('no answer');
+    if (received?.type !== 'reply' || received.response.type !== 'query') throw new Error('no response');
     expect(received.response.value).to.deep.equal(value);
     expect(Object.getPrototypeOf(received.response.value)).to.equal(Uint8Array.prototype);
   });

@@ -136,7 +136,7 @@ describe('health', () => {
     const health = new Health();
     health.attach(host, barrier);
     const problem = health.ready().find(({ name }) => name === 'group/main/leader')?.problem;
-    expect(problem).to.equal('the node waits to be added');
+    expect(problem).to.equal('the node is waiting to be added');
     expect(failed(health.live())).to.deep.equal([]);
   });
 
@@ -171,7 +171,7 @@ describe('health', () => {
     const [status, text] = await get('/readyz');
     expect(status).to.equal(503);
     expect(text).to.match(
-      /^\[-\]shutdown failed: the server is about to end\n\[\+\]started ok\n[^]*readyz check failed\n$/,
+      /^\[-\]shutdown failed: the server is shutting down\n\[\+\]started ok\n[^]*readyz check failed\n$/,
     );
     const asked = await probeHealth({ url: http.url, endpoint: 'readyz', timeout: 10_000 });
     expect(asked).to.deep.equal({ isPassed: false, report: text });

@@ -24,7 +24,7 @@ export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'tra
     if (l === undefined) throw new NotLeaderError(s.leaderElsewhere);
     if (l.transfer !== undefined) throw new ChangeInProgressError('leadership is being handed over already');
     const target = input.target ?? bestVoter(s, l)?.id;
-    if (target === undefined) throw new TransferFailedError('no other voter is reached that could lead');
+    if (target === undefined) throw new TransferFailedError('no other voter that could lead is reachable');
     if (target === s.identity.node) throw new InvalidArgumentError(`${target} leads already`);
     if (!s.configuration.voters.some((m) => m.id === target))
       throw new InvalidArgumentError(`${target} is not a voter, and cannot lead`);

@@ -47,7 +47,7 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
     checkNewVoters(s, goal.configuration);
     if (!input.force) checkQuorumPossible(s, l, goal);
     // The configuration is committed and not joint, so the old change ends as it would at a change of leader.
-    failChange(s, l, new AbortedError('unknown', 'another change has taken its place'));
+    failChange(s, l, new AbortedError('unknown', 'superseded by another change'));
     l.change = {
       id: input.id,
       goal,

@@ -269,7 +269,7 @@ function onRejected(
     s.emit({
       type: 'peerFault',
       peer: from,
-      why: `refused entry ${m.prevIndex} with the hint ${m.hintIndex} behind it`,
+      why: `refused entry ${m.prevIndex} with the hint ${m.hintIndex} beyond it`,
     });
   }
   const guess = s.log.lastIndexWithTermAtMost(Math.min(m.hintIndex, m.prevIndex - 1), m.hintTerm);

@@ -62,7 +62,7 @@ async function invoke(
 ): Promise<Uint8Array> {
   const request = { type: 'invoke', service: INIT_SERVICE, method, payload: new TextEncoder().encode(text) } as const;
   const response = await connection.call(request, options);
-  if (response.type !== 'invoke') throw new ProtocolError(`a node gave another response than that of ${method}`);
+  if (response.type !== 'invoke') throw new ProtocolError(`unexpected response to ${method}`);
   return response.value;
 }
 

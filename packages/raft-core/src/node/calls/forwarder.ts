@@ -129,7 +129,7 @@ export class Forwarder {
       const credential = origin?.credential ?? options.credential;
       const response = await this.#call(leader, request, { signal, timeout, credential }, origin);
       if (response.type !== request.type)
-        throw new InternalError(`${leader.address} answered a ${request.type} with something else`);
+        throw new InternalError(`unexpected response to a ${request.type} from ${leader.address}`);
       return response as ResponseTo<R>;
     } finally {
       this.#bytes -= bytes;

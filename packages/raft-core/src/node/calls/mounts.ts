@@ -36,7 +36,7 @@ export class Mounts {
     checkServices(services);
     for (const { name, maxCalls = DEFAULT_MAX_CALLS } of services)
       if (!Number.isSafeInteger(maxCalls) || maxCalls < 1)
-        throw new InvalidArgumentError(`maxCalls of ${name} must be a whole number above 0, not ${maxCalls}`);
+        throw new InvalidArgumentError(`maxCalls of ${name} must be an integer above 0, not ${maxCalls}`);
     this.services = services;
     this.#forwarder = forwarder;
   }

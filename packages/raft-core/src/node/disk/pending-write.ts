@@ -83,7 +83,7 @@ export class PendingWrite {
     const { record } = next.#housekeeping;
     invariant(
       this.open && (record === undefined || this.#housekeeping.record === undefined),
-      'writes that cannot join',
+      'the writes cannot be merged',
     );
     this.#last = Math.max(this.#last, next.#last);
     this.#hardState = next.#hardState ?? this.#hardState;

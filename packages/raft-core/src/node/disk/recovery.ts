@@ -28,7 +28,7 @@ export async function recoverConsensus(
   const { group, snapshot, firstIndex, lastIndex } = stored;
   if (firstIndex > snapshot.index + 1)
     throw new CorruptionError(
-      `group ${group}: the log begins at ${firstIndex}, after a gap behind the snapshot at ${snapshot.index}`,
+      `group ${group}: the log begins at ${firstIndex}, leaving a gap after the snapshot at ${snapshot.index}`,
     );
   const base = firstIndex <= snapshot.index ? await oldestKept(storage, stored) : undefined;
   if ((stored.commitIndex ?? 0) > lastIndex)

@@ -447,15 +447,15 @@ function refuseSequence({ session = 0, sequence = 0, window, acknowledge }: Writ
       : new InvalidArgumentError('a sequence and a window belong to a session');
   if (acknowledge === 'commit')
     return new InvalidArgumentError('a write of a session is acknowledged when it is applied, not before');
-  if (!isIntegerAtLeast(sequence, 1)) return new InvalidArgumentError('sequence must be a whole number from 1 on');
+  if (!isIntegerAtLeast(sequence, 1)) return new InvalidArgumentError('sequence must be an integer of at least 1');
   if (window === undefined || (isIntegerAtLeast(window, 1) && window <= MAX_WINDOW && window <= sequence))
     return undefined;
-  return new InvalidArgumentError(`window must be a whole number from 1 to ${MAX_WINDOW}, and not above the sequence`);
+  return new InvalidArgumentError(`window must be an integer from 1 to ${MAX_WINDOW}, and not above the sequence`);
 }
 
 function refuseSession(operation: SessionOperation, session: number, acknowledged: number): RaftError | undefined {
   if (operation === 'open' ? session !== 0 : !isIntegerAtLeast(session, 1))
-    return new InvalidArgumentError('session must be the number of a session, and 0 where one is opened');
+    return new InvalidArgumentError('session must be the number of a session, or 0 to open one');
   return isIntegerAtLeast(acknowledged, 0)
     ? undefined
     : new InvalidArgumentError('acknowledged must be a sequence number, or 0');

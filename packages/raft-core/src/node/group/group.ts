@@ -220,7 +220,7 @@ export class RaftGroup {
     const changes = settingChanges(this.#settings, wanted);
     if (changes.scope === 'node') {
       if (options.expected !== undefined)
-        throw new InvalidArgumentError('settings of the node depend on no configuration: leave out what is expected');
+        throw new InvalidArgumentError('settings of the node do not depend on a configuration: omit "expected"');
       this.#tuneNode(changes);
     } else await this.changeConfiguration([{ type: 'settings', settings: changes.settings }], options);
     return this.getConfig();

@@ -177,7 +177,7 @@ export class SnapshotCreator {
       );
     if (!this.#knowsMembers)
       return Promise.reject(
-        new UnavailableError('this node has joined and does not know the members yet: ask another one', 'not_applied'),
+        new UnavailableError('this node has joined and does not know the members yet: try another node', 'not_applied'),
       );
     if (this.#waiters.length >= MAX_WAITERS)
       return Promise.reject(new OverloadedError('too many callers wait for a snapshot'));

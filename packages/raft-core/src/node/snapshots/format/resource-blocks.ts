@@ -128,7 +128,7 @@ export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGener
 
 function checkMagic(found: Uint8Array): void {
   const name = MAGIC.length - 1;
-  for (let i = 0; i < name; i++) if (found[i] !== MAGIC[i]) throw new CorruptionError('this is no snapshot of lol');
+  for (let i = 0; i < name; i++) if (found[i] !== MAGIC[i]) throw new CorruptionError('this is not a lol snapshot');
   const version = found[name] ?? 0;
   if (version === 0) throw new CorruptionError('a snapshot has no version');
   if (version > SNAPSHOT_VERSION)

@@ -59,11 +59,11 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
     const parsed = JSON.parse(UTF8.decode(bytes)) as Record<string, unknown>;
     const number = (name: string): number => {
       const value = parsed[name];
-      if (!Number.isSafeInteger(value) || (value as number) < 0) throw new TypeError(`${name} is no index`);
+      if (!Number.isSafeInteger(value) || (value as number) < 0) throw new TypeError(`${name} is not an index`);
       return value as number;
     };
     const { results } = parsed;
-    if (results !== undefined && !isStoredResults(results)) throw new TypeError('results are no four integers');
+    if (results !== undefined && !isStoredResults(results)) throw new TypeError('results are not four integers');
     return {
       cluster: clusterId(parsed['cluster'] as string),
       group: groupId(parsed['group'] as string),
@@ -177,7 +177,7 @@ async function* readState(blocks: AsyncGenerator<Block, void, undefined>): Async
     } else if (kind !== BlockKind.End) {
       throw new CorruptionError('the blocks of a snapshot are out of order');
     } else if (payload.length !== 8 || readU64(new DataView(payload.buffer, payload.byteOffset, 8), 0) !== size) {
-      throw new CorruptionError('a snapshot does not have as many bytes as it says');
+      throw new CorruptionError('a snapshot does not have its declared size');
     }
   }
 }

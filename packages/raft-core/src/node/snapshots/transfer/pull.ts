@@ -109,7 +109,7 @@ export class Pull {
     const request = this.#requests.find(({ offset, bytes }) => offset === chunk.offset && bytes === undefined);
     if (request === undefined || crc32c(chunk.bytes) !== chunk.checksum || chunk.bytes.length > request.length) return;
     if (chunk.bytes.length < request.length) {
-      this.#end(new CorruptionError(`a snapshot ends before the ${this.#source.size} bytes that it is said to have`));
+      this.#end(new CorruptionError(`a snapshot is shorter than its declared ${this.#source.size} bytes`));
       return;
     }
     request.bytes = chunk.bytes;
