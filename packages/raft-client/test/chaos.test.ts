@@ -113,7 +113,7 @@ class Fates {
     }
     switch (fate) {
       case 'answer':
-        if (answer === undefined) throw new Error('it was not asked');
+        if (answer === undefined) throw new Error('it got no request');
         return answer;
       case 'overloaded':
         throw new OverloadedError('test');

@@ -125,7 +125,7 @@ describe('the address book', () => {
     book.learnMembers(members(7, false, 'b', 'c', 'd'));
     expect(book.all, 'not committed').to.deep.equal(['a', 'b', 'c', 'd']);
     book.learnMembers(members(9, true, 'd', 'e'));
-    expect(book.all, 'c is gone; what was given stays').to.deep.equal(['a', 'b', 'd', 'e']);
+    expect(book.all, 'c is gone; the configured endpoints stay').to.deep.equal(['a', 'b', 'd', 'e']);
     book.learnMembers(members(7, true, 'a', 'b', 'c'));
     expect(book.all, 'news of before').to.deep.equal(['a', 'b', 'd', 'e']);
     book.learn('hint');

@@ -328,7 +328,7 @@ describe('metrics in a registry of prom-client', function () {
     ).to.equal(1);
     storage.full = false;
     await waiting.catch(() => undefined);
-    await until('there is room', async () =>
+    await until('there is capacity', async () =>
       (await look(only)).value('lol_raft_storage_full') === 0 ? true : undefined,
     );
     await cluster.leader();

@@ -96,7 +96,7 @@ describe('the service of metrics', () => {
   }
   async function failure(promise: Promise<unknown>): Promise<unknown> {
     return promise.then(
-      (value) => expect.fail(`it ended well, with ${JSON.stringify(value)}`),
+      (value) => expect.fail(`it succeeded, with ${JSON.stringify(value)}`),
       (error: unknown) => error,
     );
   }

@@ -113,7 +113,7 @@ async function failureOf(promise: Promise<unknown>): Promise<RaftError> {
     if (error instanceof RaftError) return error;
     throw error;
   }
-  throw new Error('it ended well');
+  throw new Error('it succeeded');
 }
 
 describe('metrics over any transport', function () {
@@ -144,7 +144,7 @@ describe('metrics over any transport', function () {
       expect(second.catalogue).to.deep.equal(first.catalogue);
       expect(second.elapsed - first.elapsed).to.be.at.least(99);
       await stream.return();
-      await until('it is given back', () => service.watchers === 0);
+      await until('the slot is released', () => service.watchers === 0);
 
       for (const [options, code] of [
         [{ interval: 5 }, 'INVALID_ARGUMENT'],
@@ -198,7 +198,7 @@ describe('metrics over any transport', function () {
     asked.on('error', () => undefined);
     asked.write({ listServices: '' });
     asked.write({ fileContainingSymbol: METRICS_SERVICE });
-    await until('all is answered', () => answers.length === 2);
+    await until('all responses arrive', () => answers.length === 2);
     asked.end();
     reflection.close();
     expect(answers[0].listServicesResponse.service.map(({ name }: { name: string }) => name)).to.include(
@@ -222,6 +222,6 @@ describe('metrics over any transport', function () {
     expect(second.catalogue).to.deep.equal([]);
     const leads = second.families[0].series.find(({ labels }: { labels: string[] }) => labels[1] === 'leader');
     expect(leads).to.deep.include({ labels: ['main', 'leader'], value: 'gauge', gauge: 1 });
-    await until('the place is given back', () => fixture.service.watchers === 0);
+    await until('the slot is released', () => fixture.service.watchers === 0);
   });
 });

@@ -81,7 +81,7 @@ describe('large bodies of the HTTP server', () => {
     expect((await fetch(server.url, { method: 'PUT', body: 'small' })).status).to.equal(200);
     // The first client disconnects, which frees capacity.
     first.sent.destroy();
-    await until('there is room', async () => {
+    await until('there is capacity', async () => {
       const answer = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(MIB) });
       return answer.status === 200;
     });

@@ -104,7 +104,7 @@ describe('the HTTP server', () => {
     // The third connection is closed before its request is read.
     expect(await raw(url, 'GET /hello HTTP/1.1\r\nhost: x\r\n\r\n')).to.equal('');
     for (const socket of idle) socket.destroy();
-    await until('there is room again', () =>
+    await until('there is capacity again', () =>
       fetch(`${url}/hello`, { headers: { connection: 'close' } }).then(
         ({ ok }) => ok,
         () => false,
@@ -183,12 +183,12 @@ describe('the HTTP server', () => {
     ]);
     const silent = connect(Number(new URL(url).port), '127.0.0.1');
     const asked = fetch(`${url}/hello`);
-    await until('it is asked', () => isAsked);
+    await until('the request arrives', () => isAsked);
     await server?.close();
     silent.destroy();
     expect((await asked).status).to.equal(503);
     await fetch(`${url}/hello`).then(
-      () => expect.fail('it answered'),
+      () => expect.fail('it responded'),
       (error: unknown) => expect(error).to.be.instanceOf(TypeError),
     );
   });
@@ -278,7 +278,7 @@ describe('the HTTP server', () => {
       expect(await ask(url, authority.issue('caller'))).to.equal('caller');
       for (const wrong of [{}, new Authority('another').issue('caller')])
         await ask(url, wrong).then(
-          () => expect.fail('it answered'),
+          () => expect.fail('it responded'),
           () => undefined,
         );
     });

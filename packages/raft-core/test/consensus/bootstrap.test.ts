@@ -147,7 +147,7 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
       net.wipe('a');
       net.restart('a');
       net.advance(1_000);
-      expect(net.node('a').state.role, 'no node could tell it').to.equal('leader');
+      expect(net.node('a').state.role, 'no node could notify it').to.equal('leader');
       net.uncut('a', follower);
       if (met.length > 1) net.heal();
       net.settle();
@@ -168,7 +168,7 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
     net.wipe('a');
     net.restart('a');
     net.advance(1_000);
-    expect(net.node('a').state.role, 'no node could tell it').to.equal('leader');
+    expect(net.node('a').state.role, 'no node could notify it').to.equal('leader');
     const leader = net.node('b').state.role === 'leader' ? 'b' : 'c';
     net.uncut('a', leader);
     net.advance(300);
@@ -528,7 +528,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     net.restart('b');
     lose(net, 'c');
     net.advance(LONG);
-    expect(net.leaders(), 'b has never heard of the store of c, nor of y').to.have.length(0);
+    expect(net.leaders(), 'b knows neither the store of c nor y').to.have.length(0);
     net.restart('a');
     net.advance(LONG);
     expect(net.leaders()[0]?.committedLog).to.contain('y');
@@ -543,7 +543,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     net.advance(LONG);
     expect(net.leaders()).to.have.length(1);
     const [leader] = net.leaders();
-    expect(leader?.state.term, 'its entries cannot be those of another founding').to.be.above(1);
+    expect(leader?.state.term, 'its entries cannot be those of another bootstrap').to.be.above(1);
     net.restart('c');
     net.advance(2_000);
     expect(net.node('c').committedLog).to.equal(leader?.committedLog);
@@ -555,7 +555,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     lose(net, 'b', 'c');
     net.advance(LONG);
     const [second] = net.leaders();
-    expect(second, 'nobody was there who could have said it').to.not.equal(undefined);
+    expect(second, 'no running node could have reported it').to.not.equal(undefined);
     net.propose(String(second?.id), 'z');
     net.settle();
     const kept = net.node('a').log;
@@ -664,7 +664,7 @@ describe('detected data loss (rule 22)', () => {
     const kept = net.node('a').log;
     net.restart('a');
     net.advance(2_000);
-    expect(net.node('a').log, 'nothing that is committed is given up').to.equal(kept);
+    expect(net.node('a').log, 'no committed entry is dropped').to.equal(kept);
     expect(leader?.of('stop')[0]?.error.code).to.equal('DATA_LOSS');
   });
 

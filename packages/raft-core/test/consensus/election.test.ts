@@ -463,10 +463,10 @@ describe('election', () => {
     net.now += 1_500;
     net.step('a', { type: 'tick', now: net.now });
     expect(net.node('a').state.role, 'still leads').to.equal('leader');
-    expect(net.node('a').state.leadership?.round, 'asks at once').to.equal(round + 1);
+    expect(net.node('a').state.leadership?.round, 'starts a round at once').to.equal(round + 1);
     net.now += 1_500;
     net.step('a', { type: 'tick', now: net.now });
-    expect(net.node('a').state.role, 'nobody has answered').to.equal('follower');
+    expect(net.node('a').state.role, 'no peer has responded').to.equal('follower');
   });
 
   it('J3: a leader that was blocked continues if it gets responses, and otherwise steps down in time', () => {

@@ -122,7 +122,7 @@ describe('leases', () => {
     net.now += LEASE / 2 + 1;
     net.step('a', { type: 'tick', now: net.now });
     net.settle();
-    expect(holds(net), 'one of four has answered').to.equal(false);
+    expect(holds(net), 'one of four has responded').to.equal(false);
     read(net, 'a', 1);
     net.settle();
     expect(answered(net, 'a')).to.deep.equal([]);
@@ -155,7 +155,7 @@ describe('leases', () => {
     net.cut(['a'], ['d', 'e']);
     net.advance(LEASE + 10);
     expect(net.node('a').state.leadership, 'it leads').to.not.equal(undefined);
-    expect(holds(net), 'of the old half only a itself has answered').to.equal(false);
+    expect(holds(net), 'of the old half only a itself has responded').to.equal(false);
   });
 
   it('R1: a fresh leader holds none before an entry of its term is committed', () => {
@@ -207,7 +207,7 @@ describe('leases', () => {
     read(net, 'a', 1);
     expect(answered(net, 'a')).to.deep.equal([]);
     net.settle();
-    expect(answered(net, 'a'), 'it is still the leader, as a round says').to.deep.equal([1]);
+    expect(answered(net, 'a'), 'it is still the leader, as a round confirms').to.deep.equal([1]);
   });
 
   it('a leader whose own vote does not count holds none', () => {
@@ -228,7 +228,7 @@ describe('leases', () => {
     net.elect('a');
     net.advance(100);
     expect(net.node('a').committed).to.equal(0);
-    expect(holds(net), 'another founder may have been given other settings').to.equal(false);
+    expect(holds(net), 'another initial member may have other settings').to.equal(false);
     net.holds = [];
     net.advance(100);
     expect(holds(net)).to.equal(true);
@@ -333,7 +333,7 @@ describe('leases', () => {
       expect(holds(net)).to.equal(false);
       setSettings(net, 'a', ON);
       net.settle();
-      expect(holds(net), 'somebody may have the one entry without the other').to.equal(false);
+      expect(holds(net), 'a node may have the one entry without the other').to.equal(false);
       net.holds = [];
       net.advance(300);
       expect(holds(net)).to.equal(true);
@@ -343,7 +343,7 @@ describe('leases', () => {
   describe('what voters promise', () => {
     for (const on of [true, false]) {
       for (const hasRestarted of [false, true])
-        it(`rule 9: a closed connection to the leader ${on ? 'ends no' : 'ends the'} promise if leases are ${on ? 'on' : 'off'}${hasRestarted ? ', also of one that has just started' : ''}`, () => {
+        it(`rule 9: a closed connection to the leader ${on ? 'ends no' : 'ends the'} promise if leases are ${on ? 'on' : 'off'}${hasRestarted ? ', also after a restart' : ''}`, () => {
           const net = leased(['a', 'b', 'c'], {}, { leases: on });
           if (hasRestarted) {
             net.crash('b');

@@ -214,7 +214,7 @@ describe('linearizable reads', () => {
       read(net, 'b', 1);
       net.settle();
       const [late] = net.queue;
-      if (late === undefined) throw new Error('no answer');
+      if (late === undefined) throw new Error('no response');
       net.crash('b');
       net.propose('a', 'y');
       net.settle();

@@ -173,7 +173,7 @@ describe('replication', () => {
     const batch = EntryBatch.pack(from, 1, 0, [command('o')]);
     const effects = core.step({ type: 'logRead', now: net.now, peer: nodeId('b'), batch });
     expect(effects.filter((effect) => effect.type === 'send' && effect.message.type === 'append')).to.have.length(0);
-    expect(effects, 'asks again').to.deep.include({ ...reads[0] });
+    expect(effects, 'repeats the request').to.deep.include({ ...reads[0] });
   });
 
   it('a completed write counts only for entries that were not truncated', () => {

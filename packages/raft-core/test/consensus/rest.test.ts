@@ -288,7 +288,7 @@ describe('a group at rest that loses its leader', () => {
     net.down('c', 'a');
     net.advance(5_000);
     expect(net.messages('preVoteRequest', 'c').length).to.be.greaterThan(0);
-    expect(net.messages('voteRequest', 'c'), 'b hears of the host of a').to.have.length(0);
+    expect(net.messages('voteRequest', 'c'), 'b has contact with the host of a').to.have.length(0);
     const since = net.now - 500;
     net.cut(['b'], ['a']);
     notVouched(net, 'b', 'a', since);
@@ -329,7 +329,7 @@ describe('a group at rest that loses its leader', () => {
     const net = resting();
     notVouched(net, 'a', 'b', net.now - 500);
     net.advance(50);
-    expect(net.node('a').state.role, 'c is heard').to.equal('leader');
+    expect(net.node('a').state.role, 'c responds').to.equal('leader');
     net.cut(['a'], ['b', 'c']);
     notVouched(net, 'a', 'c', net.now - 500);
     net.advance(10);

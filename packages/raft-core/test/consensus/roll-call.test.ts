@@ -33,7 +33,7 @@ describe('a change that removes voters', () => {
         for (const id of dead) net.crash(id);
         net.elect('b');
         change(net, 'b', type, 'c');
-        expect(net.node('b').of('membershipRefused'), 'it asks first').to.have.length(0);
+        expect(net.node('b').of('membershipRefused'), 'it probes first').to.have.length(0);
         net.advance(1_000);
         const { code, outcome } = net.node('b').of('membershipRefused')[0]?.error ?? {};
         expect({ code, outcome }).to.deep.equal({ code: 'QUORUM_AT_RISK', outcome: 'not_applied' });
@@ -74,7 +74,7 @@ describe('a change that removes voters', () => {
     net.hold(({ from, message }) => from === 'b' && message.type === 'heartbeatReply');
     change(net, 'a', 'remove', 'c');
     net.advance(300);
-    expect(net.node('a').state.configurations.current.configuration.voters, 'b has not answered').to.have.length(3);
+    expect(net.node('a').state.configurations.current.configuration.voters, 'b has not responded').to.have.length(3);
     net.holds = [];
     net.settle();
     expect(net.node('a').of('membershipChanged')).to.have.length(1);

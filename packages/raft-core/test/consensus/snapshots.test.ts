@@ -37,7 +37,7 @@ describe('a snapshot older than the commit index (rule 14)', () => {
     appendAll(net);
     tell(net, offer);
     expect(net.node('b').of('fetchSnapshot')).to.have.length(0);
-    expect(net.messages('appendReply', 'b').at(-1)?.message, 'the leader hears what there is').to.include({
+    expect(net.messages('appendReply', 'b').at(-1)?.message, 'the leader learns what the log has').to.include({
       accepted: true,
       matchIndex: 3,
     });

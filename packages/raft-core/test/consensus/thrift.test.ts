@@ -102,7 +102,7 @@ describe('a follower that the majority of a busy leader does not need', () => {
 
   for (const [what, appendDelay, count, apart] of [
     ['the delay is 0', 0, 30, 1],
-    ['writes are seldom', DELAY, 30, DELAY],
+    ['writes are rare', DELAY, 30, DELAY],
     ['there are only a few', DELAY, 8, 1],
     ['the clock stands still', DELAY, 30, 0],
   ] as const)

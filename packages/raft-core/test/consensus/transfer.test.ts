@@ -73,7 +73,7 @@ describe('transfer of leadership (rule 12)', () => {
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
     // b has the entry, but a does not know yet. One response from b both commits it and shows that b is up to date.
     const [answer] = net.queue.filter(({ from, message }) => from === 'b' && message.type === 'appendReply').slice(-1);
-    if (answer === undefined) throw new Error('b has answered');
+    if (answer === undefined) throw new Error('b has responded');
     net.deliverOne(answer);
     expect(net.node('a').state.commitIndex).to.equal(3);
     const told = (): number => net.messages('timeoutNow').length;

@@ -111,7 +111,7 @@ describe('configuration', () => {
       expect(() => decodeConfiguration(bytes)).to.throw(CorruptionError);
       expect(decodeConfiguration(bytes, 'allowed')).to.deep.equal(BLANK_CONFIGURATION);
       const learner = encodeConfiguration({ ...BLANK_CONFIGURATION, learners: [member('n1')] });
-      expect(() => decodeConfiguration(learner, 'allowed'), 'learners of nobody').to.throw(CorruptionError);
+      expect(() => decodeConfiguration(learner, 'allowed'), 'learners without voters').to.throw(CorruptionError);
     });
 
     it('stops at a format that it does not know', () => {
@@ -125,27 +125,27 @@ describe('configuration', () => {
       'no JSON': text('{'),
       'no object': text('null'),
       'a missing list': text('{"clusterVersion":1,"voters":[{"id":"a","address":"x"}],"outgoing":[]}'),
-      'a list that is none': text('{"clusterVersion":1,"voters":{"length":1},"outgoing":[],"learners":[]}'),
-      'a member that is none': text('{"clusterVersion":1,"voters":[null],"outgoing":[],"learners":[]}'),
+      'a malformed list': text('{"clusterVersion":1,"voters":{"length":1},"outgoing":[],"learners":[]}'),
+      'a malformed member': text('{"clusterVersion":1,"voters":[null],"outgoing":[],"learners":[]}'),
       'a bad id': text('{"clusterVersion":1,"voters":[{"id":"../a","address":"x"}],"outgoing":[],"learners":[]}'),
       'no voter': text('{"clusterVersion":1,"voters":[],"outgoing":[],"learners":[]}'),
       'no version': text('{"voters":[{"id":"a","address":"x"}],"outgoing":[],"learners":[]}'),
-      'a store that is none': text(
+      'a malformed store': text(
         '{"clusterVersion":1,"voters":[{"id":"a","address":"x","store":null}],"outgoing":[],"learners":[]}',
       ),
-      'removed members that are no list': text(
+      'removed members that are not a list': text(
         '{"clusterVersion":1,"voters":[{"id":"a","address":"x"}],"outgoing":[],"learners":[],"removed":"b"}',
       ),
-      'a priority that is none': text(
+      'a malformed priority': text(
         '{"clusterVersion":1,"voters":[{"id":"a","address":"x","priority":"high"}],"outgoing":[],"learners":[]}',
       ),
-      'settings that are none': text(
+      'malformed settings': text(
         '{"clusterVersion":1,"voters":[{"id":"a","address":"x"}],"outgoing":[],"learners":[],"settings":[true]}',
       ),
       'a setting of the wrong kind': text(
         '{"clusterVersion":1,"voters":[{"id":"a","address":"x"}],"outgoing":[],"learners":[],"settings":{"leases":1}}',
       ),
-      'bytes that are no UTF-8': Uint8Array.of(1, 0x22, 0xff, 0x22),
+      'bytes that are not UTF-8': Uint8Array.of(1, 0x22, 0xff, 0x22),
     };
     for (const [name, bytes] of Object.entries(broken)) {
       it(`refuses ${name}`, () => expect(() => decodeConfiguration(bytes)).to.throw(CorruptionError));
@@ -186,11 +186,11 @@ describe('configuration', () => {
       'two addresses of one id': configuration({ outgoing: [member('n1', 'ws://other')] }),
       'an empty address': configuration({ voters: [member('n1', '')] }),
       'an address that is too long': configuration({ voters: [member('n1', 'x'.repeat(513))] }),
-      'an address that is no string': configuration({ voters: [{ id: 'n1' as NodeId, address: 5 as never }] }),
+      'an address that is not a string': configuration({ voters: [{ id: 'n1' as NodeId, address: 5 as never }] }),
       'an id that is not valid': configuration({ voters: [member('n 1')] }),
       'a store that is not valid': configuration({ voters: [{ ...member('n1'), store: 'x' as StoreId }] }),
       'a priority below 0': configuration({ voters: [{ ...member('n1'), priority: -1 }] }),
-      'half a priority': configuration({ voters: [{ ...member('n1'), priority: 0.5 }] }),
+      'a fractional priority': configuration({ voters: [{ ...member('n1'), priority: 0.5 }] }),
       'a priority that is too high': configuration({ voters: [{ ...member('n1'), priority: 1_000_001 }] }),
       'a member that was removed': configuration({ removed: ['n1' as NodeId] }),
       'a removed id that is not valid': configuration({ removed: ['../n1' as NodeId] }),
@@ -198,8 +198,8 @@ describe('configuration', () => {
         removed: Array.from({ length: 1025 }, (_, i) => `r${String(i)}` as NodeId),
       }),
       'version 0': configuration({ clusterVersion: 0 }),
-      'a setting that is none': configuration({ settings: { leases: 'yes' as never } }),
-      'half a version': configuration({ clusterVersion: 1.5 }),
+      'a malformed setting': configuration({ settings: { leases: 'yes' as never } }),
+      'a fractional version': configuration({ clusterVersion: 1.5 }),
     };
     for (const [name, c] of Object.entries(invalid)) {
       it(`refuses ${name}`, () => expect(() => validateConfiguration(c)).to.throw(InvalidArgumentError));

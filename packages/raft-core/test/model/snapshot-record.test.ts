@@ -127,9 +127,9 @@ describe('a snapshot record as bytes', () => {
   const hostile: readonly (readonly [string, Uint8Array, string])[] = [
     ['a format that is not known', patched(0, 2), 'UNKNOWN_ENTRY'],
     ['a flag that is not known', patched(1, 3), 'CORRUPTION'],
-    ['a tag though it says that it has none', patched(1, 0), 'CORRUPTION'],
+    ['a tag without its flag', patched(1, 0), 'CORRUPTION'],
     ['a tag that is longer than the record', patched(2, 0xff, 0x03), 'CORRUPTION'],
-    ['a tag that is longer than any', patched(2, 0xff, 0xff), 'CORRUPTION'],
+    ['a tag over the maximum length', patched(2, 0xff, 0xff), 'CORRUPTION'],
     ['a configuration from after its index', patched(28, 11), 'CORRUPTION'],
     ...[4, 12, 20, 28, 36].map(
       (at) => [`a number over 2^53 at ${String(at)}`, patched(at + 7, 0x20), 'CORRUPTION'] as const,

@@ -46,7 +46,7 @@ function lose(cluster: SnapshotCluster, type: PeerMessage['type']): void {
 }
 
 const other = ([first]: readonly SnapshotNode[]): SnapshotNode => {
-  if (first === undefined) throw new Error('nobody else');
+  if (first === undefined) throw new Error('no other node');
   return first;
 };
 
@@ -196,7 +196,7 @@ describe('a change of membership', () => {
     await cluster.clock.advance(500);
     const next = others.find(({ group }) => group.status().role === 'leader');
     lose(cluster, 'appendReply');
-    const closed = watch(next?.group.changeMembership([learn('e')]) ?? Promise.reject(new Error('nobody leads')));
+    const closed = watch(next?.group.changeMembership([learn('e')]) ?? Promise.reject(new Error('no leader')));
     await cluster.clock.settle();
     await cluster.close();
     expect(closed.ending).to.equal('CLOSED unknown');
@@ -385,7 +385,7 @@ describe('shutdown', () => {
       await cluster.clock.settle();
       expect(done.ending).to.equal(undefined);
     }
-    expect(node.group.status().lastIndex, 'one entry, however often it is asked').to.equal(lastIndex + 1);
+    expect(node.group.status().lastIndex, 'one entry, despite repeated requests').to.equal(lastIndex + 1);
     await cluster.stop('a');
     await cluster.start('a');
     expect((await cluster.leader()).group.consensusState.log.lastTime).to.be.at.least(60_000);
@@ -515,7 +515,7 @@ describe('joining', () => {
     await cluster.write(leader, 'x', 'y');
     const d = await cluster.join('d');
     expect(d.group.status()).to.include({ role: 'follower', term: 0 });
-    expect(d.group.status().membership.members, 'it founds nothing, whatever founders it was told of').to.deep.equal(
+    expect(d.group.status().membership.members, 'it does not bootstrap, despite initial members').to.deep.equal(
       [],
     );
     const call = watch(

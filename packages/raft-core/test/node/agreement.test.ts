@@ -99,7 +99,7 @@ describe('a build that does not know the version of its cluster', () => {
     const { cluster, leader, others } = await up();
     expect(await ending(cluster, leader.group.raiseClusterVersion(2))).to.have.property('index');
     const [other] = others;
-    if (other === undefined) throw new Error('nobody else');
+    if (other === undefined) throw new Error('no other node');
     await cluster.clock.advance(300);
     expect(other.group.status().clusterVersion).to.equal(2);
     await cluster.stop(other.id);
@@ -113,7 +113,7 @@ describe('a build that does not know the version of its cluster', () => {
   it('includes a build that has dropped support for older versions', async () => {
     const { cluster, others } = await up();
     const [other] = others;
-    if (other === undefined) throw new Error('nobody else');
+    if (other === undefined) throw new Error('no other node');
     await cluster.stop(other.id);
     expect(await ending(cluster, cluster.start(other.id, { build: { min: 2, max: 3 } }))).to.equal(
       'UNKNOWN_ENTRY not_applied',
@@ -133,7 +133,7 @@ describe('a build that does not know the version of its cluster', () => {
   };
   const told = {
     'an entry that raises it': { type: 'append', term: 9, prevIndex: 0, prevTerm: 0, commit: 0, entries },
-    'a snapshot behind the raise': { type: 'snapshotOffer', term: 9, record, realm: undefined },
+    'a snapshot after the raise': { type: 'snapshotOffer', term: 9, record, realm: undefined },
     'something that it cannot read': { type: 'notUnderstood', term: 9, why: 'kind 77: run a newer build' },
   } as const;
   for (const [what, message] of Object.entries(told))

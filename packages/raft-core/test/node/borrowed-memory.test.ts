@@ -39,7 +39,7 @@ describe('J1: a buffer that the caller reuses as soon as its call has returned',
       const read = node.group.read(buffer, { level });
       buffer.write('carol');
       if (ahead > 0) await write('x');
-      await only.until('the app is asked', () => answer !== undefined);
+      await only.until('the app is called', () => answer !== undefined);
       answer?.();
       answer = undefined;
       expect(text((await read).value)).to.equal('alice');
@@ -78,7 +78,7 @@ describe('J1: a buffer that the caller reuses as soon as its call has returned',
     const { cluster: only, node } = await alone({}, { app });
     const ended = async <T>(call: Promise<T>): Promise<T> => {
       const watched = watch(call);
-      await only.until('it is answered', () => watched.ending !== 'open');
+      await only.until('the call ends', () => watched.ending !== 'open');
       return call;
     };
     const { session } = await ended(node.group.session('open'));

@@ -89,7 +89,7 @@ describe('the disk writer', () => {
     writer.kick();
     expect(disk.writes).to.have.length(1);
     await turn();
-    expect(seen, 'nothing before the disk has answered').to.deep.equal([]);
+    expect(seen, 'nothing before the disk has responded').to.deep.equal([]);
     await disk.end();
     expect(seen).to.deep.equal(['g 1']);
     writer.kick();
@@ -171,7 +171,7 @@ describe('the disk writer', () => {
     expect(closed).to.equal(false);
     await disk.end(new StorageFailedError('late'));
     await closing;
-    expect(seen, 'a closed node hears nothing').to.deep.equal([]);
+    expect(seen, 'a closed node is not notified').to.deep.equal([]);
   });
 
   it('lets housekeeping overtake entries on a full disk, and writes the entries once there is space', async () => {
@@ -224,7 +224,7 @@ describe('the disk writer', () => {
       await disk.end();
       expect(seen, 'the entries are open still').to.deep.equal(['full', 'hard state g 1', 'hard state g 4']);
       writer.kick();
-      expect(disk.writes, 'nothing else goes before there is room').to.have.length(3);
+      expect(disk.writes, 'no other write until there is space').to.have.length(3);
       await clock.advance(300);
       await disk.end();
       writer.kick();
@@ -396,7 +396,7 @@ describe('the disk writer', () => {
       writer.kick();
       append(writer, 2, 4, 3);
       replace(writer, 3, 6);
-      await disk.end(new StorageFullError('no room'));
+      await disk.end(new StorageFullError('no space'));
       await clock.advance(300);
       expect(shape(disk.writes[1])).to.deep.equal([[undefined, 6]]);
       await disk.end();
@@ -437,12 +437,12 @@ describe('the disk writer', () => {
     const snapshot = { ...initialSnapshotRecord(voters('a')), index: 20, term: 1 };
     writer.add(GROUP, { ...NOTHING, type: 'write', write: 9, snapshot });
     writer.kick();
-    await disk.end(new StorageFullError('no room'));
+    await disk.end(new StorageFullError('no space'));
     const retry = clock.advance(250);
     await turn();
     await disk.end();
     await retry;
-    expect(disk.writes.at(-1)?.[0], 'nothing that needs room').to.deep.equal({
+    expect(disk.writes.at(-1)?.[0], 'nothing that needs space').to.deep.equal({
       group: GROUP,
       snapshot,
       compactTo: 20,
@@ -485,7 +485,7 @@ describe('the disk writer', () => {
         (error: unknown) => (error as { code: string }).code,
       );
     const failing = (error: Error) => (): Promise<void> => Promise.reject(error);
-    expect(await codeOf(failing(new StorageFullError('no room')))).to.equal('STORAGE_FULL');
+    expect(await codeOf(failing(new StorageFullError('no space')))).to.equal('STORAGE_FULL');
     expect(await codeOf(failing(new InvalidArgumentError('not so')))).to.equal('INVALID_ARGUMENT');
     expect(await codeOf(async () => undefined)).to.equal('done');
     const waiting = codeOf(failing(new StorageFailedError('EIO')));
@@ -516,7 +516,7 @@ describe('the disk writer', () => {
       append(writer, 1, 1, 1, groupId('other'));
       writer.kick();
       if (!isWaiting) writer.drop(GROUP);
-      await disk.end(new StorageFullError('no room'));
+      await disk.end(new StorageFullError('no space'));
       if (isWaiting) writer.drop(GROUP);
       const retry = clock.advance(250);
       await turn();

@@ -127,7 +127,7 @@ describe('elections of many groups', () => {
       run();
     }
     expect(begun).to.have.length(99);
-    expect(elections.isWaiting(last), 'it looks after its own time again').to.equal(false);
+    expect(elections.isWaiting(last), 'it runs its own timer again').to.equal(false);
   });
 
   it('start with the groups in which this node has precedence', () => {

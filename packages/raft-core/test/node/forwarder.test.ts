@@ -47,7 +47,7 @@ class ScriptedTransport implements ClientTransport {
       call: (request, options = {}) =>
         new Promise((answer, fail) => this.asked.push({ address, request, options, answer, fail })),
       stream: () => {
-        throw new Error('nobody streams');
+        throw new Error('unexpected stream');
       },
       closed,
       close: async () => {
@@ -59,7 +59,7 @@ class ScriptedTransport implements ClientTransport {
 
   get last(): Asked {
     const last = this.asked.at(-1);
-    if (last === undefined) throw new Error('nothing was asked');
+    if (last === undefined) throw new Error('no request was sent');
     return last;
   }
 }
@@ -70,7 +70,7 @@ function setup(limits = {}) {
   const forwarder = new Forwarder({ transport, connectTimeout: 2_000 }, { ...DEFAULT_HOST_LIMITS, ...limits }, clock);
   const pass = (options = {}, error: Error = elsewhere(), origin?: CallContext) => {
     const to = forwarder.target(error, origin);
-    if (to === undefined) throw new Error('it is not passed on');
+    if (to === undefined) throw new Error('it is not forwarded');
     const end: { value?: unknown; error?: RaftError } = {};
     to(WRITE, options).then(
       (value) => (end.value = value),
@@ -96,7 +96,7 @@ describe('forwarded calls', () => {
     transport.asked[1]?.fail(lost);
     await clock.settle();
     expect(one.value).to.deep.equal(ANSWER);
-    expect(two.error, 'what is known of the outcome stays so').to.equal(lost);
+    expect(two.error, 'the outcome is preserved').to.equal(lost);
     expect(forwarder.count).to.equal(0);
   });
 
@@ -282,7 +282,7 @@ describe('forwarded calls', () => {
     expect(transport.dials).to.deep.equal(['mem:b', 'mem:b']);
     forwarder.keep(new Set(['mem:c']));
     await clock.settle();
-    expect(transport.closed, 'it may be answered yet').to.deep.equal([]);
+    expect(transport.closed, 'a response may still arrive').to.deep.equal([]);
     transport.last.answer(ANSWER);
     await clock.settle();
     expect(transport.closed).to.deep.equal(['mem:b']);

@@ -429,7 +429,7 @@ describe('a forwarding host', () => {
           return { type: 'write', index: 7, value: new Uint8Array([8]) };
         },
         stream: () => {
-          throw new Error('nobody streams');
+          throw new Error('unexpected stream');
         },
         closed: new Promise(() => undefined),
         close: async () => undefined,
@@ -437,7 +437,7 @@ describe('a forwarding host', () => {
     };
     const { clock, host, group, transport } = await start(['a', 'b', 'c'], {}, { transport: forward });
     const refused = await group.write(payload).catch((error: unknown) => error);
-    expect(refused, 'nobody is known to lead').to.include({ code: 'NOT_LEADER', leader: undefined });
+    expect(refused, 'no leader is known').to.include({ code: 'NOT_LEADER', leader: undefined });
     const heartbeat = { type: 'heartbeat', term: 1, commit: 0, round: 1 } as const;
     transport.handlers?.onMessages(peerIdentity('b'), [{ group: group.id, message: heartbeat }]);
     const borrowed = new Uint8Array([1, 2, 3]);
@@ -474,7 +474,7 @@ describe('a follower with readYourWrites', () => {
     const connection = {
       call: async () => ({ type: 'write', index, value: payload }) as const,
       stream: () => {
-        throw new Error('nobody streams');
+        throw new Error('unexpected stream');
       },
       closed: new Promise<never>(() => undefined),
       close: async () => undefined,

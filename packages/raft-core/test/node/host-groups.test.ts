@@ -104,7 +104,7 @@ describe('groups that are managed at run time', () => {
     await cluster.say('bcd', 'hello');
     expect(await cluster.heard('bcd')).to.deep.equal(['hello', 'hello', 'hello']);
     expect(() => cluster.host('a').group(X)).to.throw(/runs no group "x"/);
-    expect(missing, 'nobody asks it').to.deep.equal([]);
+    expect(missing, 'no peer contacts it').to.deep.equal([]);
     await cluster.write(await cluster.leader(), 'and main goes on');
     await cluster.close();
   });
@@ -118,7 +118,7 @@ describe('groups that are managed at run time', () => {
       { type: 'add', id: nodeId('b'), address: 'mem:b', role: 'voter' },
     ]);
     added.catch(() => undefined);
-    await cluster.until('b is asked for x', () => missing.length > 0);
+    await cluster.until('b gets a message for x', () => missing.length > 0);
     await cluster.clock.advance(300);
     expect(missing, 'once, however many messages come').to.deep.equal(['x of a: undefined']);
     expect(await cluster.end(cluster.host('b').createGroup(X, joining()))).to.have.property('id', 'x');
@@ -300,7 +300,7 @@ describe('groups that are managed at run time', () => {
     for (const id of 'bc')
       expect(
         late.some((said) => said.startsWith(`x on ${id}`)),
-        `${id} hears of it`,
+        `${id} is notified`,
       ).to.equal(true);
     expect(cluster.leaderOf('abc'), 'a majority has lost its votes').to.equal(undefined);
     expect(cluster.host('a').group(X).status().lastIndex, 'nothing of it is lost').to.be.above(2);
@@ -399,7 +399,7 @@ describe('groups that are managed at run time', () => {
     await cluster.clock.settle();
     expect(stopping.ending).to.equal('done');
     await cluster.end(cluster.host('a').startGroup(X, { app: new ListApp() }));
-    expect(await cluster.heard('a'), 'the write was on its way, and nobody was told otherwise').to.deep.equal([
+    expect(await cluster.heard('a'), 'the write was in flight, and was never refused').to.deep.equal([
       'one two',
     ]);
     await cluster.close();

@@ -117,7 +117,7 @@ describe('hosts that vouch for their groups', () => {
     b.liveness.recordActivity(a.identity);
     pass(100);
     expect(b.ended).to.deep.equal(names);
-    expect(a.liveness.deadline, 'with nothing more to say').to.equal(Infinity);
+    expect(a.liveness.deadline, 'with nothing more to send').to.equal(Infinity);
   });
 
   it('tolerate delayed and duplicated beats', () => {

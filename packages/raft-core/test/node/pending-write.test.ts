@@ -181,7 +181,7 @@ class Pair {
       onHardState: (_group, write) => {
         expect(write, 'it is news').to.be.above(this.#written);
         const state = this.#hardStates.get(write);
-        expect(this.disk.group.hardState, 'the hard state is there when it is said to be').to.deep.equal(state);
+        expect(this.disk.group.hardState, 'the hard state is stored when it is reported').to.deep.equal(state);
         this.hardStatesFirst++;
       },
       onFailed: (error) => {
@@ -265,7 +265,7 @@ class Pair {
     this.#recorded = index;
     this.direct.write({ group: GROUP, snapshot });
     const done = (): void => {
-      expect(this.disk.group.snapshot, 'the record is there when it is said to be').to.deep.equal(snapshot);
+      expect(this.disk.group.snapshot, 'the record is stored when it is reported').to.deep.equal(snapshot);
       if (this.#full && this.writer.full) this.overtaken.push(String(index));
       this.#recording = false;
     };
@@ -321,7 +321,7 @@ describe('writes, snapshots and compaction through the disk writer', () => {
       }),
       { numRuns: 600 },
     );
-    expect(overtaken, 'records that made room on a full disk').to.be.above(0);
+    expect(overtaken, 'records that freed space on a full disk').to.be.above(0);
     expect(hardStatesFirst, 'hard states that did not wait for entries').to.be.above(0);
   });
 });

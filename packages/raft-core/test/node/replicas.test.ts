@@ -167,7 +167,7 @@ describe('a group that returns to a host', () => {
     expect(await cluster.create('c', 0)).to.equal('GROUP_REMOVED');
     snapshots.before = () => undefined;
     storage.before = (_, writes) => {
-      if (writes.some(({ group }) => group === 'x_-_9')) throw new StorageFullError('no room');
+      if (writes.some(({ group }) => group === 'x_-_9')) throw new StorageFullError('no space');
       return undefined;
     };
     expect(await cluster.create('c', 9)).to.equal('STORAGE_FULL');
@@ -246,7 +246,7 @@ describe('a group that returns to a host', () => {
       cluster.sent.some(
         ({ group, message }) => group === 'x.2.1' && message.type === 'peerResponse' && message.payload !== undefined,
       );
-    await cluster.until('c.2 tells b.1 its digests', responds);
+    await cluster.until('c.2 sends b.1 its digests', responds);
     await cluster.close();
   });
 

@@ -165,7 +165,7 @@ describe('time-sliced applying', () => {
       failure: undefined,
     };
     const never = (): never => {
-      throw new Error('asked for the whole');
+      throw new Error('unexpected unsliced call');
     };
     const applier = new Applier(
       {

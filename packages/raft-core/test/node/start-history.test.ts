@@ -64,7 +64,7 @@ describe('the history of a store (rule 22)', () => {
 
   it('accepts the original after a start on a full disk, and still exposes a copy', async () => {
     const fill = (): void => {
-      throw new StorageFullError('no room');
+      throw new StorageFullError('no space');
     };
     await run();
     const copy = storage.notes;

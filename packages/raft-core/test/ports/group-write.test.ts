@@ -37,8 +37,8 @@ describe('planning a storage write', () => {
   const taken: readonly (readonly [string, Part, Partial<StoredGroup>])[] = [
     ['a higher term, with and without a vote', { hardState: { term: 6, votedFor: undefined } }, {}],
     ['the same vote again', { hardState: { term: 5, votedFor: A } }, {}],
-    ['entries behind the last one', { entries: [batch(21, 2), batch(23, 1)] }, { lastIndex: 23 }],
-    ['entries in the place of a tail', { truncateFrom: 15, entries: [batch(15, 1)] }, { lastIndex: 15 }],
+    ['entries after the last one', { entries: [batch(21, 2), batch(23, 1)] }, { lastIndex: 23 }],
+    ['entries that replace a tail', { truncateFrom: 15, entries: [batch(15, 1)] }, { lastIndex: 15 }],
     ['a tail cut down to the snapshot', { truncateFrom: 11 }, { lastIndex: 10 }],
     [
       'entries of a term that comes with them',
@@ -62,20 +62,20 @@ describe('planning a storage write', () => {
 
   const refused: readonly (readonly [string, Part])[] = [
     ['rule 1: a term that falls', { hardState: { term: 4, votedFor: undefined } }],
-    ['rule 1: a term that is no safe integer', { hardState: { term: 2 ** 53, votedFor: undefined } }],
+    ['rule 1: a term that is not a safe integer', { hardState: { term: 2 ** 53, votedFor: undefined } }],
     ['rule 1: a second vote in one term', { hardState: { term: 5, votedFor: nodeId('b') } }],
     ['rule 1: a vote that is taken back', { hardState: { term: 5, votedFor: undefined } }],
-    ['rule 3: entries of a term that it was not told', { entries: [batch(21, 1, 6)] }],
-    ['rule 6: a gap behind the last entry', { entries: [batch(22, 1)] }],
+    ['rule 3: entries above the stored term', { entries: [batch(21, 1, 6)] }],
+    ['rule 6: a gap after the last entry', { entries: [batch(22, 1)] }],
     ['rule 6: a gap between two batches', { entries: [batch(21, 1), batch(23, 1)] }],
     ['rule 6: entries over others', { entries: [batch(20, 1)] }],
-    ['rule 6: a cut of what the snapshot covers', { truncateFrom: 10 }],
-    ['rule 6: other entries in the place of what the snapshot covers', { truncateFrom: 10, entries: [batch(10, 3)] }],
-    ['rule 6: a cut beyond the end', { truncateFrom: 22 }],
+    ['rule 6: truncation of what the snapshot covers', { truncateFrom: 10 }],
+    ['rule 6: other entries that replace what the snapshot covers', { truncateFrom: 10, entries: [batch(10, 3)] }],
+    ['rule 6: truncation beyond the end', { truncateFrom: 22 }],
     ['rule 14: a snapshot of an older index', { snapshot: { ...snapshot, index: 9, term: 2 } }],
     ['rule 14: a snapshot of an older term', { snapshot: { ...snapshot, index: 12, term: 1 } }],
     [
-      'rule 14: a snapshot of a term that it was not told',
+      'rule 14: a snapshot above the stored term',
       { snapshot: { ...snapshot, index: 30, term: 6 }, compactTo: 30 },
     ],
     ['rule 14: compaction of what no snapshot covers', { compactTo: 11 }],

@@ -467,7 +467,7 @@ export class Explorer {
       if (effect.index < asked)
         fail(
           'linearizable reads',
-          `read ${String(effect.id)} is answered at ${String(effect.index)}, and ${String(asked)} was committed before it was asked`,
+          `read ${String(effect.id)} is served at ${String(effect.index)}, and ${String(asked)} was committed before it began`,
         );
     }
   }

@@ -50,10 +50,10 @@ export class MembershipProperties {
     for (const effect of effects) {
       if (effect.type === 'membershipChanged' || effect.type === 'membershipRefused') {
         if (!this.#changes.delete(effect.id))
-          fail('one answer', `${node.id} answers change ${String(effect.id)} again`);
+          fail('one response', `${node.id} settles change ${String(effect.id)} again`);
       } else if (effect.type === 'transferFailed') {
         if (!this.#transfers.delete(effect.id))
-          fail('one answer', `${node.id} answers transfer ${String(effect.id)} again`);
+          fail('one response', `${node.id} settles transfer ${String(effect.id)} again`);
       }
     }
   }
@@ -66,7 +66,7 @@ export class MembershipProperties {
     const { lastIndex, lastTerm } = state.log;
     if (wire.message.term !== state.term) fail('rule 12', `${from.id} hands over term ${String(wire.message.term)}`);
     const target = state.configuration.voters.find((m) => m.id === to.id);
-    if (target === undefined) fail('rule 12', `${from.id} hands over to ${to.id}, which is no voter`);
+    if (target === undefined) fail('rule 12', `${from.id} hands over to ${to.id}, which is not a voter`);
     // The contents of a lost disk cannot be checked.
     if (target.store !== undefined && target.store !== to.store) return;
     const has = to.snapshot.index >= lastIndex || to.disk[lastIndex - 1]?.term === lastTerm;
@@ -97,7 +97,7 @@ export class MembershipProperties {
 
   check(up: readonly NetNode[], committed: number): void {
     for (const { from, to } of this.#removalNotices)
-      if (!this.#gone.has(to)) fail('removal', `${from} tells ${to} that it was removed`);
+      if (!this.#gone.has(to)) fail('removal', `${from} notifies ${to} that it was removed`);
     this.#removalNotices = [];
     for (const node of up) {
       const open = node.state.configurations.possibleFrom(committed).filter(({ index }) => index > committed);
@@ -117,7 +117,7 @@ export class MembershipProperties {
         return `transfer ${String(id)} at ${node.id} is not settled`;
     }
     for (const { id, state } of up) {
-      if (this.#gone.has(id)) return `${id} has not heard of its removal`;
+      if (this.#gone.has(id)) return `${id} was not notified of its removal`;
       const members = new Set(membersOf(state.configuration).map((m) => m.id));
       for (const peer of state.leadership?.peers.keys() ?? [])
         if (!members.has(peer)) return `${id} still serves ${peer}`;

@@ -409,7 +409,7 @@ export class Net {
   /** Delivers what is not held and finishes writes (of all disks but `slow`), until nothing moves. */
   settle(slow: readonly string[] = []): void {
     for (let rounds = 0; ; rounds++) {
-      if (rounds > 10_000) throw new Error('the net does not come to rest');
+      if (rounds > 10_000) throw new Error('the network does not settle');
       const batch = this.queue.filter((wire) => !this.holds.some((match) => match(wire)));
       this.queue = this.queue.filter((wire) => !batch.includes(wire));
       for (const wire of batch) this.deliverOne(wire);

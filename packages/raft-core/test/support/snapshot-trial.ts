@@ -45,7 +45,7 @@ export async function alone(compaction: Partial<CompactionOptions> = {}, setting
 export function fail(
   node: SnapshotNode,
   call: StoreCall,
-  error = new SnapshotStoreError('no room', { retryable: true }),
+  error = new SnapshotStoreError('no space', { retryable: true }),
 ): void {
   node.snapshots.before = (each) => (each === call ? Promise.reject(error) : undefined);
 }

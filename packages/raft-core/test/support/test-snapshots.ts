@@ -154,8 +154,8 @@ class OpenSnapshots implements SnapshotStore {
     const path = pathOf(tag);
     await this.step('delete', path);
     if (!path.startsWith(`${snapshotOwnerPath(owner)}/`)) {
-      this.#place.violations.push(`${path} is deleted by somebody else`);
-      throw new InvalidArgumentError(`${path} is of somebody else`);
+      this.#place.violations.push(`${path} is deleted by another owner`);
+      throw new InvalidArgumentError(`${path} has another owner`);
     }
     if (this.#place.making.has(path)) {
       this.#place.violations.push(`${path} is deleted while it is written`);

@@ -59,7 +59,7 @@ export class TestStorage {
       noteCommit: (group, index) => {
         const last = this.groups.get(group)?.stored.lastIndex ?? 0;
         if (index > last)
-          this.violations.push(`entry ${String(index)} is said to be committed, where the log ends at ${String(last)}`);
+          this.violations.push(`entry ${String(index)} is noted as committed, but the log ends at ${String(last)}`);
         this.noted.set(group, index);
       },
       read: (group, from, to, maxBytes) => this.#read(group, from, to, maxBytes),

@@ -293,7 +293,7 @@ describe('FrameReader', () => {
     'an empty frame': [[new Uint8Array()], /empty/],
     'a frame over the limit': [[frameOf({ length: 5000 })], /over the limit of 4096/],
     'a message over the limit': [[frameOf({ last: false, total: 10_001 })], /over the limit of 10000/],
-    'a rest of bytes': [[new Uint8Array([...frameOf({}), 1, 2])], /within a header/],
+    'trailing bytes': [[new Uint8Array([...frameOf({}), 1, 2])], /within a header/],
     'a message within a message of its class': [[frameOf(start, {})], /begins within another/],
     'a second beginning': [[frameOf(start), frameOf(start)], /begins within another/],
     'a middle without a beginning': [[frameOf(middle)], /not begun/],
@@ -307,7 +307,7 @@ describe('FrameReader', () => {
     'more than the message has': [[frameOf(start, middle, { ...middle, length: 3 })], /has more/],
     'an end that comes too early': [[frameOf(start, end)], /ends after 6/],
     'an end that does not come': [[frameOf(start, { ...middle, length: 6 })], /ends after 10/],
-    'a single piece that is not the whole': [[frameOf({ length: 4, total: 10 })], /has only 4/],
+    'an incomplete single piece': [[frameOf({ length: 4, total: 10 })], /has only 4/],
     'a type that is not accepted': [[frameOf({ type: 'client', class: 'service' })], /client message is not expected/],
     'a hello after the handshake': [[frameOf({ type: 'hello', class: 'control' })], /hello message is not expected/],
   };

@@ -35,7 +35,7 @@ export function createGolden(
   folder = goldenFolder,
 ): string[] {
   if (!/^v[1-9][0-9]*$/.test(version))
-    throw new Error(`${JSON.stringify(version)} is no version; expected v1, v2, ...`);
+    throw new Error(`${JSON.stringify(version)} is not a version; expected v1, v2, ...`);
   const target = path.join(folder, version);
   mkdirSync(target, { recursive: true });
   const created: string[] = [];

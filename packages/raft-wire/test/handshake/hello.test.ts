@@ -101,10 +101,10 @@ describe('hello', () => {
     const bad: Record<string, object> = {
       'an empty token': { token: new Uint8Array() },
       'a token that is too long': { token: new Uint8Array(4097) },
-      'an incarnation that is no safe integer': { identity: { ...identity, incarnation: 2 ** 53 } },
+      'an incarnation that is not a safe integer': { identity: { ...identity, incarnation: 2 ** 53 } },
       'a history of 17 starts': { identity: { ...identity, history: new Array<number>(17).fill(1) } },
-      'a start that is no safe integer': { identity: { ...identity, history: [2 ** 53] } },
-      'half a protocol version': { protocolMin: 0.5 },
+      'a start that is not a safe integer': { identity: { ...identity, history: [2 ** 53] } },
+      'a fractional protocol version': { protocolMin: 0.5 },
       'an upside-down range': { protocolMin: 2, protocolMax: 1 },
       'cluster version 0': { identity: { ...identity, clusterVersionMin: 0 } },
       'a cluster version that does not fit': { identity: { ...identity, clusterVersionMax: 2 ** 32 } },

@@ -98,12 +98,12 @@ describe('requests of administrators', () => {
   describe('encode refuses', () => {
     const address = 'ws://n1';
     const bad: Record<string, CallMessage> = {
-      'an id that is none': change({ type: 'remove', id: '../n1' as NodeId }),
-      'a successor that is none': change({ type: 'replace', id: n1, by: { id: '' as NodeId, address } }),
+      'an invalid id': change({ type: 'remove', id: '../n1' as NodeId }),
+      'an invalid successor': change({ type: 'replace', id: n1, by: { id: '' as NodeId, address } }),
       'an empty address': change({ type: 'add', id: n1, address: '', role: 'voter' }),
       'a long address': change({ type: 'move', id: n1, address: 'x'.repeat(MAX_ADDRESS + 1) }),
       'a priority below 0': change({ type: 'prioritize', id: n1, priority: -1 }),
-      'half a priority': change({ type: 'prioritize', id: n1, priority: 0.5 }),
+      'a fractional priority': change({ type: 'prioritize', id: n1, priority: 0.5 }),
       'a priority that is too high': change({ type: 'prioritize', id: n1, priority: MAX_PRIORITY + 1 }),
       'too many changes': change(...Array.from({ length: 1025 }, (): MemberChange => ({ type: 'promote', id: n1 }))),
       'a configuration of index -1': call({
@@ -113,11 +113,11 @@ describe('requests of administrators', () => {
         expected: -1,
         force: false,
       }),
-      'a target that is no node': call({ type: 'transferLeadership', group, target: 'n 2' as NodeId }),
+      'a target with an invalid id': call({ type: 'transferLeadership', group, target: 'n 2' as NodeId }),
       'a setting without name': tune(['', 1]),
       'a setting with a long name': tune(['x'.repeat(129), 1]),
-      'a setting that is no number': tune(['a.b', NaN]),
-      'a setting below all numbers': tune(['a.b', -Infinity]),
+      'a setting that is NaN': tune(['a.b', NaN]),
+      'a setting of -Infinity': tune(['a.b', -Infinity]),
       'a setting of a long text': tune(['a.b', 'x'.repeat(1025)]),
       'too many settings': tune(...Array.from({ length: 257 }, (_, i): [string, number] => [`a.${i}`, i])),
     };
@@ -143,8 +143,8 @@ describe('requests of administrators', () => {
         changing(...delimited(1, [...delimited(1, 'n1'), ...number(3, 1)])),
         /address of 0 characters/,
       ],
-      'a removal of nobody': [changing(...delimited(2, [])), /node id/],
-      'a replacement by nobody': [
+      'a removal without id': [changing(...delimited(2, [])), /node id/],
+      'a replacement without successor': [
         changing(...delimited(5, [...delimited(1, 'n1'), ...delimited(3, 'ws://x')])),
         /node id/,
       ],
@@ -161,12 +161,12 @@ describe('requests of administrators', () => {
         /1025 changes/,
       ],
       'a configuration of index 2^53': [rawRequest(11, ...number(3, 2n ** 53n)), /2\^53/],
-      'a target that is no node': [rawRequest(12, ...delimited(2, '')), /node id/],
+      'a target with an invalid id': [rawRequest(12, ...delimited(2, '')), /node id/],
       'a setting without name': [setting(...double(2, 1)), /name of a setting/],
       'a setting with a name of two lines': [setting(...delimited(1, 'a\nb'), ...double(2, 1)), /name of a setting/],
       'a setting without value': [setting(...named([])), /value of a\.b is missing/],
-      'a setting that is no number': [setting(...named(double(2, NaN))), /NaN/],
-      'a setting below all numbers': [setting(...named(double(2, -Infinity))), /-Infinity/],
+      'a setting that is NaN': [setting(...named(double(2, NaN))), /NaN/],
+      'a setting of -Infinity': [setting(...named(double(2, -Infinity))), /-Infinity/],
       'a setting of a long text': [setting(...named(delimited(3, 'x'.repeat(1025)))), /more than 1024/],
       'a setting that is named twice': [
         rawRequest(13, ...delimited(2, named(double(2, 1))), ...delimited(2, named(double(2, 2)))),
@@ -203,8 +203,8 @@ describe('responses to administrators', () => {
   });
 
   const refused: Record<string, [number[], RegExp]> = {
-    'a new leader that is no node': [delimited(8, number(2, 1)), /node id/],
-    'a setting that is no number': [delimited(9, delimited(1, named(double(2, NaN)))), /NaN/],
+    'a new leader with an invalid id': [delimited(8, number(2, 1)), /node id/],
+    'a setting that is NaN': [delimited(9, delimited(1, named(double(2, NaN)))), /NaN/],
     'a setting without value': [delimited(9, delimited(1, named([]))), /value of a\.b is missing/],
   };
   for (const [what, [bytes, message]] of Object.entries(refused)) {

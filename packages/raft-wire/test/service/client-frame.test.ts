@@ -92,18 +92,18 @@ describe('client frames', function () {
       'id 2^53': { type: 'cancel', id: 2 ** 53 },
       'a timeout of 0': call({ timeout: 0 }),
       'a timeout of 2^31': call({ timeout: 2 ** 31 }),
-      'half a millisecond': call({ timeout: 0.5 }),
+      'a fractional timeout': call({ timeout: 0.5 }),
       'an empty traceparent': call({ traceparent: '' }),
       'a traceparent that is too long': call({ traceparent: 'x'.repeat(257) }),
       'a credential that is too long': call({ credential: 'x'.repeat(16_385) }),
-      'a credential that is no ASCII': call({ credential: 'é' }),
+      'a credential that is not ASCII': call({ credential: 'é' }),
       'a window of 0': { type: 'window', id: 1, bytes: 0 },
       'a method without a name': call({ request: { type: 'invokeDuplex', service: 'a.B', method: '' } }),
       'an interval of 0': call({ request: { type: 'watchStatus', group: main, interval: 0 } }),
       'a minIndex of -1': call({
         request: { type: 'query', group: main, level: { type: 'local', minIndex: -1 }, payload: new Uint8Array() },
       }),
-      'a pull of nothing': { type: 'pull', id: 1, count: 0 },
+      'an empty pull': { type: 'pull', id: 1, count: 0 },
     };
     for (const [what, message] of Object.entries(bad)) {
       it(what, () => expect(() => encodeClientFrame([message])).to.throw(InvalidArgumentError));
@@ -148,11 +148,11 @@ describe('client frames', function () {
         /interval is 0/,
       ],
       'a session of 2^53': [delimited(1, [...number(1, 1), ...delimited(5, number(2, 2n ** 53n))]), /2\^53/],
-      'a pull of nothing': [delimited(2, number(1, 1)), /count is 0/],
+      'an empty pull': [delimited(2, number(1, 1)), /count is 0/],
       'a pull without id': [delimited(2, number(2, 1)), /id 0/],
       'a cancel without id': [delimited(3, []), /id 0/],
       'a message without id': [delimited(4, delimited(2, 'x')), /id 0/],
-      'a window of nothing': [delimited(5, number(1, 1)), /window is 0/],
+      'an empty window': [delimited(5, number(1, 1)), /window is 0/],
     };
     for (const [what, [bytes, message]] of Object.entries(refused)) {
       it(what, () => expect(() => decodeClientFrame(Uint8Array.from(bytes))).to.throw(ProtocolError, message));

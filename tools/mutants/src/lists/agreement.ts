@@ -50,7 +50,7 @@ export const AGREEMENT: readonly Mutant[] = [
     '',
   ),
   core(
-    'what-is-not-understood-is-skipped',
+    'unknown-message-is-skipped',
     'rule 20',
     'consensus',
     'if (m.term >= s.term && !isImpostor(s, from, store)) s.stop(new UnknownEntryError(m.why), s.appliedIndex);',
@@ -85,9 +85,9 @@ export const AGREEMENT: readonly Mutant[] = [
   ),
   model('the-cluster-version-goes-down', 'rule 20', 'membership', 'if (version < clusterVersion)', 'if (version < 1)'),
   model('an-unknown-setting-is-skipped', 'rule 20', 'configuration', '    checkKnownSettings(settings);\n', ''),
-  model('a-newer-configuration-is-taken-for-damage', 'rule 20', 'configuration', '    checkReadable(value);\n', ''),
+  model('newer-configuration-counts-as-corruption', 'rule 20', 'configuration', '    checkReadable(value);\n', ''),
   driver(
-    'settings-of-node-and-group-in-one',
+    'node-and-group-settings-change-in-one-call',
     'tune changes all or nothing',
     'group/settings',
     'if (some(compaction) || some(consensus) || some(limits))',
@@ -101,14 +101,14 @@ export const AGREEMENT: readonly Mutant[] = [
     '        if (tuned === this.#limits) this.#limits = tuned;\n',
   ),
   driver(
-    'fewer-fetches-are-as-many',
+    'lowered-fetch-limit-is-ignored',
     'rule 18',
     'snapshots/transfer/semaphore',
     'const next = this.#free < 0 ? undefined : this.#waiters.shift();',
     'const next = this.#waiters.shift();',
   ),
   wire(
-    'an-unknown-entry-costs-the-connection',
+    'unknown-entry-closes-the-connection',
     'rule 20',
     'decode-peer-batch',
     '    if (error instanceof UnknownEntryError) return notUnderstood(m, error);\n',

@@ -5,7 +5,7 @@ const bridge = mutantsOf('packages/app-bridge/src');
 /** Faults of the bridge to apps in other processes. */
 export const BRIDGE: readonly Mutant[] = [
   bridge(
-    'an-app-that-was-lost-is-asked-on',
+    'lost-app-still-gets-requests',
     'rule 15: nothing is applied twice to one state',
     'connection',
     'if (this.#lost !== undefined) throw this.#lost;',
@@ -47,7 +47,7 @@ export const BRIDGE: readonly Mutant[] = [
     'while (this.#error === undefined && this.#credit === -Infinity)',
   ),
   bridge(
-    'a-snapshot-that-broke-off-is-taken-for-whole',
+    'interrupted-snapshot-counts-as-complete',
     'rule 14: a snapshot is verified',
     'exchanges/snapshot',
     'if (error === undefined) this.#inflow.end();',
@@ -61,7 +61,7 @@ export const BRIDGE: readonly Mutant[] = [
     'else if (frame.type === FrameType.end && this.id < 0)',
   ),
   bridge(
-    'responses-go-to-whoever-is-there',
+    'responses-are-not-matched-to-commands',
     'port: one response for each command, in order',
     'exchanges/apply',
     'if (missing === 0) resolve(parts.flat());',
@@ -69,13 +69,13 @@ export const BRIDGE: readonly Mutant[] = [
   ),
   bridge(
     'any-app-is-let-in',
-    'whoever does not know the token stays outside',
+    'an app without the token is refused',
     'handshake-acceptor',
     'digest(Buffer.from(this.#deps.token))',
     'digest(token)',
   ),
   bridge(
-    'a-node-is-started-beside-its-former-self',
+    'node-restarts-before-it-has-closed',
     'rule 17: one process for a store',
     'keep-node',
     'await open?.shutdown();',

@@ -8,7 +8,7 @@ const rocksdb = mutantsOf('packages/storage-rocksdb/src');
 export const DIRECTORIES: readonly Mutant[] = [
   directory(
     'a-converted-store-forgets-its-openings',
-    'rule 19: an older copy is found out',
+    'rule 19: an older copy is detected',
     'convert',
     'opened: state.opened ?? 0 }',
     'opened: 0 }',
@@ -36,21 +36,21 @@ export const DIRECTORIES: readonly Mutant[] = [
   ),
   directory(
     'a-directory-of-another-storage-is-opened',
-    'a directory is kept by what was asked for, or refused',
+    'a directory opens with the requested storage, or is refused',
     'open-storage',
     'found !== undefined && storage !== found',
     'found !== undefined && storage === found && storage !== found',
   ),
   wal(
-    'what-a-lost-truncation-removed-is-recovered',
+    'entries-of-a-lost-truncation-are-recovered',
     'rule 6, rule 16',
     'surveyed-group',
     'return index <= this.#termsValidTo && this.#terms.at(index) !== term;',
     'return index < 0 && this.#terms.at(index) !== term;',
   ),
   wal(
-    'a-log-that-lost-its-end-lacks-nothing',
-    'rule 16, D3: a log that lost its end is found out',
+    'lost-log-tail-is-not-reported',
+    'rule 16, D3: a log that lost its end is detected',
     'survey',
     'return Math.max(0, this.#marked.write - write + (endsWrite ? 0 : 1));',
     'return Math.min(0, this.#marked.write - write + (endsWrite ? 0 : 1));',

@@ -5,7 +5,7 @@ const one = mutantsOf('packages/raft-core/src');
 /** Faults of the driver and of the entry format. */
 export const DRIVER: readonly Mutant[] = [
   one(
-    'written-before-the-disk-has-answered',
+    'write-completes-before-the-disk',
     'rule 2, D1',
     'node/disk/disk-writer',
     'try {\n      await this.#write(batch);',
@@ -19,21 +19,21 @@ export const DRIVER: readonly Mutant[] = [
     'else this.#written(batch);\n      return;\n    }\n    this.#inFlight = undefined;\n    if (this.#stopped) return;\n    this.#clearFull();',
   ),
   one(
-    'the-joined-write-forgets-the-cut',
+    'merged-write-drops-the-truncation',
     'rule 6',
     'node/disk/pending-write',
     'this.#truncateFrom = Math.min(this.#truncateFrom ?? Infinity, from);',
     'this.#truncateFrom ??= undefined;',
   ),
   one(
-    'the-joined-write-keeps-the-older-hard-state',
+    'merged-write-keeps-the-older-hard-state',
     'rule 1',
     'node/disk/pending-write',
     'if (effect.hardState !== undefined) this.#hardState = { write: effect.write, state: effect.hardState };',
     'if (effect.hardState !== undefined) this.#hardState ??= { write: effect.write, state: effect.hardState };',
   ),
   one(
-    'the-joined-write-keeps-cut-entries',
+    'merged-write-keeps-truncated-entries',
     'rule 6',
     'node/disk/pending-write',
     'this.#entries = kept;',
@@ -75,7 +75,7 @@ export const DRIVER: readonly Mutant[] = [
     'else this.#inFlight = undefined;',
   ),
   one(
-    'a-write-overtakes-one-that-waits-for-room',
+    'write-overtakes-one-that-waits-for-space',
     'rule 17',
     'node/disk/disk-writer',
     'if (this.#waiting !== undefined) {\n      this.#continueWhileFull',
@@ -89,14 +89,14 @@ export const DRIVER: readonly Mutant[] = [
     'if (this.#stopped) return;',
   ),
   one(
-    'the-disk-is-lost-with-the-groups-that-waited-for-room',
+    'disk-is-lost-with-the-groups-that-waited-for-space',
     'rule 17',
     'node/disk/disk-writer',
     'if (wanted.length === 0) this.#beginWrite();\n      else this',
     'this',
   ),
   one(
-    'hard-states-wait-for-room',
+    'hard-states-wait-for-space',
     'rule 17',
     'node/disk/disk-writer',
     'if (this.#smallWritesRefused) return;',
@@ -110,7 +110,7 @@ export const DRIVER: readonly Mutant[] = [
     'this.#hardState.write < 0',
   ),
   one(
-    'what-waits-for-room-waits-for-ever',
+    'write-waits-for-space-forever',
     'rule 17, design 5: every call settles',
     'node/group/group-driver',
     'now - this.#fullSince >= options.electionTimeoutMax',
@@ -145,7 +145,7 @@ export const DRIVER: readonly Mutant[] = [
     'n < 0',
   ),
   one(
-    'drops-from-memory-what-is-not-on-the-disk',
+    'unwritten-entries-are-evicted',
     'rule 18',
     'consensus/log/log',
     'this.#dropUpTo(Math.min(index, this.#durableIndex));',
@@ -188,13 +188,13 @@ export const DRIVER: readonly Mutant[] = [
   ),
   one(
     'committed-writes-are-failed-too',
-    'design 5: what is committed here is answered',
+    'design 5: a locally committed write gets its response',
     'node/group/group-writes',
     'this.#proposals.failAppendedAbove(committed, () => new LeadershipLostError());',
     'this.#proposals.failAppendedAbove(0, () => new LeadershipLostError());',
   ),
   one(
-    'queries-look-into-the-middle-of-a-batch',
+    'queries-see-a-partial-batch',
     'design 4: queries see only states between batches',
     'node/group/group-reads',
     'if (this.#mayQuery) this.#queryReady(',
@@ -229,7 +229,7 @@ export const DRIVER: readonly Mutant[] = [
     'if (responses.length > commands.length) {',
   ),
   one(
-    'timeouts-are-judged-before-what-has-arrived',
+    'timeouts-fire-before-received-messages',
     'J3',
     'node/host/scheduler',
     '// Deliver input that arrived while the event loop was blocked before checking timeouts.\n      this.#clock.defer(() => {\n        if (this.#closed) return;\n        this.#isInTurn = true;\n        for (const group of this.#currentDeadlines.due(this.#clock.now())) group.tick();\n        this.#turn();\n      });',
@@ -285,7 +285,7 @@ export const DRIVER: readonly Mutant[] = [
     'if (identity !== undefined && identity.node === undefined) {',
   ),
   one(
-    'a-joiner-founds',
+    'joining-node-bootstraps',
     'rule 19',
     'node/host/host-groups',
     "options.initial === 'existing' ? BLANK_CONFIGURATION : bootstrapConfiguration(options.members, group.settings);",
@@ -348,7 +348,7 @@ export const DRIVER: readonly Mutant[] = [
     'hostOfReplica(member.id) === id.concat(host)',
   ),
   one(
-    'a-silent-host-does-not-wake-those-who-follow-its-replica',
+    'silent-host-does-not-wake-followers-of-its-replica',
     'groups at rest',
     'node/group/group-driver',
     '[host, ...(this.#numbered?.connectedOn(host) ?? [])]',

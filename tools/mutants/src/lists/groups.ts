@@ -14,8 +14,8 @@ export const GROUPS: readonly Mutant[] = [
     '',
   ),
   core(
-    'a-removal-leaves-no-word-of-itself',
-    'rule 19: a removal that a crash interrupts is gone on with',
+    'group-removal-is-not-recorded',
+    'rule 19: a removal that a crash interrupts is resumed',
     'host/host-groups',
     'this.#deps.storage.write([{ group: id, notes: REMOVAL_NOTES }])',
     'this.#deps.storage.write([])',
@@ -35,14 +35,14 @@ export const GROUPS: readonly Mutant[] = [
     '',
   ),
   core(
-    'an-app-at-work-serves-two-starts',
+    'busy-app-is-reused-on-restart',
     'the port of apps: apply never beside install',
     'host/host-groups',
     'if (driver.applier.busy) this.#abandoned.add(driver.applier.app);',
     '',
   ),
   core(
-    'a-new-group-does-not-know-who-is-connected',
+    'new-group-misses-connected-peers',
     'RaftHost.createGroup',
     'host/host-groups',
     'for (const { identity, build } of this.#peers.values()) driver.peerUp(identity, build);\n    const { failure }',
@@ -56,7 +56,7 @@ export const GROUPS: readonly Mutant[] = [
     'if (pending.group !== pending.group) pending.abandon();',
   ),
   core(
-    'one-group-fills-the-disks-time',
+    'one-group-monopolizes-the-disk',
     'a busy group keeps no other waiting',
     'disk/disk-writer',
     'if (last === undefined || !last.open || last.isFull) {',

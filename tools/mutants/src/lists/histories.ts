@@ -34,7 +34,7 @@ export const HISTORIES: readonly Mutant[] = [
     '(writes.get(state) ?? 0) > 2',
   ),
   core(
-    'a-client-that-goes-waits-for-the-disk',
+    'closing-client-waits-for-the-disk',
     'ends of sessions share a write',
     'node/group/group-writes',
     "operation === 'close' && origin?.forwarded === false ? 'append' : 'apply'",

@@ -20,7 +20,7 @@ export const HTTP: readonly Mutant[] = [
     'required.has(id) || isPassed([...own, ...shared])',
   ),
   kvs(
-    'a-page-of-keys-is-of-its-own-moment',
+    'pages-of-keys-have-different-revisions',
     'HTTP: all pages of a range are of one revision',
     'group-store',
     'key && { ...range, key, revision }',
@@ -41,7 +41,7 @@ export const HTTP: readonly Mutant[] = [
     'Math.max(level.minIndex, Math.min(0, applied), ',
   ),
   kit(
-    'a-page-of-another-site-changes-what-it-likes',
+    'cross-origin-write-is-accepted',
     ROLES,
     'app-call',
     "if (role !== 'read' && isCrossOrigin(request) && request.headers['authorization'] === undefined)",
@@ -55,14 +55,14 @@ export const HTTP: readonly Mutant[] = [
     'fetchSite === undefined || origin === undefined ||',
   ),
   kit(
-    'large-bodies-of-strangers-are-read',
-    'HTTP: a stranger costs no memory',
+    'large-unauthenticated-bodies-are-read',
+    'HTTP: an unauthenticated caller costs no memory',
     'responder',
     'const refusal = await route.admit?.(request);',
     'const refusal = bytes < 0 ? await route.admit?.(request) : undefined;',
   ),
   client(
-    'a-lock-is-free-before-its-least-time',
+    'lock-is-free-before-its-minimum-hold',
     'locks: nobody else gets a lock within atLeastFor of its grant',
     'sessions/requests',
     'return Math.max(0, keptUntil - this.#deps.clock.now());',

@@ -2,13 +2,13 @@ import { mutantsOf, type Mutant } from '../mutant.js';
 
 const kvs = mutantsOf('apps/kvs/src');
 const kit = mutantsOf('packages/app-kit/src');
-const EARLY = 'kvs: no key of a lease goes before the time that its owner was told';
+const EARLY = 'kvs: no key of a lease goes before the time promised to its owner';
 const TOGETHER = 'kvs: all keys of a lease go at one revision, and no others';
 const WAY_BACK = 'kvs: an upgraded store can go back until it uses a new feature';
 const ALIASES = 'kvs: a 64-bit lease id is shown as it was given, and names no other lease';
 const OLD_BUILDS = 'rule 20: nothing is written that a member cannot read';
 
-/** Faults of the key-value server's leases. Faults in tracking their expiry are in `list-lease-keeping`. */
+/** Faults of the key-value server's leases. Faults in tracking their expiry are in `lease-keeping.ts`. */
 export const KVS_LEASES: readonly Mutant[] = [
   kvs(
     'an-expiry-of-another-leadership-ends-a-lease',
@@ -60,7 +60,7 @@ export const KVS_LEASES: readonly Mutant[] = [
     'if (!store.leases.has(id)) continue;',
   ),
   kvs(
-    'a-new-lease-is-not-told-of',
+    'new-lease-is-not-tracked',
     'kvs: a lease ends if nobody renews it',
     'machine/app',
     'this.#node?.leases.granted(command.id);',
@@ -102,15 +102,15 @@ export const KVS_LEASES: readonly Mutant[] = [
     'if (retention.revisions',
   ),
   kvs(
-    'a-store-that-is-in-use-gets-the-past-of-a-new-one',
+    'used-store-gets-the-retention-of-a-new-one',
     'kvs: a store keeps the retention that it has',
     'service/store-history',
     'if (entries.kind(index) === EntryKind.Command) return false;',
     'if (entries.kind(index) === EntryKind.Command) continue;',
   ),
   kvs(
-    'the-past-is-given-up-before-its-time',
-    'kvs: the past is there for as long as it is to be kept',
+    'history-is-compacted-early',
+    'kvs: history is kept for its retention period',
     'service/store-history',
     'this.#marks[0].at <= before',
     'this.#marks[0].revision > 0',

@@ -3,12 +3,12 @@ import { mutantsOf, type Mutant } from '../mutant.js';
 const state = mutantsOf('apps/kvs/src/machine');
 const VIEW = 'port: a view stays as it is';
 const KEYS = 'kvs: a key is found where it was put';
-const PAST = 'kvs: the past is read as it was';
+const PAST = 'kvs: history is read as it was';
 
 /** Faults of the pages in which the key-value server keeps its keys, and of key history. */
 export const KVS_STATE: readonly Mutant[] = [
   state(
-    'the-past-sums-up-what-may-be-taken-back',
+    'history-summarizes-changes-that-may-roll-back',
     PAST,
     'history/history',
     'chunk?.isFull === true && chunk.at(chunk.size - 1).revision <= revision',
@@ -64,35 +64,35 @@ export const KVS_STATE: readonly Mutant[] = [
     'const isLast = this.#index < 0;',
   ),
   state(
-    'a-bound-is-not-told-from-the-key-before',
+    'bound-is-not-distinct-from-the-previous-key',
     KEYS,
     'tree/version-tree',
     'first.subarray(0, shared + 1)',
     'first.subarray(0, shared)',
   ),
   state(
-    'a-page-believes-that-a-new-last-key-begins-as-the-others',
+    'page-assumes-a-new-last-key-shares-its-prefix',
     KEYS,
     'tree/page',
     'if (index === 0 || index === this.#count - 1) this.#updatePrefix();',
     'if (index === 0) this.#updatePrefix();',
   ),
   state(
-    'a-page-finds-a-key-that-begins-otherwise-by-its-hints-alone',
+    'page-matches-another-prefix-by-hints-alone',
     KEYS,
     'tree/page',
     'return this.#checkPrefix(key, 0, -1 - low);',
     'return -1 - low;',
   ),
   state(
-    'a-page-finds-a-key-by-its-end-alone',
+    'page-matches-a-key-by-its-suffix-alone',
     KEYS,
     'tree/page',
     'return this.#checkPrefix(key, middle, middle);',
     'return middle;',
   ),
   state(
-    'a-link-leads-to-the-past-of-another-key',
+    'link-leads-to-the-history-of-another-key',
     PAST,
     'history/change-log',
     'hinted.compareWith(replaced) === 0',
@@ -120,7 +120,7 @@ export const KVS_STATE: readonly Mutant[] = [
     "encodeKey(bound.subarray(0, 1))),\n      'joined branches do not fit into one'",
   ),
   state(
-    'the-past-is-read-one-revision-too-early',
+    'history-is-read-one-revision-too-early',
     PAST,
     'history/history',
     'const isAfter = change.revision > revision ||',
@@ -148,7 +148,7 @@ export const KVS_STATE: readonly Mutant[] = [
     'true : change > 0;',
   ),
   state(
-    'the-past-of-a-key-is-only-looked-for-far-back',
+    'key-history-is-only-searched-far-back',
     PAST,
     'history/history',
     ' ??\n        this.#after(version.change, revision, isBeforeMoves);',
@@ -162,18 +162,18 @@ export const KVS_STATE: readonly Mutant[] = [
     ' !== undefined) this.#deleted.remove();',
   ),
   state(
-    'what-is-taken-back-was-never-deleted',
+    'rollback-forgets-a-deletion',
     PAST,
     'history/history',
     '} else if (!replaced.exists && replaced.change > 0) {',
     '} else if (!replaced.exists && replaced.change < 0) {',
   ),
   state(
-    'a-transaction-reads-what-was-to-be-given-up',
+    'transaction-reads-history-due-for-compaction',
     PAST,
     'state/machine',
     '// The transaction may read the history.\n      yield* store.tidy(budget);\n      return yield* transaction',
     'return yield* transaction',
   ),
-  state('a-store-is-never-tidy', PAST, 'state/store', 'if (this.#isPruned) return;\n    ', ''),
+  state('store-never-finishes-pruning', PAST, 'state/store', 'if (this.#isPruned) return;\n    ', ''),
 ];

@@ -1,7 +1,7 @@
 import { mutantsOf, type Mutant } from '../mutant.js';
 
 const kvs = mutantsOf('apps/kvs/src');
-const FENCED = 'kvs: whoever has lost a lock changes nothing that a later holder has guarded';
+const FENCED = 'kvs: a former lock holder changes nothing that a later holder has guarded';
 
 /** Faults of the key-value server's guards, and of what it lets into the log. */
 export const KVS: readonly Mutant[] = [

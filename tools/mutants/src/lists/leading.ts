@@ -8,21 +8,21 @@ const driver = mutantsOf('packages/raft-core/src/node');
  */
 export const LEADING: readonly Mutant[] = [
   core(
-    'who-was-heard-once-answers-the-roll-call',
+    'earlier-contact-counts-as-reachable',
     'rule 7',
     'membership/membership',
     '(l.peers.get(id)?.ackedRound ?? 0) >= round',
     '(l.peers.get(id)?.ackedRound ?? 0) >= Math.min(round, 1)',
   ),
   core(
-    'a-search-begins-at-the-first-entry',
+    'probe-begins-at-the-first-entry',
     'L7',
     'replication/replication',
     'p.toProbe(s.log.lastIndex + 1);\n  p.hasState = undefined;',
     'p.toProbe(p.matchIndex + 1);\n  p.hasState = undefined;',
   ),
   core(
-    'what-is-on-its-way-is-sent-again',
+    'in-flight-entries-are-resent',
     'L7',
     'replication/replication',
     '  else sendAppend(s, to, p, undefined);\n',
@@ -33,7 +33,7 @@ export const LEADING: readonly Mutant[] = [
 `,
   ),
   core(
-    'an-older-answer-ends-the-search',
+    'stale-response-ends-the-probe',
     'L7',
     'replication/replication',
     "if (p.state === 'probe' && m.matchIndex >= p.nextIndex - 1) p.toReplicate();",
@@ -82,21 +82,21 @@ export const LEADING: readonly Mutant[] = [
     'if (isSplit(s) && s.term < 0) schedulePreVote',
   ),
   core(
-    'a-refused-pre-vote-makes-a-loyal-follower-stand',
+    'refused-pre-vote-makes-a-sticky-follower-campaign',
     'rule 9',
     'election/election',
     'm.term <= s.term || isSticky(s, from) || ',
     'm.term <= s.term || ',
   ),
   core(
-    'a-node-that-is-loading-stands-first',
+    'loading-node-campaigns-first',
     'rule 12',
     'election/election-timer',
     'if (s.lacksState) return s.electionAt + electionTimeoutMax;',
     '',
   ),
   core(
-    'a-node-whose-app-is-busy-since-its-start-stands-first',
+    'node-with-an-app-busy-since-start-campaigns-first',
     'rule 12',
     'election/election-timer',
     's.isReplaying && s.leaderContact !== undefined',
@@ -110,7 +110,7 @@ export const LEADING: readonly Mutant[] = [
     'return hasState === undefined ? -1 : (member?.priority ?? 0);',
   ),
   core(
-    'leases-rest-on-promises-of-any-length',
+    'leases-rely-on-promises-of-any-length',
     'rules 9, 13',
     'reads/lease',
     'electionTimeoutMin !== s.options.electionTimeoutMin',
@@ -124,7 +124,7 @@ export const LEADING: readonly Mutant[] = [
     'if (',
   ),
   driver(
-    'a-passed-on-call-ends-though-its-leader-leads',
+    'forwarded-call-ends-without-a-leader-change',
     'rule 10',
     'calls/forwarder',
     'call.graceTimer?.cancel();\n        call.graceTimer = undefined;\n        ',

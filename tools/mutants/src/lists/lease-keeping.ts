@@ -2,14 +2,14 @@ import { mutantsOf, type Mutant } from '../mutant.js';
 
 const keeping = mutantsOf('packages/app-kit/src/leases');
 const client = mutantsOf('packages/raft-client/src/leases');
-const EARLY = 'lock: no session ends before the time that its client was told';
-const KVS_EARLY = 'kvs: no key of a lease goes before the time that its owner was told';
+const EARLY = 'lock: no session ends before the time promised to its client';
+const KVS_EARLY = 'kvs: no key of a lease goes before the time promised to its owner';
 const ENDS = 'kvs: an idle lease gets one grace period, however often the leader changes';
 
 /** Faults in the leader's in-memory tracking of live leases. */
 export const LEASE_KEEPING: readonly Mutant[] = [
   keeping(
-    'a-sign-of-life-is-answered-by-who-may-be-deposed',
+    'unconfirmed-leader-acknowledges-a-keep-alive',
     EARLY,
     'lease-keeper',
     'const term = await this.#deps.confirm();',
@@ -17,14 +17,14 @@ export const LEASE_KEEPING: readonly Mutant[] = [
   ),
   keeping('a-checkpoint-has-the-deadline-before-a-renewal', EARLY, 'lease-keeper', 'lease.at = at;', 'lease.at += 0;'),
   keeping(
-    'a-sign-of-life-is-answered-after-leadership',
+    'former-leader-acknowledges-a-keep-alive',
     EARLY,
     'leadership',
     'if (this.term !== term) throw this.notLeader();',
     '',
   ),
   keeping(
-    'a-sign-of-life-is-confirmed-by-an-earlier-read',
+    'keep-alive-is-confirmed-by-an-earlier-read',
     EARLY,
     'leadership',
     'this.#next = undefined;\n        this.#confirmations++;',
@@ -45,7 +45,7 @@ export const LEASE_KEEPING: readonly Mutant[] = [
     'if (term === undefined || this.#leaderTerm !== undefined) return;',
   ),
   keeping(
-    'an-expiry-on-its-way-is-not-waited-for',
+    'in-flight-expiry-is-not-awaited',
     EARLY,
     'lease-keeper',
     'if (pending.length === 0) break;',
@@ -66,7 +66,7 @@ export const LEASE_KEEPING: readonly Mutant[] = [
     'mayBeAppended = ',
   ),
   keeping(
-    'a-command-past-the-service-is-no-sign-of-life',
+    'command-that-bypasses-the-service-is-not-a-keep-alive',
     EARLY,
     'lease-keeper',
     'else if (info.epoch !== next.epoch) this.#renew(leaderTerm, next.id);\n      else ',
@@ -145,28 +145,28 @@ export const LEASE_KEEPING: readonly Mutant[] = [
     'term: leaderTerm.term + 1, leases });',
   ),
   keeping(
-    'a-stall-is-not-given-back',
-    'lock: who was not heard because we stood still has that much more time',
+    'stall-does-not-extend-deadlines',
+    'lock: a stall of the node extends deadlines by its duration',
     'stall-aware-clock',
     'if (isLate) this.#stalledMs += late;',
     '',
   ),
   keeping(
     'a-node-acts-right-after-a-stall',
-    'lock: who was not heard because we stood still has that much more time',
+    'lock: a stall of the node extends deadlines by its duration',
     'stall-aware-clock',
     'const mayAct = !isLate || this.#wasLate;',
     'const mayAct = true;',
   ),
   keeping(
-    'what-has-come-in-is-heard-after-the-expiry',
-    'lock: who was not heard because we stood still has that much more time',
+    'expiry-runs-before-received-calls',
+    'lock: a stall of the node extends deadlines by its duration',
     'lease-keeper',
     'this.#deps.clock.defer(() => {\n        if (this.#leaderTerm !== leaderTerm) return;\n        this.#expireDue(leaderTerm);\n        leaderTerm.checkpointer?.tick();\n      });',
     'this.#expireDue(leaderTerm);\nleaderTerm.checkpointer?.tick();',
   ),
   keeping(
-    'the-end-of-a-lease-comes-back-to-the-next-of-its-id',
+    'lease-end-affects-the-next-lease-of-its-id',
     EARLY,
     'lease-keeper',
     'else if (isApplied || leaderTerm.leases.get(lease.id) !== lease)',
@@ -184,29 +184,29 @@ export const LEASE_CLIENT: readonly Mutant[] = [
     'return sentAt + ttl;',
   ),
   client(
-    'a-lease-counts-from-the-answer',
-    'R5: a lease counts from when it was asked for',
+    'client-lease-counts-from-the-response',
+    'R5: a lease counts from its request',
     'keep-alive',
     'else lease.prolong(sentAt, ttl);',
     'else lease.prolong(this.#clock.now(), ttl);',
   ),
   client(
-    'signs-of-life-are-sent-before-the-clock-is-looked-at',
-    'C5: what is over after a pause is said before anything else',
+    'keep-alives-are-sent-before-the-clock-check',
+    'C5: an expiry during a pause is reported first',
     'keep-alive',
     "// After a process pause this timer may fire before the leases' own timers. Report expired leases first.\n    for (const { lease } of [...this.#renewals.values()]) lease.check();",
     '',
   ),
   client(
     'a-session-that-is-gone-is-kept',
-    'C5: what the cluster says ends a session at once',
+    'C5: a session ends as soon as the cluster reports its end',
     'keep-alive',
     'if (ttl === 0) lease.gone();',
     'if (ttl === 0) lease.failed(undefined);',
   ),
   client(
-    'a-sign-of-life-that-failed-waits-for-the-next',
-    'C5: signs of life are repeated until the session is over',
+    'failed-keep-alive-is-not-retried',
+    'C5: keep-alives are repeated until the session is over',
     'keep-alive',
     'renewal.due = Math.min(renewal.due, now + Math.min(MAX_RETRY_DELAY_MS, renewal.interval / 4));',
     '',

@@ -4,7 +4,7 @@ const one = mutantsOf('packages/raft-core/src/consensus');
 
 /** Faults of leader leases and of the promises that they depend on. */
 export const LEASES: readonly Mutant[] = [
-  one('a-lease-runs-from-the-answer', 'rule 13, R5', 'replication/replication', 'l.roundTimes.of(m.round)', 's.now'),
+  one('lease-runs-from-the-response', 'rule 13, R5', 'replication/replication', 'l.roundTimes.of(m.round)', 's.now'),
   one(
     'round-times-are-of-later-rounds',
     'rule 13, R5',
@@ -60,7 +60,7 @@ export const LEASES: readonly Mutant[] = [
   one('voters-without-the-entry-count', 'rules 9, 13', 'reads/lease', 'p.matchIndex < known', 'p.matchIndex < 0'),
   one('voters-with-another-tail-count', 'rules 9, 13', 'reads/lease', 'Math.max(since, l.termStart)', 'since'),
   one(
-    'founders-settings-are-taken-for-agreed',
+    'bootstrap-settings-count-as-agreed',
     'rule 13',
     'membership/configurations',
     '!agreed || index === 0 || !settings.leases',
@@ -90,44 +90,44 @@ export const LEASES: readonly Mutant[] = [
   ),
   one('every-read-is-a-lease-read', 'rule 13', 'reads/reads', 'if (lease && usesLease(s, l))', 'if (usesLease(s, l))'),
   one(
-    'a-closed-connection-ends-what-a-lease-rests-on',
+    'closed-connection-ends-the-lease-promise',
     'rule 9',
     'election/election',
     's.leaderLost && !s.settings.leases',
     's.leaderLost',
   ),
   one(
-    'a-closed-connection-lets-a-voter-stand',
+    'closed-connection-lets-a-voter-campaign',
     'rule 9',
     'election/election-timer',
     's.settings.leases ? Math.max(s.now, promiseEnd) : s.now',
     'Math.min(s.now, Math.max(s.now, promiseEnd))',
   ),
-  one('a-term-heard-of-ends-the-promise', 'rule 9', 'election/election', '    !promised &&\n', ''),
+  one('higher-term-ends-the-promise', 'rule 9', 'election/election', '    !promised &&\n', ''),
 ];
 
 const node = mutantsOf('packages/raft-core/src/node');
 
 /** Faults in forwarding to the leader, and in writes that are acknowledged on commit. */
 export const FORWARDING: readonly Mutant[] = [
-  node('calls-go-round-in-circles', 'one hop', 'calls/forwarder', ' || origin?.forwarded === true', ''),
-  node('a-passed-call-looks-like-a-client-s', 'one hop', 'calls/forwarder', '              forwarded: true,\n', ''),
+  node('calls-are-forwarded-in-a-loop', 'one hop', 'calls/forwarder', ' || origin?.forwarded === true', ''),
+  node('forwarded-call-is-not-marked', 'one hop', 'calls/forwarder', '              forwarded: true,\n', ''),
   node(
-    'what-was-passed-on-has-no-effect',
+    'forwarded-call-is-reported-as-not-applied',
     '§5 outcomes',
     'calls/forwarder',
     "errorOf(sentAt === undefined ? 'not_applied' : 'unknown')",
     "errorOf('not_applied')",
   ),
   node(
-    'deadlines-stay-behind',
+    'deadlines-are-not-forwarded',
     '§5 deadlines',
     'calls/forwarder',
     '{ timeout: Math.max(1, deadline - sentAt) }',
     '{ timeout: timeout ?? deadline }',
   ),
   node(
-    'passed-calls-are-not-bounded',
+    'forwarded-calls-are-not-bounded',
     'rule 18',
     'calls/forwarder',
     'this.#calls.size >= maxPendingWrites || this.#bytes + bytesOf(request) > maxPendingWriteBytes',
@@ -148,7 +148,7 @@ export const FORWARDING: readonly Mutant[] = [
     'pooled.lastResponseAt < 0 && sentAt < 0',
   ),
   node(
-    'passed-payloads-are-borrowed',
+    'forwarded-payloads-are-not-copied',
     'J1',
     'group/group-writes',
     'const command = copyForCall(payload);',
@@ -162,7 +162,7 @@ export const FORWARDING: readonly Mutant[] = [
     "if (acknowledge === 'commit') callers[i]?.caller.resolve({ index, value: undefined });",
   ),
   node(
-    'a-lost-place-is-answered-on-commit',
+    'overwritten-entry-is-acknowledged-on-commit',
     '§5 outcomes',
     'group/proposals',
     'this.#onCommit = this.#onCommit.filter((at) => at <= index);',

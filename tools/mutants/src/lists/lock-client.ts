@@ -5,46 +5,46 @@ const client = mutantsOf('packages/lock-client/src/client');
 /** Faults of the lock client: wrongly assuming that a lock is held, or failing to clean up. */
 export const LOCK_CLIENT: readonly Mutant[] = [
   client(
-    'a-first-lease-counts-from-the-answer',
-    'R5: a lease counts from when it was asked for',
+    'first-lease-counts-from-the-response',
+    'R5: a lease counts from its request',
     'sessions/session-pool',
     'ttl: response.ttl }, this.#deps, sentAt);',
     'ttl: response.ttl }, this.#deps, clock.now());',
   ),
   client(
     'a-session-is-opened-after-its-own-end',
-    'R5: a lease counts from when it was asked for',
+    'R5: a lease counts from its request',
     'sessions/session-pool',
     '// If the response took longer than the TTL, open the session again, which renews it.\n      if (new LeaseTime(sentAt, response.ttl).isOver(clock.now())) continue;',
     '',
   ),
   client(
-    'is-held-does-not-look-at-the-clock',
-    'C5: whoever looks after a pause is told the truth',
+    'is-held-skips-the-clock-check',
+    'C5: a check after a pause sees the expiry',
     'hold',
     `  get isHeld(): boolean {
     this.#holder.check();`,
     '  get isHeld(): boolean {',
   ),
   client(
-    'a-token-is-given-without-a-look-at-the-clock',
-    'C5: whoever looks after a pause is told the truth',
+    'token-skips-the-clock-check',
+    'C5: a check after a pause sees the expiry',
     'hold',
     `  get token(): number {
     this.#holder.check();`,
     '  get token(): number {',
   ),
   client(
-    'a-signal-is-given-without-a-look-at-the-clock',
-    'C5: whoever looks after a pause is told the truth',
+    'signal-skips-the-clock-check',
+    'C5: a check after a pause sees the expiry',
     'hold',
     `  get signal(): AbortSignal {
     this.#holder.check();`,
     '  get signal(): AbortSignal {',
   ),
   client(
-    'waiters-hear-of-the-end-before-holders',
-    'C5: whoever holds something is told first',
+    'waiters-are-notified-before-holders',
+    'C5: holders are notified first',
     'sessions/client-session',
     `    this.requests.loseAll(why, reason.cause);
     this.#ended.end(reason);`,
@@ -74,28 +74,28 @@ export const LOCK_CLIENT: readonly Mutant[] = [
   ),
   client(
     'a-node-that-is-behind-ends-a-session',
-    'C5: a session ends by the word of whoever leads',
+    'C5: only the leader ends a session',
     'sessions/session-watch',
     'if (!state.session) this.#session.isInDoubt();',
     'if (!state.session) this.#session.gone();',
   ),
   client(
-    'what-is-released-is-held-until-the-cluster-knows',
-    'C5: nothing is taken for held that is being given back',
+    'released-lock-counts-as-held-until-acknowledged',
+    'C5: a lock that is being released does not count as held',
     'hold',
     "    this.lose('released');\n    return this.#holder.giveBack(this, options);",
     "    return this.#holder.giveBack(this, options).then(() => this.lose('released'));",
   ),
   client(
     'a-request-that-was-given-up-is-not-withdrawn',
-    'port: nobody waits or holds for a caller who has gone',
+    'port: a departed caller leaves no waiter or holder',
     'sessions/requests',
     'else this.#deps.background(this.#withdraw(entry));',
     '',
   ),
   client(
     'a-withdrawal-is-tried-once',
-    'port: nobody waits or holds for a caller who has gone',
+    'port: a departed caller leaves no waiter or holder',
     'sessions/requests',
     'for (let failures = 1; !signal.aborted; failures++) {',
     'for (let failures = 1; failures < 2 && !signal.aborted; failures++) {',

@@ -2,20 +2,20 @@ import { mutantsOf, type Mutant } from '../mutant.js';
 
 const cli = mutantsOf('apps/lock/src/cli');
 const CODE = 'lock run: the exit code is that of the command';
-const SIGNALS = 'lock run: signals are passed on to the command';
+const SIGNALS = 'lock run: signals are forwarded to the command';
 const LOST = 'lock run: the command ends when the lock is lost';
 
 /** Faults of `lock run` and `lock elect`. */
 export const LOCK_RUN: readonly Mutant[] = [
   cli('an-exit-code-is-not-passed-through', CODE, 'run-holding', 'return end;', 'return end === 0 ? 0 : 1;'),
   cli(
-    'a-command-that-a-signal-has-ended-ends-well',
+    'command-killed-by-a-signal-succeeds',
     CODE,
     'child',
     'resolve(signal === null ? (code ?? 1) : exitCodeOf(signal));',
     'resolve(code ?? 0);',
   ),
-  cli('a-signal-is-not-passed-on', SIGNALS, 'interruptions', '    this.#child.signal(signal);\n', ''),
+  cli('signal-is-not-forwarded', SIGNALS, 'interruptions', '    this.#child.signal(signal);\n', ''),
   cli(
     'a-signal-is-forgotten-while-the-command-begins',
     SIGNALS,
@@ -33,14 +33,14 @@ export const LOCK_RUN: readonly Mutant[] = [
     'setTimeout(() => undefined, grace)',
   ),
   cli(
-    'a-command-whose-lock-was-lost-in-a-pause-ends-well',
+    'command-succeeds-after-losing-its-lock-in-a-pause',
     LOST,
     'run-holding',
     'if (!lock.isHeld) {',
     'if (lock.signal.aborted) {',
   ),
   cli(
-    'what-was-held-is-not-given-back',
+    'lock-is-not-released-after-the-command',
     'lock run: the lock is free when the command has ended',
     'run-holding',
     'await lock.release({ signal: interruptions.signal })',

@@ -92,28 +92,28 @@ const CHANGES: readonly Mutant[] = [
     'if (input.expected !== undefined && input.expected > index)',
   ),
   core(
-    'the-quorum-is-not-looked-at',
+    'quorum-is-not-checked',
     'rule 7',
     'membership/membership',
     'if (count < majority(voters.length)) throw new',
     'if (count < 1) throw new',
   ),
   core(
-    'the-quorum-is-looked-at-once',
+    'quorum-is-checked-only-once',
     'rule 7',
     'membership/membership',
     'const isRisky = isJoint(step.configuration) && !change.force;',
     'const isRisky = isJoint(step.configuration) && !change.force && change.since < 0;',
   ),
   core(
-    'force-is-not-heard',
+    'force-is-ignored',
     'rule 7',
     'membership/change',
     'if (change.force && p.matchIndex >= s.configurations.current.index) return true;',
     '',
   ),
   core(
-    'force-takes-who-has-nothing',
+    'force-promotes-a-node-without-the-configuration',
     'rule 7',
     'membership/change',
     'if (change.force && p.matchIndex >= s.configurations.current.index) return true;',
@@ -170,14 +170,14 @@ const CHANGES: readonly Mutant[] = [
   ),
   model('no-voter-need-be-left', 'M8', 'membership', 'if (goal.voters.length === 0)', 'if (goal.voters.length < 0)'),
   core(
-    'not-electable-without-a-seat-in-the-newest',
+    'voter-is-not-electable-during-its-removal',
     'rule 7',
     'state',
     'isVoter(configuration, node) && !bindsAnother(configuration, node, store));',
     'isVoter(configuration, node) && bindsAnother(configuration, node, store));',
   ),
   core(
-    'who-gets-a-vote-watches-nobody',
+    'new-voter-has-no-election-timer',
     'rule 7',
     'consensus',
     'if (s.electionAt === Infinity && s.isElectable()) armElection(s);',
@@ -211,7 +211,7 @@ const REMOVAL: readonly Mutant[] = [
     'if (isSelfVoter && next !== configuration)',
   ),
   core(
-    'a-removed-leader-hands-over-to-nobody',
+    'removed-leader-does-not-transfer',
     'rule 11, M2',
     'election/transfer',
     `  if (retired && l.transfer === undefined) {
@@ -264,7 +264,7 @@ const REMOVAL: readonly Mutant[] = [
     'if (p.leaving !== undefined) p.leaving.toldRound ??= l.round;',
   ),
   core(
-    'told-of-a-removal-that-is-not-committed',
+    'uncommitted-removal-is-announced',
     'rule 11',
     'membership/removal',
     `  const { index, removed } = s.configurations.at(s.commitIndex);
@@ -285,7 +285,7 @@ const REMOVAL: readonly Mutant[] = [
     'if (s.leadership !== undefined && rejectIfRemoved(s, s.leadership, from)) return;\n    if (s.leadership ',
     'if (s.leadership ',
   ),
-  core('a-removed-node-that-is-silent-hears-nothing', 'rule 11, E8', 'leadership', 'notifyRemovedPeers(s, l);\n  ', ''),
+  core('silent-removed-node-is-not-notified', 'rule 11, E8', 'leadership', 'notifyRemovedPeers(s, l);\n  ', ''),
   core(
     'a-removed-member-goes-on',
     'rule 11',
@@ -395,7 +395,7 @@ const TRANSFER: readonly Mutant[] = [
     'if (!s.configuration.voters.some((m) => m.id === target))',
     'if (findMember(s.configuration, target) === undefined)',
   ),
-  core('a-term-that-was-given-up-looks-kept', 'rule 12', 'election/transfer', '  l.abdicated = true;\n', ''),
+  core('abandoned-term-counts-as-kept', 'rule 12', 'election/transfer', '  l.abdicated = true;\n', ''),
   core(
     'priority-decides-elections',
     'rule 12',
@@ -407,7 +407,7 @@ const TRANSFER: readonly Mutant[] = [
   ),
   core('priority-is-no-reason-to-hand-over', 'rule 12', 'leadership', 'transferByPriority(s, l);\n  ', ''),
   core(
-    'the-fittest-need-not-be-heard',
+    'transfer-target-needs-no-recent-contact',
     'rule 12',
     'election/transfer',
     "p?.state !== 'replicate' || p.matchIndex <= above || s.now - heardAt >= s.options.electionTimeoutMin",
@@ -532,14 +532,14 @@ const NODES: readonly Mutant[] = [
     "if (timeout === 0 && signal?.aborted === true) return new AbortedError('not_applied', signal.reason);",
   ),
   driver(
-    'a-host-that-closes-keeps-its-last-words',
+    'closing-host-does-not-flush-its-messages',
     'rule 11',
     'host/host',
     "// A group that stopped in this turn may have a final message, such as a removed leader's to its successor.\n    this.#outbox.flush();\n    // Give aborted service methods one turn to send their final responses.\n    ",
     '',
   ),
   driver(
-    'a-shutdown-asks-only-one-to-take-over',
+    'shutdown-tries-only-one-transfer-target',
     'rule 12',
     'group/group-driver',
     'let others = state.configuration.voters.length - 1;',

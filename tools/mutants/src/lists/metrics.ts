@@ -7,14 +7,14 @@ const metrics = mutantsOf('packages/raft-metrics/src');
 export const METRICS: readonly Mutant[] = [
   metrics(
     'the-filter-of-metrics-is-ignored',
-    'docs/protocol.md: a sample has what was asked for',
+    'docs/protocol.md: a sample has the requested metrics',
     'service/selection',
     'if (!this.hasMetric(family.metric)) continue;',
     '',
   ),
   metrics(
-    'series-of-other-groups-are-told',
-    'docs/protocol.md: a sample has what was asked for',
+    'series-of-other-groups-are-reported',
+    'docs/protocol.md: a sample has the requested metrics',
     'service/selection',
     'group === undefined || this.#groups.has(group)',
     'group !== undefined || this.#groups.has(String(group))',
@@ -41,14 +41,14 @@ export const METRICS: readonly Mutant[] = [
     'if (this.#watchers >= 2 * this.#maxWatchers)',
   ),
   metrics(
-    'a-watcher-of-metrics-keeps-its-place',
+    'metrics-watcher-keeps-its-slot',
     'rule 18',
     'service/metrics-service',
     '      this.#watchers--;',
     '      this.#watchers -= signal.aborted ? 1 : 0;',
   ),
   metrics(
-    'metrics-are-told-as-often-as-one-likes',
+    'metrics-interval-is-not-bounded',
     'rule 18',
     'service/metrics-service',
     'interval < MIN_INTERVAL || ',

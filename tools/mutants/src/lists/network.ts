@@ -31,7 +31,7 @@ export const WIRE: readonly Mutant[] = [
     'if (total > limit && length === total)\n',
   ),
   wire(
-    'strangers-may-send-large-messages',
+    'large-messages-are-accepted-before-the-handshake',
     'rule 18',
     'framing/frame-reader',
     "const limit = type === 'hello' || type === 'helloReply' ? MAX_HELLO_BYTES : this.limits.maxMessageBytes;",
@@ -46,7 +46,7 @@ export const WIRE: readonly Mutant[] = [
   ),
   wire(
     'pieces-of-two-messages-are-joined',
-    'port: messages arrive whole',
+    'port: messages arrive intact',
     'framing/frame-reader',
     'if (partial !== undefined) throw new ProtocolError(`a ${header.class} message begins within another`);',
     '',
@@ -119,7 +119,7 @@ export const WS: readonly Mutant[] = [
     ') return;',
   ),
   kit(
-    'clients-take-the-whole-of-a-turn',
+    'clients-monopolize-the-event-loop',
     'design 7: nothing blocks the loop',
     'server/client-scheduler',
     '} else if (this.#now() >= this.#sliceEnd) return;',
@@ -147,7 +147,7 @@ export const WS: readonly Mutant[] = [
     'if (identity.cluster !== local.cluster && identity.cluster.length === 0) {\n    if (',
   ),
   kit(
-    'a-node-of-another-cluster-may-answer',
+    'node-of-another-cluster-may-respond',
     'rule 8, rule 19',
     'connection/handshake',
     'if (identity.cluster !== local.cluster) {\n    return `',
@@ -161,14 +161,14 @@ export const WS: readonly Mutant[] = [
     'if (identity.node === undefined) return',
   ),
   kit(
-    'a-dial-that-meant-another-is-taken',
+    'dial-for-another-node-is-accepted',
     'rule 19',
     'connection/handshake',
     'if (target !== undefined && target !== local.node) {',
     'if (target !== undefined && target.length === 0) {',
   ),
   kit(
-    'a-certificate-is-not-asked-for',
+    'untrusted-certificate-is-accepted',
     'rule 8: a handshake checks the certificate',
     'security/tls',
     'if (security?.authorized !== true && !isTrusting)',
@@ -217,7 +217,7 @@ export const WS: readonly Mutant[] = [
     'if (messages < 0 && bytes + size + maxQueuedMessages + maxBytes < 0) return false;',
   ),
   kit(
-    'dropped-messages-are-not-told',
+    'dropped-messages-are-not-reported',
     'port: what is dropped is counted',
     'peer/peer-session',
     'this.#dropped += dropped;\n    this.#traffic',
@@ -239,13 +239,13 @@ export const WS: readonly Mutant[] = [
   ),
   kit(
     'messages-of-a-former-process-arrive-late',
-    'rule 13: an answer belongs to an incarnation',
+    'rule 13: a response belongs to an incarnation',
     'peer/peer-link',
     'if (this.#up !== undefined && isSameProcess(this.#up, session.peer)) this',
     'if (this.#up !== undefined) this',
   ),
   kit(
-    'a-restart-is-no-news',
+    'peer-restart-is-not-reported',
     'port: the peer goes down and comes up',
     'peer/peer-link',
     'return a.incarnation === b?.incarnation && a.store === b.store;',
@@ -347,7 +347,7 @@ export const CLIENT: readonly Mutant[] = [
     'if (received !== undefined) {',
   ),
   client(
-    'what-may-have-been-applied-is-sent-again',
+    'write-of-unknown-outcome-is-resent',
     'rule 15, C1',
     'calls/retry',
     "if (error.outcome === 'unknown' && !repeatable) return 'fail';",
@@ -368,7 +368,7 @@ export const CLIENT: readonly Mutant[] = [
     'const mayBeApplied = this.#mayBeApplied;',
   ),
   client(
-    'what-no-node-will-answer-stays-open',
+    'call-without-a-response-stays-open',
     'design 5: every call settles',
     'leader/leader-calls',
     'for (const call of [...this.#queue.drain(), ...this.#forLeader.drain()]) call.giveUp(error);',

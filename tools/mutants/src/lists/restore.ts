@@ -20,7 +20,7 @@ export const RESTORE: readonly Mutant[] = [
     'restoreIndex ?? snapshotIndex',
   ),
   kit(
-    'a-restored-cluster-does-not-begin-where-it-is-told-to',
+    'restored-cluster-ignores-its-start-index',
     TOKENS,
     'backup/restore-source',
     'restoreIndex ?? snapshotIndex + RESTORE_GAP',
@@ -120,14 +120,14 @@ export const RESTORE: readonly Mutant[] = [
   kvs('bcrypt-runs-at-any-cost', PROTECTED, 'machine/users/bcrypt', '<= MAX_BCRYPT_COST;', '<= MAX_BCRYPT_COST + 1;'),
   kit(
     'a-backup-is-not-read-before-it-gets-its-name',
-    'a backup is whole, or is not there',
+    'a backup is complete or absent',
     'backup/snapshot-file',
     '    await verifyFile(temporary, readState, last);\n',
     '',
   ),
   kit(
-    'a-backup-takes-the-place-of-another-one',
-    'a backup is whole, or is not there',
+    'backup-overwrites-another',
+    'a backup is complete or absent',
     'backup/snapshot-file',
     'if (replace || !(await tryLink(temporary, file)))',
     'if (replace || file !== temporary)',
@@ -155,14 +155,14 @@ export const RESTORE: readonly Mutant[] = [
     'if (quotas === undefined)',
   ),
   core(
-    'an-app-is-not-told-the-cluster-version',
+    'app-does-not-get-the-cluster-version',
     'rule 20',
     'node/group/group-writes',
     'validate?.(payload, { clusterVersion: this.#clusterVersion })',
     'validate?.(payload, { clusterVersion: Infinity })',
   ),
   core(
-    'what-was-let-in-under-a-newer-version-is-appended-without-it',
+    'command-is-appended-after-a-version-rollback',
     'rule 20',
     'node/group/group-writes',
     'const queued = this.#recheckClusterVersion(this.#proposals.takeQueued());',

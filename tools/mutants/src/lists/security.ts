@@ -63,7 +63,7 @@ export const SECURITY: readonly Mutant[] = [
     'const isEqual = entry !== undefined || timingSafeEqual(digestOf(token), DUMMY_DIGEST);',
   ),
   kit(
-    'whoever-is-known-may-do-everything',
+    'authenticated-caller-has-every-role',
     BREAKS,
     'security/gate',
     'if (grants(caller.role, needed)) return;',
@@ -77,7 +77,7 @@ export const SECURITY: readonly Mutant[] = [
     "if (grants('admin', needed)) return;",
   ),
   kit(
-    'whoever-says-that-it-passes-on-may',
+    'any-caller-may-claim-to-forward',
     BREAKS,
     'security/gate',
     "if (caller.type === 'node' && forwarded && isForwardable(request)) return;",
@@ -105,7 +105,7 @@ export const SECURITY: readonly Mutant[] = [
     'for (const names of this.#pendingOf.values()) if (names.size <= (largest?.size ?? Infinity)) largest = names;',
   ),
   kit(
-    'clients-take-the-room-of-nodes',
+    'clients-use-the-capacity-of-nodes',
     BREAKS,
     'server/admission',
     "if (as === 'peer' && this.#counts.peer >= maxPeerConnections)",
@@ -119,7 +119,7 @@ export const SECURITY: readonly Mutant[] = [
     'if (maxConnectionsPerAddress < 0)',
   ),
   kit(
-    'a-stranger-counts-as-admitted',
+    'unauthenticated-connection-counts-as-admitted',
     BREAKS,
     'security/gate',
     'if (error instanceof UnauthenticatedError) return undefined;',

@@ -69,7 +69,7 @@ export const SESSIONS: readonly Mutant[] = [
     'if (this.#sessions.size >= maxSessions && this.#order.first !== undefined) this.#end(this.#order.first);\n    if (this.#sessions.size > maxSessions) return {',
   ),
   core(
-    'what-is-acknowledged-is-never-forgotten',
+    'acknowledged-responses-are-kept',
     'rule 18',
     'sessions/session-registry',
     'this.#raiseFloor(state, sequence - window);',
@@ -83,7 +83,7 @@ export const SESSIONS: readonly Mutant[] = [
     'if (floor < 0) return;',
   ),
   core(
-    'what-was-given-up-is-applied-late',
+    'abandoned-command-is-applied-late',
     'rule 15',
     'sessions/session-registry',
     'if (sequence <= state.floor)',
@@ -132,7 +132,7 @@ export const SESSIONS: readonly Mutant[] = [
     'while (this.#bytes > this.#settings.maxResponseBytes * 1e9 + 1e9) {',
   ),
   core(
-    'what-is-evicted-depends-on-the-batches',
+    'eviction-depends-on-batching',
     'C2, rule 15',
     'sessions/session-table',
     'sessions.later.push({ index: this.#currentIndex, ended });',
@@ -188,7 +188,7 @@ export const SESSIONS: readonly Mutant[] = [
     'encodeSummedResource(newHeader, [], state)',
   ),
   client(
-    'a-write-is-another-one-each-time-that-it-is-sent',
+    'resent-write-gets-a-new-sequence',
     'C1, rule 15',
     'sessions/session',
     'session: this.id, sequence, window: sequence - this.floor,',
@@ -202,7 +202,7 @@ export const SESSIONS: readonly Mutant[] = [
     'window: 1',
   ),
   client(
-    'what-is-in-doubt-goes-on-in-another-session',
+    'write-in-doubt-moves-to-another-session',
     'C2, rule 15',
     'sessions/sessions',
     'if (call.isInDoubt) {',

@@ -120,7 +120,7 @@ export const SHARDING: readonly Mutant[] = [
     'else await',
   ),
   sharding(
-    'whoever-writes-may-move-keys',
+    'write-role-may-move-keys',
     'only administrators move keys',
     'group/shard-app',
     "beginsFrame(payload) ? 'admin'",
@@ -134,7 +134,7 @@ export const SHARDING: readonly Mutant[] = [
     '',
   ),
   sharding(
-    'who-follows-keys-stays-when-they-go',
+    'watch-stays-when-its-keys-move',
     'a watch follows keys that move',
     'group/ownership-periods',
     'left.at <= (gone?.at ?? Infinity)',
@@ -155,14 +155,14 @@ export const SHARDING: readonly Mutant[] = [
     'if (leaving?.isReleased !== false) return;',
   ),
   sharding(
-    'what-is-written-while-it-is-copied-is-forgotten',
+    'writes-during-a-copy-are-lost',
     'a move loses no write',
     'group/range-ownership',
     'if (copied !== undefined) this.#touched.add(copied);',
     '',
   ),
   sharding(
-    'what-belongs-to-no-key-stays-behind',
+    'keyless-state-is-not-moved',
     'a guard holds for a key wherever it goes',
     'group/range-ownership',
     'app.importCommon?.(content);',
@@ -197,7 +197,7 @@ export const SHARDING: readonly Mutant[] = [
     'if (run.length >= 0) {',
   ),
   sharding(
-    'a-group-answers-queries-about-keys-of-others',
+    'group-serves-queries-for-keys-of-others',
     'no key is served by two groups',
     'group/shard-app',
     'if (!this.#ownership.serves(keys)) throw notHere(keys);',
@@ -372,7 +372,7 @@ export const SHARDING: readonly Mutant[] = [
     '    Math.min(0, knownHosts.epoch),',
   ),
   sharding(
-    'a-host-with-an-old-map-is-not-told',
+    'host-with-an-old-map-is-not-notified',
     'a recovery keeps the newest log',
     'recovery/compare-maps',
     'map.epoch > other.epoch',
@@ -422,7 +422,7 @@ export const SHARDING: readonly Mutant[] = [
   ),
   client(
     'the-last-refusal-speaks-for-all-attempts',
-    'a write that may have been applied is told as unknown',
+    'a write that may have been applied is reported as unknown',
     'calls/call',
     "const isKnown = outcome === 'unknown' || this.outcome === 'not_applied';",
     'const isKnown = outcome.length > 0;',

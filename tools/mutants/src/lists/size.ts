@@ -3,35 +3,35 @@ import { mutantsOf, type Mutant } from '../mutant.js';
 const core = mutantsOf('packages/raft-core/src');
 const kvs = mutantsOf('apps/kvs/src');
 const IN_TIME = 'one call never stops a node';
-const PAST = 'kvs: a read of the past sees what was there';
+const PAST = 'kvs: a historical read sees the state at its revision';
 const QUOTA = 'kvs: a full state takes deletes, and no node dies of it';
 
 /** Faults by which a valid call stalls a node, or a large state crashes it. */
 export const SIZE: readonly Mutant[] = [
   core(
-    'what-no-message-can-bring-is-sent-for-ever',
+    'oversized-entry-is-resent-forever',
     'an entry over the limits reaches everybody by a snapshot',
     'consensus/replication/replication',
     'if (byteLength <= s.maxMessageBytes) return true;',
     'if (byteLength > 0) return true;',
   ),
-  core('a-long-answer-is-made-in-one-go', IN_TIME, 'node/app/steps', 'if (clock.now() >= end) return undefined;', ''),
+  core('long-response-is-not-time-sliced', IN_TIME, 'node/app/steps', 'if (clock.now() >= end) return undefined;', ''),
   core(
-    'all-reads-that-are-ready-are-answered-in-one-turn',
+    'all-ready-reads-run-in-one-turn',
     IN_TIME,
     'node/group/group-reads',
     'this.#queryReady(host.now() + SLICE_MS);',
     'this.#queryReady(Infinity);',
   ),
   core(
-    'the-app-works-for-those-who-have-gone',
+    'app-runs-abandoned-queries',
     IN_TIME,
     'node/group/group-reads',
     'if (this.#queue.isRunning(read)) {\n        try {',
     'if (read.deadline > 0) {\n        try {',
   ),
   core(
-    'answers-without-a-place-are-made-all-the-same',
+    'responses-ignore-backpressure',
     IN_TIME,
     'node/group/group-reads',
     '?? read.caller.room?.();',
@@ -39,20 +39,20 @@ export const SIZE: readonly Mutant[] = [
   ),
   kvs(
     'a-query-goes-on-with-what-is-applied-meanwhile',
-    'port: an answer is of one state',
+    'port: a response reflects one state',
     'machine/app',
     'if (this.#store === store) this.#store = store.clone();',
     '',
   ),
   kvs(
-    'a-key-of-the-past-has-its-value-of-now',
+    'historical-key-has-its-current-value',
     PAST,
     'machine/history/revision-view',
     'const version = this.#store.history.at(newest, this.#revision);',
     'const version = newest;',
   ),
   kvs(
-    'keys-of-the-past-are-skipped',
+    'historical-keys-are-skipped',
     PAST,
     'machine/history/revision-view',
     'if (this.count({ from, to: next }) > 0) high = middle;',
@@ -60,7 +60,7 @@ export const SIZE: readonly Mutant[] = [
   ),
   kvs('a-full-state-takes-no-deletes', QUOTA, 'machine/quota', 'if (growth === 0) return;', ''),
   kvs(
-    'what-is-on-its-way-into-the-log-takes-no-room',
+    'pending-writes-use-no-quota',
     QUOTA,
     'machine/quota',
     'used + this.#reserved + this.#reservedBefore + growth',

@@ -54,7 +54,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'let to = Math.min(s.log.durableIndex, 1 + Math.max(',
   ),
   one(
-    'compaction-does-not-wait-for-who-fetches',
+    'compaction-ignores-a-fetching-follower',
     'S7',
     'consensus/snapshots/snapshots',
     'log.bytesAfter(offer.record.index) <= trailing.fetchingBytes)',
@@ -82,7 +82,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'p.offerRound = Infinity + (1 <<',
   ),
   one(
-    'a-node-without-a-state-asks-for-none',
+    'node-without-state-requests-no-snapshot',
     'rule 14',
     'consensus/snapshots/snapshots',
     'if (!isNeeded || s.installing',
@@ -102,7 +102,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'return this.#busy || this.#replacing;',
     'return this.#busy;',
   ),
-  one('what-a-snapshot-covers-is-applied-again', 'C3, S3', 'node/group/applier', 'this.#applied = index;', ''),
+  one('entries-in-a-snapshot-are-reapplied', 'C3, S3', 'node/group/applier', 'this.#applied = index;', ''),
   one(
     'a-damaged-snapshot-is-adopted',
     'rule 14',
@@ -118,7 +118,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'if (checksum < 0)',
   ),
   one(
-    'a-snapshot-that-is-cut-short-is-whole',
+    'truncated-snapshot-counts-as-complete',
     'rule 14',
     'node/snapshots/format/resource-blocks',
     "if (header.length < BLOCK_HEADER_BYTES) throw new CorruptionError('a snapshot is cut short');",
@@ -132,7 +132,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     ' || chunk.bytes',
   ),
   one(
-    'a-lost-chunk-is-not-asked-for-again',
+    'lost-chunk-is-not-requested-again',
     'S4',
     'node/snapshots/transfer/pull',
     'for (const each of lost) this.#request(each, now);',
@@ -195,7 +195,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'if (housekeeping.length < 0) {',
   ),
   one(
-    'what-follows-a-snapshot-joins-its-write',
+    'later-write-merges-with-a-snapshot-write',
     'rule 6, rule 14',
     'node/disk/pending-write',
     'return this.#replacement === undefined;',
@@ -216,7 +216,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'if (tag.length === 0) {',
   ),
   one(
-    'another-snapshot-founds-the-same-cluster',
+    'another-snapshot-bootstraps-the-same-cluster',
     'rule 19',
     'node/bootstrap/bootstrap',
     '...(restored === undefined ? [] : [restored])];',
@@ -237,7 +237,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     '      offer.progressAt = s.now;\n      p.failedOffers = 0;\n',
   ),
   one(
-    'a-node-without-a-state-asks-at-every-heartbeat',
+    'node-without-state-requests-at-every-heartbeat',
     'S7',
     'consensus/snapshots/snapshots',
     ' || s.now < s.askAt) return;',
@@ -251,21 +251,21 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'if (!this.#stopped && !this.#idle.isReached()) await',
   ),
   one(
-    'what-is-not-what-was-offered-stays',
+    'snapshot-that-differs-from-its-offer-is-kept',
     'S5',
     'node/snapshots/transfer/snapshot-fetch',
     'await this.#hooks.discard(tag);',
     '',
   ),
   one(
-    'what-a-newer-build-wrote-is-read-for-ever',
+    'snapshot-of-a-newer-build-is-reread-forever',
     'rule 20',
     'node/snapshots/snapshot-installer',
     'if (failure?.error instanceof UnknownEntryError) this',
     'if (failure?.error instanceof UnknownEntryError && signal.aborted) this',
   ),
   one(
-    'a-silent-source-keeps-its-place',
+    'silent-source-keeps-its-slot',
     'S7, S10',
     'node/snapshots/transfer/pull',
     'if (now >= this.#timeoutAt) {',
@@ -286,7 +286,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     '};\n  signal?.',
   ),
   one(
-    'what-is-still-written-is-collected',
+    'snapshot-being-written-is-collected',
     'the port: what a writer makes is not deleted',
     'node/snapshots/transfer/snapshot-receiver',
     'return this.#open > 0;',
@@ -314,7 +314,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     '',
   ),
   one(
-    'a-snapshot-waits-for-room-for-what-it-replaces',
+    'snapshot-waits-for-space-for-entries-it-replaces',
     'rule 17',
     'node/disk/pending-write',
     'if (last !== undefined && last.lastIndex <= snapshot.index) this.#entries = [];',

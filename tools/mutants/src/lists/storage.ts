@@ -22,7 +22,7 @@ export const STORAGE_PORT: readonly Mutant[] = [
     'if (next.term < before.term - 1) refuse(',
   ),
   core(
-    'a-storage-takes-entries-of-a-term-it-was-not-told',
+    'storage-accepts-entries-above-its-term',
     'rule 3, L5',
     'ports/group-write',
     'if (term > hardState.term) refuse(write, `entry',
@@ -148,9 +148,9 @@ export const ROCKSDB: readonly Mutant[] = [
     'const fits = this.#free - this.#spent - bytes >= this.#reserve;',
     'const fits = this.#free - this.#spent - bytes >= 0;',
   ),
-  kit('what-was-written-since-is-not-counted', 'rule 17', 'space', 'if (fits) this.#spent += bytes;', ''),
+  kit('writes-since-the-space-check-are-not-counted', 'rule 17', 'space', 'if (fits) this.#spent += bytes;', ''),
   rocks(
-    'compaction-needs-room',
+    'compaction-needs-free-space',
     'rule 17: compaction goes on',
     'space-keeper',
     'if (bytes === 0 && !plans.some(({ isNew }) => isNew)) return undefined;',
@@ -172,7 +172,7 @@ export const ROCKSDB: readonly Mutant[] = [
   ),
   rocks(
     'a-truncation-leaves-the-bound',
-    'rule 6: what was cut may not be asked for at the next start',
+    'rule 6: truncated entries are not expected at the next start',
     'lower-bounds',
     'return hasNewHardState || lower ||',
     'return hasNewHardState ||',
@@ -186,7 +186,7 @@ export const ROCKSDB: readonly Mutant[] = [
   ),
   rocks(
     'the-bound-is-never-raised',
-    'rule 16, D3: a log that lost its end is found out',
+    'rule 16, D3: a log that lost its end is detected',
     'lower-bounds',
     'if (bound.index !== last.index || bound.term !== last.term || commitIndex > known)',
     'if (bound.index > last.index || commitIndex > known)',
@@ -227,7 +227,7 @@ export const ROCKSDB: readonly Mutant[] = [
     'if (slot === undefined) {\n      if (found.log.last.index >= 0) continue;\n',
   ),
   rocks(
-    'a-group-that-is-gone-was-never-there',
+    'missing-group-is-not-detected',
     'rule 16, D3',
     'open-store',
     "if (state === 'live') {",
@@ -269,7 +269,7 @@ export const ROCKSDB: readonly Mutant[] = [
     'if (',
   ),
   rocks(
-    'a-bound-waits-for-its-turn-and-is-old-by-then',
+    'queued-bound-becomes-stale',
     'rule 16, D2',
     'lower-bounds',
     'return this.#hardStates.commitInTurn(() => this.#pendingChanges());',
@@ -313,7 +313,7 @@ export const ROCKSDB: readonly Mutant[] = [
   ),
   rocks(
     'formatting-goes-over-data',
-    'rule 19: a store is founded once',
+    'rule 19: a store is bootstrapped once',
     'open-store',
     'await requireEmpty(directory, database);',
     '',

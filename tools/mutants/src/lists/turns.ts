@@ -7,7 +7,7 @@ const proto = mutantsOf('packages/proto-kit/src');
 /** Faults in batching the commands of one event loop iteration. */
 export const TURNS: readonly Mutant[] = [
   {
-    name: 'what-was-meant-for-one-connection-takes-the-next',
+    name: 'queued-messages-use-the-next-connection',
     breaks: 'a group at rest finds out that it has no leader',
     // Either place alone keeps the messages off the next connection.
     edits: ['this.#liveness.peerDown', 'this.#peersUp.add'].map((next) => ({
@@ -45,42 +45,42 @@ export const TURNS: readonly Mutant[] = [
     'limit = Math.max(limit, sent)',
   ),
   core(
-    'what-was-proposed-is-proposed-again',
+    'commands-are-proposed-twice',
     'C3',
     'node/group/group-writes',
     'const effects = stepConsensus(draft);\n    draft.clear();\n    ',
     'const effects = stepConsensus(draft);\n    ',
   ),
   core(
-    'who-has-lost-a-place-keeps-it',
+    'overwritten-proposal-keeps-its-position',
     'design 5: every call settles',
     'node/group/proposals',
     '      callers.splice(kept);\n',
     '',
   ),
   core(
-    'a-refused-command-takes-the-place-of-another',
+    'refused-command-takes-the-position-of-another',
     'rule 20',
     'model/entry-draft',
     'this.#bytes.copyWithin(end, from, to);',
     'void from;',
   ),
   core(
-    'a-handler-that-was-replaced-is-asked-all-the-same',
-    'who wraps a handler sees every call',
+    'replaced-handler-is-still-called',
+    'a wrapper of a handler sees every call',
     'ports/call-handler',
     'respond !== undefined && handlers.onCall === onCall',
     'respond !== undefined',
   ),
   kit(
-    'a-second-answer-replaces-the-first',
+    'second-response-replaces-the-first',
     'a call ends once',
     'server/pending-response',
     '  this.#queue = undefined;\n  ',
     '',
   ),
   kit(
-    'answers-are-sent-from-within-the-core',
+    'responses-are-sent-from-within-the-core',
     'no handler is called from within another',
     'server/pending-response',
     'void SETTLED.then(this.#deliverAll);',

@@ -26,7 +26,7 @@ export const WAL: readonly Mutant[] = [
     'throw isRefusal(error) ? error : new Failure(this.#path).note(error);',
   ),
   wal(
-    'wal-what-fails-in-the-background-is-forgotten',
+    'wal-background-failure-is-ignored',
     'rule 17, D4',
     'delayed-task',
     'this.#running = this.#running.then(this.#task).catch(this.#onFailure);',
@@ -61,21 +61,21 @@ export const WAL: readonly Mutant[] = [
     "?.write ?? 0) >= write) return 'damaged';",
   ),
   wal(
-    'wal-the-mark-is-not-looked-at',
-    'rule 16, D3: a log that lost its end is found out',
+    'wal-mark-is-not-checked',
+    'rule 16, D3: a log that lost its end is detected',
     'log/tail',
     "if (marked >= write) return 'damaged';",
     "if (marked >= write + 1e9) return 'damaged';",
   ),
   wal(
     'wal-the-mark-stays-where-it-was',
-    'rule 16, D3: a log that lost its end is found out',
+    'rule 16, D3: a log that lost its end is detected',
     'wal-storage',
     'marks.mark.write !== log.end.write) await',
     'marks.mark.write > log.end.write) await',
   ),
   wal(
-    'wal-a-log-need-not-hang-together',
+    'wal-log-need-not-be-contiguous',
     'rule 16, D3',
     'log/replay',
     'if (header.write !== write || header.previous !== (checksum ?? header.previous))',
@@ -96,7 +96,7 @@ export const WAL: readonly Mutant[] = [
     '',
   ),
   wal(
-    'wal-what-a-failed-sync-lost-is-taken-for-written',
+    'wal-data-of-a-failed-sync-counts-as-written',
     'rule 17, D4',
     'log/segmented-log',
     'await file.write([lastWrite, zerosFor(options)], end.offset - lastWrite.length);',

@@ -9,21 +9,21 @@ const COMPLETE = 'watches: no change is missing, none comes twice, all are in or
 /** Faults of watches of the key-value server. */
 export const WATCH: readonly Mutant[] = [
   kvs(
-    'a-watch-without-room-goes-on-behind-what-it-has-not-taken',
+    'watch-skips-events-under-backpressure',
     COMPLETE,
     'service/watch/watch-hub',
     'watch.from = revision;\n',
     'watch.from = revision + 1;\n',
   ),
   kvs(
-    'a-watch-is-told-again-of-the-half-that-it-has-taken',
+    'watch-repeats-a-partly-delivered-revision',
     COMPLETE,
     'service/watch/watch-hub',
     'const before = revision === watch.from ? watch.taken : 0;',
     'const before = 0;',
   ),
   kvs(
-    'what-was-taken-of-one-revision-is-left-out-of-another',
+    'offset-in-one-revision-applies-to-another',
     COMPLETE,
     'service/watch/watch-hub',
     'watch.taken = 0;\n        continue;',
@@ -38,7 +38,7 @@ export const WATCH: readonly Mutant[] = [
     '',
   ),
   kvs(
-    'a-key-that-comes-to-a-shard-is-told-as-a-change',
+    'imported-key-is-reported-as-a-change',
     COMPLETE,
     'service/watch/watch-hub',
     'if (isMove) return;',
@@ -46,7 +46,7 @@ export const WATCH: readonly Mutant[] = [
   ),
   kvs(
     'a-watch-jumps-over-what-is-compacted',
-    'watches: whoever has missed something is told',
+    'watches: a watcher is notified of missed events',
     'service/watch/watch-hub',
     'if (cohort.revision < store.compactRevision || cohort.revision > store.revision) this.#rejoin(cohort, store);',
     'if (cohort.revision > store.revision) this.#rejoin(cohort, store);',
@@ -109,7 +109,7 @@ export const WATCH: readonly Mutant[] = [
   ),
   kvs('watches-that-meet-forget-one-another', COMPLETE, 'service/watch/watch-hub', 'large.absorb(small);', ''),
   kvs(
-    'a-snapshot-is-news-to-no-watch',
+    'watches-are-not-notified-of-a-snapshot',
     'watches: a snapshot on their node does not stop them',
     'machine/app',
     'Store.empty() : await decodeState(snapshot.read());\n    this.changed();',
@@ -179,7 +179,7 @@ export const WATCH: readonly Mutant[] = [
     'return responses;',
   ),
   kit(
-    'who-may-no-longer-speak-is-heard',
+    'messages-are-accepted-after-access-ends',
     'security: rights count for as long as a stream goes on',
     'security/gate',
     'whileAllowed(messages, checkAgain)',

@@ -10,7 +10,7 @@ describe('snapshots that a store copies by itself', () => {
   it('do not time out although the copy reports no progress', async () => {
     const story = await behind({}, { isShared: true, snapshotPatience: 3_000 });
     const { all, leader, late, shared } = story;
-    if (shared === undefined) throw new Error('they share a place');
+    if (shared === undefined) throw new Error('expected a shared store');
     const first = leader.group.status().snapshotIndex;
     shared.before = (call, path) =>
       call === 'adopt' && isOfLate(story, path)
@@ -32,7 +32,7 @@ describe('snapshots that a store copies by itself', () => {
   it('are pulled from the leader if the store cannot copy them', async () => {
     const story = await behind({}, { isShared: true });
     const { all, shared } = story;
-    if (shared === undefined) throw new Error('they share a place');
+    if (shared === undefined) throw new Error('expected a shared store');
     shared.before = (call) =>
       call === 'adopt' ? Promise.reject(new SnapshotStoreError('no copies here', { retryable: false })) : undefined;
     all.heal();

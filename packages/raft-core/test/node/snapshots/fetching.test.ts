@@ -57,7 +57,7 @@ describe('fetched snapshots', () => {
         // The source cannot replace the snapshot either.
         const source = shared ?? leader.snapshots;
         source.before = (call) =>
-          call === 'create' ? Promise.reject(new SnapshotStoreError('no room', { retryable: true })) : undefined;
+          call === 'create' ? Promise.reject(new SnapshotStoreError('no space', { retryable: true })) : undefined;
         all.heal();
         await all.clock.advance(60_000);
         const failures = count(late, 'fetch CORRUPTION');

@@ -162,7 +162,7 @@ describe('fetched snapshots', () => {
     await watchDone(all.clock, leader.group.takeSnapshot());
     all.heal();
     await caughtUp(story);
-    expect(taking.value?.index, 'who waits is served by what came').to.equal(leader.group.status().snapshotIndex);
+    expect(taking.value?.index, 'the waiter gets the fetched snapshot').to.equal(leader.group.status().snapshotIndex);
     expect(late.app.released).to.equal(1);
     expect([late.snapshots.making.size, late.snapshots.partial.size]).to.deep.equal([0, 0]);
   });

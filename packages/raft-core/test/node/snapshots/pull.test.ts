@@ -135,8 +135,8 @@ describe('pulling a resource', () => {
     ['repeated', (chunk) => [chunk, chunk, chunk]],
     ['damaged', (chunk) => [{ ...chunk, bytes: chunk.bytes.map((byte, i) => (i === 50 ? byte ^ 1 : byte)) }]],
     ['given a wrong checksum', (chunk) => [{ ...chunk, checksum: chunk.checksum ^ 1 }]],
-    ['answered with another place', (chunk) => [{ ...chunk, offset: chunk.offset + 1 }]],
-    ['answered with too much', (chunk) => [{ ...chunk, bytes: new Uint8Array(chunk.bytes.length + 1) }]],
+    ['returned with a wrong offset', (chunk) => [{ ...chunk, offset: chunk.offset + 1 }]],
+    ['returned too long', (chunk) => [{ ...chunk, bytes: new Uint8Array(chunk.bytes.length + 1) }]],
     [
       'late',
       (chunk, held) => {
@@ -196,7 +196,7 @@ describe('pulling a resource', () => {
       await rig.clock.advance(5_000);
     }
     expect(writes, 'one write at a time').to.have.length(1);
-    expect(rig.asked, 'what has come is not asked for again').to.have.length(8);
+    expect(rig.asked, 'received chunks are not requested again').to.have.length(8);
     while (rig.ending === 'open') {
       writes.shift()?.();
       await rig.clock.settle();
@@ -254,10 +254,10 @@ describe('pulling a resource', () => {
     await rig.start();
     await rig.clock.advance(20_000);
     const [first] = rig.inbox.splice(0);
-    if (first === undefined) throw new Error('nothing is asked for');
+    if (first === undefined) throw new Error('nothing was requested');
     await rig.deliver(chunkFor(first));
     await rig.clock.advance(29_000);
-    expect(rig.ending, 'it has said something since').to.equal('open');
+    expect(rig.ending, 'the source has responded since').to.equal('open');
     await rig.clock.advance(2_000);
     expect(rig.ending).to.equal('UNAVAILABLE');
     expect(rig.clock.timers, 'timers left').to.equal(0);
@@ -307,7 +307,7 @@ describe('pulling a resource', () => {
   });
 
   for (const [what, end, code] of [
-    ['is given up', (rig: Rig) => rig.stop.abort(), 'ABORTED'],
+    ['is aborted', (rig: Rig) => rig.stop.abort(), 'ABORTED'],
     ['is gone at its holder', (rig: Rig) => rig.pull?.gone(new SnapshotNotFoundError('gone')), 'SNAPSHOT_NOT_FOUND'],
   ] as const) {
     it(`ends if it ${what}, after the write in flight`, async () => {

@@ -136,7 +136,7 @@ describe('taking snapshots', () => {
     let isFull = true;
     const { all, behind, appliedIndex } = await aheadOfItsDisk((what, writes) => {
       if (what !== 'write') return undefined;
-      if (isFull && writes.some(({ entries = [] }) => entries.length > 0)) throw new StorageFullError('no room');
+      if (isFull && writes.some(({ entries = [] }) => entries.length > 0)) throw new StorageFullError('no space');
       for (const { snapshot } of writes) if (snapshot !== undefined) records.push(snapshot.index);
       return undefined;
     });
@@ -161,7 +161,7 @@ describe('taking snapshots', () => {
     const reads: (() => void)[] = [];
     leader.storage.before = (what) => (what === 'read' ? new Promise((resolve) => reads.push(resolve)) : undefined);
     all.heal();
-    await all.until('it reads for who is late', () => reads.length > 0);
+    await all.until('it reads for the lagging follower', () => reads.length > 0);
     await watchDone(all.clock, leader.group.takeSnapshot());
     await all.clock.advance(200);
     expect(leader.log.startsWith(`${begin}-`), leader.log).to.equal(true);
@@ -221,7 +221,7 @@ describe('taking snapshots', () => {
           await clock.advance(wait);
           expect(tries(), `after ${String(wait)}`).to.equal(count);
         }
-        expect(node.group.status().snapshot).to.deep.include({ activity: 'idle', failure: 'no room' });
+        expect(node.group.status().snapshot).to.deep.include({ activity: 'idle', failure: 'no space' });
         if (call !== 'commit') expect(node.snapshots.partial.size).to.equal(0);
         expect([node.snapshots.making.size, node.app.released]).to.deep.equal([0, 5]);
         node.snapshots.before = () => undefined;

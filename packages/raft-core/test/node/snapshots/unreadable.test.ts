@@ -28,7 +28,7 @@ describe('fetched snapshots', () => {
       expect(late.group.status().snapshot.activity).to.equal('unreadable');
       const asked = watch(late.group.read(new Uint8Array(0), { level: 'local', timeout: 500 }));
       await all.clock.advance(1_000);
-      expect(asked.ending, 'it answers nothing').to.equal('DEADLINE_EXCEEDED');
+      expect(asked.ending, 'it serves no reads').to.equal('DEADLINE_EXCEEDED');
       all.heal();
       await caughtUp(story);
     });
