@@ -1,4 +1,5 @@
 import { ProtocolError, type RaftError } from '@lolraft/raft-core';
+import { AsyncQueue } from '@lolraft/raft-core/internal';
 
 /** A byte stream from an app. Credit bounds the buffer, and is returned as the bytes are consumed. */
 export class Inflow {
@@ -7,10 +8,8 @@ export class Inflow {
   /** Bytes that the app may still send. Its last frame may make this negative. */
   #credit: number;
   #consumed = 0;
-  #chunks: Uint8Array[] = [];
-  #ended = false;
+  readonly #chunks = new AsyncQueue<Uint8Array>();
   #error: RaftError | undefined;
-  #waiting: { readonly wake: () => void } | undefined;
 
   constructor(window: number, grant: (bytes: number) => void) {
     this.#window = window;
@@ -20,7 +19,7 @@ export class Inflow {
 
   /** Whether a reader is waiting for the app's next chunk. */
   get isWaiting(): boolean {
-    return this.#waiting !== undefined;
+    return this.#chunks.hasWaitingReader;
   }
 
   /** @throws {ProtocolError} if the app had no credit left. */
@@ -28,42 +27,31 @@ export class Inflow {
     if (this.#credit <= 0) throw new ProtocolError('a stream has exceeded its credit');
     this.#credit -= chunk.length;
     this.#chunks.push(chunk);
-    this.#wake();
   }
 
   end(): void {
-    this.#ended = true;
-    this.#wake();
+    this.#chunks.end();
   }
 
   /** Fails the stream and drops the buffered chunks, which are useless without the rest. */
   fail(error: RaftError): void {
     this.#error ??= error;
-    this.#chunks = [];
-    this.#wake();
-  }
-
-  #wake(): void {
-    const waiting = this.#waiting;
-    this.#waiting = undefined;
-    waiting?.wake();
+    this.#chunks.clear();
+    this.#chunks.end();
   }
 
   /** The next chunk; undefined at the end. Calls must not overlap. */
   async next(): Promise<Uint8Array | undefined> {
-    while (this.#chunks.length === 0 && this.#error === undefined && !this.#ended)
-      await new Promise<void>((wake) => {
-        this.#waiting = { wake };
-      });
+    const { value: chunk } = await this.#chunks.next();
+    // Every read throws the error, so that a failed stream never looks complete.
     if (this.#error !== undefined) throw this.#error;
-    const chunk = this.#chunks.shift();
     if (chunk !== undefined) this.#count(chunk.length);
     return chunk;
   }
 
   #count(bytes: number): void {
     this.#consumed += bytes;
-    if (this.#ended || this.#consumed < this.#window / 2) return;
+    if (this.#chunks.hasEnded || this.#consumed < this.#window / 2) return;
     this.#credit += this.#consumed;
     this.#grant(this.#consumed);
     this.#consumed = 0;

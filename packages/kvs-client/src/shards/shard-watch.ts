@@ -1,5 +1,5 @@
 import { type Clock, RaftError, waitFor } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { AsyncQueue, backoff } from '@lolraft/raft-core/internal';
 import { commonRange, isEmptyRange, type KeyRange as ShardKeys } from '@lolraft/sharding/client';
 import type { KeyRange } from '../model/requests.js';
 import type { RevisionChanges } from '../watch/changes.js';
@@ -27,17 +27,6 @@ export interface ShardWatchDeps {
   readonly clock: Clock;
 }
 
-/** A revision of one group that waits for its reader. */
-interface Offer {
-  readonly revision: RevisionChanges;
-  readonly taken: () => void;
-}
-
-interface Waiter {
-  resolve(revision: RevisionChanges): void;
-  reject(error: unknown): void;
-}
-
 /**
  * A watch in a sharded store, with one part for each group that has some of the keys.
  *
@@ -54,9 +43,8 @@ export class ShardWatch implements ChangeSource {
   readonly #deps: ShardWatchDeps;
   readonly #ended = new AbortController();
   readonly #feeds = new Set<WatchFeed>();
-  #offers: Offer[] = [];
-  #waiter: Waiter | undefined;
-  #failure: { readonly error: unknown } | undefined;
+  /** At most one revision of each part, with the function that lets the part continue. */
+  readonly #offers = new AsyncQueue<RevisionChanges, () => void>({ onRead: (_revision, taken) => taken() });
 
   constructor(options: Pick<FeedOptions, 'previous' | 'only'>, parts: readonly WatchPart[], deps: ShardWatchDeps) {
     this.#options = options;
@@ -120,45 +108,24 @@ export class ShardWatch implements ChangeSource {
 
   /** Resolves when the reader has taken the revision, or the watch is stopped. */
   #offer(revision: RevisionChanges): Promise<void> {
-    return new Promise((taken) => {
-      this.#offers.push({ revision, taken });
-      this.#serve();
-    });
+    if (this.#offers.hasEnded) return Promise.resolve();
+    return new Promise((taken) => this.#offers.push(revision, taken));
   }
 
   next(): Promise<RevisionChanges> {
-    return new Promise((resolve, reject) => {
-      this.#waiter = { resolve, reject };
-      this.#serve();
-    });
-  }
-
-  #serve(): void {
-    const waiter = this.#waiter;
-    if (waiter === undefined) return;
-    const offer = this.#offers.shift();
-    if (offer === undefined && this.#failure === undefined) return;
-    this.#waiter = undefined;
-    if (offer === undefined) waiter.reject(this.#failure?.error);
-    else {
-      waiter.resolve(offer.revision);
-      offer.taken();
-    }
+    return this.#offers.take();
   }
 
   /** Ends the watch. The reader still gets the revisions that have arrived. */
   #fail(error: unknown): void {
-    this.#failure ??= { error };
     this.#ended.abort();
     for (const feed of this.#feeds) feed.stop(error);
-    this.#serve();
+    if (!this.#offers.hasEnded) this.#offers.fail(error);
   }
 
   stop(error: unknown): void {
-    const offers = this.#offers;
-    this.#offers = [];
     this.#fail(error);
-    for (const { taken } of offers) taken();
+    for (const taken of this.#offers.clear()) taken();
   }
 }
 

@@ -1,4 +1,5 @@
 import { ProtocolError } from '@lolraft/raft-core';
+import { AsyncQueue } from '@lolraft/raft-core/internal';
 import type { KeyRange } from '../model/requests.js';
 import type { WatchUpdate } from './response-codec.js';
 import type { Change, RevisionChanges } from './changes.js';
@@ -37,11 +38,6 @@ interface BufferedRevision extends RevisionChanges {
   credit: number;
 }
 
-interface Waiter {
-  resolve(revision: RevisionChanges): void;
-  reject(error: unknown): void;
-}
-
 /**
  * Buffers the unread changes of one watch. It tracks the position at which to resume on another node, so that no
  * change is lost or duplicated.
@@ -52,7 +48,10 @@ export class WatchFeed implements ChangeSource {
   readonly first: number;
   /** The first revision that has not arrived completely. */
   #from: number;
-  #buffer: BufferedRevision[] = [];
+  readonly #queue = new AsyncQueue<RevisionChanges, number>({
+    onRead: ({ revision }, credit) => this.#onRead(revision, credit),
+    onWait: () => this.#reportProgress(),
+  });
   /** A revision that has arrived only in part. */
   #partial: BufferedRevision | undefined;
   /** Bytes that the reader has not taken. */
@@ -60,8 +59,6 @@ export class WatchFeed implements ChangeSource {
   /** Credit that the node has left; it may have overdrawn it. */
   #credit = 0;
   readonly #grant: (credit: number) => void;
-  #waiter: Waiter | undefined;
-  #failure: { readonly error: unknown } | undefined;
   /** Whether the reader wants progress notifications for revisions without changes. */
   wantsProgress = false;
   #delivered: number;
@@ -89,12 +86,12 @@ export class WatchFeed implements ChangeSource {
 
   /** @throws {ProtocolError} if the node repeats a revision, or leaves one incomplete. */
   receive({ revision, changes, more }: WatchUpdate): void {
-    if (this.#failure !== undefined) return;
+    if (this.#queue.hasEnded) return;
     if (changes.length === 0 && !more) {
       // A progress notification. It is ignored while a revision is incomplete.
       if (this.#partial !== undefined || revision < this.#from) return;
       this.#from = revision + 1;
-      this.#serve();
+      this.#reportProgress();
       return;
     }
     const partial = this.#partial ?? { revision, changes: [], credit: 0 };
@@ -110,8 +107,7 @@ export class WatchFeed implements ChangeSource {
     if (!more) {
       this.#from = revision + 1;
       this.#unread += partial.credit;
-      this.#buffer.push(partial);
-      this.#serve();
+      this.#queue.push({ revision, changes: partial.changes }, partial.credit);
     }
     // A partial revision cannot be read, so credit for its remainder must not wait for the reader.
     this.#refill();
@@ -126,13 +122,12 @@ export class WatchFeed implements ChangeSource {
 
   /** Ends the feed. The reader gets the buffered changes, then the error. */
   fail(error: unknown): void {
-    this.#failure ??= { error };
-    this.#serve();
+    if (!this.#queue.hasEnded) this.#queue.fail(error);
   }
 
   /** Like `fail`, but discards the buffered changes. */
   stop(error: unknown): void {
-    this.#buffer = [];
+    this.#queue.clear();
     this.fail(error);
   }
 
@@ -142,30 +137,19 @@ export class WatchFeed implements ChangeSource {
   }
 
   next(): Promise<RevisionChanges> {
-    return new Promise((resolve, reject) => {
-      this.#waiter = { resolve, reject };
-      this.#serve();
-    });
+    return this.#queue.take();
   }
 
-  #serve(): void {
-    const waiter = this.#waiter;
-    if (waiter === undefined) return;
-    const next = this.#buffer.shift();
-    if (next !== undefined) {
-      this.#waiter = undefined;
-      this.#unread -= next.credit;
-      this.#delivered = next.revision;
-      if (this.#failure === undefined) this.#refill();
-      waiter.resolve({ revision: next.revision, changes: next.changes });
-    } else if (this.#failure !== undefined) {
-      this.#waiter = undefined;
-      waiter.reject(this.#failure.error);
-    } else if (this.#from - 1 > this.#delivered) {
-      this.#delivered = this.#from - 1;
-      if (!this.wantsProgress) return;
-      this.#waiter = undefined;
-      waiter.resolve({ revision: this.#delivered, changes: [] });
-    }
+  #onRead(revision: number, credit: number): void {
+    this.#unread -= credit;
+    this.#delivered = revision;
+    if (!this.#queue.hasEnded) this.#refill();
+  }
+
+  /** Advances a waiting reader past the revisions without changes. */
+  #reportProgress(): void {
+    if (!this.#queue.hasWaitingReader || this.#from - 1 <= this.#delivered) return;
+    this.#delivered = this.#from - 1;
+    if (this.wantsProgress) this.#queue.push({ revision: this.#delivered, changes: [] }, 0);
   }
 }

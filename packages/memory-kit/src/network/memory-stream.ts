@@ -1,9 +1,4 @@
-interface Waiter<T> {
-  readonly resolve: (result: IteratorResult<T>) => void;
-  readonly reject: (error: Error) => void;
-}
-
-const DONE: IteratorResult<never> = { done: true, value: undefined };
+import { AsyncQueue } from '@lolraft/raft-core/internal';
 
 export interface MemoryStreamOptions<T> {
   /** Called when the stream ends. `isEarly` means that the source had not finished. */
@@ -19,13 +14,9 @@ export interface MemoryStreamOptions<T> {
 /** Connects a source to a reader with backpressure: pulls on demand, and prefetches at most `ahead` items. */
 export class MemoryStream<T> implements AsyncIterableIterator<T> {
   readonly #options: MemoryStreamOptions<T>;
-  readonly #waiters: Waiter<T>[] = [];
-  #ready: T[] = [];
+  readonly #queue = new AsyncQueue<T>({ onRead: () => this.#pull(), onWait: () => this.#pull() });
   #source: AsyncIterator<T> | undefined;
   #isPulling = false;
-  #isOver = false;
-  /** The error that ended the stream, until `next` has reported it. */
-  #failure: Error | undefined;
 
   constructor(options: MemoryStreamOptions<T>) {
     this.#options = options;
@@ -47,56 +38,36 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
   }
 
   next(): Promise<IteratorResult<T>> {
-    const [value] = this.#ready;
-    if (value !== undefined) {
-      this.#ready.shift();
-      this.#pull();
-      return Promise.resolve({ done: false, value });
-    }
-    const failure = this.#failure;
-    if (failure !== undefined) {
-      this.#failure = undefined;
-      return Promise.reject(failure);
-    }
-    if (this.#isOver) return Promise.resolve(DONE);
-    return new Promise((resolve, reject) => {
-      this.#waiters.push({ resolve, reject });
-      this.#pull();
-    });
+    return this.#queue.next();
   }
 
   return(): Promise<IteratorResult<T>> {
-    this.#ready = [];
     this.#cancel();
-    this.#failure = undefined;
-    return Promise.resolve(DONE);
+    return this.#queue.return();
   }
 
   /** Ends the stream with an error and discards buffered items. */
   fail(error: Error): void {
-    if (this.#isOver) return;
-    this.#ready = [];
+    if (this.#queue.hasEnded) return;
+    this.#queue.clear();
     this.#cancel(error);
   }
 
   #pull(): void {
     const source = this.#source;
-    const isWanted = this.#waiters.length > 0 || this.#ready.length < (this.#options.ahead ?? 0);
+    const isWanted = this.#queue.hasWaitingReader || this.#queue.size < (this.#options.ahead ?? 0);
     if (source === undefined || this.#isPulling || !isWanted) return;
     this.#isPulling = true;
     source.next().then(
       (result) => {
         this.#isPulling = false;
-        if (this.#isOver) return;
+        if (this.#queue.hasEnded) return;
         if (result.done === true) {
           this.#end();
           this.#options.onOver(false);
           return;
         }
-        const value = this.#options.copy(result.value);
-        const waiter = this.#waiters.shift();
-        if (waiter === undefined) this.#ready.push(value);
-        else waiter.resolve({ done: false, value });
+        this.#queue.push(this.#options.copy(result.value));
         this.#pull();
       },
       (error: unknown) => this.#sourceFailed(error),
@@ -105,14 +76,14 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
 
   #sourceFailed(error: unknown): void {
     const failure = this.#options.onFault(error);
-    if (this.#isOver) return;
+    if (this.#queue.hasEnded) return;
     this.#end(failure);
     this.#options.onOver(false);
   }
 
   /** Closes the source without awaiting a pending item, which may itself be waiting for the cancellation. */
   #cancel(failure?: Error): void {
-    if (this.#isOver) return;
+    if (this.#queue.hasEnded) return;
     const source = this.#source;
     this.#end(failure);
     this.#options.onOver(true);
@@ -120,12 +91,8 @@ export class MemoryStream<T> implements AsyncIterableIterator<T> {
   }
 
   #end(failure?: Error): void {
-    this.#isOver = true;
     this.#source = undefined;
-    const [first, ...others] = this.#waiters.splice(0);
-    if (failure === undefined) first?.resolve(DONE);
-    else if (first === undefined) this.#failure = failure;
-    else first.reject(failure);
-    for (const { resolve } of others) resolve(DONE);
+    if (failure === undefined) this.#queue.end();
+    else this.#queue.fail(failure);
   }
 }

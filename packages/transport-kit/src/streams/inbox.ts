@@ -1,9 +1,5 @@
 import { ProtocolError } from '@lolraft/raft-core';
-
-interface Waiter<T> {
-  resolve(result: IteratorResult<T>): void;
-  reject(error: Error): void;
-}
+import { AsyncQueue } from '@lolraft/raft-core/internal';
 
 export interface InboxOptions {
   /** The sender's initial credit. */
@@ -14,8 +10,6 @@ export interface InboxOptions {
   onFreed?(credit: number): void;
 }
 
-const DONE: IteratorResult<never> = { done: true, value: undefined };
-
 /**
  * The receiving end of one direction of a duplex call.
  *
@@ -24,16 +18,11 @@ const DONE: IteratorResult<never> = { done: true, value: undefined };
  */
 export class Inbox<T> implements AsyncIterableIterator<T> {
   readonly #options: InboxOptions;
-  readonly #waiters: Waiter<T>[] = [];
-  #buffered: { readonly message: T; readonly credit: number }[] = [];
+  readonly #queue = new AsyncQueue<T, number>({ onRead: (_message, credit) => this.#read(credit) });
   /** The sender's remaining credit. */
   #credit: number;
   /** Credit for consumed messages that has not been returned yet. Grants are batched. */
   #owed = 0;
-  /** No messages follow the buffered ones. */
-  #isOver = false;
-  /** The error that `next` throws once the buffer is empty. */
-  #failure: Error | undefined;
 
   constructor(options: InboxOptions) {
     this.#options = options;
@@ -49,24 +38,19 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
    * @throws {ProtocolError} if the sender has no credit left.
    */
   push(message: T, credit: number): void {
-    if (this.#isOver) {
+    if (this.#queue.hasEnded) {
       this.#options.onFreed?.(credit);
       return;
     }
     if (this.#credit <= 0) throw new ProtocolError('a stream exceeded its credit');
     this.#credit -= credit;
-    const waiter = this.#waiters.shift();
-    if (waiter === undefined) this.#buffered.push({ message, credit });
-    else {
-      waiter.resolve({ done: false, value: message });
-      this.#read(credit);
-    }
+    this.#queue.push(message, credit);
   }
 
   #read(credit: number): void {
     this.#options.onFreed?.(credit);
     this.#owed += credit;
-    if (this.#isOver || this.#owed < this.#options.window / 2) return;
+    if (this.#queue.hasEnded || this.#owed < this.#options.window / 2) return;
     const owed = this.#owed;
     this.#owed = 0;
     this.#credit += owed;
@@ -74,50 +58,29 @@ export class Inbox<T> implements AsyncIterableIterator<T> {
   }
 
   next(): Promise<IteratorResult<T>> {
-    const first = this.#buffered.shift();
-    if (first !== undefined) {
-      this.#read(first.credit);
-      return Promise.resolve({ done: false, value: first.message });
-    }
-    const failure = this.#failure;
-    this.#failure = undefined;
-    if (failure !== undefined) return Promise.reject(failure);
-    if (this.#isOver) return Promise.resolve(DONE);
-    return new Promise((resolve, reject) => {
-      this.#waiters.push({ resolve, reject });
-    });
+    return this.#queue.next();
   }
 
   /** The sender has finished. The reader gets the buffered messages, and then the end or the error. */
   finish(error?: Error): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
-    this.#failure = error;
-    const waiters = this.#waiters.splice(0);
-    if (error !== undefined && waiters.length > 0) {
-      this.#failure = undefined;
-      waiters.shift()?.reject(error);
-    }
-    for (const waiter of waiters) waiter.resolve(DONE);
+    if (this.#queue.hasEnded) return;
+    if (error === undefined) this.#queue.end();
+    else this.#queue.fail(error);
   }
 
   /** Drops the buffered messages, and fails the reader immediately. */
   fail(error: Error): void {
     this.#drop();
-    if (this.#isOver) this.#failure = error;
-    else this.finish(error);
+    this.#queue.fail(error);
   }
 
   /** The reader has stopped iterating. */
   return(): Promise<IteratorResult<T>> {
     this.#drop();
-    this.finish();
-    this.#failure = undefined;
-    return Promise.resolve(DONE);
+    return this.#queue.return();
   }
 
   #drop(): void {
-    for (const { credit } of this.#buffered) this.#options.onFreed?.(credit);
-    this.#buffered = [];
+    for (const credit of this.#queue.clear()) this.#options.onFreed?.(credit);
   }
 }

@@ -24,8 +24,8 @@ export const DUPLEX: readonly Mutant[] = [
     'credit-returns-for-unread-messages',
     'rule 18',
     'streams/inbox',
-    'if (waiter === undefined) this.#buffered.push({ message, credit });',
-    'if (waiter === undefined) { this.#buffered.push({ message, credit }); this.#read(credit); }',
+    'this.#queue.push(message, credit);',
+    'if (!this.#queue.hasWaitingReader) this.#read(credit); this.#queue.push(message, credit);',
   ),
   kit(
     'sender-without-credit-is-accepted',
@@ -41,12 +41,12 @@ export const DUPLEX: readonly Mutant[] = [
     'if (this.#credit <= 0 || !this.#sink.hasCapacity()) {',
     'if (!this.#sink.hasCapacity()) {',
   ),
-  kit(
+  core(
     'the-newest-message-is-read-first',
     'port: messages come in order',
-    'streams/inbox',
-    'const first = this.#buffered.shift();',
-    'const first = this.#buffered.pop();',
+    'internal/async-queue',
+    'const first = this.#buffer.shift();',
+    'const first = this.#buffer.pop();',
   ),
   kit(
     'error-overtakes-earlier-responses',

@@ -37,8 +37,8 @@ export const LOCK_SERVICE: readonly Mutant[] = [
     'events-of-a-slow-watcher-are-not-bounded',
     'rule 18',
     'watching/watcher',
-    'if (this.#events.length >= this.#deps.maxEvents) {',
-    'if (this.#events.length > 1_000_000) {',
+    'if (this.#events.size >= this.#deps.maxEvents) {',
+    'if (this.#events.size > 1_000_000) {',
   ),
   service(
     'watcher-is-not-notified-of-missing-events',

@@ -168,7 +168,7 @@ export const WATCH: readonly Mutant[] = [
     'a-reader-gives-no-credit-back',
     'watches: a slow reader gets everything in the end',
     'watch/watch-feed',
-    'if (this.#failure === undefined) this.#refill();',
+    'if (!this.#queue.hasEnded) this.#refill();',
     '',
   ),
   kit(

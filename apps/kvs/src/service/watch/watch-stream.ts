@@ -6,6 +6,7 @@ import {
   type WatchEnd,
 } from '@lolraft/kvs-client';
 import { InternalError, InvalidArgumentError } from '@lolraft/raft-core';
+import { AsyncQueue } from '@lolraft/raft-core/internal';
 import { BlockedWatches } from './blocked-watches.js';
 import { type Encoder, type EventStream, StreamWatch } from './stream-watch.js';
 import type { WatchHub } from './watch-hub.js';
@@ -41,11 +42,6 @@ interface BufferedUpdate extends EncodedUpdate {
   readonly encoder: Encoder | undefined;
 }
 
-interface Reader {
-  resolve(result: IteratorResult<Uint8Array, undefined>): void;
-  reject(error: unknown): void;
-}
-
 /** The watches of one call. */
 export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Array, undefined> {
   readonly #deps: StreamDeps;
@@ -62,7 +58,8 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   #hasLeader: boolean | undefined;
   #sentHasLeader: boolean | undefined;
   #hasResponded = false;
-  #reader: Reader | undefined;
+  /** Buffers nothing: a response is built only for a waiting reader. */
+  readonly #responses = new AsyncQueue<Uint8Array>({ onWait: () => this.#serve() });
   #isServing = false;
   #end: { readonly error: Error | undefined } | undefined;
 
@@ -194,18 +191,16 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
 
   /** Responds in a microtask, so that the updates of this turn share one response. */
   #serve(): void {
-    if (this.#reader === undefined || this.#isServing) return;
+    if (!this.#responses.hasWaitingReader || this.#isServing) return;
     this.#isServing = true;
     queueMicrotask(() => {
       this.#isServing = false;
-      const reader = this.#reader;
-      if (reader === undefined) return;
+      if (!this.#responses.hasWaitingReader) return;
       if (this.#end === undefined && this.#updates.length === 0 && this.#hasLeader === this.#sentHasLeader) return;
-      this.#reader = undefined;
       if (this.#end === undefined) this.#checkRights();
-      if (this.#end === undefined) reader.resolve({ done: false, value: this.#nextResponse() });
-      else if (this.#end.error === undefined) reader.resolve(DONE);
-      else reader.reject(this.#end.error);
+      if (this.#end === undefined) this.#responses.push(this.#nextResponse());
+      else if (this.#end.error === undefined) this.#responses.end();
+      else this.#responses.fail(this.#end.error);
     });
   }
 
@@ -252,10 +247,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   }
 
   next(): Promise<IteratorResult<Uint8Array, undefined>> {
-    return new Promise((resolve, reject) => {
-      this.#reader = { resolve, reject };
-      this.#serve();
-    });
+    return this.#responses.next();
   }
 
   return(): Promise<IteratorResult<Uint8Array, undefined>> {

@@ -1,4 +1,5 @@
 import type { proto } from '@lolraft/lock-client';
+import { AsyncQueue } from '@lolraft/raft-core/internal';
 
 type Event = proto.WatchEvent.$Properties;
 
@@ -14,11 +15,9 @@ export interface WatcherDeps {
 export class Watcher implements AsyncIterator<Event, undefined> {
   readonly #deps: WatcherDeps;
   readonly #onEnd: () => void;
-  #events: Event[] = [];
+  readonly #events = new AsyncQueue<Event>({ onWait: () => this.#deliver() });
   #needsState = true;
   #isFinishing = false;
-  #end: { readonly error: Error | undefined } | undefined;
-  #reader: { resolve: (result: IteratorResult<Event, undefined>) => void; reject: (error: Error) => void } | undefined;
 
   constructor(deps: WatcherDeps, onEnd: () => void) {
     this.#deps = deps;
@@ -27,25 +26,24 @@ export class Watcher implements AsyncIterator<Event, undefined> {
 
   /** The number of buffered events. */
   get waiting(): number {
-    return this.#events.length;
+    return this.#events.size;
   }
 
   push(event: Event): void {
-    if (this.#end !== undefined || this.#isFinishing) return;
+    if (this.#events.hasEnded || this.#isFinishing) return;
     if (this.#needsState) return;
-    if (this.#events.length >= this.#deps.maxEvents) {
+    if (this.#events.size >= this.#deps.maxEvents) {
       this.skip();
       return;
     }
     this.#events.push(event);
-    this.#deliver();
   }
 
   /** Replaces the buffered events with the current state, after a gap or an overflow. */
   skip(): void {
-    if (this.#end !== undefined || this.#isFinishing) return;
+    if (this.#events.hasEnded || this.#isFinishing) return;
     if (!this.#needsState) this.#deps.onSkipped();
-    this.#events = [];
+    this.#events.clear();
     this.#needsState = true;
     this.#deliver();
   }
@@ -58,18 +56,15 @@ export class Watcher implements AsyncIterator<Event, undefined> {
 
   /** Ends the stream immediately, optionally with an error. */
   stop(error?: Error): void {
-    if (this.#end !== undefined) return;
-    this.#end = { error };
-    this.#events = [];
+    if (this.#events.hasEnded) return;
+    this.#events.clear();
+    if (error === undefined) this.#events.end();
+    else this.#events.fail(error);
     this.#onEnd();
-    this.#deliver();
   }
 
   next(): Promise<IteratorResult<Event, undefined>> {
-    return new Promise((resolve, reject) => {
-      this.#reader = { resolve, reject };
-      this.#deliver();
-    });
+    return this.#events.next();
   }
 
   return(): Promise<IteratorResult<Event, undefined>> {
@@ -77,26 +72,12 @@ export class Watcher implements AsyncIterator<Event, undefined> {
     return Promise.resolve({ done: true, value: undefined });
   }
 
+  /** Gives a waiting reader the state or the end, if one is due. */
   #deliver(): void {
-    const reader = this.#reader;
-    if (reader === undefined) return;
-    const next = this.#next();
-    if (next === undefined) return;
-    this.#reader = undefined;
-    if (next instanceof Error) reader.reject(next);
-    else reader.resolve(next);
-  }
-
-  #next(): IteratorResult<Event, undefined> | Error | undefined {
-    if (this.#end !== undefined) return this.#end.error ?? { done: true, value: undefined };
+    if (!this.#events.hasWaitingReader) return;
     if (this.#needsState) {
       this.#needsState = false;
-      return { done: false, value: this.#deps.state() };
-    }
-    const event = this.#events.shift();
-    if (event !== undefined) return { done: false, value: event };
-    if (!this.#isFinishing) return undefined;
-    this.stop();
-    return { done: true, value: undefined };
+      this.#events.push(this.#deps.state());
+    } else if (this.#isFinishing) this.stop();
   }
 }
