@@ -8,6 +8,7 @@ import {
   UnavailableError,
   type AppCodec,
 } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { AppProcess, type AppCommand } from './app-process.js';
 import { bridgedApp, type BridgedApp } from './bridged-app.js';
 import type { AppConnection } from './connection.js';
@@ -154,10 +155,7 @@ export class AppBridge {
       this.#process = new AppProcess(command, this.address, this.token);
     }
     const process = this.#process;
-    const abort = (): void => {
-      this.#notifyWaiters();
-    };
-    signal?.addEventListener('abort', abort);
+    const stopListening = onAbort(signal, () => this.#notifyWaiters());
     let timer: NodeJS.Timeout | undefined;
     try {
       let failed: Error | undefined;
@@ -191,7 +189,7 @@ export class AppBridge {
       throw error;
     } finally {
       clearTimeout(timer);
-      signal?.removeEventListener('abort', abort);
+      stopListening();
     }
   }
 

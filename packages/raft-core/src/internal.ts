@@ -29,7 +29,7 @@ export {
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { errorMessage } from './internal/error-message.js';
 export { backoff } from './internal/backoff.js';
-export { linkSignal, raceAbort } from './internal/abort.js';
+export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';
 export { DeadlineHeap, type DeadlineItem } from './internal/deadline-heap.js';
 export { TimeSlicer } from './internal/time-slicer.js';

@@ -7,6 +7,7 @@ import {
   type ClientConnection,
   type ClientTransport,
 } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import {
   Connection,
   dialTls,
@@ -80,14 +81,13 @@ export class GrpcClientTransport implements ClientTransport {
     return new Promise((resolve, reject) => {
       const settle = (): void => {
         clearTimeout(timer);
-        signal?.removeEventListener('abort', onAbort);
+        stopListening();
       };
       const giveUp = (error: Error): void => {
         settle();
         opening.terminate();
         reject(error);
       };
-      const onAbort = (): void => giveUp(new AbortedError('not_applied', signal?.reason));
       const opening = new StreamOpening(
         {
           destination,
@@ -115,7 +115,7 @@ export class GrpcClientTransport implements ClientTransport {
         () => giveUp(new UnavailableError(`cannot connect to ${address}: it took too long`, 'not_applied')),
         handshakeTimeout,
       );
-      signal?.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => giveUp(new AbortedError('not_applied', signal?.reason)));
     });
   }
 }

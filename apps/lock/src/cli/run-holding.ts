@@ -1,5 +1,6 @@
 import { describeFailure, EXIT, isUserFacing } from '@lolraft/cli-kit';
 import { type Lock, type LockClient, NotAcquiredError } from '@lolraft/lock-client';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { Child, CommandError } from './child.js';
 import { RUN_EXIT } from './exit-codes.js';
 import { Interruptions } from './interruptions.js';
@@ -45,11 +46,7 @@ export async function runAndRelease(
   interruptions.signal.throwIfAborted();
   const child = await Child.start(command, env);
   interruptions.forwardTo(child);
-  const lost = new Promise<'lost'>((resolve) => {
-    const onLost = (): void => resolve('lost');
-    if (signal.aborted) onLost();
-    else signal.addEventListener('abort', onLost, { once: true });
-  });
+  const lost = new Promise<'lost'>((resolve) => onAbort(signal, () => resolve('lost')));
   const end = await Promise.race([child.ended, lost]);
   if (end === 'lost') {
     report(signal.reason, options);

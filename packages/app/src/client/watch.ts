@@ -1,5 +1,5 @@
 import { AppError, type ErrorCode, RaftError, systemClock, waitFor } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import { VERSION_PENDING } from '../errors.js';
 import { textOf } from '../machine/messages.js';
 import { decode } from '../state/codec.js';
@@ -62,10 +62,10 @@ async function* latestResults(
   const received: { text?: string; failure?: { readonly error: unknown } } = {};
   let wake: (() => void) | undefined;
   const end = (): void => stop.abort();
-  signal.addEventListener('abort', () => wake?.(), { once: true });
+  onAbort(signal, () => wake?.());
   for (const each of signals) {
-    if (each?.aborted === true) end();
-    each?.addEventListener('abort', end, { once: true, signal });
+    const stopListening = onAbort(each, end);
+    onAbort(signal, stopListening);
   }
 
   const onResult = (bytes: Uint8Array): void => {

@@ -7,6 +7,7 @@ import {
   type Steps,
   systemClock,
 } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
@@ -183,7 +184,7 @@ export class Replica {
       }
     };
     workers.listeners.add(startNewWork);
-    leader.signal.addEventListener('abort', () => workers.listeners.delete(startNewWork), { once: true });
+    onAbort(leader.signal, () => workers.listeners.delete(startNewWork));
     startNewWork();
   }
 }

@@ -1,5 +1,5 @@
 import { AppError, type Timer } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
 import { errorMessage, errorStack } from '../errors.js';
 import type { Settlement } from '../machine/messages.js';
@@ -65,7 +65,7 @@ export class Scheduler {
     this.#workers = workers;
     this.#serves = serves;
     this.#startedAt = leader.clock.date();
-    leader.signal.addEventListener('abort', () => this.#stop(), { once: true });
+    onAbort(leader.signal, () => this.#stop());
     this.wake();
   }
 
@@ -251,7 +251,7 @@ export class Scheduler {
     this.#attempts.add(attempt);
     try {
       await new Promise((resolve, reject) => {
-        signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true });
+        onAbort(signal, () => reject(signal.reason as Error));
         Promise.resolve(run(task.input, { key: runKey(task), attempt: task.attempts + 1, signal })).then(
           resolve,
           reject,

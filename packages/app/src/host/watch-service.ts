@@ -1,4 +1,5 @@
 import { type AppHost, type MountedService, UnavailableError, waitFor } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { WATCH_METHOD, WATCH_SERVICE } from '../watch-protocol.js';
 
 /** Milliseconds after which a query runs again without a change, so that a node without a leader ends the watch. */
@@ -55,12 +56,12 @@ export class Watches {
       const wake = (): void => {
         timer.cancel();
         this.#waiters.delete(wake);
-        signal.removeEventListener('abort', wake);
+        stopListening();
         resolve();
       };
       const timer = clock.setTimer(RECHECK_INTERVAL, wake);
       this.#waiters.add(wake);
-      signal.addEventListener('abort', wake);
+      const stopListening = onAbort(signal, wake);
     });
   }
 }

@@ -8,6 +8,7 @@ import {
   type WriteOptions,
 } from '@lolraft/raft-client';
 import { AppError, unwrapResponse } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { Cluster } from './cluster.js';
 
 /** A real client whose calls also drive the test cluster. */
@@ -51,7 +52,7 @@ export class ClusterClient extends RaftClient {
     let wake = (): void => undefined;
     const onChange = (): void => wake();
     listeners.add(onChange);
-    signal?.addEventListener('abort', onChange);
+    const stopListening = onAbort(signal, onChange);
     try {
       while (signal?.aborted !== true) {
         const changed = new Promise<void>((resolve) => (wake = resolve));
@@ -60,7 +61,7 @@ export class ClusterClient extends RaftClient {
       }
     } finally {
       listeners.delete(onChange);
-      signal?.removeEventListener('abort', onChange);
+      stopListening();
     }
   }
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AnyClientTransport } from '@lolraft/cli-kit';
 import { RaftClient } from '@lolraft/raft-client';
 import { type MemberChange, nodeId, RaftError, UnavailableError } from '@lolraft/raft-core';
-import { resolveMember } from '@lolraft/raft-core/internal';
+import { onAbort, resolveMember } from '@lolraft/raft-core/internal';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
 
@@ -44,7 +44,7 @@ export class LostSeat {
     const { tls, endpoints, group, signal } = options;
     this.#options = options;
     this.#client = new RaftClient({ transport: new AnyClientTransport(tls), endpoints, group });
-    signal.addEventListener('abort', () => void this.#client.close(), { once: true });
+    onAbort(signal, () => void this.#client.close());
   }
 
   get group(): string {

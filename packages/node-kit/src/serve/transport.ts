@@ -1,5 +1,6 @@
 import { isGrpcAddress } from '@lolraft/cli-kit';
 import { AbortedError, InvalidArgumentError, type Transport } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import { WsTransport } from '@lolraft/transport-ws';
 import { connectionLimits } from './descriptors.js';
@@ -44,14 +45,13 @@ export function abortStartOn<T extends Transport>(signal: AbortSignal, transport
   const close = (): void => void transport.close().catch(() => undefined);
   return Object.assign(transport, {
     start: async (...args: Parameters<Transport['start']>): Promise<void> => {
-      if (signal.aborted) close();
-      signal.addEventListener('abort', close);
+      const stopListening = onAbort(signal, close);
       try {
         await start(...args);
       } catch (error) {
         throw signal.aborted ? new AbortedError('not_applied', signal.reason) : error;
       } finally {
-        signal.removeEventListener('abort', close);
+        stopListening();
       }
     },
   });

@@ -13,7 +13,7 @@ import {
   type StreamItem,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import type { AddressBook } from '../leader/address-book.js';
 import type { Call } from './call.js';
 import type { CallerOptions, Calls } from './calls.js';
@@ -220,18 +220,18 @@ export class ServiceCalls {
   }
 
   #pause(delay: number, signal: AbortSignal | undefined): Promise<void> {
+    if (signal?.aborted === true) return Promise.reject(new AbortedError('not_applied', signal.reason));
     return new Promise((resolve, reject) => {
       const end = (settle: () => void): void => {
         timer.cancel();
         this.#pauses.delete(onClose);
-        signal?.removeEventListener('abort', onAbort);
+        stopListening();
         settle();
       };
       const onClose = (): void => end(() => reject(new ClosedError('the client')));
-      const onAbort = (): void => end(() => reject(new AbortedError('not_applied', signal?.reason)));
       const timer = this.#options.clock.setTimer(delay, () => end(resolve));
       this.#pauses.add(onClose);
-      signal?.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => end(() => reject(new AbortedError('not_applied', signal?.reason))));
     });
   }
 

@@ -1,3 +1,4 @@
+import { onAbort } from '../internal/abort.js';
 import type { Clock } from '../ports/clock.js';
 
 /** Resolves after the delay or when the signal aborts. Never rejects, and leaves no timer or listener behind. */
@@ -6,10 +7,10 @@ export function waitFor(clock: Clock, milliseconds: number, signal?: AbortSignal
   return new Promise((resolve) => {
     const end = (): void => {
       timer.cancel();
-      signal?.removeEventListener('abort', end);
+      stopListening();
       resolve();
     };
     const timer = clock.setTimer(milliseconds, end);
-    signal?.addEventListener('abort', end, { once: true });
+    const stopListening = onAbort(signal, end);
   });
 }

@@ -1,7 +1,22 @@
 import { getEventListeners } from 'node:events';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { linkSignal, raceAbort } from '../../src/internal/abort.js';
+import { linkSignal, onAbort, raceAbort } from '../../src/internal/abort.js';
+
+describe('onAbort', () => {
+  it('reports a later or earlier abort unless it is removed, and leaves no listener', () => {
+    const source = new AbortController();
+    const calls: string[] = [];
+    onAbort(undefined, () => calls.push('no signal'))();
+    onAbort(source.signal, () => calls.push('before'));
+    onAbort(source.signal, () => calls.push('removed'))();
+    expect(calls).to.deep.equal([]);
+    source.abort();
+    onAbort(source.signal, () => calls.push('after'));
+    expect(calls).to.deep.equal(['before', 'after']);
+    expect(getEventListeners(source.signal, 'abort')).to.deep.equal([]);
+  });
+});
 
 describe('linkSignal', () => {
   it('forwards the reason of a later or earlier abort, unless it is unlinked', () => {

@@ -1,5 +1,5 @@
 import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError, waitFor } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { hostOfReplica, onAbort } from '@lolraft/raft-core/internal';
 import { isRemoteFailure } from '../client/remote-failure.js';
 import { policyOf } from '../reconcile/scheduler.js';
 import { reconcileGroup, type ReconcilerClients } from '../reconcile/reconcile-group.js';
@@ -27,7 +27,7 @@ export async function renewHost(host: string, deps: RenewalDeps): Promise<boolea
   const end = new AbortController();
   const abort = (): void => end.abort();
   const timer = clock.setTimer(timeout, abort);
-  signal?.addEventListener('abort', abort, { once: true });
+  const stopListening = onAbort(signal, abort);
   /** Why the last attempt for each group has failed. */
   const failures = new Map<string, string>();
   const attempt = async (id: string, step: (signal: AbortSignal) => Promise<unknown>): Promise<void> => {
@@ -72,7 +72,7 @@ export async function renewHost(host: string, deps: RenewalDeps): Promise<boolea
     }
   } finally {
     timer.cancel();
-    signal?.removeEventListener('abort', abort);
+    stopListening();
   }
 }
 

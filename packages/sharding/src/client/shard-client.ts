@@ -12,7 +12,7 @@ import {
   systemClock,
   waitFor,
 } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import { type ShardMap, type ShardRange, shardsOf, shardsWith } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 import { type Key, type KeyRange, type Keys, rangesOf } from '../keys/key-range.js';
@@ -263,17 +263,13 @@ export class ShardClient implements AsyncDisposable {
   #withDeadline<T>(call: PendingCall, promise: Promise<T>): Promise<T> {
     const { signal } = call;
     return new Promise((resolve, reject) => {
-      const onAbort = (): void => {
-        reject(new AbortedError('not_applied', signal?.reason));
-      };
       const timer = this.#clock.setTimer(Math.max(0, call.deadline - this.#clock.now()), () => {
         reject(new DeadlineExceededError('not_applied', 'no group has served the keys in time'));
       });
-      if (signal?.aborted === true) onAbort();
-      signal?.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => reject(new AbortedError('not_applied', signal?.reason)));
       promise.then(resolve, reject).finally(() => {
         timer.cancel();
-        signal?.removeEventListener('abort', onAbort);
+        stopListening();
       });
     });
   }

@@ -1,6 +1,7 @@
 import type { Background, DeclaredApp, HostAppOptions } from '@lolraft/app';
 import { ShardReplica, Workers } from '@lolraft/app/internal';
 import { type AppHost, checkOptionNames } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { ShardableApp } from '../group/shardable-app.js';
 import { ALL_KEYS, type KeyRange, rangeOf } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
@@ -33,7 +34,7 @@ export function hostShardedApp<A extends DeclaredApp>(
       ...shardable,
       attachToHost: (host) => {
         running.set(host, shard);
-        host.signal.addEventListener('abort', () => running.delete(host), { once: true });
+        onAbort(host.signal, () => running.delete(host));
         shardable.attachToHost?.(host);
       },
     };

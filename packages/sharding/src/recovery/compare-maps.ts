@@ -1,5 +1,6 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
 import { type Clock, groupId, RaftError, type RaftHost, waitFor } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
@@ -77,8 +78,7 @@ async function pollAll(
   const { caller, interval, signal } = options;
   if (addresses.length === 0 || signal.aborted) return;
   const client = new RaftClient({ ...caller, endpoints: addresses, maxDials: addresses.length, backoff: BACKOFF });
-  const abort = (): void => void client.close();
-  signal.addEventListener('abort', abort);
+  const stopListening = onAbort(signal, () => void client.close());
   const keepPolling = async (address: string, index: number): Promise<void> => {
     await compareWith(client, address, options);
     while (repeats(index) && !signal.aborted) {
@@ -89,7 +89,7 @@ async function pollAll(
   try {
     await Promise.all(addresses.map(keepPolling));
   } finally {
-    signal.removeEventListener('abort', abort);
+    stopListening();
     await client.close();
   }
 }

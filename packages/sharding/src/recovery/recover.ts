@@ -9,7 +9,7 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica, replicaId } from '@lolraft/raft-core/internal';
+import { hostOfReplica, numberOfReplica, onAbort, replicaId } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
@@ -75,12 +75,11 @@ export async function recover(
   const client = new RaftClient({ ...caller, endpoints });
   const groups = new GroupClients(caller);
   const close = (): Promise<unknown> => Promise.all([client.close(), groups.close()]);
-  const abort = (): void => void close();
-  signal?.addEventListener('abort', abort);
+  const stopListening = onAbort(signal, () => void close());
   try {
     return await new Recovery({ client, groups, endpoints, timeout, clock }, options).run();
   } finally {
-    signal?.removeEventListener('abort', abort);
+    stopListening();
     await close();
   }
 }

@@ -17,7 +17,7 @@ import {
   type StreamItem,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { Semaphore } from '@lolraft/raft-core/internal';
+import { onAbort, Semaphore } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '../directory/shard-map.js';
 import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE, type RelayedRequest } from './messages.js';
 
@@ -122,8 +122,7 @@ class Relay {
       connection = await this.#dial(new TextDecoder().decode(request), signal);
       this.#upstreams.set(id, { connection, queries: new Semaphore(MAX_QUERIES) });
       yield new TextEncoder().encode(String(id));
-      if (!signal.aborted)
-        await Promise.race([connection.closed, new Promise((end) => signal.addEventListener('abort', end))]);
+      await Promise.race([connection.closed, new Promise<void>((end) => onAbort(signal, end))]);
     } finally {
       this.#upstreams.delete(id);
       this.#count--;
@@ -149,7 +148,7 @@ class Relay {
       if (request.type === 'query') {
         release = await queries.take(context.signal);
         // The transport never resumes a call that has ended.
-        context.signal.addEventListener('abort', release);
+        onAbort(context.signal, release);
         if (context.signal.aborted) throw new AbortedError('not_applied', context.signal.reason);
         for (let drained = context.room?.(); drained !== undefined; drained = context.room?.()) await drained;
       }

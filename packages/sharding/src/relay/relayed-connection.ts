@@ -11,6 +11,7 @@ import {
   type StreamRequest,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { decodeItem, decodeResponse, encodeRequest, RELAY_SERVICE } from './messages.js';
 
 type Duplex = NonNullable<ClientConnection['duplex']>;
@@ -41,8 +42,7 @@ export class RelayedConnection implements ClientConnection {
     { signal, credential }: { readonly signal: AbortSignal; readonly credential: string | undefined },
   ): Promise<RelayedConnection> {
     // The signal is for the dial alone, and the stream outlives it.
-    const abort = (): void => void relay.close();
-    signal.addEventListener('abort', abort);
+    const stopListening = onAbort(signal, () => void relay.close());
     try {
       signal.throwIfAborted();
       const payload = new TextEncoder().encode(address);
@@ -55,7 +55,7 @@ export class RelayedConnection implements ClientConnection {
       await relay.close();
       throw error;
     } finally {
-      signal.removeEventListener('abort', abort);
+      stopListening();
     }
   }
 

@@ -7,6 +7,7 @@ import {
   type ClientConnection,
   type ClientTransport,
 } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { PROTOCOL_MAX, PROTOCOL_MIN, type RefusalReason } from '@lolraft/raft-wire';
 import type { Opening, OpeningEvents } from '../carrier.js';
 import { CloseCode } from '../connection/close-codes.js';
@@ -89,11 +90,6 @@ export class FrameClientTransport implements ClientTransport {
     const { closeTimeout, handshakeTimeout } = this.#timings;
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
     return new Promise((resolve, reject) => {
-      const settle = (): void => signal?.removeEventListener('abort', onAbort);
-      const onAbort = (): void => {
-        dial.abort(CloseCode.GoingAway, 'the client has given up');
-        reject(new AbortedError('not_applied', signal?.reason));
-      };
       const dial = new Dial(
         { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX },
         this.#flusher,
@@ -105,7 +101,7 @@ export class FrameClientTransport implements ClientTransport {
         },
         {
           onAccepted: (connection, reply) => {
-            settle();
+            stopListening();
             if (reply.type === 'client') resolve(new PipelinedClient(connection, this.#limits, this.#timings, reply));
             else {
               connection.close(CloseCode.Refused, 'this is a client');
@@ -113,12 +109,15 @@ export class FrameClientTransport implements ClientTransport {
             }
           },
           onFailed: (reason, refused, cause) => {
-            settle();
+            stopListening();
             reject(failure(address, reason, refused, cause));
           },
         },
       );
-      signal?.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => {
+        dial.abort(CloseCode.GoingAway, 'the client has given up');
+        reject(new AbortedError('not_applied', signal?.reason));
+      });
     });
   }
 }

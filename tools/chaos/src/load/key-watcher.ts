@@ -1,6 +1,7 @@
 import { type Change, KvsClient } from '@lolraft/kvs-client';
 import type { Random } from '@lolraft/tool-process-kit';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import type { LeaseTracker } from './lease-tracker.js';
 
@@ -43,12 +44,11 @@ export class KeyWatcher implements AsyncDisposable {
     /** Revision of the last put of each key; 0: it was deleted. */
     const last = new Map<string, number>();
     const watch = this.#client.watch('all', { prevKv: true });
-    const cancel = (): void => void watch.return();
-    over.addEventListener('abort', cancel, { once: true });
+    const stopListening = onAbort(over, () => void watch.return());
     try {
       for await (const change of watch) this.#checkChange(change, last);
     } finally {
-      over.removeEventListener('abort', cancel);
+      stopListening();
     }
   }
 

@@ -1,4 +1,5 @@
 import { KvsClient } from '@lolraft/kvs-client';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { RecordedChange } from '@lolraft/raft-testkit';
 import type { Random } from '@lolraft/tool-process-kit';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
@@ -52,8 +53,7 @@ export class Watcher implements AsyncDisposable {
   ): Promise<void> {
     const changes: RecordedChange[] = [];
     const watch = this.#client.watch({ prefix: '' }, fromRevision === undefined ? {} : { fromRevision });
-    const cancel = (): void => void watch.return();
-    signal.addEventListener('abort', cancel, { once: true });
+    const stopListening = onAbort(signal, () => void watch.return());
     try {
       if (signal.aborted) return;
       for await (const batch of watch.revisions({ progress: true })) {
@@ -65,7 +65,7 @@ export class Watcher implements AsyncDisposable {
         if (isOver(batch.revision)) break;
       }
     } finally {
-      signal.removeEventListener('abort', cancel);
+      stopListening();
     }
     const last = watch.revision;
     // The watch was cancelled before it started.

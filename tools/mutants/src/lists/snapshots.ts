@@ -282,8 +282,8 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'a-hanging-snapshot-keeps-others-waiting',
     'S7',
     'node/calls/abortable',
-    '  cancelWait();\n  };\n  signal?.',
-    '};\n  signal?.',
+    'onAbort(signal, () => cancelWait())',
+    'onAbort(signal, () => undefined)',
   ),
   one(
     'snapshot-being-written-is-collected',

@@ -1,5 +1,6 @@
 import { DeadlineHeap } from '@lolraft/app-kit';
 import { AbortedError, type Clock, OverloadedError, type Timer } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { AcquireResult, LeaveResult, LockEvent, RequestId, SessionId } from '../../machine/index.js';
 
 /** The state of a request, according to the state machine. */
@@ -97,24 +98,22 @@ export class WaitRegistry {
     else this.#deadlines.put(wait, until);
     this.#setTimer();
     return new Promise((resolve, reject) => {
-      const onAbort = (): void => {
-        wait.calls.delete(call);
-        if (wait.calls.size === 0 && wait.slot < 0) this.#waits.delete(wait.key);
-        reject(new AbortedError('unknown', signal.reason));
-      };
       const call: Call = {
         settle: (result) => {
-          signal.removeEventListener('abort', onAbort);
+          stopListening();
           resolve(result);
         },
         fail: (error) => {
-          signal.removeEventListener('abort', onAbort);
+          stopListening();
           reject(error);
         },
       };
       wait.calls.add(call);
-      if (signal.aborted) onAbort();
-      else signal.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => {
+        wait.calls.delete(call);
+        if (wait.calls.size === 0 && wait.slot < 0) this.#waits.delete(wait.key);
+        reject(new AbortedError('unknown', signal.reason));
+      });
     });
   }
 

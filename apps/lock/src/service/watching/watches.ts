@@ -1,5 +1,6 @@
 import { DEFAULT_LIST, type proto } from '@lolraft/lock-client';
 import { ClosedError, InvalidArgumentError, type MethodContext, OverloadedError } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { encodeQuery, type LockApp, type LockEvent, type Query, type SessionId } from '../../machine/index.js';
 import { runQuery } from '../../machine/state/query.js';
 import type { LockFeed } from '../feed.js';
@@ -71,13 +72,13 @@ export class Watches {
       );
       this.#watchers.set(topic.key, watchers.add(watcher));
       if (topic.type === 'session' && app.session(topic.session) === undefined) watcher.finish();
-      const onAbort = (): void => watcher.stop(signal.reason instanceof Error ? signal.reason : undefined);
-      signal.addEventListener('abort', onAbort, { once: true });
-      if (signal.aborted) onAbort();
+      const stopListening = onAbort(signal, () =>
+        watcher.stop(signal.reason instanceof Error ? signal.reason : undefined),
+      );
       try {
         for (let next = await watcher.next(); next.done !== true; next = await watcher.next()) yield next.value;
       } finally {
-        signal.removeEventListener('abort', onAbort);
+        stopListening();
         watcher.stop();
       }
     } finally {

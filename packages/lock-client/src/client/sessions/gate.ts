@@ -1,4 +1,5 @@
 import type { Clock, Timer } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { NotAcquiredError } from '../lock-error.js';
 
 interface Waiter {
@@ -43,11 +44,8 @@ export class Gate {
     return new Promise((resolve, reject) => {
       const end = (): void => {
         timer?.cancel();
-        signal.removeEventListener('abort', onAbort);
+        stopListening();
         this.#waiting.delete(waiter);
-      };
-      const onAbort = (): void => {
-        giveUp(signal.reason);
       };
       const giveUp = (reason: unknown): void => {
         end();
@@ -64,7 +62,7 @@ export class Gate {
       };
       const timer: Timer | undefined =
         left === Infinity ? undefined : this.#clock.setTimer(left, () => giveUp(new NotAcquiredError(this.#name)));
-      signal.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => giveUp(signal.reason));
       this.#waiting.add(waiter);
     });
   }

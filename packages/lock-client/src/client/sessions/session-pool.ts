@@ -1,6 +1,6 @@
 import { KeepAlive, LeaseTime } from '@lolraft/raft-client/leases';
 import { AbortedError, type Clock, ClosedError, OverloadedError } from '@lolraft/raft-core';
-import { raceAbort } from '@lolraft/raft-core/internal';
+import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
 import { CLOSE_SESSION, KEEP_ALIVE, OPEN_SESSION } from '../../codec/methods.js';
 import { MAX_KEPT_SESSIONS } from '../../protocol/limits.js';
 import { SESSION_BYTES } from '../../protocol/session-id.js';
@@ -108,7 +108,7 @@ export class SessionPool {
       const drop = (): void => this.#drop(key, session);
       // Drop the session as soon as it ends, so that the next call opens a new one.
       session.then((opened) => {
-        if (opened.check()) opened.signal.addEventListener('abort', drop, { once: true });
+        if (opened.check()) onAbort(opened.signal, drop);
         else drop();
       }, drop);
     }

@@ -1,3 +1,4 @@
+import { onAbort } from '../../internal/abort.js';
 import { errorMessage } from '../../internal/error-message.js';
 import type { NodeStatus } from '../../model/service.js';
 import {
@@ -147,8 +148,8 @@ class InitWaiter {
     const { signal, members, onWaiting } = this.#options;
     const abort = (): void => this.#end.abort();
     const transport = await this.#options.transport();
-    const ended = new Promise<void>((resolve) => this.#end.signal.addEventListener('abort', () => resolve()));
-    signal?.addEventListener('abort', abort);
+    const ended = new Promise<void>((resolve) => onAbort(this.#end.signal, () => resolve()));
+    const stopListening = onAbort(signal, abort);
     try {
       checkAddresses(this.#own.id, members, transport);
       // The start may wait long for a host name. Closing the transport ends it.
@@ -169,7 +170,7 @@ class InitWaiter {
       await waitFor(this.#clock, 0);
       return this.#result;
     } finally {
-      signal?.removeEventListener('abort', abort);
+      stopListening();
       abort();
       await transport.close();
     }

@@ -1,3 +1,4 @@
+import { onAbort } from '../../internal/abort.js';
 import { AbortedError } from '../../model/errors.js';
 
 /**
@@ -16,10 +17,7 @@ export async function* abortable<T>(
   /** Rejects the wait for the pending `next`. */
   let cancelWait = (): void => undefined;
   // One listener for all items: adding a listener costs more than most items do.
-  const onAbort = (): void => {
-    cancelWait();
-  };
-  signal?.addEventListener('abort', onAbort, { once: true });
+  const stopListening = onAbort(signal, () => cancelWait());
   try {
     for (;;) {
       if (signal?.aborted === true) throw errorOf(signal.reason);
@@ -38,7 +36,7 @@ export async function* abortable<T>(
       yield next.value;
     }
   } finally {
-    signal?.removeEventListener('abort', onAbort);
+    stopListening();
     const closing = iterator.return?.();
     if (!isWaiting) await closing;
     else closing?.catch(() => undefined);

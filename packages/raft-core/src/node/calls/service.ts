@@ -1,3 +1,4 @@
+import { onAbort } from '../../internal/abort.js';
 import { ClosedError, InternalError, type RaftError } from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import type {
@@ -149,7 +150,7 @@ export class Service {
       }),
     ];
     const { signal } = context;
-    signal.addEventListener('abort', notify, { once: true });
+    const stopListening = onAbort(signal, notify);
     try {
       while (!signal.aborted) {
         if (this.#isClosed()) throw new ClosedError('the node');
@@ -167,7 +168,7 @@ export class Service {
         timer.cancel();
       }
     } finally {
-      signal.removeEventListener('abort', notify);
+      stopListening();
       for (const unsubscribe of unsubscribers) unsubscribe();
     }
   }

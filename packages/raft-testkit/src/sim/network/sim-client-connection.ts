@@ -19,6 +19,7 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import { copyResponse, MemoryStream } from '@lolraft/memory-kit/internal';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import type { SimProcess } from '../kernel/process.js';
 import type { ServingTransport } from './serving-transport.js';
@@ -293,10 +294,7 @@ class ClientCall {
   ) {
     this.outcome = mayHaveEffect(request) ? 'unknown' : 'not_applied';
     this.#deps = deps;
-    const onAbort = (): void => {
-      this.fail(new AbortedError(this.outcome, signal?.reason));
-    };
-    signal?.addEventListener('abort', onAbort, { once: true });
+    const stopListening = onAbort(signal, () => this.fail(new AbortedError(this.outcome, signal?.reason)));
     const timer =
       timeout === undefined || timeout === Infinity
         ? undefined
@@ -304,7 +302,7 @@ class ClientCall {
             this.fail(new DeadlineExceededError(this.outcome));
           });
     this.#release = () => {
-      signal?.removeEventListener('abort', onAbort);
+      stopListening();
       timer?.cancel();
     };
   }

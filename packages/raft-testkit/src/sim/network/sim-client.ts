@@ -1,4 +1,5 @@
 import { AbortedError, type ClientConnection, type ClientTransport, UnavailableError } from '@lolraft/raft-core';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
@@ -84,18 +85,12 @@ export class SimClient implements ClientTransport {
 
   connect(address: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<ClientConnection> {
     return new Promise((resolve, reject) => {
-      const onAbort = (): void => {
-        reject(new AbortedError('not_applied', signal?.reason));
-      };
-      if (signal?.aborted === true) {
-        onAbort();
-        return;
-      }
-      signal?.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => reject(new AbortedError('not_applied', signal?.reason)));
+      if (signal?.aborted === true) return;
       const respond = (end: () => void): void => {
         this.#kernel.after(this.#delay(), () => {
           this.run(() => {
-            signal?.removeEventListener('abort', onAbort);
+            stopListening();
             if (signal?.aborted !== true) end();
           });
         });

@@ -1,3 +1,4 @@
+import { onAbort } from '../../../internal/abort.js';
 import { AbortedError } from '../../../model/errors.js';
 
 /** A resizable FIFO semaphore. */
@@ -39,19 +40,18 @@ export class Semaphore {
   #wait(signal: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       const waiter = (): void => {
-        signal.removeEventListener('abort', onAbort);
+        stopListening();
         resolve();
-      };
-      const onAbort = (): void => {
-        const at = this.#waiters.indexOf(waiter);
-        if (at >= 0) this.#waiters.splice(at, 1);
-        reject(new AbortedError('not_applied', signal.reason));
       };
       if (signal.aborted) {
         reject(new AbortedError('not_applied', signal.reason));
         return;
       }
-      signal.addEventListener('abort', onAbort, { once: true });
+      const stopListening = onAbort(signal, () => {
+        const at = this.#waiters.indexOf(waiter);
+        if (at >= 0) this.#waiters.splice(at, 1);
+        reject(new AbortedError('not_applied', signal.reason));
+      });
       this.#waiters.push(waiter);
     });
   }
