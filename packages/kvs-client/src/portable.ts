@@ -6,15 +6,13 @@ export {
   type CasResult,
   type Expectation,
   type ChangeOptions,
-  type ListedKeys,
   type PutOptions,
-  type ShardStats,
   type TxnOutcome,
   type WatchedKeys,
-  type WatchKeysOptions,
 } from './client/kvs-client.js';
 export type { GetOptions, RangeOptions } from './client/range-pages.js';
-export type { PartResponse, PartStats, RangePage, StoreCalls } from './client/store-calls.js';
+export type { ListedKeys, PartResponse, PartStats, RangePage, ShardStats, WatchKeysOptions } from './client/types.js';
+export type { StoreCalls } from './client/store-calls.js';
 export type { ResultOf, StoreResponse } from './client/result-of.js';
 
 // Keys and values.
@@ -134,7 +132,7 @@ export type {
 export type {
   /** @deprecated Use `PartResponse`. */
   PartResponse as PartAnswer,
-} from './client/store-calls.js';
+} from './client/types.js';
 export {
   /** @deprecated Use `leaseRoutingKey`. */
   leaseRoutingKey as placeOfLease,

@@ -95,3 +95,8 @@ export function rangeOf(range: Range): KeyRange {
   // No key is before a single zero, which on the wire would mean "to the end".
   return to.length === 1 && to[0] === 0 ? NOTHING : { key, rangeEnd: to };
 }
+
+/** The part of `range` before `rest`. */
+export function rangeBefore(range: KeyRange, rest: KeyRange | undefined): KeyRange {
+  return rest === undefined ? range : { key: range.key, rangeEnd: rest.key };
+}

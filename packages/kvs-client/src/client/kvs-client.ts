@@ -1,11 +1,4 @@
-import {
-  ClosedError,
-  DEFAULT_GROUP,
-  DeadlineExceededError,
-  InvalidArgumentError,
-  type NodeStatus,
-  systemClock,
-} from '@lolraft/raft-core';
+import { InvalidArgumentError, type NodeStatus, systemClock } from '@lolraft/raft-core';
 import {
   RaftClient,
   type Answer,
@@ -21,26 +14,21 @@ import type {
   DeleteRangeRequest,
   Guard,
   GuardedRequest,
-  KeyRange,
   Operation,
   PutRequest,
   Retention,
 } from '../model/requests.js';
 import type { OperationResult, StatsResult } from '../model/responses.js';
 import { findTxnExcess } from '../model/txn-bounds.js';
-import { type Bytes, EVERYTHING, copyKeyRange, copyRange, type Range, rangeOf, singleKey, toBytes } from './keys.js';
+import { type Bytes, copyKeyRange, copyRange, type Range, rangeOf, singleKey, toBytes } from './keys.js';
 import { Leases } from './leases.js';
 import { compareKey, deleteKey, deleteKeys, getKey, putKey } from './operations.js';
 import { resultOf } from './result-of.js';
-import { countKeys, type GetOptions, type RangeOptions, readPages, type RangeSegment } from './range-pages.js';
-import { type PartStats, type RangePage, StoreCalls } from './store-calls.js';
-import { GroupWatches, isGone } from '../shards/group-watches.js';
-import { type WatchPart, partsAfterMove, ShardWatch, type ShardWatchDeps } from '../shards/shard-watch.js';
-import { KeysMoved, noRevisions } from '../watch/keys-moved.js';
-import { type ActiveWatch, Watch } from '../watch/watch.js';
-import { WatchCalls } from '../watch/watch-calls.js';
-import type { FeedOptions } from '../watch/watch-feed.js';
-import { KvsError, NotOnShardsError } from './kvs-error.js';
+import { countKeys, type GetOptions, type RangeOptions, readPages } from './range-pages.js';
+import { StoreCalls } from './store-calls.js';
+import type { ListedKeys, ShardStats, WatchKeysOptions } from './types.js';
+import { Router } from '../routing/router.js';
+import { Watch } from '../watch/watch.js';
 
 export interface ChangeOptions extends WriteOptions {
   /**
@@ -60,36 +48,6 @@ export interface PutOptions extends ChangeOptions {
 
 /** The keys to watch: one key, or a range. */
 export type WatchedKeys = Range | { readonly key: Bytes };
-
-export interface WatchKeysOptions {
-  /** The first revision whose changes you want. Default: the changes from now on. */
-  readonly fromRevision?: number;
-  /** Include the previous value in each change. */
-  readonly prevKv?: boolean;
-  /** Only changes of this kind. */
-  readonly only?: 'puts' | 'deletions';
-  readonly signal?: AbortSignal;
-}
-
-/** The keys of a range at one revision, and all their changes since. */
-export interface ListedKeys {
-  /**
-   * 0 if the store has shards. Each shard is then read at its own revision, and its changes start once you have read
-   * its keys from `kvs`.
-   */
-  readonly revision: number;
-  /** In order. As `KvsClient.range`, they come page by page. */
-  readonly kvs: AsyncGenerator<KeyValue, void, undefined>;
-  readonly changes: Watch;
-}
-
-/** The size of a shard, and of its history. */
-export interface ShardStats extends Omit<StatsResult, 'type'> {
-  /** Its keys. */
-  readonly range: KeyRange;
-  /** Comparable only with other revisions of the same keys. */
-  readonly revision: number;
-}
 
 /** What a swap expects of a key: this value, a last change at this revision, or that it does not exist. */
 export type Expectation = { readonly value: Bytes } | { readonly modRevision: number } | 'absent';
@@ -116,9 +74,7 @@ export interface TxnOutcome {
 export class KvsClient implements AsyncDisposable {
   /** The underlying Raft client, for status and addresses. */
   readonly raft: RaftClient;
-  readonly #group: string;
-  readonly #watches: WatchCalls;
-  readonly #shardWatches: ShardWatchDeps;
+  readonly #router: Router;
   /** Leases, for keys that expire when their owner stops renewing them. */
   readonly leases: Leases;
   /** The store's own commands and queries, for gateways that speak another protocol. */
@@ -128,10 +84,8 @@ export class KvsClient implements AsyncDisposable {
   constructor(options: RaftClientOptions) {
     this.raft = new RaftClient(options);
     const clock = options.clock ?? systemClock();
-    this.#group = options.group ?? DEFAULT_GROUP;
-    this.#watches = new WatchCalls(this.raft, clock, this.#group, () => this.calls.hasShards);
-    this.calls = new StoreCalls(this.raft, options);
-    this.#shardWatches = { groups: new GroupWatches(() => this.calls.shards(), clock), clock };
+    this.#router = new Router(this, options, clock);
+    this.calls = new StoreCalls(this.raft, this.#router);
     this.leases = new Leases(this.calls, options.group ?? '', clock);
   }
 
@@ -203,77 +157,12 @@ export class KvsClient implements AsyncDisposable {
     const range = copyKeyRange(one ? singleKey(keys.key) : rangeOf(keys));
     if (range.key.length === 0) throw new InvalidArgumentError('the key is empty');
     const feedOptions = { range, previous: prevKv, only };
-    return new Watch(async (ended) => {
-      if (fromRevision === undefined) return this.#watchFromNow(feedOptions, ended);
-      if (this.calls.hasShards || this.#watches.isSharded) return this.#watchShard(feedOptions, fromRevision, ended);
-      return this.#watchFrom({ ...feedOptions, isNamed: true }, fromRevision);
+    return new Watch((ended) => {
+      const { routing } = this.#router;
+      return fromRevision === undefined
+        ? routing.watchFromNow(feedOptions, ended)
+        : routing.watchFromRevision(feedOptions, fromRevision, ended);
     }, signal);
-  }
-
-  /** The newest revision; undefined if the store has shards, which have none in common. */
-  async #revisionUnlessSharded(request: () => Promise<{ readonly revision: number }>): Promise<number | undefined> {
-    if (this.calls.hasShards) return undefined;
-    try {
-      return (await request()).revision;
-    } catch (error) {
-      if (error instanceof NotOnShardsError) return undefined;
-      throw error;
-    }
-  }
-
-  async #watchFromNow(feedOptions: FeedOptions, signal: AbortSignal): Promise<ActiveWatch> {
-    const revision = await this.#revisionUnlessSharded(() => retryOnTimeout(() => this.stats({ signal })));
-    if (revision !== undefined) return this.#watchFrom(feedOptions, revision + 1);
-    const parts: WatchPart[] = [];
-    for (let rest: KeyRange | undefined = feedOptions.range; rest !== undefined; ) {
-      const page: RangePage = await this.#countFrom(rest, signal);
-      // The store has shards, but the first still serves the entire range, and is called like an unsharded store.
-      if (!page.isOfShard) return this.#watchFrom(feedOptions, page.revision + 1);
-      const { group, rest: next } = page;
-      if (group !== undefined) parts.push({ range: upTo(rest, next), group, from: page.revision + 1 });
-      rest = next;
-    }
-    return this.#watchShards(feedOptions, parts);
-  }
-
-  /** Watches in an unsharded store, or in the first shard for as long as it has the keys. */
-  #watchFrom(feedOptions: FeedOptions, from: number): ActiveWatch {
-    const { range } = feedOptions;
-    const started = this.#watches.begin(feedOptions, from);
-    const follow = async (why: unknown, signal: AbortSignal): Promise<ActiveWatch | undefined> => {
-      if (why instanceof KeysMoved)
-        return this.#watchShards(feedOptions, partsAfterMove({ range, group: this.#group }, why));
-      // Nodes without a replica of the first group cannot say that the store has shards.
-      const isMisrouted = isGone(why) && feedOptions.isNamed === true && started.feed.position.from === from;
-      return why instanceof NotOnShardsError || isMisrouted ? this.#watchShard(feedOptions, from, signal) : undefined;
-    };
-    return { ...started, follow };
-  }
-
-  /**
-   * Watches from an explicit revision of the shard that has the keys.
-   * @throws {NotOnShardsError} if the keys span several shards.
-   */
-  async #watchShard(
-    { isNamed: _, ...feedOptions }: FeedOptions,
-    from: number,
-    signal: AbortSignal,
-  ): Promise<ActiveWatch> {
-    const { isOfShard, group, rest } = await this.#countFrom(feedOptions.range, signal);
-    if (!isOfShard) return this.#watchFrom(feedOptions, from);
-    if (group === undefined || rest !== undefined) throw noRevisions();
-    return this.#watchShards(feedOptions, [{ range: feedOptions.range, group, from }]);
-  }
-
-  #watchShards(feedOptions: FeedOptions, parts: readonly WatchPart[]): ActiveWatch & { readonly feed: ShardWatch } {
-    const feed = new ShardWatch(feedOptions, parts, this.#shardWatches);
-    return { feed, end: () => feed.stop(new ClosedError('the watch')) };
-  }
-
-  /** Sends a count request, only to find the first shard of a range and its revision. */
-  #countFrom(range: KeyRange, signal: AbortSignal): Promise<RangePage> {
-    const request = { type: 'range', limit: 0, revision: 0, keysOnly: true, countOnly: true } as const;
-    return retryOnTimeout(() => this.calls.page({ ...request, ...range }, { signal }));
   }
 
   /**
@@ -281,39 +170,7 @@ export class KvsClient implements AsyncDisposable {
    * are compacted before you read them (`CompactedError`), list the keys again.
    */
   async listAndWatch(range: Range, options: Omit<WatchKeysOptions, 'fromRevision'> = {}): Promise<ListedKeys> {
-    const { signal } = options;
-    const readOptions = signal === undefined ? {} : { signal };
-    const revision = await this.#revisionUnlessSharded(() => this.stats(readOptions));
-    if (revision === undefined) return this.#listShards(range, options);
-    return {
-      revision,
-      kvs: this.range(range, { ...readOptions, revision }),
-      changes: this.watch(range, { ...options, fromRevision: revision + 1 }),
-    };
-  }
-
-  /** Watches each segment of the range from the revision at which it was read. */
-  #listShards(range: Range, { prevKv = false, only, signal }: Omit<WatchKeysOptions, 'fromRevision'>): ListedKeys {
-    const listed = copyRange(range);
-    const feedOptions = { range: copyKeyRange(rangeOf(listed)), previous: prevKv, only };
-    let waiting: WatchPart[] = [];
-    let feed: ShardWatch | undefined;
-    const onSegment = ({ range: read, group = this.#group, revision }: RangeSegment): void => {
-      const part = { range: read, group, from: revision + 1 };
-      if (feed === undefined) waiting.push(part);
-      else feed.follow([part]);
-    };
-    return {
-      revision: 0,
-      kvs: readPages(this.calls, listed, signal === undefined ? {} : { signal }, onSegment),
-      changes: new Watch(() => {
-        const parts = waiting;
-        waiting = [];
-        const started = this.#watchShards(feedOptions, parts);
-        feed = started.feed;
-        return Promise.resolve(started);
-      }, signal),
-    };
+    return this.#router.routing.listAndWatch(range, options);
   }
 
   /** How many keys a range has. */
@@ -353,18 +210,8 @@ export class KvsClient implements AsyncDisposable {
    * @throws {NotOnShardsError} on a revision if the store has shards, since each counts its own.
    */
   async compact(revision?: number, options?: WriteOptions): Promise<void> {
-    if (revision !== undefined) {
-      await this.calls.write({ type: 'compact', revision }, options);
-      return;
-    }
-    const { idempotent: _, ...readOptions } = options ?? {};
-    const newest = await this.#revisionUnlessSharded(() => this.stats(readOptions));
-    if (newest !== undefined)
-      await this.calls.write({ type: 'compact', revision: newest }, options).catch((error: unknown) => {
-        // There is no history before that revision, which is what the caller wants.
-        if (!(error instanceof KvsError && error.code === 'COMPACTED')) throw error;
-      });
-    else for await (const { range } of this.shardStats(readOptions)) await this.calls.compactPart(range, readOptions);
+    if (revision === undefined) await this.#router.routing.compactAll(options);
+    else await this.calls.write({ type: 'compact', revision }, options);
   }
 
   /**
@@ -374,21 +221,9 @@ export class KvsClient implements AsyncDisposable {
    * @throws {NotOnShardsError} on `revisions` if the store has shards, since each counts its own.
    */
   async setRetention({ revisions, bytes }: Partial<Retention>, options?: WriteOptions): Promise<void> {
-    if (revisions !== undefined && bytes !== undefined) {
-      await this.calls.write({ type: 'setRetention', revisions, bytes }, options);
-      return;
-    }
-    const { idempotent: _, ...readOptions } = options ?? {};
-    const isUnsharded = (await this.#revisionUnlessSharded(() => this.stats(readOptions))) !== undefined;
-    for await (const { range, retention } of this.shardStats(readOptions)) {
-      if (isUnsharded || bytes === undefined) {
-        const { revisions: present, bytes: presentBytes } = retention;
-        const wanted = { revisions: revisions ?? present, bytes: bytes ?? presentBytes };
-        await this.calls.write({ type: 'setRetention', ...wanted }, options);
-        return;
-      }
-      await this.calls.retainPart(range, bytes, readOptions);
-    }
+    if (revisions === undefined || bytes === undefined)
+      await this.#router.routing.updateRetention({ revisions, bytes }, options);
+    else await this.calls.write({ type: 'setRetention', revisions, bytes }, options);
   }
 
   /** The size of the store and of its history. */
@@ -400,20 +235,7 @@ export class KvsClient implements AsyncDisposable {
 
   /** The stats of each shard in key order, read at different times. An unsharded store counts as one shard. */
   async *shardStats(options?: ReadOptions): AsyncGenerator<ShardStats, void, undefined> {
-    const unsharded = await this.stats(options).catch((error: unknown) => {
-      if (error instanceof NotOnShardsError) return undefined;
-      throw error;
-    });
-    if (unsharded !== undefined) {
-      yield { range: EVERYTHING, ...unsharded };
-      return;
-    }
-    for (let left: KeyRange | undefined = EVERYTHING; left !== undefined; ) {
-      const part: PartStats = await this.calls.partStats(left, options);
-      const { type: _type, ...stats } = part.result;
-      yield { range: upTo(left, part.rest), revision: part.revision, ...stats };
-      left = part.rest;
-    }
+    yield* this.#router.routing.shardStats(options);
   }
 
   /** The status of the node at `endpoint`, or of the leader. */
@@ -428,8 +250,7 @@ export class KvsClient implements AsyncDisposable {
 
   /** The leases that this client holds end with it. */
   async close(): Promise<void> {
-    this.#watches.close();
-    this.#shardWatches.groups.close();
+    this.#router.closeWatches();
     await this.leases.close();
     await Promise.all([this.raft.close(), this.calls.close()]);
   }
@@ -437,22 +258,6 @@ export class KvsClient implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }
-}
-
-/** Retries after every timeout: a watch waits indefinitely for an unresponsive cluster. */
-async function retryOnTimeout<T>(request: () => Promise<T>): Promise<T> {
-  for (;;) {
-    try {
-      return await request();
-    } catch (error) {
-      if (!(error instanceof DeadlineExceededError)) throw error;
-    }
-  }
-}
-
-/** The part of `range` before `rest`. */
-function upTo(range: KeyRange, rest: KeyRange | undefined): KeyRange {
-  return rest === undefined ? range : { key: range.key, rangeEnd: rest.key };
 }
 
 function targetOf(expected: Expectation): Compare['target'] {

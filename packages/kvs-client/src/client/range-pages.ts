@@ -5,7 +5,7 @@ import type { KeyValue } from '../model/key-value.js';
 import type { KeyRange, RangeRequest } from '../model/requests.js';
 import { nextKey, type Range, rangeOf } from './keys.js';
 import { KvsError } from './kvs-error.js';
-import type { RangePage, StoreCalls } from './store-calls.js';
+import type { RangePage } from './types.js';
 
 export interface GetOptions extends ReadOptions {
   /** Read the state at this earlier revision. */
@@ -16,6 +16,12 @@ export interface RangeOptions extends GetOptions {
   /** The maximum number of keys. */
   readonly limit?: number;
   readonly keysOnly?: boolean;
+}
+
+/** What reading a range needs of `StoreCalls`. */
+export interface PageSource {
+  readonly hasShards: boolean;
+  page(request: RangeRequest, options?: ReadOptions): Promise<RangePage>;
 }
 
 /** A part of a range that was read from one group at one revision. */
@@ -31,7 +37,7 @@ export interface RangeSegment {
  * @param onSegment Called when a segment has been read completely.
  */
 export async function* readPages(
-  calls: StoreCalls,
+  calls: PageSource,
   range: Range,
   options: RangeOptions,
   onSegment?: (segment: RangeSegment) => void,
@@ -97,7 +103,7 @@ export interface ReadPage extends RangePage {
  * @param mayUnpin Whether the user left the revision open. If not, an unavailable revision throws.
  */
 export async function readPage(
-  calls: Pick<StoreCalls, 'page' | 'hasShards'>,
+  calls: PageSource,
   request: RangeRequest,
   options: ReadOptions,
   mayUnpin: boolean,
@@ -143,7 +149,7 @@ function nextRequest(
 
 /** How many keys a range has, over all shards. */
 export async function countKeys(
-  calls: Pick<StoreCalls, 'page'>,
+  calls: Pick<PageSource, 'page'>,
   range: KeyRange,
   { revision = 0, ...options }: GetOptions = {},
 ): Promise<number> {

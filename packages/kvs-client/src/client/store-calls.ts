@@ -3,82 +3,29 @@ import type {
   CallerOptions,
   NumberedOptions,
   RaftClient,
-  RaftClientOptions,
   ReadOptions,
   WriteOptions,
 } from '@lolraft/raft-client';
-import { AppError, DEFAULT_GROUP, unwrapResponse } from '@lolraft/raft-core';
-import { CrossShardError, keyOfBytes, rangeOf, type ShardClient } from '@lolraft/sharding/client';
-import { decodeCommand, lendCommand } from '../codec/command-codec.js';
-import { decodeQuery, encodeQuery, lendQuery } from '../codec/query-codec.js';
+import type { ShardClient } from '@lolraft/sharding/client';
+import { lendCommand } from '../codec/command-codec.js';
+import { encodeQuery, lendQuery } from '../codec/query-codec.js';
 import { type SHARD_METHODS, SHARD_SERVICE } from '../model/shard-service.js';
-import type {
-  Command,
-  KeyRange,
-  Operation,
-  PartRequest,
-  Query,
-  RangeRequest,
-  StatsRequest,
-} from '../model/requests.js';
-import type { RangeResult, Result, StatsResult } from '../model/responses.js';
-import { gather } from '../shards/gather.js';
-import { firstKeyFrom, keysOf, leaseRoutingKey } from '../shards/shard-keys.js';
-import { TO_THE_END } from './keys.js';
-import { KnownShards } from './known-shards.js';
-import { asKvsError, NOT_ON_SHARDS } from './kvs-error.js';
+import type { Command, KeyRange, Query, RangeRequest } from '../model/requests.js';
+import type { Result } from '../model/responses.js';
+import type { Router } from '../routing/router.js';
+import type { LeaseCall } from '../routing/routing.js';
+import { asKvsError } from './kvs-error.js';
 import { resultOf, type StoreResponse } from './result-of.js';
-import { StoreCall, type Route } from './store-call.js';
+import type { PartStats, RangePage } from './types.js';
 
-const NO_COMMON_STATS =
-  'this store has shards, which have no revision in common: ' +
-  'each counts its own changes, so ask for the size of each shard';
-
-/** @param group Undefined for the client's group. @returns one result for each lease. */
-type LeaseCall<T> = (
-  client: RaftClient,
-  leases: readonly number[],
-  group: string | undefined,
-  options: CallerOptions,
-) => Promise<readonly T[]>;
-
-/** The response of the first shard that overlaps a key range. */
-export interface PartResponse {
-  readonly index: number;
-  readonly revision: number;
-  /** Whether the response, and so its revision, comes from one shard of a sharded store. */
-  readonly isOfShard: boolean;
-  /** The part of the range that is in later shards. */
-  readonly rest?: KeyRange | undefined;
-  /** The shard's group. Undefined without shards, and for a range without keys. */
-  readonly group?: string | undefined;
-}
-
-/** A page of a range. */
-export interface RangePage extends PartResponse {
-  readonly result: RangeResult;
-}
-
-/** The stats of the first shard that overlaps a key range. */
-export interface PartStats extends PartResponse {
-  readonly result: StatsResult;
-}
-
-/**
- * Routes commands and queries to the store.
- *
- * Every store starts with one group that has all keys. Calls go there until it responds that it does not serve a key.
- * From then on they are routed by the shard map. So unsharded stores pay nothing for routing.
- */
+/** Sends commands and queries to the store, with or without shards. */
 export class StoreCalls {
   readonly raft: RaftClient;
-  readonly #group: string;
-  readonly #shards: KnownShards;
+  readonly #router: Router;
 
-  constructor(raft: RaftClient, options: RaftClientOptions) {
+  constructor(raft: RaftClient, router: Router) {
     this.raft = raft;
-    this.#group = options.group ?? DEFAULT_GROUP;
-    this.#shards = new KnownShards(raft, options);
+    this.#router = router;
   }
 
   /** @throws {KvsError | RaftError} */
@@ -98,42 +45,19 @@ export class StoreCalls {
     resolve: (result: R) => void,
     reject: (error: unknown) => void,
   ): void {
-    const call = new StoreCall(this.#shards, this.#writes, options, read, resolve, reject);
-    lendCommand(command, (payload) => call.begin(payload));
+    lendCommand(command, (payload) => this.#router.routing.write(payload, options, read, resolve, reject));
   }
 
   /** Sends an encoded command. @throws {KvsError | RaftError} */
   append(payload: Uint8Array, options?: WriteOptions): Promise<Answer> {
-    return this.#send(this.#writes, payload, options);
+    return new Promise((resolve, reject) =>
+      this.#router.routing.write(payload, options, plainResponse, resolve, reject),
+    );
   }
 
-  readonly #writes: Route<WriteOptions> = {
-    atStore: (payload, options, end) => this.raft.writeThen(payload, options, end),
-    atShards: async (shards, payload, options) => {
-      const request = decodeCommand(payload);
-      // The shard of the keys does not know whether there is such a lease.
-      await this.checkLeases(leasesOf(request), options);
-      return shards.write(routingKeysOf(request), payload, options);
-    },
-  };
-
   /** As `append`, and names the group in whose log the index is. @throws {KvsError | RaftError} */
-  async appendWithGroup(payload: Uint8Array, options: CallerOptions): Promise<Answer & { readonly group: string }> {
-    let group = this.#group;
-    const atShards: Route<WriteOptions>['atShards'] = async (shards, command) => {
-      const request = decodeCommand(command);
-      await this.checkLeases(leasesOf(request), options);
-      const write = async (client: RaftClient, at: string, timeout: number): Promise<Answer> => {
-        const response = await client.write(command, { ...options, timeout });
-        // Throws `NOT_HERE` if the keys have moved: then `callAt` follows them.
-        unwrapResponse(response.value);
-        group = at;
-        return response;
-      };
-      return shards.callAt(routingKeysOf(request), write, options);
-    };
-    const answer = await this.#send({ ...this.#writes, atShards }, payload, options);
-    return { ...answer, group };
+  appendWithGroup(payload: Uint8Array, options: CallerOptions): Promise<Answer & { readonly group: string }> {
+    return this.#router.routing.writeWithGroup(payload, options).catch(throwKvsError);
   }
 
   /**
@@ -141,15 +65,8 @@ export class StoreCalls {
    * group.
    * @throws {AppError} `NOT_HERE` if the group does not serve the keys. It will then never apply this change.
    */
-  async appendIn(group: string, payload: Uint8Array, options: NumberedOptions): Promise<Answer> {
-    try {
-      await this.checkLeases(leasesOf(decodeCommand(payload)), options);
-      const response = await this.shards().inGroup(group, (client) => client.write(payload, options));
-      unwrapResponse(response.value);
-      return response;
-    } catch (error) {
-      throw asKvsError(error);
-    }
+  appendIn(group: string, payload: Uint8Array, options: NumberedOptions): Promise<Answer> {
+    return this.#router.sharded.writeInGroup(group, payload, options).catch(throwKvsError);
   }
 
   /** Throws unless the leases exist. `Leases` sets this hook. */
@@ -175,29 +92,13 @@ export class StoreCalls {
     resolve: (result: R) => void,
     reject: (error: unknown) => void,
   ): void {
-    const call = new StoreCall(this.#shards, this.#reads, options, read, resolve, reject);
-    lendQuery(query, (payload) => call.begin(payload));
+    lendQuery(query, (payload) => this.#router.routing.read(payload, options, read, resolve, reject));
   }
 
   /** As `append`, with an encoded query. */
   ask(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
-    return this.#send(this.#reads, payload, options);
-  }
-
-  readonly #reads: Route<ReadOptions> = {
-    atStore: (payload, options, end) => this.raft.readThen(payload, options, end),
-    atShards: async (shards, payload, options) => {
-      const request = decodeQuery(payload);
-      // Every shard would refuse it, and the first one may have no leader.
-      if (request.type === 'stats' && request.part === undefined) throw new AppError(NOT_ON_SHARDS, NO_COMMON_STATS);
-      return gather(shards, request, options) ?? shards.read(routingKeysOf(request), payload, options);
-    },
-  };
-
-  #send<O>(route: Route<O>, payload: Uint8Array, options: O | undefined): Promise<Answer> {
-    const read = ({ index, value }: Answer): Answer => ({ index, value });
     return new Promise((resolve, reject) =>
-      new StoreCall(this.#shards, route, options, read, resolve, reject).begin(payload),
+      this.#router.routing.read(payload, options, plainResponse, resolve, reject),
     );
   }
 
@@ -207,7 +108,7 @@ export class StoreCalls {
    * @throws {CrossShardError | KvsError | RaftError}
    */
   async page(request: RangeRequest, options?: ReadOptions): Promise<RangePage> {
-    const { value, ...part } = await this.#readFirstShard(encodeQuery(request), options);
+    const { value, ...part } = await this.#router.routing.readPart(encodeQuery(request), options).catch(throwKvsError);
     return { ...part, ...resultOf<'range'>('range', value) };
   }
 
@@ -216,7 +117,9 @@ export class StoreCalls {
    * @throws {KvsError | RaftError}
    */
   async partStats(part: KeyRange, options?: ReadOptions): Promise<PartStats> {
-    const { value, ...rest } = await this.#readFirstShard(encodeQuery({ type: 'stats', part }), options);
+    const { value, ...rest } = await this.#router.routing
+      .readPart(encodeQuery({ type: 'stats', part }), options)
+      .catch(throwKvsError);
     return { ...rest, ...resultOf<'stats'>('stats', value) };
   }
 
@@ -245,121 +148,33 @@ export class StoreCalls {
         ...(timeout !== undefined && { timeout }),
         idempotent: true,
       });
-    try {
-      const { known } = this.#shards;
-      if (known === undefined) await send(this.raft, this.#group);
-      else await known.callAt(keyOfBytes(part.key), send, options);
-    } catch (error) {
-      throw asKvsError(error);
-    }
-  }
-
-  async #readFirstShard(
-    payload: Uint8Array,
-    options: ReadOptions | undefined,
-  ): Promise<Answer & Omit<PartResponse, 'revision'>> {
-    let part: Pick<PartResponse, 'rest' | 'group'> | undefined;
-    const atShards = async (shards: ShardClient): Promise<Answer> => {
-      const request = decodeQuery(payload) as PartQuery;
-      const [range] = keysOf(request);
-      if (range === undefined || (request.type === 'range' && request.revision !== 0)) {
-        part = {};
-        return shards.read(range ?? '', payload, options);
-      }
-      const response = await shards.readFirst(range, ({ to }) => encodeQuery(upTo(request, to)), options);
-      const { to } = response.range;
-      const key = to === undefined || to === range.to ? undefined : firstKeyFrom(to);
-      part = { rest: key && { key, rangeEnd: keysIn(request).rangeEnd }, group: response.group };
-      return response;
-    };
-    const { index, value } = await this.#send({ ...this.#reads, atShards }, payload, options);
-    return { index, value, isOfShard: part !== undefined, ...part };
+    await this.#router.routing.callKeyOwner(part.key, send, options).catch(throwKvsError);
   }
 
   /** Calls the lease service of the groups that own these leases. */
-  async aboutLeases<T>(ids: readonly number[], call: LeaseCall<T>, options: CallerOptions = {}): Promise<readonly T[]> {
-    try {
-      let shards = this.#shards.known;
-      if (shards === undefined) {
-        try {
-          return await call(this.raft, ids, undefined, options);
-        } catch (error) {
-          shards = await this.#shards.after(error);
-        }
-      }
-      return await this.#callOwners(shards, ids, call, options);
-    } catch (error) {
-      throw asKvsError(error);
-    }
-  }
-
-  async #callOwners<T>(
-    shards: ShardClient,
-    ids: readonly number[],
-    call: LeaseCall<T>,
-    options: CallerOptions,
-  ): Promise<readonly T[]> {
-    const keys = ids.map((id) => rangeOf(leaseRoutingKey(id)));
-    try {
-      return await shards.callAt(
-        keys,
-        (client, group, timeout) => call(client, ids, group, { ...options, timeout }),
-        options,
-      );
-    } catch (error) {
-      if (!(error instanceof CrossShardError)) throw error;
-      const middle = Math.ceil(ids.length / 2);
-      const halves = [ids.slice(0, middle), ids.slice(middle)];
-      return (await Promise.all(halves.map((half) => this.#callOwners(shards, half, call, options)))).flat();
-    }
+  aboutLeases<T>(ids: readonly number[], call: LeaseCall<T>, options: CallerOptions = {}): Promise<readonly T[]> {
+    return this.#router.routing.callLeaseOwners(ids, call, options).catch(throwKvsError);
   }
 
   /** Whether it is known that the store has shards. */
   get hasShards(): boolean {
-    return this.#shards.known !== undefined;
+    return this.#router.hasShards;
   }
 
   /** The shard client, for callers that know that the store has shards. */
   shards(): ShardClient {
-    return this.#shards.find();
+    return this.#router.shards();
   }
 
   close(): Promise<void> {
-    return this.#shards.close();
+    return this.#router.close();
   }
 }
 
-/** The leases that a request attaches keys to. */
-function leasesOf(request: Command | Operation): number[] {
-  switch (request.type) {
-    case 'put':
-      return request.lease === undefined || request.lease === 0 ? [] : [request.lease];
-    case 'guarded':
-      return leasesOf(request.change);
-    case 'txn':
-      return [...new Set([...request.success, ...request.failure].flatMap(leasesOf))];
-    default:
-      return [];
-  }
+function plainResponse({ index, value }: Answer): Answer {
+  return { index, value };
 }
 
-/** The keys to route a request by. A request without keys goes to the first shard, which rejects it. */
-function routingKeysOf(request: Command | Query): ReturnType<typeof keysOf> | string {
-  const keys = keysOf(request);
-  return keys.length === 0 ? '' : keys;
-}
-
-/** A query for the first shard of a range. */
-type PartQuery = RangeRequest | (StatsRequest & Required<PartRequest>);
-
-function keysIn(query: PartQuery): KeyRange {
-  return query.type === 'range' ? query : query.part;
-}
-
-/** Limits a query to the keys before a shard boundary. */
-function upTo(query: PartQuery, boundary: string | undefined): PartQuery {
-  const { key, rangeEnd: end } = keysIn(query);
-  if (end.length === 0) return query;
-  const rangeEnd = (boundary === undefined ? undefined : firstKeyFrom(boundary)) ?? TO_THE_END;
-  return query.type === 'range' ? { ...query, rangeEnd } : { ...query, part: { key, rangeEnd } };
+function throwKvsError(error: unknown): never {
+  throw asKvsError(error);
 }

@@ -1,7 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readPages, type RangeSegment } from '../../src/client/range-pages.js';
-import type { RangePage, StoreCalls } from '../../src/client/store-calls.js';
+import type { StoreCalls } from '../../src/client/store-calls.js';
+import type { RangePage } from '../../src/client/types.js';
 
 describe('the pages of a range over shards', () => {
   it('name the group of each page, if the shard moves between two of them at one revision', async () => {

@@ -1,0 +1,53 @@
+import { AppError } from '@lolraft/raft-core';
+import { NOT_HERE } from '@lolraft/sharding/client';
+import { expect } from 'chai';
+import { encodeCommand, encodeResponse, KvsClient, NOT_ON_SHARDS, putKey } from '../src/index.js';
+import { ScriptedStore } from './support/scripted-store.js';
+
+const PUT = { type: 'put', prevKv: undefined } as const;
+
+describe('routing', () => {
+  let store: ScriptedStore;
+  let client: KvsClient;
+
+  beforeEach(() => {
+    store = new ScriptedStore();
+    client = new KvsClient({ transport: store, endpoints: ['a'], group: 'first' });
+  });
+  afterEach(() => client.close());
+
+  it('stays with the first group while that serves the keys', async () => {
+    store.answer = () => ({ result: PUT });
+    const response = await client.calls.appendWithGroup(encodeCommand(putKey('a', '1')), {});
+    expect(response).to.include({ index: 70, group: 'first' });
+    expect(client.calls.hasShards).to.equal(false);
+  });
+
+  it('reroutes the calls in flight, and sends later calls straight to the shards', async () => {
+    store.answer = () => {
+      throw new AppError(NOT_HERE, 'the keys have moved');
+    };
+    const routed: number[][] = [];
+    client.calls.shards().write = async (_keys, payload) => {
+      routed.push([...payload]);
+      return { index: 1, group: 'second', value: encodeResponse({ revision: 9, result: PUT }) };
+    };
+    await Promise.all([client.put('a', '1'), client.put('b', '1')]);
+    expect(client.calls.hasShards).to.equal(true);
+    const later = await Promise.all([client.put('c', '1'), client.put('d', '1')]);
+    expect(later.map(({ revision }) => revision)).to.eql([9, 9]);
+    expect(store.asked).to.have.length(2);
+    expect(routed).to.eql(['a', 'b', 'c', 'd'].map((key) => [...encodeCommand(putKey(key, '1'))]));
+  });
+
+  it('lists keys without a shard map while the first shard has them all', async () => {
+    store.answer = ({ request }) => {
+      if (request.type === 'stats') throw new AppError(NOT_ON_SHARDS, 'no common revision');
+      return { result: { type: 'range', kvs: [], count: 0, more: false } };
+    };
+    const { revision, kvs } = await client.listAndWatch({ prefix: 'a' });
+    expect(revision).to.equal(0);
+    expect((await kvs.next()).done).to.equal(true);
+    expect(client.calls.hasShards).to.equal(false);
+  });
+});
