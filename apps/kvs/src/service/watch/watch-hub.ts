@@ -1,4 +1,6 @@
 import type { Stepwise } from '@lolraft/app-kit';
+import { systemClock } from '@lolraft/raft-core';
+import { TimeSlicer } from '@lolraft/raft-core/internal';
 import type { LoggedChange } from '../../machine/history/chunk.js';
 import type { History } from '../../machine/history/history.js';
 import type { RetentionListener, Store } from '../../machine/state/store.js';
@@ -272,7 +274,7 @@ export class WatchHub {
   }
 
   #work(): void {
-    const end = performance.now() + SLICE_MS;
+    const slicer = new TimeSlicer(systemClock(), { sliceMs: SLICE_MS });
     for (;;) {
       if (this.#current === undefined) {
         const cohort = this.#next();
@@ -280,7 +282,7 @@ export class WatchHub {
         this.#current = { cohort, step: this.#advance(cohort) };
       }
       if (this.#current.step.next().done === true) this.#current = undefined;
-      if (this.#current === undefined && performance.now() < end) continue;
+      if (this.#current === undefined && !slicer.isDue()) continue;
       this.#schedule();
       break;
     }

@@ -1,4 +1,5 @@
-import { AbortedError, DEFAULT_GROUP } from '@lolraft/raft-core';
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
+import { raceAbort } from '@lolraft/raft-core/internal';
 import type { Watch } from '../../../service/watch/cohort.js';
 import { WATCH_BYTES } from '../../../service/watch/stream-watch.js';
 import type { WatchService } from '../../../service/watch/watch-service.js';
@@ -11,25 +12,22 @@ import type { WatchFilter } from '../../../service/watch/watch-sink.js';
  */
 export async function nextChange(service: WatchService, filter: WatchFilter, gone: AbortSignal): Promise<void> {
   let fail: (error: Error) => void = () => undefined;
-  const onGone = (): void => fail(new AbortedError('not_applied', gone.reason));
   const { hub, leave, reserve } = service.join(DEFAULT_GROUP, { hasLeader: true, fail: (error) => fail(error) });
   let watch: Watch | undefined;
   let reserved = 0;
   try {
     reserve(WATCH_BYTES);
     reserved = WATCH_BYTES;
-    await new Promise<void>((resolve, reject) => {
+    const changed = new Promise<void>((resolve, reject) => {
       fail = reject;
-      gone.addEventListener('abort', onGone, { once: true });
-      if (gone.aborted) onGone();
       const take = ({ changes }: { readonly changes: readonly unknown[] }): number => {
         resolve();
         return changes.length;
       };
       watch = hub.begin(filter, { take, compacted: () => resolve() });
     });
+    await raceAbort(changed, gone);
   } finally {
-    gone.removeEventListener('abort', onGone);
     reserve(-reserved);
     if (watch !== undefined) hub.end(watch);
     leave();
