@@ -1,5 +1,5 @@
 import { ClosedError, Events, type AppCodec, type RaftError } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { backoff } from '@lolraft/raft-core/internal';
 import type { AppBridge } from './app-bridge.js';
 import type { BridgedApp } from './bridged-app.js';
 import type { AppLostError } from './errors.js';
@@ -66,8 +66,8 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   readonly #stopRequested: Promise<'stop'>;
   #current: Started<N, C, R, Q, A> | undefined;
   #starts = 1;
-  /** The delay before the next start, in milliseconds. */
-  #delay: number;
+  /** The restarts since a node last ran for `delayMax`. */
+  #retries = 0;
   #failure: RaftError | undefined;
   #waiting: { readonly resolve: (node: N) => void; readonly reject: (error: RaftError) => void }[] = [];
   #ending: Promise<void> | undefined;
@@ -76,8 +76,11 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   private constructor(options: KeepOptions<N, C, R, Q, A>, started: Started<N, C, R, Q, A>) {
     this.#options = options;
     this.#current = started;
-    this.#delay = this.#delayMin;
-    this.#stopRequested = new Promise((resolve) => onAbort(this.#stop.signal, () => resolve('stop')));
+    this.#stopRequested = new Promise((resolve) => {
+      this.#stop.signal.addEventListener('abort', () => {
+        resolve('stop');
+      });
+    });
     this.#running = this.#supervise(started);
   }
 
@@ -115,7 +118,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
       const startedAt = performance.now();
       const lost: AppLostError | 'stop' = await Promise.race([current.app.ended, this.#stopRequested]);
       if (lost === 'stop') return;
-      if (performance.now() - startedAt >= this.#delayMax) this.#delay = this.#delayMin;
+      if (performance.now() - startedAt >= this.#delayMax) this.#retries = 0;
       this.#current = undefined;
       this.events.emit('restarting', { error: lost });
       current = await this.#restart(current.node);
@@ -138,6 +141,12 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
         open = undefined;
       }
     }
+  }
+
+  /** The delay before the next start, in milliseconds. The first is `delayMin`, even if that exceeds `delayMax`. */
+  get #delay(): number {
+    if (this.#retries === 0) return this.#delayMin;
+    return backoff({ min: this.#delayMin, max: this.#delayMax }, this.#retries + 1);
   }
 
   get #delayMin(): number {
@@ -163,7 +172,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     const passed = new Promise<'passed'>((resolve) => {
       timer = setTimeout(resolve, this.#delay, 'passed');
     });
-    this.#delay = Math.min(2 * this.#delay, this.#delayMax);
+    this.#retries++;
     const outcome = await Promise.race([passed, this.#stopRequested]);
     clearTimeout(timer);
     return outcome === 'passed';

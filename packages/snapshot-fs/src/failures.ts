@@ -1,4 +1,5 @@
 import { RaftError, SnapshotStoreError, StorageFullError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 
 const FULL = new Set(['ENOSPC', 'EDQUOT']);
 /** Errors that may clear up without intervention. */
@@ -14,7 +15,7 @@ export function failure(error: unknown, action: string, file: string): Error {
   if (error instanceof RaftError) return error;
   const code = errorCode(error) ?? '';
   if (FULL.has(code)) return new StorageFullError(`no space is left (${code}) for ${action} of ${file}`);
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = errorMessage(error);
   return new SnapshotStoreError(`${action} of ${file} failed: ${reason}`, {
     retryable: TRANSIENT.has(code),
     cause: error,

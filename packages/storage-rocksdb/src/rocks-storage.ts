@@ -17,6 +17,7 @@ import {
   type StoredState,
   type StoreIdentity,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { SlotChange } from './files/hard-state-file.js';
 import { readNotesFile, writeNotesFile } from './files/notes-file.js';
 import { RocksSpaceGuard } from './files/space.js';
@@ -255,7 +256,7 @@ export class RocksStorage implements RaftStorage {
     this.#bounds.stop();
     this.#space.stop();
     this.#failure ??= new StorageFailedError(
-      `${this.#path} has failed, and nothing more is written to it: ${cause instanceof Error ? cause.message : String(cause)}. ` +
+      `${this.#path} has failed, and nothing more is written to it: ${errorMessage(cause)}. ` +
         `${adviceFor(cause)}, then start again.`,
       cause,
     );

@@ -1,4 +1,5 @@
 import { StorageFailedError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { isDiskFull } from '@lolraft/storage-kit';
 import { isOutOfDescriptors } from './files/descriptors.js';
 import { LockRemovedError } from './files/directory-lock.js';
@@ -22,7 +23,7 @@ export class Failure {
   /** Records a failure, and returns the first one recorded. */
   note(cause: unknown): StorageFailedError {
     this.#error ??= new StorageFailedError(
-      `${this.#path} has failed, and nothing more is written to it: ${cause instanceof Error ? cause.message : String(cause)}. ` +
+      `${this.#path} has failed, and nothing more is written to it: ${errorMessage(cause)}. ` +
         `${adviceFor(cause)}, then start again.`,
       cause,
     );

@@ -1,4 +1,5 @@
 import { LocalFailure, seconds } from '@lolraft/node-kit/local';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The timeout of `until`, long enough for a busy machine. */
@@ -19,7 +20,7 @@ export class Steps {
     try {
       note = await action();
     } catch (error) {
-      throw new LocalFailure(`${description}: ${error instanceof Error ? error.message : String(error)}`, {
+      throw new LocalFailure(`${description}: ${errorMessage(error)}`, {
         cause: error,
       });
     }

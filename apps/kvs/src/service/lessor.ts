@@ -1,5 +1,6 @@
 import { decodeNamedLeases, encodeLeaseTimes, encodeTtls, LESSOR_METHODS, LESSOR_SERVICE } from '@lolraft/kvs-client';
 import { DEFAULT_GROUP, type GroupId, InvalidArgumentError, type MountedService } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { StoreLeases } from './store-leases.js';
 
 /** Runs a request for these lease ids on the leases of a group. @throws {GroupNotFoundError} */
@@ -37,6 +38,6 @@ function decodeRequest(request: Uint8Array): { readonly group: GroupId; readonly
     const { group, leases } = decodeNamedLeases(request);
     return { group: (group === '' ? DEFAULT_GROUP : group) as GroupId, ids: leases };
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : String(error));
+    throw new InvalidArgumentError(errorMessage(error));
   }
 }

@@ -1,4 +1,5 @@
 import { ChangeInProgressError, type Clock, ClusterVersionError, type RaftError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import type { ServedGroup } from './store-deps.js';
 
 /** How long to retry: a member that has just started may not be connected to the leader yet. */
@@ -57,6 +58,6 @@ export class NeededVersion {
 
 function asRefusal(error: unknown, version: number): RaftError {
   if (error instanceof ClusterVersionError) return new ClusterVersionError(error.message);
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = errorMessage(error);
   return new ChangeInProgressError(`the cluster version could not be raised to ${version} yet: ${reason}`);
 }

@@ -1,3 +1,5 @@
+import { errorMessage } from '@lolraft/raft-core/internal';
+
 /** How long a task must keep failing before a warning, and between warnings. A new group needs a moment to start. */
 const WARN_AFTER_MS = 10_000;
 
@@ -27,6 +29,6 @@ export class FailureReporter {
     streak.last = now;
     if (now - streak.since < WARN_AFTER_MS) return;
     streak.since = now;
-    this.#warn(`${what}: ${error instanceof Error ? error.message : String(error)}; it is tried again`);
+    this.#warn(`${what}: ${errorMessage(error)}; it is tried again`);
   }
 }

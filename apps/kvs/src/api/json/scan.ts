@@ -1,5 +1,6 @@
 import { complete, type Stepwise } from '@lolraft/app-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 
 /** Each level of a nested transaction takes three levels of JSON. */
 const MAX_DEPTH = 64;
@@ -33,7 +34,7 @@ export function* parseJsonValuesInSteps(bytes: Uint8Array): Stepwise<unknown[]> 
     try {
       values.push(JSON.parse(text));
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const why = errorMessage(error);
       throw new InvalidArgumentError(`the request is not valid JSON: ${why}`);
     }
   }

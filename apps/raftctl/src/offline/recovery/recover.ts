@@ -31,7 +31,7 @@ import {
   tagged,
   validateConfiguration,
 } from '@lolraft/raft-core';
-import { hostOfReplica, replicaId, resolveMember, storedMemberName } from '@lolraft/raft-core/internal';
+import { hostOfReplica, replicaId, resolveMember, storedMemberName, errorMessage } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
@@ -166,7 +166,7 @@ export async function recover(
 async function refuseExisting(into: string): Promise<void> {
   const found = await lstat(into).catch((error: unknown) => {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-    throw new InvalidArgumentError(`${into} cannot be made: ${error instanceof Error ? error.message : String(error)}`);
+    throw new InvalidArgumentError(`${into} cannot be made: ${errorMessage(error)}`);
   });
   if (found !== undefined)
     throw new InvalidArgumentError(`${into} already exists: name a new directory`);
