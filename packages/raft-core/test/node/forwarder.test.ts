@@ -67,7 +67,11 @@ class ScriptedTransport implements ClientTransport {
 function setup(limits = {}) {
   const clock = new ManualClock();
   const transport = new ScriptedTransport();
-  const forwarder = new Forwarder({ transport, connectTimeout: 2_000 }, { ...DEFAULT_HOST_LIMITS, ...limits }, clock);
+  const forwarder = new Forwarder(
+    { transport, connectTimeout: 2_000 },
+    () => ({ ...DEFAULT_HOST_LIMITS, ...limits }),
+    clock,
+  );
   const pass = (options = {}, error: Error = elsewhere(), origin?: CallContext) => {
     const to = forwarder.target(error, origin);
     if (to === undefined) throw new Error('it is not forwarded');
@@ -130,7 +134,7 @@ describe('forwarded calls', () => {
   it('are limited to local callers if clients are to be redirected', async () => {
     const clock = new ManualClock();
     const transport = new ScriptedTransport();
-    const forwarder = new Forwarder({ transport, clients: false }, DEFAULT_HOST_LIMITS, clock);
+    const forwarder = new Forwarder({ transport, clients: false }, () => DEFAULT_HOST_LIMITS, clock);
     expect(forwarder.target(elsewhere(), { forwarded: false } as CallContext)).to.equal(undefined);
     expect(forwarder.target(elsewhere(), { forwarded: false, isLocal: true } as CallContext)).to.not.equal(undefined);
     void forwarder.target(elsewhere(), undefined)?.(WRITE, { credential: 'secret' });

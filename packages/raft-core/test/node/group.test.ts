@@ -419,6 +419,18 @@ describe('a write that is acknowledged on commit', () => {
 });
 
 describe('a forwarding host', () => {
+  it('applies limits that are tuned at run time', async () => {
+    const forward: ClientTransport = { connect: () => Promise.reject(new Error('unreachable')) };
+    const { host, group, transport } = await start(['a', 'b', 'c'], {}, { transport: forward });
+    const heartbeat = { type: 'heartbeat', term: 1, commit: 0, round: 1 } as const;
+    transport.handlers?.onMessages(peerIdentity('b'), [{ group: group.id, message: heartbeat }]);
+    const write = () => group.write(new Uint8Array(100)).catch((error: unknown) => error);
+    expect(await write()).to.include({ code: 'UNAVAILABLE' });
+    await group.tune(new Map([['limits.maxPendingWriteBytes', 99]]));
+    expect(await write()).to.include({ code: 'OVERLOADED' });
+    await host.close();
+  });
+
   it('forwards the original payload although the caller reuses its buffer', async () => {
     const requests: ServiceRequest[] = [];
     const forward: ClientTransport = {

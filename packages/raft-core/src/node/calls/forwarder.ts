@@ -80,14 +80,14 @@ export class Forwarder {
   readonly #transport: ClientTransport;
   readonly #connectTimeout: number;
   readonly #clients: boolean;
-  readonly #limits: HostLimits;
+  readonly #limits: () => HostLimits;
   readonly #clock: Clock;
   readonly #pool = new Map<string, PooledConnection>();
   readonly #calls = new Set<ForwardedCall>();
   readonly #abort = new AbortController();
   #bytes = 0;
 
-  constructor(options: ForwardOptions, limits: HostLimits, clock: Clock) {
+  constructor(options: ForwardOptions, limits: () => HostLimits, clock: Clock) {
     const { transport, connectTimeout = CONNECT_TIMEOUT_MS, clients = true } = options;
     this.readYourWrites = options.readYourWrites === true;
     this.#transport = transport;
@@ -138,7 +138,7 @@ export class Forwarder {
 
   #refusal(request: Request): RaftError | undefined {
     if (this.#abort.signal.aborted) return new ClosedError('the node');
-    const { maxPendingWrites, maxPendingWriteBytes } = this.#limits;
+    const { maxPendingWrites, maxPendingWriteBytes } = this.#limits();
     if (this.#calls.size >= maxPendingWrites || this.#bytes + bytesOf(request) > maxPendingWriteBytes)
       return new OverloadedError('too many forwarded calls are waiting for the leader');
     return undefined;

@@ -375,7 +375,7 @@ export class HostGroups {
     stored: StoredGroup,
     call: GroupCallOptions = {},
   ): Promise<GroupDriver> {
-    const { clock, snapshots, consensus: settings, limits } = this.#deps.options;
+    const { clock, snapshots, consensus: settings } = this.#deps.options;
     if (stored.snapshot.tag === undefined) {
       const installing = options.app.install(undefined);
       if (installing !== undefined) await Promise.race([Promise.resolve(installing), this.#closed]);
@@ -402,7 +402,7 @@ export class HostGroups {
         commandAfterRestore,
       },
       settings,
-      limits.maxReadBytes,
+      this.#deps.services.limits.maxReadBytes,
       Math.floor(clock.random() * 0x1_0000_0000),
       () => clock.now(),
       () => {

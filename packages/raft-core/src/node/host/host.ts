@@ -154,7 +154,8 @@ export class RaftHost {
     this.events.on('otherCluster', ({ peer, cluster }) => {
       if (beganWithFewer(cluster, options)) this.smallerClusterAt(peer);
     });
-    if (options.forward !== undefined) this.#forwarder = new Forwarder(options.forward, options.limits, options.clock);
+    if (options.forward !== undefined)
+      this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
     this.#service = new Service(
       (group) => this.group(group),
       (group) => this.#driver(group),
