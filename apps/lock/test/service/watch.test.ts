@@ -167,6 +167,31 @@ describe('Watch', () => {
     await reader.return();
   });
 
+  it('ends if an installed snapshot lacks its session, and only then', async () => {
+    await using cluster = await Cluster.start(1);
+    const leader = await cluster.leader();
+    await cluster.open(leader, 1, 600_000);
+    const pieces = [...(leader.app.snapshot().read() as Iterable<Uint8Array>)].map((piece) => piece.slice());
+    await cluster.open(leader, 2, 600_000);
+    const kept = new Reader(cluster, leader, { session: sessionOf(1) });
+    const removed = new Reader(cluster, leader, { session: sessionOf(2) });
+    for (const reader of [kept, removed]) await reader.next();
+    await leader.app.install({
+      index: 99,
+      term: 1,
+      time: 0,
+      read: async function* () {
+        yield* pieces;
+      },
+    });
+    expect((await removed.next()).state?.session ?? undefined).to.equal(undefined);
+    expect(await removed.ends()).to.equal(true);
+    expect((await kept.next()).state?.session).to.include({ owner: 'owner 1' });
+    const { token } = await cluster.done(cluster.acquire(leader, 1, 1, 'a'));
+    expect((await kept.next()).granted).to.include({ token });
+    await kept.return();
+  });
+
   it('limits the number of watches, ends on abort or close, and rejects an invalid request', async () => {
     await using cluster = await Cluster.start(1, { maxWatches: 2 });
     const leader = await cluster.leader();

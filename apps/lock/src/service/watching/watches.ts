@@ -105,7 +105,14 @@ export class Watches {
   }
 
   #reset(): void {
-    for (const watchers of this.#watchers.values()) for (const watcher of watchers) watcher.skip();
+    for (const [key, watchers] of this.#watchers) {
+      // A snapshot removes sessions without a `sessionEnded` event.
+      const hasEnded = isSessionTopic(key) && this.#deps.app.session(key) === undefined;
+      for (const watcher of watchers) {
+        watcher.skip();
+        if (hasEnded) watcher.finish();
+      }
+    }
   }
 
   close(): void {
@@ -142,3 +149,4 @@ function stateOf(app: LockApp, topic: Topic): proto.WatchedState.$Properties {
 // Topics cannot collide, because neither a namespace nor a session id contains '/'.
 const objectTopic = (namespace: string, name: string): string => `${namespace}/${name}`;
 const sessionTopic = (session: SessionId): string => session;
+const isSessionTopic = (key: string): key is SessionId => !key.includes('/');
