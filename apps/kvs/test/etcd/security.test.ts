@@ -1,5 +1,5 @@
 import { Authority } from '@lolraft/raft-testkit/certificates';
-import { makeDataFolder } from '@lolraft/tool-process-kit';
+import { makeDataFolder, until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { expect } from 'chai';
 import { writeFileSync } from 'node:fs';
@@ -7,6 +7,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
+import { connect } from 'node:http2';
 import { after, before, describe, it } from 'mocha';
 import { etcdctl, skipWithout, type CtlResult, serveKvs, type Served } from './support.js';
 
@@ -15,12 +16,15 @@ describe("callers of etcd's API", () => {
   const own = authority.issue('n0');
   const reader = createToken('reader', 'read', Infinity);
   const writer = createToken('writer', 'write', Infinity);
+  const revoked = createToken('revoked', 'write', Infinity);
   const folder = makeDataFolder(undefined, 'etcd-security');
   const file = (name: string, content: string): string => {
     const full = path.join(folder.path, name);
     writeFileSync(full, content, { mode: 0o600 });
     return full;
   };
+  const writeAccess = (...tokens: readonly (typeof reader)[]): string =>
+    file('access', tokens.map(({ record }) => `${formatToken(record)}\n`).join(''));
   const ca = file('ca.pem', authority.cert);
   let kvs: Served | undefined;
   const as = (user: string, ...args: readonly string[]): Promise<CtlResult> =>
@@ -31,7 +35,7 @@ describe("callers of etcd's API", () => {
 
   before(async function () {
     skipWithout(this, 'etcdctl');
-    const access = file('access', `${formatToken(reader.record)}\n${formatToken(writer.record)}\n`);
+    const access = writeAccess(reader, writer, revoked);
     const tls = ['--tls-cert', file('cert.pem', own.cert), '--tls-key', file('key.pem', own.key), '--tls-ca', ca];
     const ready = (endpoint: string): Promise<CtlResult> =>
       etcdctl([`https://${endpoint}`], ['--cacert', ca, '--user', `reader:${reader.token}`, 'get', 'x']);
@@ -70,5 +74,38 @@ describe("callers of etcd's API", () => {
       '{"error":"etcdserver: invalid auth token","code":16,"message":"etcdserver: invalid auth token"}\n',
     ]);
     expect((await ask({ 'sec-fetch-site': 'cross-site' }))[0]).to.equal(403);
+  });
+
+  it('lose their open streams with the next item after their token is removed', async () => {
+    const client = connect(`https://${kvs?.endpoints[0] ?? ''}`, { ca: authority.cert });
+    // A gRPC message without fields. As a LeaderRequest, it observes the keys under '/'.
+    const empty = Buffer.alloc(5);
+    const open = (method: string) => {
+      const stream = client.request({
+        ':method': 'POST',
+        ':path': method,
+        'content-type': 'application/grpc',
+        token: revoked.token,
+      });
+      const seen: string[] = [];
+      stream.on('data', () => seen.push('item'));
+      stream.on('trailers', (trailers) => seen.push(`status ${String(trailers['grpc-status'])}`));
+      stream.write(empty);
+      return { stream, seen };
+    };
+    try {
+      await as(`writer:${writer.token}`, 'put', '/leader', '1');
+      const renewals = open('/etcdserverpb.Lease/LeaseKeepAlive');
+      const streams = [renewals, open('/v3electionpb.Election/Observe')];
+      await until(() => streams.every(({ seen }) => seen.length === 1), 'both streams respond');
+      writeAccess(reader, writer);
+      await until(async () => (await as(`revoked:${revoked.token}`, 'get', 'a')).code !== 0, 'the token is refused');
+      renewals.stream.write(empty);
+      await as(`writer:${writer.token}`, 'put', '/leader', '2');
+      await until(() => streams.every(({ seen }) => seen.length > 1), 'both streams respond again');
+      expect(streams.map(({ seen }) => seen.join())).to.deep.equal(['item,status 16', 'item,status 16']);
+    } finally {
+      client.destroy();
+    }
   });
 });

@@ -95,7 +95,7 @@ export function streamsOf({
           retryWithoutLeader: (attempt) => retryWithoutLeader(call, attempt),
         };
         return new ServerStream<proto.RangeRequest.$Properties>(sink, (request, writer) =>
-          streamRange(deps, request, withLeaseAliases(state, writer)),
+          streamRange(deps, request, withLeaseAliases(state, whileReadable(call, writer))),
         );
       },
     },
@@ -108,7 +108,12 @@ export function streamsOf({
           ids: idsOf({ state, store }, call),
           header: () => header(state().revision),
           // etcd's Go client always requires a leader here, and etcd still keeps its stream through an election.
-          retryWithoutLeader: (attempt) => retryWithoutLeader({ needsLeader: false }, attempt),
+          retryWithoutLeader: (attempt) =>
+            retryWithoutLeader({ needsLeader: false }, () => {
+              // The token may have been revoked since the last batch.
+              call.requireRole('write');
+              return attempt();
+            }),
         });
       },
     },
@@ -118,7 +123,7 @@ export function streamsOf({
         call.requireRole('read');
         const deps = { store: store(call.credential), ids: idsOf({ state, store }, call), views, changed };
         return new ServerStream<proto.LeaderRequest.$Properties>(sink, (request, writer) =>
-          ownership.observe(deps, header, request, withLeaseAliases(state, writer)),
+          ownership.observe(deps, header, request, withLeaseAliases(state, whileReadable(call, writer))),
         );
       },
     },
@@ -135,14 +140,26 @@ export function streamsOf({
           await streamSnapshot(state, STORAGE_VERSION, {
             gone: writer.gone,
             send: (response) => {
-              // A repair may begin while the backup is sent.
+              // A repair may begin, or the token may be revoked, while the backup is sent.
               checkNotInRepair(group);
+              call.requireRole('admin');
               return writer.send(response);
             },
           });
         }),
     },
   ];
+}
+
+/** Checks the role again before each response, because a stream can outlive its token. */
+function whileReadable(call: EtcdCall, writer: ResponseWriter): ResponseWriter {
+  return {
+    gone: writer.gone,
+    send: (response) => {
+      call.requireRole('read');
+      return writer.send(response);
+    },
+  };
 }
 
 function idsOf({ state, store }: Pick<EtcdDeps, 'state' | 'store'>, { credential }: EtcdCall): LeaseIds {
