@@ -138,4 +138,17 @@ describe('server-side locks and elections', () => {
     await until(async () => (await keysOf(endpoints, 'gate')).length === 1, 'the other one is gone');
     expect(await keysOf(endpoints, 'gate')).to.deep.equal([plain(body.key ?? '')]);
   });
+
+  it('do not elect a candidate whose lease ended while it waited', async () => {
+    const [{ endpoints } = { endpoints: [] }] = servers;
+    const [endpoint = ''] = endpoints;
+    const name = of('chair');
+    const { leader } = (await ask(endpoint, 'election/campaign', { name })).body;
+    const { ID } = (await ask(endpoint, 'lease/grant', { TTL: 600 })).body;
+    const waiting = ask(endpoint, 'election/campaign', { name, lease: ID });
+    await until(async () => (await keysOf(endpoints, 'chair')).length === 2, 'the candidate waits');
+    await ask(endpoint, 'lease/revoke', { ID });
+    await ask(endpoint, 'election/resign', { leader });
+    expect((await waiting).body).to.include({ message: 'election: not leader' });
+  });
 });

@@ -38,7 +38,9 @@ export async function campaign(
   const queue = new OwnerQueue(deps, name);
   const entry = await queue.enter(lease ?? 0, value ?? NO_VALUE);
   await queue.wait(entry);
-  const { revision } = await queue.check(entry);
+  const { revision, isThere } = await queue.check(entry);
+  // etcd reports success here, although another candidate may lead.
+  if (!isThere) throw etcdError('notElected');
   return {
     revision,
     body: { leader: { name: name ?? NO_VALUE, key: entry.key, rev: entry.since, lease: entry.lease } },
