@@ -93,8 +93,7 @@ export async function closeStore({ directory, database, hardStates }: OpenStore)
   try {
     await hardStates.close();
   } finally {
-    await database.close();
-    release(directory.root);
+    await database.close().finally(() => release(directory.root));
   }
 }
 

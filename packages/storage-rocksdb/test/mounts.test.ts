@@ -13,7 +13,7 @@ import { A, entries, bootstrapWrite } from './support/sample.js';
 const FUSE = 0x65735546;
 
 describe('a directory with mounts, symbolic links and descriptor limits', () => {
-  const { statfs } = fs;
+  const { statfs, rm: remove } = fs;
   const [get, scan] = [Reflect.get(Database.prototype, 'get'), Reflect.get(Database.prototype, 'scan')];
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let directory: string;
@@ -31,7 +31,7 @@ describe('a directory with mounts, symbolic links and descriptor limits', () => 
   });
   afterEach(async () => {
     Object.assign(Database.prototype, { get, scan });
-    Object.assign(fs, { statfs });
+    Object.assign(fs, { statfs, rm: remove });
     syncBuiltinESMExports();
     await folder.remove();
   });
@@ -82,5 +82,17 @@ describe('a directory with mounts, symbolic links and descriptor limits', () => 
     Object.assign(Database.prototype, { get: failOnce, scan: failOnce });
     expect((await storage.read(A, 1, 5, 10_000)).count).to.equal(5);
     await storage.close();
+  });
+
+  it('opens again after a close that could not remove its lock file', async () => {
+    for (const opener of [open, () => rocksdbFormat.inspect(directory)]) {
+      const opened = await opener();
+      Object.assign(fs, { rm: () => Promise.reject(new Error('EIO')) });
+      syncBuiltinESMExports();
+      expect(await opened.close().catch(String)).to.include('EIO');
+      Object.assign(fs, { rm: remove });
+      syncBuiltinESMExports();
+      await (await open()).close();
+    }
   });
 });

@@ -19,7 +19,7 @@ const EXT4 = 0xef53n;
 const O_EXLOCK = 0x20;
 
 describe('the lock of a directory', () => {
-  const { open: openFile, statfs } = fs;
+  const { open: openFile, statfs, unlink } = fs;
   const { platform } = process;
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let lock: string;
@@ -29,7 +29,7 @@ describe('the lock of a directory', () => {
     await openAndClose();
   });
   afterEach(async () => {
-    replace({ open: openFile, statfs });
+    replace({ open: openFile, statfs, unlink });
     Object.defineProperty(process, 'platform', { value: platform });
     await folder.remove();
   });
@@ -147,5 +147,13 @@ describe('the lock of a directory', () => {
     await leaveSocket(LOCAL);
     await refusal(open(), 'STORAGE_LOCKED');
     expect(await readdir(lock)).to.deep.equal([LOCAL]);
+  });
+
+  it('is released by a close that could not remove its lock file', async () => {
+    const storage = await open();
+    replace({ unlink: () => Promise.reject(new Error('EIO')) });
+    expect(await storage.close().catch(String)).to.include('EIO');
+    replace({ unlink });
+    await openAndClose();
   });
 });

@@ -115,8 +115,7 @@ export class StoreInspector implements StoreInspection {
   }
 
   async close(): Promise<void> {
-    await this.#database.close();
-    release(this.path);
+    await this.#database.close().finally(() => release(this.path));
   }
 
   [Symbol.asyncDispose](): Promise<void> {

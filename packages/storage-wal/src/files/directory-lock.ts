@@ -131,10 +131,13 @@ export class DirectoryLock {
   }
 
   async release(): Promise<void> {
-    await unlink(path.join(this.#folder, this.#name)).catch(ignoreMissing);
-    this.#server.close();
-    await this.#flock?.close();
-    await this.#shortcut?.remove();
+    try {
+      await unlink(path.join(this.#folder, this.#name)).catch(ignoreMissing);
+    } finally {
+      this.#server.close();
+      await this.#flock?.close();
+      await this.#shortcut?.remove();
+    }
   }
 
   #refresh(): Promise<void> {
