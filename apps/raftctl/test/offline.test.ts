@@ -1,4 +1,5 @@
-import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import fs, { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { formatNamed, openStorage, STORAGE_NAMES } from '@lolraft/data-directory';
@@ -311,6 +312,32 @@ for (const storage of STORAGE_NAMES)
         expect(await list()).to.equal('two');
         await everywhere((await cluster.leader()).lastIndex);
         for (const node of cluster.nodes.values()) expect(node.group('main').status().divergence).to.equal(undefined);
+      });
+
+      it('skip: changes nothing if the directory of the backup cannot be synced', async function () {
+        if (process.platform === 'win32') this.skip();
+        await write('one');
+        await everywhere((await cluster.leader()).lastIndex);
+        await stopAll();
+        const command = (await dump('n1')).find(({ kind }) => kind === 'command');
+        const backups = await mkdtemp(path.join(folder, 'backups-'));
+        const { open } = fs;
+        fs.open = async (file, ...rest) => {
+          const handle = await open(file, ...rest);
+          if (file === backups) handle.sync = () => Promise.reject(new Error('EIO'));
+          return handle;
+        };
+        syncBuiltinESMExports();
+        try {
+          const flags = ['--yes', '--backup', path.join(backups, 'entry')];
+          expect((await ctl('log', 'skip', cluster.directory('n1'), String(command?.index), ...flags)).code).to.equal(
+            1,
+          );
+        } finally {
+          fs.open = open;
+          syncBuiltinESMExports();
+        }
+        expect((await dump('n1')).find(({ index }) => index === command?.index)?.kind).to.equal('command');
       });
 
       it('skip: changes nothing if the backup cannot be written', async () => {

@@ -13,6 +13,7 @@ import {
   InvalidArgumentError,
 } from '@lolraft/raft-core';
 import { decodeCheck } from '@lolraft/raft-core/internal';
+import { syncDirectory } from '@lolraft/storage-kit';
 import type { Call } from '../command.js';
 import { kindName } from './kinds.js';
 import { payloadOf } from './log-dump.js';
@@ -121,6 +122,7 @@ async function writeBackup(file: string, { index, term, time, ...proposal }: Ent
     } finally {
       await handle.close();
     }
+    await syncDirectory(path.dirname(file));
   } catch (error) {
     throw new LocalFileError(`the backup ${file} cannot be written, so nothing was changed`, error);
   }
