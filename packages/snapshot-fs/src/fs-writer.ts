@@ -200,8 +200,10 @@ export class FsWriter implements SnapshotWriter {
         throw failure(error, action, this.#deps.files.partial);
       }
     };
+    // A call that is refused must not replace the one in progress, for which `abort` waits.
+    const isBusy = this.#is('busy');
     const running = run();
-    this.#current = running.catch(() => undefined);
+    if (!isBusy) this.#current = running.catch(() => undefined);
     return running;
   }
 

@@ -219,4 +219,14 @@ describe('faults at every system call', function () {
     expect(await listSnapshots(store, SNAPSHOT_PEER)).to.deep.equal([]);
     await store.close();
   });
+
+  it('abort waits for the call in progress, even after an overlapping call was refused', async () => {
+    const store = storeOf(place(), nodeFileSystem);
+    const writer = await store.create(SNAPSHOT_OWNER, snapshotName(1));
+    const writing = writer.write(pattern(8 * MIB)).then(() => 'written', String);
+    await refusal(writer.commit(), 'INVALID_ARGUMENT');
+    await writer.abort();
+    expect(await writing).to.equal('written');
+    await store.close();
+  });
 });

@@ -208,8 +208,10 @@ export class S3Writer implements SnapshotWriter {
         throw failure(error, 'upload', this.#deps.bucket.location(this.#deps.key));
       }
     };
+    // A call that is refused must not replace the one in progress, for which `abort` waits.
+    const isBusy = this.#is('busy');
     const running = run();
-    this.#current = running.catch(() => undefined);
+    if (!isBusy) this.#current = running.catch(() => undefined);
     return running;
   }
 

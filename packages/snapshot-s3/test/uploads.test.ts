@@ -68,6 +68,17 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     expect(await getSnapshot(s3, tag)).to.deep.equal(large);
   });
 
+  it('abort waits for the call in progress, even after an overlapping call was refused', async () => {
+    const writer = await world().store().create(SNAPSHOT_OWNER, nextName());
+    const ended: string[] = [];
+    const writing = writer.write(large).catch(() => ended.push('write'));
+    await refusal(writer.commit(), 'INVALID_ARGUMENT');
+    await writer.abort();
+    ended.push('abort');
+    await writing;
+    expect(ended).to.deep.equal(['write', 'abort']);
+  });
+
   it('a small snapshot takes one request, and a large one is sent in parts', async () => {
     const { proxy, store } = world();
     const s3 = store();
