@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type FileHandle, link, open, rename, rm } from 'node:fs/promises';
+import { type FileHandle, link, open, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import {
   CorruptionError,
@@ -9,7 +9,7 @@ import {
   type SnapshotPart,
 } from '@lolraft/raft-core';
 import { LocalFileError } from '@lolraft/cli-kit';
-import { syncDirectory } from '@lolraft/storage-kit';
+import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import type { StateCounts, StateReader } from './app-backup.js';
 import { withFileError, readFile } from './read-file.js';
 import { statIfExists, streamTarget, type StreamTarget, resolveLinks } from './stream-target.js';
@@ -132,7 +132,8 @@ const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS']);
 
 async function commitFile(temporary: string, file: string, replace: boolean): Promise<void> {
   const context = `${file} cannot be written`;
-  if (replace || !(await tryLink(temporary, file))) await withFileError(context, rename(temporary, file));
+  if (replace) await withFileError(context, rename(temporary, file));
+  else if (!(await tryLink(temporary, file))) await renameExclusively(temporary, file);
   await withFileError(context, syncDirectory(path.dirname(file)));
 }
 
@@ -146,6 +147,20 @@ async function tryLink(temporary: string, file: string): Promise<boolean> {
     if (code === 'EEXIST') throw fileExistsError(file);
     if (NO_LINK.has(code)) return false;
     throw new LocalFileError(`${file} cannot be written`, error);
+  }
+}
+
+/** Reserves the name with an empty file, so that the rename replaces no other. A crash may leave that empty file. */
+async function renameExclusively(temporary: string, file: string): Promise<void> {
+  const context = `${file} cannot be written`;
+  await writeFile(file, '', { flag: 'wx', mode: 0o600 }).catch((error: unknown) => {
+    throw errorCode(error) === 'EEXIST' ? fileExistsError(file) : new LocalFileError(context, error);
+  });
+  try {
+    await rename(temporary, file);
+  } catch (error) {
+    await rm(file, { force: true });
+    throw new LocalFileError(context, error);
   }
 }
 

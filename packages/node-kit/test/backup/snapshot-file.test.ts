@@ -11,7 +11,8 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { readFile as readFileAsync } from 'node:fs/promises';
+import fs, { readFile as readFileAsync } from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { RaftHost, type SnapshotPart } from '@lolraft/raft-core';
@@ -100,6 +101,23 @@ describe('a snapshot file', () => {
     expect(readFileSync(file)).to.deep.equal(Buffer.concat(good.map(({ bytes }) => bytes)));
     expect(size).to.equal(readFileSync(file).length);
     expect(await inspectFile(file, readPot)).to.deep.include({ index, counts: { drops: 5 } });
+  });
+
+  it('replaces no file that was created meanwhile, on a file system without hard links', async () => {
+    const { link } = fs;
+    fs.link = () => Promise.reject(Object.assign(new Error('no links'), { code: 'ENOTSUP' }));
+    syncBuiltinESMExports();
+    try {
+      const saving = saveFile(file, sent(good), readPot, false, () => writeFileSync(file, 'other'));
+      expect(await failure(saving)).to.include({ code: 'INVALID_ARGUMENT' });
+      expect(readFileSync(file, 'utf8')).to.equal('other');
+      rmSync(file);
+      expect((await save(good)).size).to.equal(statSync(file).size);
+      expect(readdirSync(folder)).to.deep.equal(['backup.pot']);
+    } finally {
+      fs.link = link;
+      syncBuiltinESMExports();
+    }
   });
 
   it('is not created if a byte was corrupted in transit', async () => {

@@ -129,8 +129,8 @@ export const RESTORE: readonly Mutant[] = [
     'backup-overwrites-another',
     'a backup is complete or absent',
     'backup/snapshot-file',
-    'if (replace || !(await tryLink(temporary, file)))',
-    'if (replace || file !== temporary)',
+    'if (replace) await',
+    'if (replace || file !== temporary) await',
   ),
   core(
     'a-changed-snapshot-keeps-its-index',
