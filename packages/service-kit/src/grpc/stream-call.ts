@@ -71,7 +71,8 @@ export class StreamCall implements StreamHandler, GrpcResponseSink {
   }
 
   inputEnded(): void {
-    this.#handler?.inputEnded();
+    if (this.#reader.hasPartialMessage) this.fail(new GrpcError(GrpcStatus.INTERNAL, 'the request is incomplete'));
+    else this.#handler?.inputEnded();
   }
 
   drained(): void {

@@ -132,6 +132,14 @@ describe('the gRPC server', () => {
     expect((await answered).body).to.deep.equal(message);
   });
 
+  it('fails a stream whose last message is truncated', async () => {
+    const hello = withPrefix(Buffer.from('hello'));
+    for (const length of [2, 7]) {
+      const result = await call('/test/Talk', Buffer.concat([hello, hello.subarray(0, length)]));
+      expect(result).to.deep.equal({ status: GrpcStatus.INTERNAL, message: 'the request is incomplete', body: hello });
+    }
+  });
+
   it('refuses what it cannot serve, and says why', async () => {
     const hello = withPrefix(Buffer.from('hello'));
     const refused = async (path: string, body: Uint8Array, headers?: Record<string, string>): Promise<string> => {
