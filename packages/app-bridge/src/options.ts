@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { withDefaults } from '@lolraft/raft-core/internal';
 
 /** The limits of one connection. */
 export interface BridgeLimits {
@@ -49,7 +50,7 @@ function checkInteger(name: string, value: number, min: number, max: number): vo
 
 /** @throws {InvalidArgumentError} */
 export function bridgeLimits(overrides: Partial<BridgeLimits> = {}): BridgeLimits {
-  const limits = { ...DEFAULT_BRIDGE_LIMITS, ...overrides };
+  const limits = withDefaults(DEFAULT_BRIDGE_LIMITS, overrides);
   checkInteger('maxFrameBytes', limits.maxFrameBytes, MIN_FRAME, MAX_FRAME);
   checkInteger('windowBytes', limits.windowBytes, 1, MAX_FRAME);
   checkInteger('maxQueuedBytes', limits.maxQueuedBytes, 1, Number.MAX_SAFE_INTEGER);
@@ -59,7 +60,7 @@ export function bridgeLimits(overrides: Partial<BridgeLimits> = {}): BridgeLimit
 
 /** @throws {InvalidArgumentError} */
 export function bridgeTimings(overrides: Partial<BridgeTimings> = {}): BridgeTimings {
-  const timings = { ...DEFAULT_BRIDGE_TIMINGS, ...overrides };
+  const timings = withDefaults(DEFAULT_BRIDGE_TIMINGS, overrides);
   for (const [name, value] of Object.entries(timings)) checkInteger(name, value, 1, 2 ** 31 - 1);
   return timings;
 }

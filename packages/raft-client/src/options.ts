@@ -10,6 +10,7 @@ import {
   REQUIRED,
   systemClock,
 } from '@lolraft/raft-core';
+import { withDefaults } from '@lolraft/raft-core/internal';
 
 /** Milliseconds. */
 export interface BackoffOptions {
@@ -109,7 +110,7 @@ export function checkedOptions(options: RaftClientOptions): CheckedOptions {
     throw new InvalidArgumentError('endpoints must name at least one address');
   }
   checkAddresses(options.transport, endpoints);
-  const backoff = { min: 20, max: 1_000, ...options.backoff };
+  const backoff = withDefaults({ min: 20, max: 1_000 }, options.backoff);
   const checked: CheckedOptions = {
     transport: options.transport,
     endpoints,

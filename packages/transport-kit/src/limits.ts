@@ -1,4 +1,5 @@
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
+import { withDefaults } from '@lolraft/raft-core/internal';
 import type { FrameLimits } from '@lolraft/raft-wire';
 import type { BackoffOptions } from './connection/backoff.js';
 import type { KeepAliveOptions } from './connection/idle-detector.js';
@@ -117,7 +118,7 @@ const MIN_MESSAGE_BYTES = 2 * MIB;
 /** @throws {InvalidArgumentError} */
 export function resolveLimits(limits: Partial<TransportLimits> = {}): TransportLimits {
   checkOptionNames('limits', limits, DEFAULT_LIMITS);
-  const all = { ...DEFAULT_LIMITS, ...limits };
+  const all = withDefaults(DEFAULT_LIMITS, limits);
   checkNumbers('limits', all, 1, Number.MAX_SAFE_INTEGER);
   checkNumbers('limits', { maxMessageBytes: all.maxMessageBytes }, MIN_MESSAGE_BYTES, Number.MAX_SAFE_INTEGER);
   return all;
@@ -130,9 +131,9 @@ export function resolveTimings(options: TimingOptions = {}): TransportTimings {
   checkOptionNames('timings', options, DEFAULT_TIMINGS);
   const all: TransportTimings = {
     handshakeTimeout: options.handshakeTimeout ?? DEFAULT_TIMINGS.handshakeTimeout,
-    keepAlive: { ...DEFAULT_TIMINGS.keepAlive, ...options.keepAlive },
-    clientKeepAlive: { ...DEFAULT_TIMINGS.clientKeepAlive, ...options.clientKeepAlive },
-    reconnect: { ...DEFAULT_TIMINGS.reconnect, ...options.reconnect },
+    keepAlive: withDefaults(DEFAULT_TIMINGS.keepAlive, options.keepAlive),
+    clientKeepAlive: withDefaults(DEFAULT_TIMINGS.clientKeepAlive, options.clientKeepAlive),
+    reconnect: withDefaults(DEFAULT_TIMINGS.reconnect, options.reconnect),
     idleTimeout: options.idleTimeout ?? DEFAULT_TIMINGS.idleTimeout,
     closeTimeout: options.closeTimeout ?? DEFAULT_TIMINGS.closeTimeout,
     resolveTimeout: options.resolveTimeout ?? DEFAULT_TIMINGS.resolveTimeout,

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, systemClock, type Clock, type NodeId } from '@lolraft/raft-core';
+import { withDefaults } from '@lolraft/raft-core/internal';
 import type { Connection, Endpoint, Exchange } from './exchange.js';
 import { MemoryClientTransport } from './memory-client.js';
 import { MemoryConnection } from './memory-connection.js';
@@ -28,12 +29,12 @@ export class MemoryNetwork implements Exchange {
 
   constructor(options: MemoryNetworkOptions = {}) {
     this.clock = options.clock ?? systemClock();
-    this.#limits = { ...DEFAULT_LIMITS, ...options.limits };
+    this.#limits = withDefaults(DEFAULT_LIMITS, options.limits);
   }
 
   /** Creates a transport for one node. Defaults to a new address and the network's limits. */
   transport(address = `mem:${this.#next++}`, limits: Partial<LinkLimits> = {}): MemoryTransport {
-    return new MemoryTransport(this, address, { ...this.#limits, ...limits });
+    return new MemoryTransport(this, address, withDefaults(this.#limits, limits));
   }
 
   /** Creates a client transport. */

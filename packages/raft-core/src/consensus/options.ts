@@ -1,3 +1,4 @@
+import { withDefaults } from '../internal/with-defaults.js';
 import { InvalidArgumentError } from '../model/errors.js';
 import { checkOptionNames } from '../model/option-names.js';
 import { checkSettings, FINITE, type SettingDefinitions } from '../model/setting-definition.js';
@@ -97,7 +98,7 @@ export function consensusOptions(
   base: ConsensusOptions = DEFAULT_CONSENSUS_OPTIONS,
 ): ConsensusOptions {
   checkOptionNames('consensus', overrides, CONSENSUS);
-  const options = { ...base, ...overrides };
+  const options = withDefaults(base, overrides);
   checkSettings(CONSENSUS, options);
   if (options.electionTimeoutMin < 2 * options.heartbeatInterval) {
     throw new InvalidArgumentError('electionTimeoutMin must be at least twice the heartbeatInterval');

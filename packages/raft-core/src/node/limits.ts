@@ -1,3 +1,4 @@
+import { withDefaults } from '../internal/with-defaults.js';
 import { checkOptionNames } from '../model/option-names.js';
 import { checkSettings, FINITE, type SettingDefinitions } from '../model/setting-definition.js';
 
@@ -66,7 +67,7 @@ export const LIMITS: SettingDefinitions<HostLimits> = {
 /** Validates the limits, with defaults from `base`. @throws {InvalidArgumentError} */
 export function hostLimits(overrides: Partial<HostLimits> = {}, base: HostLimits = DEFAULT_HOST_LIMITS): HostLimits {
   checkOptionNames('limits', overrides, LIMITS);
-  const limits = { ...base, ...overrides };
+  const limits = withDefaults(base, overrides);
   checkSettings(LIMITS, limits);
   return limits;
 }

@@ -43,6 +43,7 @@ import {
   parseEnvelopeGroup,
   parseStoredGroupName,
   replicaId,
+  withDefaults,
 } from '@lolraft/raft-core/internal';
 
 export interface ClusterSettings {
@@ -128,19 +129,19 @@ export class SimCluster {
       return { id, address: `sim:${id}` };
     });
     const ids = all.map(({ id }) => id);
-    this.network = new SimNetwork(kernel, ids, { ...QUIET_NETWORK, ...settings.network });
+    this.network = new SimNetwork(kernel, ids, withDefaults(QUIET_NETWORK, settings.network));
     this.ledgers = this.#ledgers;
     for (let i = 0; i < (settings.groups ?? 1); i++) this.addLedger();
     this.calls = new SimCalls(kernel);
     this.consensus = consensusOptions(settings.consensus);
     const limits = hostLimits(settings.limits);
-    const disks = ids.map((_, i) => new SimDisk(kernel, i, { ...QUICK_DISK, ...settings.disk }));
+    const disks = ids.map((_, i) => new SimDisk(kernel, i, withDefaults(QUICK_DISK, settings.disk)));
     const diskOf = new Map(ids.map((id, i) => [id, disks[i]]));
     const imageOf = (group: string) => {
       const name = groupId(group);
       return (node: NodeId) => diskOf.get(hostOfReplica(node))?.replica(name, numberOfReplica(node));
     };
-    const snapshots = { ...QUICK_SNAPSHOTS, ...settings.snapshots };
+    const snapshots = withDefaults(QUICK_SNAPSHOTS, settings.snapshots);
     const shared = new MemorySnapshotBucket();
     const snapshotBacking = (): MemorySnapshotBucket => (snapshots.shared ? shared : new MemorySnapshotBucket());
     this.nodes = disks.map(

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { withDefaults } from '@lolraft/raft-core/internal';
 import { FRAME_HEADER_BYTES } from './frame-header.js';
 
 export interface FrameLimits {
@@ -29,7 +30,7 @@ const MAX_UINT32 = 0xffff_ffff;
 
 /** @throws {InvalidArgumentError} if a limit is not an integer in its range. */
 export function frameLimits(limits: Partial<FrameLimits> = {}): FrameLimits {
-  const merged = { ...DEFAULT_FRAME_LIMITS, ...limits };
+  const merged = withDefaults(DEFAULT_FRAME_LIMITS, limits);
   const check = (name: keyof FrameLimits, min: number, max: number): void => {
     const value = merged[name];
     if (!Number.isSafeInteger(value) || value < min || value > max) {

@@ -102,4 +102,8 @@ describe('frame limits', () => {
     expect(frameLimits().maxMessageBytes).to.be.above(33 * 1024 * 1024);
     expect(frameLimits({ maxFrameBytes: 4096 })).to.include({ maxFrameBytes: 4096, maxQueuedMessages: 65_536 });
   });
+
+  it('keep the default of an undefined option', () => {
+    expect(frameLimits({ maxFrameBytes: undefined as never })).to.deep.equal(frameLimits());
+  });
 });

@@ -9,6 +9,7 @@ import {
   type RaftHost,
   waitFor,
 } from '@lolraft/raft-core';
+import { withDefaults } from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
@@ -214,7 +215,11 @@ export class HostAgent {
     const { directory, note, policy, clock } = this.#options;
     if (map.id !== undefined) {
       if (map.policy === undefined && note.isNewService)
-        await directory.change({ type: 'configure', policy: { automatic: true, ...policy }, unlessSet: true });
+        await directory.change({
+          type: 'configure',
+          policy: withDefaults<Partial<ShardPolicy>>({ automatic: true }, policy),
+          unlessSet: true,
+        });
     } else if ((this.#ledDirectory?.clusterVersion ?? 0) >= MAP_ID_SINCE)
       await directory.change({ type: 'identify', id: drawHex128(() => clock.random()) });
     else if (note.isNewService) await this.#raiseVersion();

@@ -1,4 +1,5 @@
 import { type Clock, UnavailableError, waitFor } from '@lolraft/raft-core';
+import { withDefaults } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
@@ -80,7 +81,7 @@ export class MoveCoordinator {
 
   constructor(options: MoveCoordinatorOptions) {
     this.#options = options;
-    this.#times = { ...COORDINATOR_TIMES, ...options.times };
+    this.#times = withDefaults(COORDINATOR_TIMES, options.times);
     this.#spreadAt = options.clock.now();
     this.#tasks = new Tasks({ onDone: () => this.#wake(), onFailure: (name, error) => this.#failed(name, error) });
     this.#groups = new GroupReconciler(options, this.#tasks);

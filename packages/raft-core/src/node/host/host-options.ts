@@ -1,3 +1,4 @@
+import { withDefaults } from '../../internal/with-defaults.js';
 import { consensusOptions, DEFAULT_CONSENSUS_OPTIONS, type ConsensusOptions } from '../../consensus/options.js';
 import { InvalidArgumentError } from '../../model/errors.js';
 import { checkBootstrapSettings, type BootstrapSettings } from '../../model/group-settings.js';
@@ -166,8 +167,8 @@ function checkedGroup(
     throw new InvalidArgumentError(`group ${name} is to be restored, and the host has no snapshot store`);
   return {
     app,
-    compaction: compactionOptions({ ...host.compaction, ...compaction }),
-    settings: checkBootstrapSettings({ ...host.settings, ...settings }),
+    compaction: compactionOptions(withDefaults(host.compaction ?? {}, compaction)),
+    settings: checkBootstrapSettings(withDefaults(withDefaults({}, host.settings), settings)),
     ...(restore === undefined ? undefined : { restore }),
   };
 }

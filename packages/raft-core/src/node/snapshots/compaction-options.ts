@@ -1,3 +1,4 @@
+import { withDefaults } from '../../internal/with-defaults.js';
 import type { Trailing } from '../../consensus/effects.js';
 import { InvalidArgumentError } from '../../model/errors.js';
 import { checkOptionNames } from '../../model/option-names.js';
@@ -79,7 +80,7 @@ export function compactionOptions(
   base: CompactionOptions = DEFAULT_COMPACTION,
 ): CompactionOptions {
   checkOptionNames('compaction', overrides, COMPACTION);
-  const options = { ...base, ...overrides };
+  const options = withDefaults(base, overrides);
   checkSettings(COMPACTION, options);
   if (options.retryMax < options.retryMin) throw new InvalidArgumentError('retryMax must not be below retryMin');
   return options;

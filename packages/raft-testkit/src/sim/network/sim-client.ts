@@ -1,5 +1,5 @@
 import { AbortedError, type ClientConnection, type ClientTransport, UnavailableError } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { withDefaults } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
@@ -42,7 +42,7 @@ export class SimClient implements ClientTransport {
     const { kernel } = cluster;
     this.#kernel = kernel;
     this.#cluster = cluster;
-    this.#settings = { ...QUICK_CLIENT, ...settings };
+    this.#settings = withDefaults(QUICK_CLIENT, settings);
     this.#random = kernel.random.fork();
     const process = new SimProcess(kernel, { turnMin: 0, turnMax: 0 });
     this.process = process;
