@@ -290,6 +290,31 @@ describe('a hold', () => {
     expect(told.value).to.equal(400);
   });
 
+  it('is freed if the client closes while its session is still closing', async () => {
+    const { clock, service, client } = start();
+    const session = await client.session();
+    await client.acquire('jobs', { session });
+    const availableAt = clock.now() + 200;
+    service.script = () => {
+      if (clock.now() < availableAt) throw new UnavailableError('not yet', 'not_applied');
+      return undefined;
+    };
+    watch(session.close());
+    const closing = watch(client.close());
+    await clock.advance(1_500);
+    expect([closing.isOpen, service.holds.size]).to.deep.equal([false, 0]);
+  });
+
+  it('delays the closing of the client by two seconds at most if its session is still closing', async () => {
+    const { clock, service, client } = start();
+    const session = await client.session();
+    service.script = () => SILENCE;
+    watch(session.close());
+    const closing = watch(client.close());
+    await clock.advance(2_100);
+    expect(closing.isOpen).to.equal(false);
+  });
+
   it('is abandoned when the client closes, if the cluster does not respond', async () => {
     const { clock, service, client } = start({ ttl: 60_000 });
     for (let i = 0; i < 400; i++) await client.session();

@@ -157,7 +157,9 @@ export class ClientSession implements Session, KeptLease {
   async #close(): Promise<void> {
     if (this.#ended.isOver) return;
     this.#end(new ClosedError('the session'), 'closed');
-    await this.#sendClose();
+    const closing = this.#sendClose();
+    this.#deps.background(closing.catch(() => undefined));
+    await closing;
   }
 
   /** Ends the session locally when the client closes. @returns whether `notifyClosed` must still notify the cluster. */

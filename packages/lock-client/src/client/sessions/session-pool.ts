@@ -132,11 +132,27 @@ export class SessionPool {
    */
   async close(): Promise<void> {
     this.#isClosed = true;
+    const deadline = this.#deps.clock.now() + CLOSE_TIMEOUT;
     const pending = [...this.#sessions].filter((session) => session.end());
     const closePending = async (): Promise<void> => {
       for (let next = pending.pop(); next !== undefined; next = pending.pop())
         if (!(await next.notifyClosed(CLOSE_TIMEOUT))) pending.length = 0;
     };
     await Promise.all(Array.from({ length: Math.min(CLOSE_CONCURRENCY, pending.length) }, closePending));
+    await this.#waitForBackground(deadline);
+  }
+
+  /** Sessions that ended earlier may still be closing. They would keep their locks if the connection closed first. */
+  async #waitForBackground(deadline: number): Promise<void> {
+    const { clock } = this.#deps;
+    const remaining = deadline - clock.now();
+    if (this.#background.size === 0 || remaining <= 0) return;
+    await new Promise<void>((resolve) => {
+      const timer = clock.setTimer(remaining, resolve);
+      void Promise.allSettled(this.#background).then(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
   }
 }
