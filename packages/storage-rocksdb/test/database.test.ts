@@ -1,9 +1,9 @@
 import { refusal } from '@lolraft/raft-testkit';
+import { temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { ALL_KEYS } from '../src/log/keys.js';
 import { Database } from '../src/native/database.js';
-import { temporaryFolder } from './support/folder.js';
 
 /** Without the count of pending calls, each of these would crash or corrupt the process. */
 describe('the RocksDB wrapper', () => {

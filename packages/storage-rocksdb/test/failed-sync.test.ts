@@ -1,12 +1,11 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { StorageFailedError } from '@lolraft/raft-core';
+import { A, AB, bootstrapWrite, entries, N2, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
 import { Database } from '../src/native/database.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, AB, entries, bootstrapWrite, N2 } from './support/sample.js';
 
 describe('a sync that fails in the background', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;

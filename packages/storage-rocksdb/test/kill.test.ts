@@ -1,13 +1,11 @@
 import { once } from 'node:events';
 import path from 'node:path';
 import { quickProgram } from '@lolraft/tool-process-kit';
+import { endChildren, ended, startChild, temporaryFolder, Workload } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
-import { endChildren, ended, startChild } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { Workload } from './support/workload.js';
 
 const LIVES = 12;
 

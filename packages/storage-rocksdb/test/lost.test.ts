@@ -2,6 +2,7 @@ import { copyFile, cp, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { crc32c, EntryBatch } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
+import { A, AB, bootstrapWrite, entries, N1, snapshotAt, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
@@ -11,8 +12,7 @@ import { decodeGroupRecord, encodeGroupRecord } from '../src/log/group-record.js
 import { blockKey, groupPrefix, recordKey } from '../src/log/keys.js';
 import { Database, type Operation } from '../src/native/database.js';
 import { QUIET } from './support/damaged-store.js';
-import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, AB, entries, bootstrapWrite, N1, snapshotAt } from './support/sample.js';
+import { copyFolder } from './support/folder.js';
 
 /** Cases in which data is missing although every remaining byte is valid. */
 describe('a store that has lost what it acknowledged', function () {

@@ -2,13 +2,12 @@ import fs, { readdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
 import { refusal } from '@lolraft/raft-testkit';
+import { A, bootstrapWrite, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { rocksdbFormat, RocksStorage } from '../src/index.js';
 import { Database } from '../src/native/database.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, entries, bootstrapWrite } from './support/sample.js';
 
 const FUSE = 0x65735546;
 

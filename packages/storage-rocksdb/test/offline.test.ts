@@ -1,6 +1,17 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type EntryBatch, EntryKind, groupId, RaftError, type Entry, type Proposal } from '@lolraft/raft-core';
+import {
+  A,
+  AB,
+  bootstrapWrite,
+  dump,
+  entries,
+  N1,
+  N2,
+  snapshotAt,
+  temporaryFolder,
+} from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RocksStorage, replaceEntry, StoreInspector, type InspectedEntry } from '../src/index.js';
@@ -8,8 +19,6 @@ import { blockKey, groupPrefix } from '../src/log/keys.js';
 import type { KeyValue } from '../src/native/database.js';
 import { LogWalk } from '../src/offline/walk-log.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './support/sample.js';
 
 const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 

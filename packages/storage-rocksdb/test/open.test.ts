@@ -4,6 +4,19 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { crc32c } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
+import {
+  A,
+  bootstrapWrite,
+  dump,
+  endChildren,
+  ended,
+  entries,
+  N1,
+  N2,
+  nextMessage,
+  startChild,
+  temporaryFolder,
+} from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { HardStateFile } from '../src/files/hard-state-file.js';
@@ -11,10 +24,9 @@ import { readStoreFile } from '../src/files/store-file.js';
 import { RocksStorage } from '../src/index.js';
 import { blockKey, groupPrefix, recordKey } from '../src/log/keys.js';
 import { Database } from '../src/native/database.js';
-import { childFile, endChildren, ended, nextMessage, startChild } from './support/child.js';
+import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
-import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, dump, entries, bootstrapWrite, N1, N2 } from './support/sample.js';
+import { copyFolder } from './support/folder.js';
 
 const run = promisify(execFile);
 const NOBODY = 65_534;

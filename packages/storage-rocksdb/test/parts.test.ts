@@ -2,6 +2,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type EntryBatch, groupId, type GroupId } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
+import { A, bootstrapWrite, entries, N1, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { HardStateFile } from '../src/files/hard-state-file.js';
@@ -14,8 +15,7 @@ import { Garbage } from '../src/log/garbage.js';
 import { blockKey, groupPrefix, parseKey, recordKey, STORE_KEY } from '../src/log/keys.js';
 import { BLOCK_BYTES, packBlocks } from '../src/log/pack.js';
 import { QUIET } from './support/damaged-store.js';
-import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, entries, bootstrapWrite, N1 } from './support/sample.js';
+import { copyFolder } from './support/folder.js';
 
 describe('keys', () => {
   it('are read back, and sort by group, then by index', () => {

@@ -1,5 +1,6 @@
 import { refusal } from '@lolraft/raft-testkit';
 import path from 'node:path';
+import { A, bootstrapWrite, dump, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { HardStateFile } from '../src/files/hard-state-file.js';
@@ -8,8 +9,7 @@ import { GroupLog, type WritePlan } from '../src/log/group-log.js';
 import { LowerBounds } from '../src/lower-bounds.js';
 import { Database } from '../src/native/database.js';
 import { QUIET } from './support/damaged-store.js';
-import { copyFolder, temporaryFolder } from './support/folder.js';
-import { A, dump, entries, bootstrapWrite } from './support/sample.js';
+import { copyFolder } from './support/folder.js';
 
 const STORE = '0123456789abcdef'.repeat(2) as never;
 

@@ -1,9 +1,8 @@
+import { A, bootstrapWrite, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, bootstrapWrite, entries } from './support/sample.js';
 
 describe('a group with the name of a removed group', () => {
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;

@@ -1,13 +1,12 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import path from 'node:path';
+import { A, AB, bootstrapWrite, entries, N2, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import rocksdb from 'rocksdb';
 import { RocksStorage } from '../src/index.js';
 import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, AB, entries, bootstrapWrite, N2 } from './support/sample.js';
 import { canTrace, syncedDuring, trace } from './support/trace.js';
 import type { Callback, Handle, Operation } from '../src/native/binding.js';
 

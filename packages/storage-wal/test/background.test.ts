@@ -3,14 +3,13 @@ import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
 import { groupId, type GroupWrite } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
+import { A, AB, bootstrapWrite, dump, entries, snapshotAt, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { SegmentFolder } from '../src/files/segment-folder.js';
 import { SyncedFile } from '../src/files/synced-file.js';
 import { WalStorage, type WalStorageOptions } from '../src/index.js';
 import { QUIET, sizeOf } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, bootstrapWrite, snapshotAt } from './support/sample.js';
 
 const KIB = 1024;
 const MIB = 1024 * KIB;

@@ -1,11 +1,11 @@
 import { copyFile, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { A, AB, bootstrapWrite, dump, entries, N1, N2, snapshotAt } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { WalStorage } from '../src/index.js';
 import { DamagedStore, endOfLog, type Opened, QUIET, spread } from './support/damaged-store.js';
 import { copyStore } from './support/folder.js';
-import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './support/sample.js';
 
 const SECTOR = 512;
 

@@ -3,14 +3,22 @@ import { execFile } from 'node:child_process';
 import { truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import {
+  A,
+  AB,
+  bootstrapWrite,
+  dump,
+  entries,
+  mountSmallDisk,
+  N1,
+  snapshotAt,
+  temporaryFolder,
+} from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { WalStorage, type WalStorageOptions } from '../src/index.js';
 import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, bootstrapWrite, N1, snapshotAt } from './support/sample.js';
-import { mountSmallDisk } from './support/small-disk.js';
 
 const run = promisify(execFile);
 const MIB = 1024 * 1024;

@@ -4,6 +4,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { createServer } from 'node:net';
 import path from 'node:path';
 import { refusal } from '@lolraft/raft-testkit';
+import { A, bootstrapWrite, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { MarkFile } from '../src/files/mark-file.js';
@@ -11,8 +12,6 @@ import { mountOf } from '../src/files/mount.js';
 import { WalStorage } from '../src/index.js';
 import { SegmentedLog } from '../src/log/segmented-log.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, entries, bootstrapWrite } from './support/sample.js';
 
 const NFS = 0x6969n;
 const EXT4 = 0xef53n;

@@ -1,12 +1,22 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { DamagedDirectoryError, type InspectedEntry } from '@lolraft/raft-core';
+import {
+  A,
+  AB,
+  bootstrapWrite,
+  dump,
+  entries,
+  N1,
+  N2,
+  snapshotAt,
+  temporaryFolder,
+} from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { walFormat, WalStorage } from '../src/index.js';
 import { QUIET } from './support/damaged-store.js';
-import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './support/sample.js';
+import { copyStore } from './support/folder.js';
 
 /** The checksum of a record depends on the random id of the store, so no fixed value is sure to change it. */
 function damageHeaderBefore(log: Buffer, at: number): void {

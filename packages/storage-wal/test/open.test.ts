@@ -6,15 +6,27 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { crc32c, type RaftError } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
+import {
+  A,
+  bootstrapWrite,
+  dump,
+  endChildren,
+  ended,
+  entries,
+  N1,
+  N2,
+  nextMessage,
+  startChild,
+  temporaryFolder,
+} from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { shorten } from '../src/files/directory-lock.js';
 import { readIdentityFile, writeIdentityFile } from '../src/files/identity-file.js';
 import { WalStorage } from '../src/index.js';
-import { childFile, endChildren, ended, nextMessage, startChild } from './support/child.js';
+import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
-import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, dump, entries, bootstrapWrite, N1, N2 } from './support/sample.js';
+import { copyStore } from './support/folder.js';
 
 const run = promisify(execFile);
 const NOBODY = 65_534;

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { EntryBatch, groupId, type GroupWrite } from '@lolraft/raft-core';
 import { ByteReader, ByteWriter } from '@lolraft/storage-kit';
+import { A, AB, bootstrapWrite, entries, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
@@ -13,8 +14,6 @@ import { classifyTail } from '../src/log/tail.js';
 import { Terms } from '../src/log/terms.js';
 import { WriteDraft } from '../src/log/write-draft.js';
 import { QUIET } from './support/damaged-store.js';
-import { temporaryFolder } from './support/folder.js';
-import { A, AB, entries, bootstrapWrite } from './support/sample.js';
 
 describe('the index of a log', () => {
   it('finds the latest location of each entry, and tracks the live bytes of each segment', () => {

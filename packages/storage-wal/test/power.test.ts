@@ -1,11 +1,11 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { temporaryFolder, Workload } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { SyncedFile } from '../src/files/synced-file.js';
 import { WalStorage, type WalStorageOptions } from '../src/index.js';
-import { copyStore, temporaryFolder } from './support/folder.js';
-import { Workload } from './support/workload.js';
+import { copyStore } from './support/folder.js';
 
 const SECTOR = 512;
 const LIVES = 25;

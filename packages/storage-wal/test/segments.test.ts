@@ -2,12 +2,12 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { type GroupId, groupId } from '@lolraft/raft-core';
 import { gauge, refusal } from '@lolraft/raft-testkit';
+import { A, AB, bootstrapWrite, dump, entries, N1, snapshotAt, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { WalStorage } from '../src/index.js';
 import { QUIET, sizeOf } from './support/damaged-store.js';
-import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, AB, dump, entries, bootstrapWrite, N1, snapshotAt } from './support/sample.js';
+import { copyStore } from './support/folder.js';
 
 const KIB = 1024;
 

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { StorageFailedError } from '@lolraft/raft-core';
 import { refusal } from '@lolraft/raft-testkit';
+import { A, AB, bootstrapWrite, entries, N2, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { MARK_BYTES } from '../src/files/mark-file.js';
@@ -8,8 +9,7 @@ import { SyncedFile } from '../src/files/synced-file.js';
 import { WalStorage } from '../src/index.js';
 import { childFile } from './support/child.js';
 import { QUIET } from './support/damaged-store.js';
-import { copyStore, temporaryFolder } from './support/folder.js';
-import { A, AB, entries, bootstrapWrite, N2 } from './support/sample.js';
+import { copyStore } from './support/folder.js';
 import { canTrace, syncedDuring, trace } from './support/trace.js';
 
 /** A kill cannot test syncs, because unsynced writes survive it. So these tests trace system calls. */

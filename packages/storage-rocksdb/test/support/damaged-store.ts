@@ -1,9 +1,19 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { RaftError } from '@lolraft/raft-core';
+import {
+  A,
+  AB,
+  bootstrapWrite,
+  dump,
+  entries,
+  N1,
+  N2,
+  snapshotAt,
+  temporaryFolder,
+} from '@lolraft/tool-storage-testkit';
 import { RocksStorage, type RocksStorageOptions } from '../../src/index.js';
-import { copyFolder, temporaryFolder } from './folder.js';
-import { A, AB, dump, entries, bootstrapWrite, N1, N2, snapshotAt } from './sample.js';
+import { copyFolder } from './folder.js';
 
 /** Bounds are raised only on open and close, so that tests control the timing. */
 export const QUIET: RocksStorageOptions = {

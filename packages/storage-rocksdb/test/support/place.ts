@@ -1,7 +1,8 @@
 import path from 'node:path';
 import type { StorageFixture } from '@lolraft/raft-testkit';
+import { temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { RocksStorage, type RocksStorageOptions } from '../../src/index.js';
-import { copyFolder, temporaryFolder } from './folder.js';
+import { copyFolder } from './folder.js';
 
 /** Bounds are raised constantly, so that they race with every kind of write. */
 const OPTIONS: RocksStorageOptions = { reserveBytes: 0, writeBufferBytes: 1024 * 1024, boundIntervalMs: 1 };

@@ -1,6 +1,6 @@
 // Opens a store, writes, and leaves it open. The store must not keep the process alive.
+import { A, bootstrapWrite, entries } from '@lolraft/tool-storage-testkit';
 import { WalStorage } from '../../src/index.js';
-import { A, entries, bootstrapWrite } from '../support/sample.js';
 
 const storage = await WalStorage.open(process.argv[2] ?? '', { reserveBytes: 0 });
 await storage.write([bootstrapWrite(A)]);

@@ -1,6 +1,6 @@
 // Appends until a write fails, and reports what was acknowledged and how every later call ends.
+import { A, bootstrapWrite, entries, N1 } from '@lolraft/tool-storage-testkit';
 import { WalStorage } from '../../src/index.js';
-import { A, entries, bootstrapWrite, N1 } from '../support/sample.js';
 
 const codeOf = (promise: Promise<unknown>): Promise<string> =>
   promise.then(

@@ -1,7 +1,7 @@
 // Makes writes of several kinds, and marks on standard output where each begins and where it was acknowledged.
 import { writeSync } from 'node:fs';
+import { A, AB, bootstrapWrite, entries, N1, N2, snapshotAt } from '@lolraft/tool-storage-testkit';
 import { WalStorage } from '../../src/index.js';
-import { A, AB, entries, bootstrapWrite, N1, N2, snapshotAt } from '../support/sample.js';
 
 const mark = (text: string): void => void writeSync(1, `MARK ${text}\n`);
 

@@ -1,7 +1,7 @@
 // Writes forever, and synchronously prints each write before it starts and after it is acknowledged.
 import { writeSync } from 'node:fs';
+import { Workload } from '@lolraft/tool-storage-testkit';
 import { WalStorage } from '../../src/index.js';
-import { Workload } from '../support/workload.js';
 
 const say = (line: object): void => void writeSync(1, `${JSON.stringify(line)}\n`);
 

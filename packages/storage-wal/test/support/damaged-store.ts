@@ -1,9 +1,9 @@
 import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { RaftError } from '@lolraft/raft-core';
+import { dump, temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { WalStorage, type WalStorageOptions } from '../../src/index.js';
-import { copyStore, temporaryFolder } from './folder.js';
-import { dump } from './sample.js';
+import { copyStore } from './folder.js';
 
 /** Marks are written only on open and close, so that tests control the timing. */
 export const QUIET: WalStorageOptions = { reserveBytes: 0, markIntervalMs: 3_600_000 };

@@ -1,7 +1,8 @@
 import path from 'node:path';
 import type { StorageFixture } from '@lolraft/raft-testkit';
+import { temporaryFolder } from '@lolraft/tool-storage-testkit';
 import { WalStorage, type WalStorageOptions } from '../../src/index.js';
-import { copyStore, temporaryFolder } from './folder.js';
+import { copyStore } from './folder.js';
 
 /** Short segments and frequent marks, so that both coincide with every kind of write. */
 const OPTIONS: WalStorageOptions = { reserveBytes: 0, segmentBytes: 64 * 1024, markIntervalMs: 1 };
