@@ -27,6 +27,7 @@ export {
   storedMemberName,
 } from './model/replica-names.js';
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
+export { ChunkReader } from './internal/chunk-reader.js';
 export { withDefaults } from './internal/with-defaults.js';
 export { errorMessage } from './internal/error-message.js';
 export { backoff } from './internal/backoff.js';

@@ -1,4 +1,5 @@
 import { CorruptionError, type StoredSnapshot } from '@lolraft/raft-core';
+import { ChunkReader } from '@lolraft/raft-core/internal';
 import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
 import type { Key, KeyRange } from '../keys/key-range.js';
 import type { ShardSnapshot } from './read-shards.js';
@@ -37,20 +38,21 @@ export interface SavedShard {
 /** Reads the state of a snapshot file, which may be a backup of all shards. */
 export class BackupReader {
   readonly #pieces: AsyncIterator<Uint8Array>;
-  #buffer = Buffer.alloc(0);
+  readonly #reader: ChunkReader;
 
   constructor(state: AsyncIterable<Uint8Array>) {
     this.#pieces = state[Symbol.asyncIterator]();
+    this.#reader = new ChunkReader(this.#pieces);
   }
 
   async hasShards(): Promise<boolean> {
-    await this.#fill(BACKUP_HEAD.length);
-    return this.#buffer.subarray(0, BACKUP_HEAD.length).equals(BACKUP_HEAD);
+    await this.#reader.fill(BACKUP_HEAD.length);
+    return Buffer.compare(this.#reader.buffered.subarray(0, BACKUP_HEAD.length), BACKUP_HEAD) === 0;
   }
 
   /** The state as it is, for the snapshot of one group. */
   async *bytes(): AsyncGenerator<Uint8Array, void> {
-    yield this.#buffer;
+    yield this.#reader.buffered;
     yield* { [Symbol.asyncIterator]: () => this.#pieces };
   }
 
@@ -62,7 +64,7 @@ export class BackupReader {
     await this.#take(BACKUP_HEAD.length);
     let next: Key | undefined = '';
     let open: (Position & { readonly range: KeyRange; readonly pieces: Uint8Array[] }) | undefined;
-    while (await this.#fill(1)) {
+    while (await this.#reader.fill(1)) {
       const frame = await this.#frame();
       if (frame.type === 'begin' && frame.range.from === next) open = { ...frame, pieces: [] };
       else if (frame.type === 'state' && open !== undefined) open.pieces.push(await this.#take(frame.length));
@@ -76,26 +78,14 @@ export class BackupReader {
   }
 
   async #frame(): Promise<BackupFrame> {
-    await this.#fill(HEAD_BYTES);
-    if (!beginsFrame(this.#buffer)) throw damaged('it has bytes outside of its shards');
-    return decodeFrame(await this.#take(valueEnd(this.#buffer) ?? HEAD_BYTES))?.value as BackupFrame;
+    await this.#reader.fill(HEAD_BYTES);
+    if (!beginsFrame(this.#reader.buffered)) throw damaged('it has bytes outside of its shards');
+    return decodeFrame(await this.#take(valueEnd(this.#reader.buffered) ?? HEAD_BYTES))?.value as BackupFrame;
   }
 
   async #take(length: number): Promise<Uint8Array> {
-    if (!(await this.#fill(length))) throw damaged('it ends within a shard');
-    const taken = this.#buffer.subarray(0, length);
-    this.#buffer = this.#buffer.subarray(length);
-    return taken;
-  }
-
-  /** Reads until the buffer has `length` bytes. False if the state ends before. */
-  async #fill(length: number): Promise<boolean> {
-    while (this.#buffer.length < length) {
-      const piece = await this.#pieces.next();
-      if (piece.done === true) return false;
-      this.#buffer = Buffer.concat([this.#buffer, piece.value]);
-    }
-    return true;
+    if (!(await this.#reader.fill(length))) throw damaged('it ends within a shard');
+    return this.#reader.take(length);
   }
 }
 

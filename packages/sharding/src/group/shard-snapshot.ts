@@ -1,5 +1,6 @@
 import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
-import { beginsFrame, decodeFrame, encodeFrame, valueEnd } from '../frame.js';
+import { ChunkReader } from '@lolraft/raft-core/internal';
+import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
 import type { StoredOwnership } from './range-ownership.js';
 
 /** The sharding layer's state in a group's snapshot. */
@@ -68,16 +69,10 @@ export async function openShardState(pieces: AsyncIterable<Uint8Array>): Promise
 
 /** Reads until the header frame is complete, or until it is clear that there is none. */
 async function readHead(pieces: AsyncIterator<Uint8Array, void>): Promise<Uint8Array> {
-  let head = new Uint8Array();
-  for (let next = await pieces.next(); next.done !== true; next = await pieces.next()) {
-    const longer = new Uint8Array(head.length + next.value.length);
-    longer.set(head);
-    longer.set(next.value, head.length);
-    head = longer;
-    const end = valueEnd(head);
-    if (end !== undefined && (!beginsFrame(head) || head.length >= end)) break;
-  }
-  return head;
+  const reader = new ChunkReader(pieces);
+  await reader.fill(HEAD_BYTES);
+  if (beginsFrame(reader.buffered)) await reader.fill(valueEnd(reader.buffered) ?? 0);
+  return reader.buffered;
 }
 
 async function* asGenerator(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {

@@ -1,3 +1,4 @@
+import { ChunkReader } from '../../../internal/chunk-reader.js';
 import { copyBytes } from '../../../model/copy-bytes.js';
 import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
@@ -68,42 +69,6 @@ function isBlockKind(kind: number): kind is BlockKind {
   return kind >= BlockKind.Header && kind <= BlockKind.End;
 }
 
-/** Reads exact byte counts from a stream of pieces. */
-class PieceReader {
-  readonly #source: AsyncIterator<Uint8Array>;
-  #buffered: Uint8Array = new Uint8Array(0);
-
-  constructor(source: AsyncIterator<Uint8Array>) {
-    this.#source = source;
-  }
-
-  /** The next `length` bytes, or fewer if the stream ends first. */
-  async take(length: number): Promise<Uint8Array> {
-    if (this.#buffered.length < length) await this.#gather(length);
-    const taken = this.#buffered.subarray(0, length);
-    this.#buffered = this.#buffered.subarray(length);
-    return taken;
-  }
-
-  async #gather(length: number): Promise<void> {
-    const parts = [this.#buffered];
-    let size = this.#buffered.length;
-    while (size < length) {
-      const next = await this.#source.next();
-      if (next.done === true) break;
-      parts.push(next.value);
-      size += next.value.length;
-    }
-    const joined = new Uint8Array(size);
-    let at = 0;
-    for (const part of parts) {
-      joined.set(part, at);
-      at += part.length;
-    }
-    this.#buffered = joined;
-  }
-}
-
 /**
  * Yields the verified blocks of a resource. No bytes may follow the `End` block.
  * @throws {CorruptionError} on damage.
@@ -111,7 +76,7 @@ class PieceReader {
  */
 export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGenerator<Block, void, undefined> {
   const iterator = source[Symbol.asyncIterator]();
-  const reader = new PieceReader(iterator);
+  const reader = new ChunkReader(iterator);
   try {
     checkMagic(await reader.take(MAGIC.length));
     for (;;) {
@@ -137,7 +102,7 @@ function checkMagic(found: Uint8Array): void {
     );
 }
 
-async function readBlock(reader: PieceReader): Promise<Block> {
+async function readBlock(reader: ChunkReader): Promise<Block> {
   const header = await reader.take(BLOCK_HEADER_BYTES);
   if (header.length < BLOCK_HEADER_BYTES) throw new CorruptionError('a snapshot is cut short');
   const view = new DataView(header.buffer, header.byteOffset, header.byteLength);

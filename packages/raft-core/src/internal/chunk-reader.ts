@@ -1,0 +1,48 @@
+/** A requested length may be corrupt, so a buffer is at most so many times as large as the bytes that have arrived. */
+const MAX_GROWTH = 32;
+
+/** Reads exact byte counts from a stream. It copies each chunk before it requests the next one. */
+export class ChunkReader {
+  readonly #source: AsyncIterator<Uint8Array>;
+  #buffered: Uint8Array = new Uint8Array(0);
+
+  constructor(source: AsyncIterator<Uint8Array>) {
+    this.#source = source;
+  }
+
+  /** The bytes that were read from the stream, and not yet taken. */
+  get buffered(): Uint8Array {
+    return this.#buffered;
+  }
+
+  /** The next `length` bytes, or fewer if the stream ends first. They stay valid. */
+  async take(length: number): Promise<Uint8Array> {
+    if (this.#buffered.length < length) await this.fill(length);
+    const taken = this.#buffered.subarray(0, length);
+    this.#buffered = this.#buffered.subarray(length);
+    return taken;
+  }
+
+  /** Reads until at least `length` bytes are buffered. Returns false if the stream ends first. */
+  async fill(length: number): Promise<boolean> {
+    let buffer = this.#buffered;
+    let size = buffer.length;
+    while (size < length) {
+      const next = await this.#source.next();
+      if (next.done === true) break;
+      const chunk = next.value;
+      const end = size + chunk.length;
+      if (end > buffer.length) {
+        // Further chunks of this size then fit without another copy.
+        const expected = size + Math.ceil((length - size) / chunk.length) * chunk.length;
+        const larger = new Uint8Array(Math.min(expected, MAX_GROWTH * end));
+        larger.set(buffer.subarray(0, size));
+        buffer = larger;
+      }
+      buffer.set(chunk, size);
+      size = end;
+    }
+    this.#buffered = buffer.subarray(0, size);
+    return size >= length;
+  }
+}
