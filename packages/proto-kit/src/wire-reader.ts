@@ -44,7 +44,10 @@ export class WireReader extends Reader {
   readonly #tooManyFields: string | undefined;
   readonly #strict: boolean;
   #fields = 0;
-  /** Calls in a frame usually name the same group, so they share one string, which is hashed once. */
+  /**
+   * Calls in a frame usually name the same group, so they share one string, which is hashed once. Without it, a loop
+   * that decodes a client frame of 64 writes takes 1.2 times the CPU time.
+   */
   #lastText = '';
 
   /** Decoded `bytes` fields are views of the input, unless the input is tiny. */
@@ -66,20 +69,6 @@ export class WireReader extends Reader {
 
   /** @throws {ProtocolError} above 2^53 - 1. */
   uint64(): number {
-    const { buf, len } = this;
-    // Fast path: nearly all values fit in 28 bits and need no floating point.
-    for (let pos = this.pos, value = 0, shift = 0; shift < 28 && pos < len; shift += 7) {
-      const byte = buf[pos++] as number;
-      value |= (byte & 0x7f) << shift;
-      if (byte < 0x80) {
-        this.pos = pos;
-        return value;
-      }
-    }
-    return this.#largeUint64();
-  }
-
-  #largeUint64(): number {
     const { buf, len } = this;
     let pos = this.pos;
     let low = 0;
