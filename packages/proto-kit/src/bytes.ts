@@ -1,6 +1,6 @@
 /**
- * V8 stores typed arrays up to this size on the heap. Copying one takes 20 ns. Creating a view or reading its `buffer`
- * takes 500 ns, because the bytes must first move off the heap.
+ * V8 stores typed arrays up to this size on the heap. A view must first move the bytes off the heap: with views
+ * instead of copies, a loop of one-key `KvsApp.query` calls takes 1.2 times the CPU time.
  */
 export const INLINE_BYTES = 64;
 

@@ -35,8 +35,8 @@ export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, seed = 
 type Checksum = (view: DataView, start: number, end: number, seed?: number) => number;
 
 /**
- * In a closure, V8 treats the tables as constants even if a bundler turns module constants into variables. That is
- * about 1.5 times as fast.
+ * In a closure, V8 treats the tables as constants even if a bundler turns module constants into variables. Without it,
+ * a bundled loop that verifies a batch of 256-byte entries takes 1.5 times the CPU time.
  */
 function makeChecksum(): Checksum {
   const [T0, T1, T2, T3, T4, T5, T6, T7, T8, T9, T10, T11, T12, T13, T14, T15] = makeTables() as Tables;

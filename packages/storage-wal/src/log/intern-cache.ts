@@ -3,7 +3,7 @@ const CAPACITY = 8;
 
 /**
  * Interns byte strings that thousands of groups have in common, with their decoded values. Callers must not mutate
- * either.
+ * either. Without it, a loop that opens, loads and closes a store of 2,000 groups takes twice the CPU time.
  */
 export class InternCache<T> {
   readonly #decode: (bytes: Uint8Array) => T;

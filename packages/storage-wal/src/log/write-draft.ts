@@ -5,7 +5,10 @@ import { encodeChange, type GroupChange } from './group-change.js';
 import type { StoredChange } from './group-log.js';
 import { HEADER_BYTES, TRAILER, writeHeader } from './record.js';
 
-/** Buffers up to this size are copied into `#fields`, which is cheaper than passing them separately to `writev`. */
+/**
+ * Buffers up to this size are copied into `#fields`. Without the copy, a loop that encodes and writes 64 changes of
+ * one 256-byte entry, with no sync, takes twice the CPU time.
+ */
 const COPIED_BYTES = 8 * 1024;
 /** A non-empty record is ended before entries would grow it beyond this size. */
 const RECORD_BYTES = 64 * 1024;

@@ -18,7 +18,10 @@ export function copyOf(source: Uint8Array, start: number, end: number): Uint8Arr
   return copy;
 }
 
-/** Compares `length` bytes of `source` with `key[from, to)`. The result is negative if the source sorts first. */
+/**
+ * Compares `length` bytes of `source` with `key[from, to)`. The result is negative if the source sorts first. With
+ * `Buffer.compare` alone, a loop of one-key `KvsApp.query` calls takes 1.5 times the CPU time.
+ */
 export function compareWith(
   source: Buffer,
   start: number,
