@@ -1,5 +1,5 @@
 import { ClosedError, Events, type AppCodec, type RaftError } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { backoff, onAbort } from '@lolraft/raft-core/internal';
 import type { AppBridge } from './app-bridge.js';
 import type { BridgedApp } from './bridged-app.js';
 import type { AppLostError } from './errors.js';
@@ -76,11 +76,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
   private constructor(options: KeepOptions<N, C, R, Q, A>, started: Started<N, C, R, Q, A>) {
     this.#options = options;
     this.#current = started;
-    this.#stopRequested = new Promise((resolve) => {
-      this.#stop.signal.addEventListener('abort', () => {
-        resolve('stop');
-      });
-    });
+    this.#stopRequested = new Promise((resolve) => onAbort(this.#stop.signal, () => resolve('stop')));
     this.#running = this.#supervise(started);
   }
 

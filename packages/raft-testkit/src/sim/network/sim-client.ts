@@ -1,5 +1,5 @@
 import { AbortedError, type ClientConnection, type ClientTransport, UnavailableError } from '@lolraft/raft-core';
-import { withDefaults } from '@lolraft/raft-core/internal';
+import { onAbort, withDefaults } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
