@@ -194,7 +194,8 @@ const membersOf = (scope) => scope.nestedArray.filter((member) => !(member insta
 function declare(named, exact) {
   const name = nameOf(named);
   if (named instanceof protobuf.Enum) return [`const ${name} = $enum(${JSON.stringify(named.values)});`, ''];
-  if (!(named instanceof protobuf.Namespace)) throw new Error(`no code is generated for definitions like ${named.fullName}`);
+  if (!(named instanceof protobuf.Namespace))
+    throw new Error(`no code is generated for definitions like ${named.fullName}`);
   const members = membersOf(named);
   const own =
     named instanceof protobuf.Type

@@ -6,7 +6,7 @@ import { KVS, KVS_BACKUP } from './node-app.js';
 import { clientCommands, newProgram } from './program.js';
 
 /** The program with all of its commands, for one command line. */
-export function wholeProgram(): Command {
+export function fullProgram(): Command {
   return addCommands(newProgram(), [
     serveWithoutSettings(serveCommand(KVS)),
     ...clientCommands(),
@@ -16,7 +16,7 @@ export function wholeProgram(): Command {
 }
 
 /** Runs the command line of this process, with all commands available. */
-export async function runWhole(): Promise<void> {
+export async function runFull(): Promise<void> {
   exitOnOutputError();
-  await wholeProgram().parseAsync();
+  await fullProgram().parseAsync();
 }

@@ -55,14 +55,14 @@ describe('the app', () => {
       maxLength: 8,
     });
     fc.assert(
-      fc.property(batches, (given) => {
+      fc.property(batches, (generated) => {
         const one = new KvsApp();
         const other = new KvsApp();
-        const payloads = given.flatMap(([commands]) => commands.map(encodeCommand));
+        const payloads = generated.flatMap(([commands]) => commands.map(encodeCommand));
         const responses = one.apply(applied(payloads));
         const others: Uint8Array[] = [];
         let last: Response | undefined;
-        for (const [commands, query] of given) {
+        for (const [commands, query] of generated) {
           // The payloads are views into a larger buffer, as in a block of the log.
           const block = Buffer.concat(commands.flatMap((c) => [Buffer.from('##'), encodeCommand(c)]));
           let at = 0;

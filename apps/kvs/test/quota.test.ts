@@ -67,12 +67,12 @@ describe('the quota of the state', () => {
   });
 
   it('counts commands that are admitted but not applied yet', () => {
-    let letIn = 0;
-    while (letIn < 1_000 && !isRefused(put(`key${letIn}`))) letIn++;
-    expect(letIn).to.be.within(QUOTA / 300, QUOTA / 150);
-    for (let i = 0; i < letIn; i++) apply(del(`key${i}`));
+    let admitted = 0;
+    while (admitted < 1_000 && !isRefused(put(`key${admitted}`))) admitted++;
+    expect(admitted).to.be.within(QUOTA / 300, QUOTA / 150);
+    for (let i = 0; i < admitted; i++) apply(del(`key${i}`));
     expect(isRefused(put('a')), 'other commands are applied').to.equal(true);
-    for (let i = 0; i < letIn / 2; i++) apply(put('same'));
+    for (let i = 0; i < admitted / 2; i++) apply(put('same'));
     apply(compact(app.store.revision));
     expect(isRefused(put('a'))).to.equal(false);
   });
@@ -116,12 +116,12 @@ describe('the quota of the state', () => {
   it('counts values too', () => {
     app = new KvsApp({ quotaBytes: 1_000_000, onWarning: (text) => warnings.push(text) });
     const large = 'x'.repeat(100_000);
-    let letIn = 0;
+    let admitted = 0;
     const refusal = (): string => {
       try {
-        for (; letIn < 100; letIn++) {
-          validate(put(`key${letIn}`, large));
-          apply(put(`key${letIn}`, large));
+        for (; admitted < 100; admitted++) {
+          validate(put(`key${admitted}`, large));
+          apply(put(`key${admitted}`, large));
         }
         return 'none';
       } catch (error) {
@@ -130,7 +130,7 @@ describe('the quota of the state', () => {
       }
     };
     expect(refusal()).to.match(/delete keys and compact.*--quota-bytes/);
-    expect(letIn).to.be.within(8, 11);
+    expect(admitted).to.be.within(8, 11);
     expect(warnings.join()).to.include('--quota-bytes');
     apply(del('k', 'l'));
     apply(compact(app.store.revision));

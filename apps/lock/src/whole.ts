@@ -5,7 +5,7 @@ import { LOCK, LOCK_BACKUP } from './node-app.js';
 import { clientCommands, newProgram } from './program.js';
 
 /** Creates the program with all its commands. Use it for one command line only. */
-export function wholeProgram(): Command {
+export function fullProgram(): Command {
   return addCommands(newProgram(), [
     serveCommand(LOCK),
     ...clientCommands(),
@@ -15,7 +15,7 @@ export function wholeProgram(): Command {
 }
 
 /** Runs this process's command line, which may name any command. */
-export async function runWhole(): Promise<void> {
+export async function runFull(): Promise<void> {
   exitOnOutputError();
-  await wholeProgram().parseAsync();
+  await fullProgram().parseAsync();
 }

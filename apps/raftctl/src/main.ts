@@ -1,4 +1,4 @@
 #!/usr/bin/env node
-import { runWhole } from './whole.js';
+import { runFull } from './whole.js';
 
-await runWhole();
+await runFull();

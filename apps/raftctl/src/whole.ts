@@ -3,7 +3,7 @@ import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli-k
 import { run } from './run.js';
 
 /** Runs the command line with all commands loaded. */
-export async function runWhole(): Promise<void> {
+export async function runFull(): Promise<void> {
   exitOnOutputError();
   process.exitCode = await run(process.argv.slice(2), { terminal: processTerminal, connect: connectionOf });
 }

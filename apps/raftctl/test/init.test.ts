@@ -127,11 +127,11 @@ describe('raftctl init', () => {
   it('names a member that does not run, and waits for it', async () => {
     await startAll('n1', 'n2');
     const terminal = testTerminal();
-    const said = cluster.ctl(['init'], terminal);
+    const running = cluster.ctl(['init'], terminal);
     await until('it says why it waits', () => terminal.err.some((line) => line.includes('n1 cannot ask n3')));
     expect(cluster.nodes.size).to.equal(0);
     await start('n3');
-    expect(await said).to.include({ code: 0 });
+    expect(await running).to.include({ code: 0 });
   });
 
   it('creates nothing at a node with an empty directory if another endpoint has a cluster', async () => {

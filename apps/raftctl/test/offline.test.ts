@@ -140,11 +140,11 @@ for (const storage of STORAGE_NAMES)
         const snapshots = path.join(directory, 'snapshots');
         for (const name of await readdir(snapshots, { recursive: true }))
           if (/\d+-\d+-/.test(path.basename(name))) await rm(path.join(snapshots, name));
-        const said = await ctl('log', 'verify', directory);
-        expect(said.code).to.equal(1);
-        expect(said.out).to.match(damage.changed);
-        expect(said.out.match(/wrong: group main: \d+: entry \d+ fails its checksum/g)).to.have.length(2);
-        expect(said.out).to.match(/wrong: group main: the snapshot at \d+ cannot be read/);
+        const result = await ctl('log', 'verify', directory);
+        expect(result.code).to.equal(1);
+        expect(result.out).to.match(damage.changed);
+        expect(result.out.match(/wrong: group main: \d+: entry \d+ fails its checksum/g)).to.have.length(2);
+        expect(result.out).to.match(/wrong: group main: the snapshot at \d+ cannot be read/);
         const dumped = await dump('n1', '--payload');
         expect(dumped.filter(({ ok }) => !ok)).to.have.length(2);
       });
@@ -179,12 +179,12 @@ for (const storage of STORAGE_NAMES)
         const noop = await ctl('log', 'skip', cluster.directory('n1'), '2', '--yes');
         expect(noop.code).to.equal(2);
         expect(noop.err).to.match(/entry 2 is a no-op: only a command can be skipped/);
-        const asked = testTerminal(['no']);
-        expect(await cluster.ctl(['log', 'skip', cluster.directory('n1'), index], asked)).to.include({
+        const prompting = testTerminal(['no']);
+        expect(await cluster.ctl(['log', 'skip', cluster.directory('n1'), index], prompting)).to.include({
           code: 1,
           out: '',
         });
-        expect(asked.err.join('\n')).to.match(/on EVERY member/);
+        expect(prompting.err.join('\n')).to.match(/on EVERY member/);
         expect((await ctl('log', 'skip', cluster.directory('n1'), index)).err).to.match(/confirmed.*--yes/);
         const before = await dump('n1', '--payload');
 
@@ -294,8 +294,8 @@ for (const storage of STORAGE_NAMES)
           });
         let interruptions = 0;
         try {
-          for (let said = await skip(leader); said.code !== 0; said = await skip(leader)) {
-            expect(said.err).to.include('interrupted');
+          for (let result = await skip(leader); result.code !== 0; result = await skip(leader)) {
+            expect(result.err).to.include('interrupted');
             expect((await dump(leader, '--payload')).find((each) => each.index === index)?.payload).to.equal('one');
             interruptions++;
             hasChanged = false;
@@ -347,7 +347,7 @@ for (const storage of STORAGE_NAMES)
         const command = (await dump('n1')).find(({ kind }) => kind === 'command');
         const file = path.join(folder, 'backup');
         await writeFile(file, 'something else');
-        const said = await ctl(
+        const result = await ctl(
           'log',
           'skip',
           cluster.directory('n1'),
@@ -356,8 +356,8 @@ for (const storage of STORAGE_NAMES)
           '--backup',
           file,
         );
-        expect(said.code).to.equal(1);
-        expect(said.err).to.match(/cannot be written, so nothing was changed/);
+        expect(result.code).to.equal(1);
+        expect(result.err).to.match(/cannot be written, so nothing was changed/);
         expect((await dump('n1')).find(({ index }) => index === command?.index)?.kind).to.equal('command');
         expect(await readFile(file, 'utf8')).to.equal('something else');
       });
@@ -419,8 +419,8 @@ for (const storage of STORAGE_NAMES)
           .and.to.match(/is LOST/)
           .and.to.match(/BECOMES committed/)
           .and.to.match(/--yes-i-know/);
-        const asked = testTerminal(['yes']);
-        expect((await cluster.ctl(recoverArgs('n1'), asked)).code).to.equal(1);
+        const prompting = testTerminal(['yes']);
+        expect((await cluster.ctl(recoverArgs('n1'), prompting)).code).to.equal(1);
         expect(await readdir(folder)).to.have.members(['n1', 'n2', 'n3']);
         const agreed = testTerminal(['lose data']);
         expect((await cluster.ctl(recoverArgs('n1'), agreed)).code).to.equal(0);
@@ -444,8 +444,8 @@ for (const storage of STORAGE_NAMES)
         expect(recovered.groups[0]?.lastIndex).to.equal(old.groups[0]?.lastIndex);
         expect(await readFile(path.join(cluster.directory('n2'), storeFile), 'utf8')).to.equal(untouched);
         expect(await readdir(folder)).to.have.members(['n1', 'n2', 'n3', 'recovered']);
-        const said = await ctl('log', 'verify', path.join(folder, 'recovered'));
-        expect(said.code, said.out).to.equal(0);
+        const result = await ctl('log', 'verify', path.join(folder, 'recovered'));
+        expect(result.code, result.out).to.equal(0);
 
         const node = await cluster.resume('n2', recovered.cluster, path.join(folder, 'recovered'));
         cluster.pointTo('n2');

@@ -149,9 +149,9 @@ describe('commands against a cluster', function () {
         [['--watch', '--interval', '5'], /the interval must be from 100 to 3600000 milliseconds/, 2],
         [['--watch', '--count', '0'], /count must be above 0/, 2],
       ] as const) {
-        const said = await cluster.ctl(['metrics', ...args]);
-        expect([said.code, said.out], `${args.join(' ')}: ${said.err}`).to.deep.equal([code, '']);
-        expect(said.err).to.match(why);
+        const result = await cluster.ctl(['metrics', ...args]);
+        expect([result.code, result.out], `${args.join(' ')}: ${result.err}`).to.deep.equal([code, '']);
+        expect(result.err).to.match(why);
       }
     });
 
@@ -183,8 +183,8 @@ describe('commands against a cluster', function () {
       const left = cluster.ctl([...options, '--node', gone], other);
       await until('it has begun', () => other.out.length > 0);
       await cluster.stop(gone);
-      const said = await left;
-      expect([said.code, said.err.split('\n').length]).to.deep.equal([1, 1]);
+      const result = await left;
+      expect([result.code, result.err.split('\n').length]).to.deep.equal([1, 1]);
     });
 
     it('reports that no node responds', async () => {
@@ -607,9 +607,9 @@ describe('commands against a cluster', function () {
       [['compaction.entries=5', '--all', '--expected', '1'], /--expected is for settings of the group/, 2],
       [['group.leases=false', '--expected', '1'], /the configuration is that of index/, 1],
     ] as const) {
-      const said = await cluster.ctl(['tune', ...args]);
-      expect(said.code, `${args.join(' ')}: ${said.err}`).to.equal(code);
-      expect(said.err).to.match(why);
+      const result = await cluster.ctl(['tune', ...args]);
+      expect(result.code, `${args.join(' ')}: ${result.err}`).to.equal(code);
+      expect(result.err).to.match(why);
     }
     await succeeds('tune', 'group.leases=false');
   });
@@ -632,9 +632,9 @@ describe('commands against a cluster', function () {
     cluster = await TestCluster.start('next', 3, undefined, { build: { min: 1, max: 2 } });
     await until('all are met', async () => (await members()).members.every(({ store }) => store !== undefined));
     expect(await succeeds('cluster-version', 'show')).to.match(/has version 1; every member supports 2/);
-    const asked = testTerminal(['n']);
-    const { code } = await cluster.ctl(['cluster-version', 'raise'], asked);
-    expect([code, asked.asked.length, (await cluster.leader()).clusterVersion]).to.deep.equal([1, 1, 1]);
+    const prompting = testTerminal(['n']);
+    const { code } = await cluster.ctl(['cluster-version', 'raise'], prompting);
+    expect([code, prompting.asked.length, (await cluster.leader()).clusterVersion]).to.deep.equal([1, 1, 1]);
     const raised = await cluster.json<{ clusterVersion: number; index: number }>(['cluster-version', 'raise', '--yes']);
     expect(raised.clusterVersion).to.equal(2);
     const { clusterVersion, membership } = await cluster.leader();

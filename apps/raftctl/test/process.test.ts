@@ -95,9 +95,9 @@ describe('the process raftctl', function () {
   });
 
   it('exits with 1 on failure and 2 on wrong usage, with a one-line reason', async () => {
-    const nobody = await raftctl({}, '--endpoints', 'ws://127.0.0.1:1', 'info');
-    expect(nobody.code).to.equal(1);
-    expect(nobody.err).to.match(/^raftctl: no node responds: [^\n]*\n$/);
+    const unreachable = await raftctl({}, '--endpoints', 'ws://127.0.0.1:1', 'info');
+    expect(unreachable.code).to.equal(1);
+    expect(unreachable.err).to.match(/^raftctl: no node responds: [^\n]*\n$/);
     const json = await raftctl({}, '--endpoints', 'ws://127.0.0.1:1', 'info', '--json');
     expect(JSON.parse(json.err)).to.have.nested.property('error.code', 'UNAVAILABLE');
     for (const args of [['dance'], ['add', 'n2'], ['add', '../n2', 'x'], ['--timeout', '0', 'info']]) {

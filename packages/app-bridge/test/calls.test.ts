@@ -10,10 +10,10 @@ import { failed, FakeApp, frame, indexesOf, payloadsOf, responses } from './supp
 const QUICK = { timings: { responseTimeout: 200 } };
 const commands = (count: number) => Array.from({ length: count }, (_, i) => command(i + 1));
 
-async function lostBy(pair: Pair, reason: string, says: string): Promise<void> {
+async function lostBy(pair: Pair, reason: string, expectedText: string): Promise<void> {
   const error: AppLostError = await pair.app.ended;
   expect([error.reason, error.code, error.retryable]).to.deep.equal([reason, 'UNAVAILABLE', true]);
-  expect(error.message).to.include(says);
+  expect(error.message).to.include(expectedText);
   expect(pair.app.lost).to.equal(error);
 }
 
@@ -134,30 +134,30 @@ describe('query', () => {
 
   it('may run concurrently, and complete in any order', async () => {
     await using pair = await Pair.open();
-    const asked = [1, 2, 3].map(async () => pair.app.query(request));
+    const pending = [1, 2, 3].map(async () => pair.app.query(request));
     const frames = [];
-    for (const _ of asked) frames.push(await pair.fake.next(FrameType.query));
+    for (const _ of pending) frames.push(await pair.fake.next(FrameType.query));
     expect(text(frames[0]!.body)).to.equal('how many?');
     for (const { id } of frames.reverse()) pair.fake.send(FrameType.done, id, Buffer.from(`answer ${id}`));
     const ids = frames.map(({ id }) => id).reverse();
-    expect((await Promise.all(asked)).map(text)).to.deep.equal(ids.map((id) => `answer ${id}`));
+    expect((await Promise.all(pending)).map(text)).to.deep.equal(ids.map((id) => `answer ${id}`));
   });
 
   it("fails with the app's error, without affecting other calls", async () => {
     await using pair = await Pair.open();
-    const asked = pair.app.query(request) as Promise<unknown>;
+    const pending = pair.app.query(request) as Promise<unknown>;
     pair.fake.send(FrameType.failed, (await pair.fake.next(FrameType.query)).id, failed('ValueError: 1'));
-    const error = await refusal(asked, 'APP_FAILED');
+    const error = await refusal(pending, 'APP_FAILED');
     expect([error.message, error.outcome]).to.deep.equal(['ValueError: 1', 'not_applied']);
     expect(pair.app.lost).to.equal(undefined);
   });
 
   it('is rejected above the limits, and accepted again below them', async () => {
     await using pair = await Pair.open({ limits: { maxQueries: 2, maxFrameBytes: 1024 } });
-    const asked = [1, 2].map(async () => pair.app.query(request));
+    const pending = [1, 2].map(async () => pair.app.query(request));
     expect(() => pair.app.query(request)).to.throw('2 pending queries');
-    for (const _ of asked) pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.query)).id);
-    await Promise.all(asked);
+    for (const _ of pending) pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.query)).id);
+    await Promise.all(pending);
     const third = pair.app.query(request);
     pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.query)).id);
     await third;
@@ -167,26 +167,26 @@ describe('query', () => {
   it('is rejected if the app does not read', async () => {
     await using pair = await Pair.open({ limits: { maxQueuedBytes: 1024 * 1024 } });
     pair.fake.socket.pause();
-    const asked: Promise<unknown>[] = [];
+    const pending: Promise<unknown>[] = [];
     let refused: unknown;
-    while (refused === undefined && asked.length < 1000)
+    while (refused === undefined && pending.length < 1000)
       try {
-        asked.push(pair.app.query(new Uint8Array(256 * 1024)) as Promise<unknown>);
+        pending.push(pair.app.query(new Uint8Array(256 * 1024)) as Promise<unknown>);
         await new Promise((resolve) => setImmediate(resolve));
       } catch (error) {
         refused = error;
       }
     expect(String(refused)).to.include('does not read its queries');
-    const failures = Promise.all(asked.map((each) => refusal(each, 'UNAVAILABLE')));
+    const failures = Promise.all(pending.map((each) => refusal(each, 'UNAVAILABLE')));
     await pair.bridge.close();
     await failures;
   });
 
   it('times out if the app does not respond, and ignores a late response', async () => {
     await using pair = await Pair.open(QUICK);
-    const asked = pair.app.query(request) as Promise<unknown>;
+    const pending = pair.app.query(request) as Promise<unknown>;
     const { id } = await pair.fake.next(FrameType.query);
-    await refusal(asked, 'DEADLINE_EXCEEDED');
+    await refusal(pending, 'DEADLINE_EXCEEDED');
     expect((await pair.fake.next(FrameType.cancel)).id).to.equal(id);
     pair.fake.send(FrameType.done, id);
     const next = pair.app.query(request);
@@ -214,9 +214,9 @@ describe('capabilities', () => {
   it('a snapshot request is reported once', async () => {
     await using pair = await Pair.open();
     pair.fake.send(FrameType.wantSnapshot, 0);
-    const asked = pair.app.query(new Uint8Array(0));
+    const pending = pair.app.query(new Uint8Array(0));
     pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.query)).id);
-    await asked;
+    await pending;
     expect([pair.app.wantsSnapshot!(), pair.app.wantsSnapshot!()]).to.deep.equal([true, false]);
   });
 });
@@ -243,14 +243,14 @@ describe('an app that violates the protocol is lost, and receives the reason:', 
     'an index above 2^53 - 1': [(id) => frame(FrameType.failed, id, Buffer.alloc(8, 255)), '2^53'],
     'a snapshot request with a body': [() => frame(FrameType.wantSnapshot, 0, Buffer.alloc(1)), 'no body'],
   };
-  for (const [what, [bytes, says]] of Object.entries(cases))
+  for (const [what, [bytes, expectedText]] of Object.entries(cases))
     it(what, async () => {
       await using pair = await Pair.open();
       const applied = refusal(pair.app.apply([command(1)]) as Promise<unknown>, 'UNAVAILABLE');
       pair.fake.socket.write(bytes((await pair.fake.next(FrameType.apply)).id));
-      await lostBy(pair, 'protocol', says);
+      await lostBy(pair, 'protocol', expectedText);
       await applied;
-      expect(text((await pair.fake.next(FrameType.refused)).body)).to.include(says);
+      expect(text((await pair.fake.next(FrameType.refused)).body)).to.include(expectedText);
       await pair.fake.closed();
     });
 
@@ -265,7 +265,7 @@ describe('an app that violates the protocol is lost, and receives the reason:', 
 describe('an app that hangs is lost:', () => {
   it('while idle', async () => {
     await using pair = await Pair.open(QUICK);
-    pair.fake.answersPings = false;
+    pair.fake.respondsToPings = false;
     await lostBy(pair, 'silent', '200 ms');
     await pair.fake.closed();
   });
@@ -273,14 +273,14 @@ describe('an app that hangs is lost:', () => {
   it('in the middle of a batch', async () => {
     await using pair = await Pair.open(QUICK);
     const applied = refusal(pair.app.apply([command(1)]) as Promise<unknown>, 'UNAVAILABLE');
-    pair.fake.answersPings = false;
+    pair.fake.respondsToPings = false;
     await lostBy(pair, 'silent', '200 ms');
     await applied;
   });
 
   it('but one that is only slow is not', async () => {
     await using pair = await Pair.open({ timings: { responseTimeout: 1000 } });
-    pair.fake.answersPings = false;
+    pair.fake.respondsToPings = false;
     for (let i = 1; i <= 3; i++) {
       const applied = pair.app.apply([command(i)]);
       const { id, ...rest } = await pair.fake.next(FrameType.apply);

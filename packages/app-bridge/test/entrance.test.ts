@@ -23,16 +23,16 @@ describe('the handshake of a bridge', () => {
 
   afterEach(() => bridge.close());
 
-  async function refusedWith(parts: HelloParts | Uint8Array, code: number, says: string): Promise<void> {
+  async function refusedWith(parts: HelloParts | Uint8Array, code: number, expectedText: string): Promise<void> {
     const app = await FakeApp.open(bridge.address);
     if (parts instanceof Uint8Array) app.socket.write(parts);
     else app.send(FrameType.hello, 0, hello(parts));
     const { id, body } = await app.next(FrameType.refused);
     expect(id).to.equal(0);
     expect(Buffer.from(body).readUInt16BE()).to.equal(code);
-    expect(Buffer.from(body).toString('utf8', 2)).to.include(says);
+    expect(Buffer.from(body).toString('utf8', 2)).to.include(expectedText);
     await app.closed();
-    expect(refused.pop()).to.include(says);
+    expect(refused.pop()).to.include(expectedText);
   }
 
   it('accepts an app with a supported version', async () => {
@@ -107,21 +107,21 @@ describe('the handshake of a bridge', () => {
 
   it('allows at most sixteen unauthenticated connections', async () => {
     await open();
-    const strangers = await Promise.all(Array.from({ length: 16 }, () => FakeApp.open(bridge.address)));
+    const silentClients = await Promise.all(Array.from({ length: 16 }, () => FakeApp.open(bridge.address)));
     const one = await FakeApp.open(bridge.address);
     await one.closed();
-    expect(strangers.every(({ isClosed }) => !isClosed)).to.equal(true);
-    const [stranger] = strangers;
-    stranger!.send(FrameType.hello, 0, hello());
-    await stranger!.next(FrameType.welcome);
+    expect(silentClients.every(({ isClosed }) => !isClosed)).to.equal(true);
+    const [silentClient] = silentClients;
+    silentClient!.send(FrameType.hello, 0, hello());
+    await silentClient!.next(FrameType.welcome);
   });
 
   it('accepts nothing after close, and fails a pending attach', async () => {
     await open();
     const attach = bridge.attach();
-    const stranger = await FakeApp.open(bridge.address);
+    const silentClient = await FakeApp.open(bridge.address);
     const failed = refusal(attach, 'CLOSED');
-    await Promise.all([failed, bridge.close(), stranger.closed()]);
+    await Promise.all([failed, bridge.close(), silentClient.closed()]);
     await refusal(bridge.attach(), 'CLOSED');
   });
 

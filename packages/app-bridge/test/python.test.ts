@@ -21,11 +21,11 @@ interface Add {
   readonly name: string;
   readonly add: number;
 }
-interface Ask {
+interface CounterRequest {
   readonly name: string;
 }
-const codec = jsonCodec<Add, number, Ask, number>();
-type Counters = RaftNode<Add, number, Ask, number>;
+const codec = jsonCodec<Add, number, CounterRequest, number>();
+type Counters = RaftNode<Add, number, CounterRequest, number>;
 
 /** The interval for retrying unapplied calls and polling conditions, in milliseconds. */
 const PAUSE = 10;
@@ -37,8 +37,8 @@ class Member {
   readonly id: string;
   readonly bridge: AppBridge;
   pid = 0;
-  app: BridgedApp<Add, number, Ask, number> | undefined;
-  kept: KeptNode<Counters, Add, number, Ask, number> | undefined;
+  app: BridgedApp<Add, number, CounterRequest, number> | undefined;
+  kept: KeptNode<Counters, Add, number, CounterRequest, number> | undefined;
   /** The member's events, for failure messages. */
   readonly history: string[] = [];
 
@@ -47,7 +47,7 @@ class Member {
     this.bridge = bridge;
     bridge.events.on('connected', ({ pid }) => (this.pid = pid!));
     bridge.events.on('lost', ({ error }) => {
-      this.tell(error.message);
+      this.record(error.message);
     });
   }
 
@@ -55,20 +55,20 @@ class Member {
     return this.kept?.node;
   }
 
-  keep(kept: KeptNode<Counters, Add, number, Ask, number>): void {
+  keep(kept: KeptNode<Counters, Add, number, CounterRequest, number>): void {
     this.kept = kept;
     kept.events.on('restarting', () => {
-      this.tell('restarting');
+      this.record('restarting');
     });
     kept.events.on('startFailed', ({ error, delay }) => {
-      this.tell(`${String(error)}, again in ${delay} ms`);
+      this.record(`${String(error)}, again in ${delay} ms`);
     });
     kept.events.on('restarted', () => {
-      this.tell('restarted');
+      this.record('restarted');
     });
   }
 
-  tell(what: string): void {
+  record(what: string): void {
     this.history.push(`${Math.round(performance.now())} ${what}`);
   }
 
@@ -108,7 +108,7 @@ describe('an app in Python', function () {
   }
 
   const add = (index: number, name: string, by = 1) => command(index, JSON.stringify({ name, add: by }));
-  const ask = (app: BridgedApp, name: string) =>
+  const query = (app: BridgedApp, name: string) =>
     Promise.resolve(app.query(Buffer.from(JSON.stringify({ name })))).then(text);
 
   it('implements the app interface', async () => {
@@ -117,7 +117,7 @@ describe('an app in Python', function () {
     await app.install(undefined);
     const batch = Array.from({ length: 3000 }, (_, i) => add(i + 1, `name ${i % 700} ${'x'.repeat(50)}`));
     expect((await app.apply(batch)).map(text).slice(-2)).to.deep.equal(['5', '5']);
-    expect(await ask(app, `name 1 ${'x'.repeat(50)}`)).to.equal('5');
+    expect(await query(app, `name 1 ${'x'.repeat(50)}`)).to.equal('5');
     await refusal(app.query(Buffer.from('no JSON')) as Promise<unknown>, 'APP_FAILED');
 
     // A point-in-time view excludes later commands. `snapshot` and `fold` produce the same bytes.
@@ -167,7 +167,7 @@ describe('an app in Python', function () {
 
     await refusal(app.install(stored(() => pieces('no JSON'))) as Promise<void>, 'APP_FAILED');
     await app.install(undefined);
-    expect(await ask(app, 'later')).to.equal('0');
+    expect(await query(app, 'later')).to.equal('0');
     const failed = app.apply([add(1, 'a'), add(2, 'a'), command(3, '{}'), add(4, 'a')]) as Promise<unknown>;
     expect(ofClass(await refusal(failed, 'APP_FAILED'), AppFailedError).index).to.equal(3);
     expect(app.lost).to.equal(undefined);

@@ -24,9 +24,9 @@ async function take(fake: FakeApp, id: number): Promise<string> {
 
 /** Waits until the app has received everything that was sent so far. */
 async function settled(pair: Pair): Promise<void> {
-  const asked = pair.app.digest!();
+  const pending = pair.app.digest!();
   pair.fake.send(FrameType.done, (await pair.fake.next(FrameType.digest)).id);
-  await asked;
+  await pending;
 }
 
 describe('install', () => {
@@ -110,36 +110,36 @@ describe('install', () => {
 
   it('fails if the app rejects it, and closes the source', async () => {
     await using pair = await Pair.open(SMALL);
-    let isPutAway = false;
+    let isReleased = false;
     const source = stored(async function* () {
       try {
         for (;;) yield new Uint8Array(1000);
       } finally {
-        isPutAway = true;
+        isReleased = true;
       }
     });
     const installed = pair.app.install(source) as Promise<void>;
     const { id } = await pair.fake.next(FrameType.install);
     pair.fake.send(FrameType.failed, id, failed('MemoryError: '));
     await refusal(installed, 'APP_FAILED');
-    expect(isPutAway).to.equal(true);
+    expect(isReleased).to.equal(true);
   });
 
   it('fails if the app dies during it, and closes the source', async () => {
     await using pair = await Pair.open(SMALL);
-    let isPutAway = false;
+    let isReleased = false;
     const source = stored(async function* () {
       try {
         for (;;) yield new Uint8Array(1000);
       } finally {
-        isPutAway = true;
+        isReleased = true;
       }
     });
     const installed = pair.app.install(source) as Promise<void>;
     await pair.fake.next(FrameType.data);
     pair.fake.die();
     await refusal(installed, 'UNAVAILABLE');
-    expect(isPutAway).to.equal(true);
+    expect(isReleased).to.equal(true);
   });
 
   it('does not complete before everything is sent, even if the app says so', async () => {
@@ -300,11 +300,11 @@ describe('fold', () => {
 
   it('begins with the commands if there is no old snapshot, and sends them with flow control', async () => {
     await using pair = await Pair.open({ limits: { maxFrameBytes: 1024, windowBytes: 1500 } });
-    let given = 0;
+    let yielded = 0;
     const source = pair.app.fold!(
       undefined,
       (async function* () {
-        for (; given < 10; given++) yield [command(given + 1, 'x'.repeat(900))];
+        for (; yielded < 10; yielded++) yield [command(yielded + 1, 'x'.repeat(900))];
       })(),
     );
     const read = collect(source.read());
@@ -313,7 +313,7 @@ describe('fold', () => {
     const arrived = (): number => pair.fake.frames.filter(({ type }) => type === FrameType.commands).length;
     await pair.fake.until(() => arrived() === 2);
     for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
-    expect([arrived(), given]).to.deep.equal([2, 2]);
+    expect([arrived(), yielded]).to.deep.equal([2, 2]);
     for (let i = 0; i < 10; i++) {
       const { body: taken } = await pair.fake.next(FrameType.commands);
       pair.fake.send(FrameType.credit, id, credit(taken.length));
@@ -357,13 +357,13 @@ describe('fold', () => {
 
   it('ends if its reader stops, and closes its own sources', async () => {
     await using pair = await Pair.open(SMALL);
-    let isPutAway = false;
+    let isReleased = false;
     const source = pair.app.fold!(
       stored(async function* () {
         try {
           for (;;) yield new Uint8Array(1000);
         } finally {
-          isPutAway = true;
+          isReleased = true;
         }
       }),
       batches(),
@@ -372,7 +372,7 @@ describe('fold', () => {
     await pair.fake.next(FrameType.data);
     source.release!();
     await read;
-    expect(isPutAway).to.equal(true);
+    expect(isReleased).to.equal(true);
     await pair.fake.next(FrameType.cancel);
   });
 

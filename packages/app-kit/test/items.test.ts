@@ -77,13 +77,13 @@ describe('a state as items', () => {
   });
 
   it('consumes items only as pieces are requested', () => {
-    let asked = 0;
+    let calls = 0;
     const items = function* (): Generator<Uint8Array> {
-      for (; asked < 100; asked++) yield new Uint8Array(PIECE_BYTES / 2);
+      for (; calls < 100; calls++) yield new Uint8Array(PIECE_BYTES / 2);
     };
     const pieces = itemPieces(7, items());
     pieces.next();
-    expect(asked).to.be.below(4);
+    expect(calls).to.be.below(4);
   });
 
   it('rejects an item above the size limit', () => {

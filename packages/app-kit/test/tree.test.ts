@@ -29,12 +29,12 @@ describe('the tree', () => {
   it('counts the keys below a key', () => {
     const keys = fc.uniqueArray(fc.nat(400), { maxLength: 300, size: 'max' });
     fc.assert(
-      fc.property(keys, fc.uniqueArray(fc.nat(400), { maxLength: 100 }), fc.nat(401), (added, removed, asked) => {
+      fc.property(keys, fc.uniqueArray(fc.nat(400), { maxLength: 100 }), fc.nat(401), (added, removed, probe) => {
         const tree = newTree<number, number>((a, b) => a - b);
         for (const key of added) tree.set(key, key);
         for (const key of removed) tree.delete(key);
         const left = added.filter((key) => !removed.includes(key));
-        expect(rank(tree, asked, (a, b) => a - b)).to.equal(left.filter((key) => key < asked).length);
+        expect(rank(tree, probe, (a, b) => a - b)).to.equal(left.filter((key) => key < probe).length);
       }),
     );
   });

@@ -78,7 +78,7 @@ describe('completion', function () {
   it('in bash', function () {
     if (!has('bash')) return this.skip();
     // Splits words as readline does, and calls the function as it would.
-    const ask = `
+    const driver = `
       source ./tool.bash
       COMP_WORDS=()
       rest=$1 word=''
@@ -95,7 +95,7 @@ describe('completion', function () {
       _tool_complete
       printf '%s\\n' "\${COMPREPLY[@]}"`;
     const offered = (line: string): string[] =>
-      execFileSync('bash', ['--norc', '-c', ask, 'bash', line], { cwd: folder, env: env(), encoding: 'utf8' })
+      execFileSync('bash', ['--norc', '-c', driver, 'bash', line], { cwd: folder, env: env(), encoding: 'utf8' })
         .split('\n')
         .filter((one) => one !== '');
     for (const [line, expected] of CASES) expect(offered(line), line).to.have.members([...expected]);
@@ -107,7 +107,7 @@ describe('completion', function () {
     if (!has('zsh')) return this.skip();
     // Types each line into a separate terminal at its prompt, and captures the completions on their way to the line
     // editor.
-    const ask = `
+    const driver = `
       zmodload zsh/zpty
       zpty shell 'zsh -f -i'
       zpty -w shell "PROMPT='<NE''XT>'; cd \${(q)PWD}; autoload -Uz compinit && compinit -u -D; source ./tool.zsh"
@@ -124,8 +124,12 @@ describe('completion', function () {
       zpty -d shell`;
     const cases = [...CASES, ['tool get --level=lo', ['local']] as const];
     const lines = cases.map(([line]) => line);
-    const said = execFileSync('zsh', ['-f', '-c', ask, 'zsh', ...lines], { cwd: folder, env: env(), encoding: 'utf8' });
-    const offered = new Map(said.split('\n').map((one) => [one.slice(0, one.indexOf(': ')), one] as const));
+    const output = execFileSync('zsh', ['-f', '-c', driver, 'zsh', ...lines], {
+      cwd: folder,
+      env: env(),
+      encoding: 'utf8',
+    });
+    const offered = new Map(output.split('\n').map((one) => [one.slice(0, one.indexOf(': ')), one] as const));
     for (const [line, expected] of cases) {
       // File names are escaped for the shell.
       const found = offered

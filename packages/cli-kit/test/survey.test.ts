@@ -76,7 +76,11 @@ describe('a status survey', () => {
     const nodes = client(ALL);
     const { answers, best } = await survey(nodes, ['ws://n2:1', 'ws://n2:1']);
     expect(nodes.asked).to.have.members(['ws://n1:1', 'ws://n2:1', 'ws://n3:1']);
-    expect(answers.map((answer) => ('status' in answer ? answer.status.id : '?'))).to.deep.equal(['n2', 'n1', 'n3']);
+    expect(answers.map((response) => ('status' in response ? response.status.id : '?'))).to.deep.equal([
+      'n2',
+      'n1',
+      'n3',
+    ]);
     expect(best?.id).to.equal('n1');
     expect(isHealthy(answers)).to.equal(true);
   });
@@ -90,7 +94,7 @@ describe('a status survey', () => {
   it('reports unreachable nodes, by id if it is known', async () => {
     const nodes = client({ 'ws://n1:1': ALL['ws://n1:1'] });
     const { answers } = await survey(nodes, ['ws://n2:1', 'ws://nowhere:1', 'ws://n1:1']);
-    const errors = answers.flatMap((answer) => ('error' in answer ? [[answer.id, answer.endpoint]] : []));
+    const errors = answers.flatMap((response) => ('error' in response ? [[response.id, response.endpoint]] : []));
     expect(errors).to.deep.equal([
       ['n2', 'ws://n2:1'],
       [undefined, 'ws://nowhere:1'],

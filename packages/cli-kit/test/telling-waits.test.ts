@@ -17,13 +17,13 @@ describe('a command that reports why it is waiting', function () {
       },
     };
     const endpoints = Array.from({ length: 20 }, (_, i) => `mem:n${i}`);
-    let tell: (line: string) => void = () => undefined;
-    const told = new Promise<string>((resolve) => {
-      tell = resolve;
+    let report: (line: string) => void = () => undefined;
+    const reported = new Promise<string>((resolve) => {
+      report = resolve;
     });
     process.on('warning', onWarning);
     try {
-      expect(await withWaitReports(client, endpoints, tell, () => told)).to.include('no node responds');
+      expect(await withWaitReports(client, endpoints, report, () => reported)).to.include('no node responds');
       // Node.js emits a warning in the next tick.
       await new Promise(setImmediate);
     } finally {

@@ -53,7 +53,10 @@ describe('a text file', () => {
     const pem = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
     expect(readPemFile(await save(pem.replaceAll(/^(?=.)/gm, '  ')))).to.equal(pem);
     const der = await save('0\u0001');
-    expect(() => readPemFile(der, 'tlsCert')).to.throw(InvalidArgumentError, /tlsCert cannot be used: .* not a PEM file/);
+    expect(() => readPemFile(der, 'tlsCert')).to.throw(
+      InvalidArgumentError,
+      /tlsCert cannot be used: .* not a PEM file/,
+    );
   });
 
   it('yields one token, ignoring whitespace and comments', async () => {

@@ -49,7 +49,7 @@ beforeEach(() => {
 });
 afterEach(() => client.close());
 
-const asked = () => plainCopy(store.asked.map(({ request }) => request));
+const requests = () => plainCopy(store.calls.map(({ request }) => request));
 async function failure(promise: Promise<unknown>): Promise<unknown> {
   try {
     await promise;
@@ -61,20 +61,20 @@ async function failure(promise: Promise<unknown>): Promise<unknown> {
 
 describe('the key-value client', () => {
   it('puts, with texts as UTF-8 and bytes as they are', async () => {
-    store.answer = () => ({ revision: 9, result: { type: 'put', prevKv: kv('schlüssel', 'old') } });
+    store.respond = () => ({ revision: 9, result: { type: 'put', prevKv: kv('schlüssel', 'old') } });
     expect(await client.put('schlüssel', bytes('new'), { prevKv: true })).to.deep.equal({
       revision: 9,
       prevKv: kv('schlüssel', 'old'),
     });
     await client.put(Uint8Array.of(0, 255), '');
-    expect(asked()).to.deep.equal([
+    expect(requests()).to.deep.equal([
       { type: 'put', key: bytes('schlüssel'), value: bytes('new'), prevKv: true },
       { type: 'put', key: Uint8Array.of(0, 255), value: NONE, prevKv: false },
     ]);
   });
 
   it('gets a key, or nothing, now or as of a revision', async () => {
-    store.answer = ({ request }) => ({
+    store.respond = ({ request }) => ({
       result: {
         type: 'range',
         kvs: request.type === 'range' && request.revision === 4 ? [kv('a')] : [],
@@ -84,14 +84,14 @@ describe('the key-value client', () => {
     });
     expect(await client.get('a', { revision: 4, level: 'local' })).to.deep.equal(kv('a'));
     expect(await client.get('a')).to.equal(undefined);
-    expect(store.asked.map(({ level }) => level?.type)).to.deep.equal(['local', 'linearizable']);
+    expect(store.calls.map(({ level }) => level?.type)).to.deep.equal(['local', 'linearizable']);
   });
 
   it('deletes a key, or a range', async () => {
-    store.answer = () => ({ revision: 9, result: { type: 'deleteRange', deleted: 1, prevKvs: [] } });
+    store.respond = () => ({ revision: 9, result: { type: 'deleteRange', deleted: 1, prevKvs: [] } });
     expect(await client.delete('a')).to.deep.equal({ revision: 9, deleted: true });
     expect(await client.deleteRange({ prefix: 'a/' })).to.deep.equal({ revision: 9, deleted: 1 });
-    expect(asked()).to.deep.equal([
+    expect(requests()).to.deep.equal([
       { type: 'deleteRange', key: bytes('a'), rangeEnd: NONE, prevKv: false },
       { type: 'deleteRange', key: bytes('a/'), rangeEnd: bytes('a0'), prevKv: false },
     ]);
@@ -99,7 +99,7 @@ describe('the key-value client', () => {
 
   it('pages through a range at the revision of the first page, each page starting after the last key', async () => {
     const pages = [['a', 'b'], ['b\0', 'c'], ['d']];
-    store.answer = () => {
+    store.respond = () => {
       const page = pages.shift() ?? [];
       return {
         revision: 20 + pages.length,
@@ -110,7 +110,7 @@ describe('the key-value client', () => {
     for await (const { key } of client.range({ from: 'a', to: 'e' }, { limit: 50, keysOnly: true })) keys.push(key);
     expect(keys).to.deep.equal(['a', 'b', 'b\0', 'c', 'd'].map(bytes));
     const common = { type: 'range', rangeEnd: bytes('e'), keysOnly: true, countOnly: false };
-    expect(asked()).to.deep.equal([
+    expect(requests()).to.deep.equal([
       { ...common, key: bytes('a'), limit: 50, revision: 0 },
       { ...common, key: bytes('b\0'), limit: 48, revision: 22 },
       { ...common, key: bytes('c\0'), limit: 46, revision: 22 },
@@ -118,7 +118,7 @@ describe('the key-value client', () => {
   });
 
   it('stops requesting pages when the limit is reached, or the reader stops', async () => {
-    store.answer = () => ({ result: { type: 'range', kvs: [kv('a'), kv('b')], more: true, count: 9 } });
+    store.respond = () => ({ result: { type: 'range', kvs: [kv('a'), kv('b')], more: true, count: 9 } });
     const keys = [];
     for await (const { key } of client.range('all', { limit: 2 })) keys.push(key);
     for await (const { key } of client.range('all')) {
@@ -126,16 +126,16 @@ describe('the key-value client', () => {
       break;
     }
     expect(keys).to.have.lengthOf(3);
-    expect(store.asked).to.have.lengthOf(2);
+    expect(store.calls).to.have.lengthOf(2);
   });
 
   it("reads later pages locally only from nodes that have applied the first page's index", async () => {
-    store.answer = () => ({
-      index: 70 + store.asked.length,
-      result: { type: 'range', kvs: [kv('a')], more: store.asked.length < 3, count: 9 },
+    store.respond = () => ({
+      index: 70 + store.calls.length,
+      result: { type: 'range', kvs: [kv('a')], more: store.calls.length < 3, count: 9 },
     });
     for await (const _ of client.range('all', { level: 'local' }));
-    expect(store.asked.map(({ level }) => level)).to.deep.equal([
+    expect(store.calls.map(({ level }) => level)).to.deep.equal([
       { type: 'local', minIndex: 0 },
       { type: 'local', minIndex: 71 },
       { type: 'local', minIndex: 72 },
@@ -143,7 +143,7 @@ describe('the key-value client', () => {
   });
 
   it('compares and swaps', async () => {
-    store.answer = ({ request }) => {
+    store.respond = ({ request }) => {
       const target = request.type === 'txn' ? request.compare[0]?.target : undefined;
       const results = target?.field === 'version' ? [{ type: 'put' as const, prevKv: undefined }] : [found];
       return { revision: 9, result: { type: 'txn', succeeded: target?.field === 'version', results } };
@@ -153,7 +153,7 @@ describe('the key-value client', () => {
     const miss = { swapped: false, revision: 9, current: kv('k', 'other') };
     expect(await client.cas('k', { value: 'x' }, 'v')).to.deep.equal(miss);
     expect(await client.cas('k', { modRevision: 4 }, 'v')).to.deep.equal(miss);
-    const compared = store.asked.map(({ request }) => request.type === 'txn' && plainCopy(request.compare[0]));
+    const compared = store.calls.map(({ request }) => request.type === 'txn' && plainCopy(request.compare[0]));
     expect(compared).to.deep.equal([
       { key: bytes('k'), rangeEnd: NONE, relation: '=', target: { field: 'version', number: 0 } },
       { key: bytes('k'), rangeEnd: NONE, relation: '=', target: { field: 'value', value: bytes('x') } },
@@ -162,7 +162,7 @@ describe('the key-value client', () => {
   });
 
   it('does transactions of comparisons and operations', async () => {
-    store.answer = () => ({
+    store.respond = () => ({
       revision: 9,
       result: { type: 'txn', succeeded: true, results: [{ type: 'put', prevKv: undefined }] },
     });
@@ -173,7 +173,7 @@ describe('the key-value client', () => {
     );
     expect(outcome).to.deep.equal({ succeeded: true, revision: 9, results: [{ type: 'put', prevKv: undefined }] });
     const read = { type: 'range', revision: 0, keysOnly: false, countOnly: false };
-    expect(asked()).to.deep.equal([
+    expect(requests()).to.deep.equal([
       {
         type: 'txn',
         compare: [{ key: bytes('a'), rangeEnd: NONE, relation: '>', target: { field: 'version', number: 1 } }],
@@ -191,7 +191,7 @@ describe('the key-value client', () => {
   });
 
   it('counts, compacts, sets the retention and reports statistics', async () => {
-    store.answer = ({ request }) => {
+    store.respond = ({ request }) => {
       if (request.type === 'range') return { result: { type: 'range', kvs: [], more: false, count: 3 } };
       if (request.type === 'compact' || request.type === 'setRetention') return { result: { type: request.type } };
       const retention = { revisions: 10, bytes: 20 };
@@ -206,11 +206,11 @@ describe('the key-value client', () => {
       retention: { revisions: 10, bytes: 20 },
       leases: 0,
     });
-    expect(store.asked.map(({ request }) => request.type)).to.deep.equal(['range', 'compact', 'setRetention', 'stats']);
+    expect(store.calls.map(({ request }) => request.type)).to.deep.equal(['range', 'compact', 'setRetention', 'stats']);
   });
 
   it('fails with the refusal of the store', async () => {
-    store.answer = () => ({ result: { type: 'failure', code: 'COMPACTED', message: 'revision 3 is compacted' } });
+    store.respond = () => ({ result: { type: 'failure', code: 'COMPACTED', message: 'revision 3 is compacted' } });
     const error = await failure(client.get('a', { revision: 3 }));
     expect(error).to.be.instanceOf(KvsError);
     expect(error).to.include({
@@ -224,7 +224,7 @@ describe('the key-value client', () => {
   it('guards changes, and names both tokens if one is stale', async () => {
     const guard = { name: 'lock', token: 6 };
     const tokens = { token: 6, newest: 7 };
-    store.answer = () => ({ result: { type: 'failure', code: 'STALE_TOKEN', message: 'token 6 is stale', tokens } });
+    store.respond = () => ({ result: { type: 'failure', code: 'STALE_TOKEN', message: 'token 6 is stale', tokens } });
     const calls = [
       () => client.put('a', 'x', { guard }),
       () => client.delete('a', { guard }),
@@ -237,7 +237,7 @@ describe('the key-value client', () => {
       expect(error).to.include(known);
     }
     expect(
-      store.asked.map(({ request }) => request.type === 'guarded' && [request.guard, request.change.type]),
+      store.calls.map(({ request }) => request.type === 'guarded' && [request.guard, request.change.type]),
     ).to.deep.equal([
       [guard, 'put'],
       [guard, 'deleteRange'],
@@ -246,23 +246,23 @@ describe('the key-value client', () => {
   });
 
   it('rejects a response of the wrong type', async () => {
-    store.answer = () => ({ result: { type: 'compact' } });
+    store.respond = () => ({ result: { type: 'compact' } });
     expect(await failure(client.get('a'))).to.be.instanceOf(ProtocolError);
   });
 
   it('rejects invalid numbers before sending', async () => {
     expect(await failure(client.get('a', { revision: -1 }))).to.be.instanceOf(InvalidArgumentError);
     expect(await failure(client.compact(1.5))).to.be.instanceOf(InvalidArgumentError);
-    expect(store.asked).to.deep.equal([]);
+    expect(store.calls).to.deep.equal([]);
   });
 
   it('forwards timeouts, and closes at the end of a block', async () => {
-    store.answer = () => ({ result: { type: 'put', prevKv: undefined } });
+    store.respond = () => ({ result: { type: 'put', prevKv: undefined } });
     {
       await using inner = client;
       await inner.put('a', 'b', { timeout: 321 });
     }
-    expect(store.asked[0]?.timeout).to.be.within(1, 321);
+    expect(store.calls[0]?.timeout).to.be.within(1, 321);
     expect(await failure(client.put('a', 'b'))).to.include({ code: 'CLOSED' });
   });
 });
@@ -337,7 +337,7 @@ describe('a request that exceeds a limit', () => {
     for (const limit of [-1, 0.5, NaN])
       expect(await failure(client.range('all', { limit }).next())).to.be.instanceOf(InvalidArgumentError);
     expect(() => encodeQuery(nested(200))).to.throw(InvalidArgumentError);
-    expect(store.asked).to.deep.equal([]);
+    expect(store.calls).to.deep.equal([]);
   });
 
   it('is also rejected by a server, for clients that do not check', () => {
@@ -354,25 +354,25 @@ describe('pages of the longest keys', () => {
   });
 
   it("continue after such a key, which is no other key's prefix", async () => {
-    store.answer = () => page(longest(98), store.asked.length === 1);
+    store.respond = () => page(longest(98), store.calls.length === 1);
     const keys = [];
     for await (const { key } of client.range('all')) keys.push(key);
     expect(keys).to.have.lengthOf(2);
-    const [, second] = store.asked.map(({ request }) => (request as { key: Uint8Array }).key);
+    const [, second] = store.calls.map(({ request }) => (request as { key: Uint8Array }).key);
     expect(Buffer.from(second!).equals(longest(99))).to.equal(true);
   });
 
   it('end with the largest possible key', async () => {
-    store.answer = () => page(new Uint8Array(MAX_KEY_BYTES).fill(255), true);
+    store.respond = () => page(new Uint8Array(MAX_KEY_BYTES).fill(255), true);
     let keys = 0;
     for await (const _ of client.range('all')) keys++;
-    expect([keys, store.asked.length]).to.deep.equal([1, 1]);
+    expect([keys, store.calls.length]).to.deep.equal([1, 1]);
   });
 });
 
 describe('a store over its quota', () => {
   it('refuses with an error that says what to do', async () => {
-    store.answer = () => {
+    store.respond = () => {
       throw new AppError(QUOTA_EXCEEDED, 'delete keys and compact');
     };
     expect(await failure(client.put('a', 'b')))
@@ -390,14 +390,14 @@ describe('a store over its quota', () => {
 describe('a watch from now on', () => {
   it('starts once the cluster responds, however long that takes', async () => {
     await using hasty = new KvsClient({ transport: store, endpoints: ['a'], timeout: 30 });
-    store.answer = () => {
+    store.respond = () => {
       throw new UnavailableError('no majority', 'not_applied');
     };
     const started = hasty.watch({ key: 'a' }).started();
     // This call began after the watch, so the watch's request has timed out too.
     expect(await failure(hasty.stats())).to.be.instanceOf(DeadlineExceededError);
     const retention = { revisions: 1, bytes: 1 };
-    store.answer = () => ({
+    store.respond = () => ({
       revision: 12,
       result: {
         ...{ type: 'stats', compactRevision: 0, keys: 0, bytes: 0, historyChanges: 0, historyBytes: 0, retention },

@@ -31,7 +31,7 @@ const { message } = fc.letrec<{ message: Uint8Array; field: number[] }>((tie) =>
   ),
 }));
 
-const watchAnswer = fc.tuple(number, fc.array(keyValue, { maxLength: 3 })).map(([revision, kvs]) => {
+const watchResponse = fc.tuple(number, fc.array(keyValue, { maxLength: 3 })).map(([revision, kvs]) => {
   const events = kvs.flatMap((kv) => encodeEvent({ key: kv.key, revision, kv, previous: kv }));
   return encodeWatchResponse([{ ids: [1], revision, events, more: false }], true, false);
 });
@@ -47,7 +47,7 @@ const DECODERS: Record<string, readonly [decode: (bytes: Uint8Array) => unknown,
     fc.array(fc.record({ id: number, left: number, ttl: number })).map(lessor.encodeLeaseTimes),
   ],
   'watch requests': [decodeWatchRequest, message],
-  'watch responses': [(bytes) => new WatchResponseDecoder().decode(bytes), watchAnswer],
+  'watch responses': [(bytes) => new WatchResponseDecoder().decode(bytes), watchResponse],
 };
 
 describe('the parsers of network input', () => {

@@ -17,14 +17,14 @@ describe('routing', () => {
   afterEach(() => client.close());
 
   it('stays with the first group while that serves the keys', async () => {
-    store.answer = () => ({ result: PUT });
+    store.respond = () => ({ result: PUT });
     const response = await client.calls.appendWithGroup(encodeCommand(putKey('a', '1')), {});
     expect(response).to.include({ index: 70, group: 'first' });
     expect(client.calls.hasShards).to.equal(false);
   });
 
   it('reroutes the calls in flight, and sends later calls straight to the shards', async () => {
-    store.answer = () => {
+    store.respond = () => {
       throw new AppError(NOT_HERE, 'the keys have moved');
     };
     const routed: number[][] = [];
@@ -36,12 +36,12 @@ describe('routing', () => {
     expect(client.calls.hasShards).to.equal(true);
     const later = await Promise.all([client.put('c', '1'), client.put('d', '1')]);
     expect(later.map(({ revision }) => revision)).to.eql([9, 9]);
-    expect(store.asked).to.have.length(2);
+    expect(store.calls).to.have.length(2);
     expect(routed).to.eql(['a', 'b', 'c', 'd'].map((key) => [...encodeCommand(putKey(key, '1'))]));
   });
 
   it('lists keys without a shard map while the first shard has them all', async () => {
-    store.answer = ({ request }) => {
+    store.respond = ({ request }) => {
       if (request.type === 'stats') throw new AppError(NOT_ON_SHARDS, 'no common revision');
       return { result: { type: 'range', kvs: [], count: 0, more: false } };
     };

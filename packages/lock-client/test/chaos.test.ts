@@ -18,14 +18,14 @@ function chance(seed: number): (below: number) => number {
 }
 
 interface Try {
-  readonly asked: Settled<Lock>;
+  readonly acquisition: Settled<Lock>;
   readonly controller: AbortController;
 }
 
 /** Checks that each lock that a client considers held is still granted to it by the service. */
 function check({ service }: Fixture, tries: readonly Try[], broken: ReadonlySet<number>, seed: string): void {
-  for (const { asked } of tries) {
-    const lock = asked.value;
+  for (const { acquisition } of tries) {
+    const lock = acquisition.value;
     // A client may learn of a broken hold late.
     if (lock?.isHeld !== true || broken.has(lock.token)) continue;
     const tokens = (service.holds.get(lock.name) ?? []).map(({ token }) => token);
@@ -51,15 +51,15 @@ async function play(seed: number): Promise<{ granted: number; failed: Set<string
       const controller = new AbortController();
       const session = draw(3) === 0 ? undefined : sessions.find(({ isAlive }) => isAlive);
       const wait = draw(2) === 0 ? undefined : draw(1_500);
-      const asked = watch(
+      const acquisition = watch(
         client.acquire(name, {
           signal: controller.signal,
           ...(session === undefined ? undefined : { session }),
           ...(wait === undefined ? undefined : { wait }),
         }),
       );
-      tries.push({ asked, controller });
-    } else if (action <= 5) void tried?.asked.value?.release().catch(() => undefined);
+      tries.push({ acquisition, controller });
+    } else if (action <= 5) void tried?.acquisition.value?.release().catch(() => undefined);
     else if (action === 6) tried?.controller.abort();
     else if (action === 7) service.elect('abc'.charAt(draw(3)));
     else if (action === 8) service.silent.add('abc'.charAt(draw(3)));
@@ -74,13 +74,13 @@ async function play(seed: number): Promise<{ granted: number; failed: Set<string
     await clock.advance(draw(200));
     service.expireSilent();
     check(fixture, tries, broken, `seed ${seed}, step ${step}`);
-    for (const { asked } of tries) {
+    for (const { acquisition: asked } of tries) {
       if (asked.error === undefined) continue;
       expect(asked.error instanceof LockError || asked.error instanceof RaftError, String(asked.error)).to.equal(true);
       failed.add(asked.error.code as string);
     }
-    granted += tries.filter(({ asked }) => asked.value !== undefined).length;
-    tries = tries.filter(({ asked }) => asked.isOpen || asked.value?.isHeld === true);
+    granted += tries.filter(({ acquisition }) => acquisition.value !== undefined).length;
+    tries = tries.filter(({ acquisition }) => acquisition.isOpen || acquisition.value?.isHeld === true);
   }
   // End the faults. Holders release, waiters abort, and nothing may remain.
   service.loses = () => false;
@@ -88,7 +88,7 @@ async function play(seed: number): Promise<{ granted: number; failed: Set<string
   await clock.advance(3_000);
   service.expireSilent();
   check(fixture, tries, new Set(), `seed ${seed}, at the end`);
-  for (const { asked, controller } of tries) {
+  for (const { acquisition: asked, controller } of tries) {
     controller.abort();
     void asked.value?.release().catch(() => undefined);
   }
@@ -97,7 +97,7 @@ async function play(seed: number): Promise<{ granted: number; failed: Set<string
     service.expireSilent();
   }
   expect(
-    tries.filter(({ asked }) => asked.isOpen),
+    tries.filter(({ acquisition }) => acquisition.isOpen),
     `seed ${seed}: open`,
   ).to.have.lengthOf(0);
   expect([...service.holds.keys()], `seed ${seed}: held`).to.deep.equal([]);

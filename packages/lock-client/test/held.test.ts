@@ -30,14 +30,14 @@ describe('a hold', () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
     await clock.advance(1_500);
-    const answered = service.times('KeepAlive').at(-1) ?? 0;
+    const acknowledgedAt = service.times('KeepAlive').at(-1) ?? 0;
     for (const node of ['a', 'b', 'c']) service.silent.add(node);
-    await clock.advance(answered + USED - 1 - clock.now());
+    await clock.advance(acknowledgedAt + USED - 1 - clock.now());
     expect(lock.isHeld).to.equal(true);
     let lostAt: number | undefined;
     lock.signal.addEventListener('abort', () => (lostAt = clock.now()));
     await clock.advance(60_000);
-    expect(lostAt).to.equal(answered + USED);
+    expect(lostAt).to.equal(acknowledgedAt + USED);
     expect(lossOf(lock)).to.include({ code: 'LOCK_LOST', why: 'expired', lock: 'jobs', outcome: 'unknown' });
     expect(lossOf(lock)?.cause).to.be.instanceOf(Error);
     expect(() => lock.token).to.throw(LockLostError);
@@ -46,15 +46,15 @@ describe('a hold', () => {
   it('counts its TTL from when a keep-alive was sent, not from the response', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
-    let answer = (): void => undefined;
+    let respond = (): void => undefined;
     service.script = ({ method, request }) =>
       method === 'KeepAlive'
-        ? new Promise((resolve) => (answer = () => resolve({ sessions: request.sessions.map(() => ({ ttl: TTL })) })))
+        ? new Promise((resolve) => (respond = () => resolve({ sessions: request.sessions.map(() => ({ ttl: TTL })) })))
         : undefined;
     await clock.advance(1_000);
     const sentAt = service.times('KeepAlive').at(-1) ?? 0;
     await clock.advance(900);
-    answer();
+    respond();
     service.script = ({ method }) => (method === 'KeepAlive' ? SILENCE : undefined);
     await clock.advance(sentAt + USED - 1 - clock.now());
     expect(lock.isHeld).to.equal(true);
@@ -64,17 +64,17 @@ describe('a hold', () => {
 
   it('counts its TTL from when the session was requested, not from the response', async () => {
     const { clock, service, client } = start();
-    let answer = (): void => undefined;
+    let respond = (): void => undefined;
     service.script = ({ method }) =>
       method === 'OpenSession'
-        ? new Promise((resolve) => (answer = () => resolve({ ttl: TTL })))
+        ? new Promise((resolve) => (respond = () => resolve({ ttl: TTL })))
         : method === 'KeepAlive'
           ? SILENCE
           : undefined;
     const begin = clock.now();
     const opening = watch(client.session());
     await clock.advance(900);
-    answer();
+    respond();
     await clock.advance(USED - 1 - 900);
     const session = opening.value;
     expect(session?.isAlive).to.equal(true);
@@ -84,7 +84,7 @@ describe('a hold', () => {
 
   it('is reported lost at the first check after a pause, before any timer has run', async () => {
     // Each check is the first one in its session.
-    const looks: readonly ((lock: Lock) => unknown)[] = [
+    const probes: readonly ((lock: Lock) => unknown)[] = [
       (lock) => lock.isHeld,
       (lock) => !lock.signal.aborted,
       (lock) => {
@@ -96,13 +96,13 @@ describe('a hold', () => {
         }
       },
     ];
-    for (const [i, look] of looks.entries()) {
+    for (const [i, probe] of probes.entries()) {
       const { clock, client } = start();
       const lock = await client.acquire('jobs');
       clock.freeze(USED - 1);
-      expect(look(lock), `probe ${i}`).to.equal(true);
+      expect(probe(lock), `probe ${i}`).to.equal(true);
       clock.freeze(1);
-      expect(look(lock), `probe ${i}`).to.equal(false);
+      expect(probe(lock), `probe ${i}`).to.equal(false);
       expect(lossOf(lock)).to.include({ why: 'expired' });
     }
   });
@@ -131,15 +131,15 @@ describe('a hold', () => {
   it('is not revived by a late response', async () => {
     const { clock, service, client } = start();
     const lock = await client.acquire('jobs');
-    let answer = (): void => undefined;
+    let respond = (): void => undefined;
     service.script = ({ method, request }) =>
       method === 'KeepAlive'
-        ? new Promise((resolve) => (answer = () => resolve({ sessions: request.sessions.map(() => ({ ttl: TTL })) })))
+        ? new Promise((resolve) => (respond = () => resolve({ sessions: request.sessions.map(() => ({ ttl: TTL })) })))
         : undefined;
     await clock.advance(1_000);
     clock.freeze(USED - 1_000);
     expect(lock.isHeld).to.equal(false);
-    answer();
+    respond();
     await clock.advance(100);
     expect(lock.isHeld).to.equal(false);
     expect(lossOf(lock)).to.include({ why: 'expired' });
@@ -285,9 +285,9 @@ describe('a hold', () => {
         });
       });
     };
-    const told = watch(client.close().then(() => closed));
+    const observed = watch(client.close().then(() => closed));
     await clock.advance(30_000);
-    expect(told.value).to.equal(400);
+    expect(observed.value).to.equal(400);
   });
 
   it('is freed if the client closes while its session is still closing', async () => {

@@ -19,15 +19,15 @@ describe('an election', () => {
     const { clock, service, client } = start();
     const leadership = await client.campaign('boss', { value: 'hello' });
     expect(service.acquires[0].want.election.value).to.deep.equal(bytes('hello'));
-    let answer = (): void => undefined;
+    let respond = (): void => undefined;
     service.script = ({ method, request }) =>
       method === 'Proclaim' && request.value.length === 1
-        ? new Promise((resolve) => (answer = () => resolve({})))
+        ? new Promise((resolve) => (respond = () => resolve({})))
         : undefined;
     const [one, two] = [watch(leadership.proclaim('1')), watch(leadership.proclaim(bytes('22')))];
     await clock.settle();
     expect(service.requests('Proclaim')).to.have.lengthOf(1);
-    answer();
+    respond();
     await clock.settle();
     expect([one.isOpen, two.isOpen]).to.deep.equal([false, false]);
     expect(service.requests('Proclaim').map(({ value, token }) => [value.length, token])).to.deep.equal([
@@ -132,7 +132,7 @@ describe('a barrier', () => {
 describe('inspection calls', () => {
   it('return the state of the cluster', async () => {
     const { service, client } = start({ namespace: 'team' });
-    const answers: Record<string, object> = {
+    const responses: Record<string, object> = {
       Check: { current: true, newest: 9 },
       Describe: {
         object: { name: 'x', kind: proto.Kind.RWLOCK, size: 1, holds: 1, waiters: 1 },
@@ -150,7 +150,7 @@ describe('inspection calls', () => {
       }
       if (method === 'ListSessions')
         return { sessions: [{ session: ID, owner: 'o', ttl: 7 }], more: request.after.length === 0 };
-      return answers[method];
+      return responses[method];
     };
     expect(await client.check('x', 9)).to.deep.equal({ isCurrent: true, newest: 9 });
     const details = await client.describe('x');
@@ -175,7 +175,7 @@ describe('inspection calls', () => {
     expect(own.quotas).to.include({ sessions: 5, waiters: 3 });
     expect(none.quotas ?? undefined).to.equal(undefined);
     expect(await client.break('x', 9)).to.equal(2);
-    answers.Describe = {};
+    responses.Describe = {};
     expect(await client.describe('x')).to.equal(undefined);
     const namespaces = service.asked.map(({ request }) => request.namespace);
     expect(namespaces.filter((one) => one === 'team')).to.have.lengthOf(namespaces.length - 1);

@@ -49,11 +49,11 @@ describe('requests', () => {
     await clock.settle();
     expect(waiting.value?.isHeld).to.equal(true);
     await client.acquire('z', { session });
-    const asked = service.acquires
+    const requested = service.acquires
       .filter((one) => one.session.join() === service.acquires.at(-1).session.join())
       .map(({ name, request, floor }) => `${name} ${request} ${floor}`);
     // `jobs` may be retried while it waits. Once it is granted, only later requests may.
-    expect([...new Set(asked)]).to.deep.equal(['x 1 1', 'jobs 2 2', 'y 3 2', 'z 4 4']);
+    expect([...new Set(requested)]).to.deep.equal(['x 1 1', 'jobs 2 2', 'y 3 2', 'z 4 4']);
   });
 
   it('have the lowest open id as their floor, or the next id if none is open', () => {
@@ -125,12 +125,12 @@ describe('requests', () => {
       const { clock, service, client } = start();
       const controller = new AbortController();
       const session = await client.session();
-      const asked = watch(client.acquire('jobs', { session, signal: controller.signal }));
+      const requested = watch(client.acquire('jobs', { session, signal: controller.signal }));
       for (let i = 0; i < turns; i++) await Promise.resolve();
       controller.abort();
       await clock.advance(100);
-      outcomes.add(asked.error === undefined ? 'held' : 'given up');
-      if (asked.error === undefined) expect(asked.value?.isHeld, `${turns}`).to.equal(true);
+      outcomes.add(requested.error === undefined ? 'held' : 'given up');
+      if (requested.error === undefined) expect(requested.value?.isHeld, `${turns}`).to.equal(true);
       else expect(service.holds.size, `${turns}`).to.equal(0);
     }
     expect([...outcomes].sort()).to.deep.equal(['given up', 'held']);
@@ -140,11 +140,11 @@ describe('requests', () => {
     const { clock, service, client } = start({ timeout: 1_000 });
     const session = await client.session();
     service.script = ({ method }) => (method === 'Acquire' ? SILENCE : undefined);
-    const asked = watch(client.acquire('jobs', { session, wait: 500 }));
+    const requested = watch(client.acquire('jobs', { session, wait: 500 }));
     await clock.advance(1_499);
-    expect(asked.isOpen).to.equal(true);
+    expect(requested.isOpen).to.equal(true);
     await clock.advance(1);
-    expect(asked.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'unknown' });
+    expect(requested.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'unknown' });
     await clock.advance(100);
     expect(service.requests('Release').map(({ request }) => request)).to.deep.equal([1]);
   });
@@ -179,11 +179,11 @@ describe('requests', () => {
     const first = await client.acquire('jobs');
     const second = watch(client.acquire('jobs'));
     const third = watch(client.acquire('jobs', { wait: 100 }));
-    const given = new AbortController();
-    const fourth = watch(client.acquire('jobs', { signal: given.signal }));
+    const cancellation = new AbortController();
+    const fourth = watch(client.acquire('jobs', { signal: cancellation.signal }));
     expect(await client.tryAcquire('jobs')).to.equal(undefined);
     await clock.advance(200);
-    given.abort();
+    cancellation.abort();
     await clock.settle();
     expect(third.error).to.be.instanceOf(NotAcquiredError);
     expect(fourth.error).to.include({ code: 'ABORTED' });
@@ -249,14 +249,14 @@ describe('requests', () => {
 
   it('are not made in a session whose opening took longer than its TTL', async () => {
     const { clock, service, client } = start({ ttl: 100 });
-    let answer = (): void => undefined;
+    let respond = (): void => undefined;
     service.script = ({ method, request }) =>
       method === 'OpenSession' && service.requests('OpenSession').length === 1
-        ? new Promise((resolve) => (answer = () => resolve({ ttl: request.ttl })))
+        ? new Promise((resolve) => (respond = () => resolve({ ttl: request.ttl })))
         : undefined;
     const opening = watch(client.session());
     await clock.advance(300);
-    answer();
+    respond();
     await clock.settle();
     expect(opening.value?.isAlive).to.equal(true);
     const [first, second, ...more] = service.requests('OpenSession');
@@ -323,13 +323,13 @@ describe('requests', () => {
 
   it('and options that are invalid are rejected immediately', async () => {
     const { client } = start();
-    const stranger = start();
+    const otherFixture = start();
     expect(() => start({ ttl: 99 })).to.throw(/ttl must be/);
     for (const promise of [
       client.session({ ttl: 1.5 }),
       client.acquire('x', { wait: -1 }),
       client.acquire('x', { wait: NaN }),
-      client.acquire('x', { session: await stranger.client.session() }),
+      client.acquire('x', { session: await otherFixture.client.session() }),
       client.semaphore('x', { permits: -1 }),
       client.acquire('x'.repeat(30_000_000)),
     ])

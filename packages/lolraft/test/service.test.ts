@@ -100,9 +100,14 @@ describe('a service of three nodes', function () {
 });
 
 describe('a start with a mistake', () => {
-  const whole = { id: 'n1', cluster: 'c', members: { n1: 'ws://127.0.0.1:7001' }, app: { state: 0, apply: () => 0 } };
+  const validOptions = {
+    id: 'n1',
+    cluster: 'c',
+    members: { n1: 'ws://127.0.0.1:7001' },
+    app: { state: 0, apply: () => 0 },
+  };
   const refusal = (change: object): Promise<string> =>
-    start({ ...whole, ...change }).then(
+    start({ ...validOptions, ...change }).then(
       () => 'started',
       (error: unknown) => String(error),
     );

@@ -31,17 +31,17 @@ describe('a program that receives a termination signal', function () {
         const folder = mkdtempSync(path.join(tmpdir(), 'lolraft-'));
         const source = program(await freeMembers(ids));
         const child = spawn(process.execPath, ['--input-type=module', '--eval', source], { cwd: folder });
-        let said = '';
+        let output = '';
         let errors = '';
         child.stderr.on('data', (chunk) => (errors += String(chunk)));
         const ended = once(child, 'exit');
         try {
           // The pipe stays open: a program that prints to a closed one ends with EPIPE.
           for await (const chunk of child.stdout.iterator({ destroyOnReturn: false })) {
-            said += String(chunk);
-            if (said.includes(goal)) break;
+            output += String(chunk);
+            if (output.includes(goal)) break;
           }
-          expect(said, errors).to.include(goal);
+          expect(output, errors).to.include(goal);
           child.stdout.resume();
           child.kill(signal);
           expect(await ended).to.deep.equal([null, signal]);

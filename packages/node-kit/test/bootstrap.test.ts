@@ -34,10 +34,10 @@ describe('the bootstrap of served nodes', () => {
   const listen = (id: string): string => `127.0.0.1:${port + IDS.indexOf(id)}`;
   const address = (id: string): string => `ws://${listen(id)}`;
   const membersOf = (...ids: string[]) => Object.fromEntries(ids.map((id) => [id, address(id)]));
-  async function start(id: string, given: object, signal = new AbortController().signal): Promise<Server> {
+  async function start(id: string, overrides: object, signal = new AbortController().signal): Promise<Server> {
     const server = await serve(
       PLAIN,
-      checkSettings(PLAIN, { id, dataDir: path.join(folder, id), snapshots: 'none', ...given }),
+      checkSettings(PLAIN, { id, dataDir: path.join(folder, id), snapshots: 'none', ...overrides }),
       log,
       signal,
     );

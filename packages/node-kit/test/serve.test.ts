@@ -74,7 +74,7 @@ describe('a node of an app', () => {
   const log = pino({}, { write: (line: string) => void lines.push(line) });
   const urlOf = (): string =>
     lines.map((line) => (JSON.parse(line) as { url?: string }).url).find((url) => url !== undefined) ?? '';
-  const start = async (given: Readonly<Record<string, unknown>>, app = paged): Promise<Server> => {
+  const start = async (overrides: Readonly<Record<string, unknown>>, app = paged): Promise<Server> => {
     const base = {
       id: 'n1',
       members: 'n1=ws://127.0.0.1:7001',
@@ -82,16 +82,16 @@ describe('a node of an app', () => {
       storage: 'memory',
       httpListen: '0',
     };
-    server = await serve(app, checkSettings(app, { ...base, ...given }), log, new AbortController().signal);
+    server = await serve(app, checkSettings(app, { ...base, ...overrides }), log, new AbortController().signal);
     return server;
   };
 
   it('has the common settings and its own, under its own names', () => {
     expect(settingsOf(PLAIN).map(({ key }) => key)).to.include.members(['id', 'dataDir', 'colour']);
     expect(environmentName('PLAIN', { flag: '--colour <name>' })).to.equal('PLAIN_COLOUR');
-    const given = { id: 'n1', members: 'n1=ws://127.0.0.1:7001' };
-    expect(checkSettings(PLAIN, given)).to.include({ colour: 'blue', clusterName: 'plain' });
-    expect(() => checkSettings(PLAIN, { ...given, size: 1 })).to.throw(/plain serve --help/);
+    const overrides = { id: 'n1', members: 'n1=ws://127.0.0.1:7001' };
+    expect(checkSettings(PLAIN, overrides)).to.include({ colour: 'blue', clusterName: 'plain' });
+    expect(() => checkSettings(PLAIN, { ...overrides, size: 1 })).to.throw(/plain serve --help/);
   });
 
   it('serves calls, health, metrics, and the routes of the app', async () => {
@@ -106,19 +106,22 @@ describe('a node of an app', () => {
   });
 
   it('refuses a browser that uses a DNS name, unless it has an access policy', async () => {
-    const ask = async (headers: OutgoingHttpHeaders, page = '/colour'): Promise<number | undefined> => {
+    const fetchStatus = async (headers: OutgoingHttpHeaders, page = '/colour'): Promise<number | undefined> => {
       const [response] = (await once(get(urlOf() + page, { headers, agent: false }), 'response')) as [IncomingMessage];
       return response.resume().statusCode;
     };
     const host = 'page.example:8080';
     const origin = `http://${host}`;
     const open = await start({});
-    expect([await ask({ host, origin }), await ask({ host, 'sec-fetch-site': 'same-origin' })]).to.deep.equal([
-      403, 403,
-    ]);
-    expect([await ask({ host }), await ask({ origin }), await ask({ host, origin }, '/livez')]).to.deep.equal([
-      200, 200, 200,
-    ]);
+    expect([
+      await fetchStatus({ host, origin }),
+      await fetchStatus({ host, 'sec-fetch-site': 'same-origin' }),
+    ]).to.deep.equal([403, 403]);
+    expect([
+      await fetchStatus({ host }),
+      await fetchStatus({ origin }),
+      await fetchStatus({ host, origin }, '/livez'),
+    ]).to.deep.equal([200, 200, 200]);
     await open.close();
     lines = [];
 
@@ -126,7 +129,7 @@ describe('a node of an app', () => {
     const accessFile = path.join(folder, 'access');
     writeFileSync(accessFile, `${formatToken(record)}\n`);
     await start({ accessFile });
-    expect(await ask({ host, origin, authorization: `Bearer ${token}` })).to.equal(200);
+    expect(await fetchStatus({ host, origin, authorization: `Bearer ${token}` })).to.equal(200);
   });
 
   it('serves clients the same metrics as its page, followed by those of the app', async () => {
@@ -207,17 +210,17 @@ describe('a node of an app', () => {
       writeFileSync(file, tokens.map(({ record }) => `${formatToken(record)}\n`).join(''));
     write(writer, reader);
     await start({ accessFile: file });
-    const ask = async (token?: string): Promise<number> => {
+    const fetchStatus = async (token?: string): Promise<number> => {
       const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
       return (await fetch(`${urlOf()}/colour`, { headers })).status;
     };
-    expect(await ask()).to.equal(401);
-    expect(await ask('x')).to.equal(401);
-    expect(await ask(reader.token)).to.equal(403);
-    expect(await ask(writer.token)).to.equal(200);
+    expect(await fetchStatus()).to.equal(401);
+    expect(await fetchStatus('x')).to.equal(401);
+    expect(await fetchStatus(reader.token)).to.equal(403);
+    expect(await fetchStatus(writer.token)).to.equal(200);
     write(reader);
     process.kill(process.pid, 'SIGHUP');
-    while ((await ask(writer.token)) !== 401) await sleep(20);
+    while ((await fetchStatus(writer.token)) !== 401) await sleep(20);
     expect((await fetch(`${urlOf()}/livez`)).status).to.equal(200);
   });
 
@@ -236,7 +239,7 @@ describe('a node of an app', () => {
     const port = await findFreePorts(1);
     const address = `wss://127.0.0.1:${port}`;
     await start({ ...named, members: `n1=${address}`, listen: `127.0.0.1:${port}`, accessFile: file });
-    const ask = async (token: string | undefined): Promise<number> =>
+    const fetchStatus = async (token: string | undefined): Promise<number> =>
       (await fetch(`${urlOf()}/colour`, { headers: { authorization: `Bearer ${token ?? ''}` } })).status;
     const noted = async (): Promise<unknown> => {
       const tls = { ca: ca.cert, ...own };
@@ -244,15 +247,17 @@ describe('a node of an app', () => {
       return (await client.status(address)).settings.find(({ name }) => name === 'files')?.value;
     };
     const report = async (): Promise<string> => (await fetch(`${urlOf()}/readyz?verbose`)).text();
-    expect([await ask(ops), await ask(second), await ask(third)]).to.deep.equal([200, 200, 200]);
+    expect([await fetchStatus(ops), await fetchStatus(second), await fetchStatus(third)]).to.deep.equal([
+      200, 200, 200,
+    ]);
     expect(await report()).to.include('[+]files ok');
 
     // An invalid certificate does not prevent the revocation.
     writeFileSync(path.join(folder, 'tlsCert'), 'half of it');
     writeFileSync(file, `# second has left\r\n${line(0)}\r\n${line(2)}\r\n`);
     process.kill(process.pid, 'SIGHUP');
-    await until(async () => (await ask(second)) === 401, 'the token is taken away');
-    expect([await ask(ops), await ask(third)]).to.deep.equal([200, 200]);
+    await until(async () => (await fetchStatus(second)) === 401, 'the token is taken away');
+    expect([await fetchStatus(ops), await fetchStatus(third)]).to.deep.equal([200, 200]);
     await until(async () => (await report()).includes('[!]files: tlsCert cannot be used'), 'health shows it');
 
     expect(await noted()).to.match(/^tlsCert cannot be used/);
@@ -261,29 +266,29 @@ describe('a node of an app', () => {
     writeFileSync(path.join(folder, 'tlsCert'), own.cert);
     writeFileSync(file, `${line(0)}\r\n${line(1)}\r\ntoken third everything\r\n`);
     process.kill(process.pid, 'SIGHUP');
-    await until(async () => (await ask(third)) === 401, 'the token is taken away');
-    expect([await ask(ops), await ask(second)]).to.deep.equal([200, 401]);
+    await until(async () => (await fetchStatus(third)) === 401, 'the token is taken away');
+    expect([await fetchStatus(ops), await fetchStatus(second)]).to.deep.equal([200, 401]);
     await until(async () => (await report()).includes('[!]files: line 3 of the access file'), 'health shows it');
 
     // A missing file changes no rights.
     rmSync(file);
     process.kill(process.pid, 'SIGHUP');
     await until(async () => (await report()).includes('[!]files: accessFile cannot be read'), 'health shows it');
-    expect(await ask(ops)).to.equal(200);
+    expect(await fetchStatus(ops)).to.equal(200);
     writeFileSync(file, line(1));
     process.kill(process.pid, 'SIGHUP');
-    await until(async () => (await ask(second)) === 200, 'a good file counts');
+    await until(async () => (await fetchStatus(second)) === 200, 'a good file counts');
     await until(async () => (await report()).includes('[+]files ok'), 'health is well again');
     expect(await noted()).to.equal(undefined);
   });
 
   it('uses the configured storage, and detects it on restart', async () => {
-    const given = { dataDir: path.join(folder, 'data'), snapshots: 'none' };
+    const overrides = { dataDir: path.join(folder, 'data'), snapshots: 'none' };
     const names = async (storage: string | undefined): Promise<string[]> => {
-      await start({ ...given, storage });
+      await start({ ...overrides, storage });
       await server?.close();
       server = undefined;
-      return readdirSync(given.dataDir);
+      return readdirSync(overrides.dataDir);
     };
     expect(await names('rocksdb')).to.include('STORE');
     expect(await names(undefined))
@@ -292,7 +297,7 @@ describe('a node of an app', () => {
     const refusal = await names('wal').catch((error: unknown) => error);
     expect(refusal).to.be.instanceOf(InvalidArgumentError);
     expect((refusal as Error).message).to.match(/is kept by storage rocksdb, and not by wal/);
-    given.dataDir = path.join(folder, 'other');
+    overrides.dataDir = path.join(folder, 'other');
     if (process.platform !== 'win32') expect(await names('wal')).to.include('identity');
   });
 
@@ -300,8 +305,8 @@ describe('a node of an app', () => {
     const members = [{ id: 'n1', address: 'ws://127.0.0.1:7001' }];
     const idOf = (token: string): string => clusterIdOf({ name: 'plain', token }, members);
     const disk = (name: string) => ({ storage: 'rocksdb', dataDir: path.join(folder, name), snapshots: 'none' });
-    const clusterOf = async (given: Readonly<Record<string, unknown>>): Promise<string> => {
-      const { host } = await start(given);
+    const clusterOf = async (overrides: Readonly<Record<string, unknown>>): Promise<string> => {
+      const { host } = await start(overrides);
       await server?.close();
       server = undefined;
       return host.clusterId;

@@ -7,7 +7,7 @@ import { checkSettings as check } from '../src/settings/check-settings.js';
 import type { RawSettings } from '../src/settings/raw-settings.js';
 import { PLAIN } from './support/plain-app.js';
 
-const checkSettings = (given: RawSettings) => check(PLAIN, given);
+const checkSettings = (raw: RawSettings) => check(PLAIN, raw);
 const NODE = { id: 'n1', members: 'n1=ws://127.0.0.1:7001' };
 
 describe('the snapshot location', () => {

@@ -8,18 +8,18 @@ import { start, watch } from './support/fixture.js';
 describe('bounds', () => {
   it('on calls in flight: further calls are queued in order', async () => {
     const { clock, cluster, client } = start({ maxInFlight: 3 });
-    const answers: (() => void)[] = [];
+    const responders: (() => void)[] = [];
     const a = cluster.node('a');
     a.script = (request) => {
       if (request.type === 'status') return a.play(request);
-      return new Promise((resolve) => answers.push(() => resolve(a.play(request))));
+      return new Promise((resolve) => responders.push(() => resolve(a.play(request))));
     };
     const numbers = Array.from({ length: 10 }, (_, i) => String(i));
     const writes = numbers.map((number) => watch(client.write(payload(number))));
     await clock.settle();
     for (let done = 0; done < 10; done++) {
       expect(a.writes).to.deep.equal(numbers.slice(0, Math.min(10, done + 3)));
-      answers[done]?.();
+      responders[done]?.();
       await clock.settle();
     }
     expect(writes.every(({ value }) => value !== undefined)).to.equal(true);

@@ -14,7 +14,7 @@ import { FakeCluster, type FakeNode, payload, SILENCE, text } from './support/fa
 import { VirtualClock } from '@lolraft/raft-testkit';
 
 /** What can happen to a call at the leader: whether it is applied, and what its caller receives. */
-const FATES = [
+const FAULTS = [
   'answer',
   'answer',
   'answer',
@@ -30,7 +30,7 @@ const FATES = [
   'applied, then a bug',
 ] as const;
 
-type Fate = (typeof FATES)[number];
+type Fate = (typeof FAULTS)[number];
 
 type Step =
   | { readonly do: 'write' | 'read'; readonly fate: Fate; readonly idempotent: boolean; readonly timeout: number }
@@ -44,7 +44,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
     weight: 5,
     arbitrary: fc.record({
       do: fc.constantFrom('write' as const, 'write' as const, 'read' as const),
-      fate: fc.constantFrom(...FATES),
+      fate: fc.constantFrom(...FAULTS),
       idempotent: fc.boolean(),
       timeout: fc.constantFrom(30, 300, 3_000),
     }),
@@ -74,10 +74,10 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 /** A cluster that injects each fault once, and counts how often each write is applied. */
-class Fates {
+class FaultInjector {
   readonly cluster = new FakeCluster('a', 'b', 'c');
   readonly applied = new Map<string, number>();
-  readonly #fates = new Map<string, Fate>();
+  readonly #faults = new Map<string, Fate>();
 
   constructor() {
     for (const node of this.cluster.nodes) node.script = (request) => this.#meet(node, request);
@@ -95,26 +95,26 @@ class Fates {
   }
 
   expect(name: string, fate: Fate): void {
-    this.#fates.set(name, fate);
+    this.#faults.set(name, fate);
   }
 
   #meet(node: FakeNode, request: Parameters<FakeNode['play']>[0]): ReturnType<FakeNode['play']> | Promise<never> {
     if (request.type !== 'write' && request.type !== 'query') return node.play(request);
     const name = text(request.payload);
-    const fate = this.#fates.get(name) ?? 'answer';
-    this.#fates.delete(name);
+    const fate = this.#faults.get(name) ?? 'answer';
+    this.#faults.delete(name);
     const inSession = request.type === 'write' && request.session !== 0;
     const isApplied = fate === 'answer' || fate.startsWith('applied');
     // A follower refuses everything, and `play` itself applies a session write.
     if (node.role !== 'leader' || (inSession && !isApplied)) this.#lead(node, request);
-    const answer = inSession && !isApplied ? undefined : node.play(request);
+    const response = inSession && !isApplied ? undefined : node.play(request);
     if (!inSession && request.type === 'write' && isApplied) {
       this.applied.set(name, (this.applied.get(name) ?? 0) + 1);
     }
     switch (fate) {
       case 'answer':
-        if (answer === undefined) throw new Error('it got no request');
-        return answer;
+        if (response === undefined) throw new Error('it got no request');
+        return response;
       case 'overloaded':
         throw new OverloadedError('test');
       case 'refuse':
@@ -145,8 +145,8 @@ describe('under random faults', function () {
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: 25, size: 'max' }), async (steps) => {
           const clock = new VirtualClock();
-          const fates = new Fates();
-          const { cluster } = fates;
+          const injector = new FaultInjector();
+          const { cluster } = injector;
           const client = new RaftClient({
             transport: cluster,
             endpoints: ['a', 'b'],
@@ -168,7 +168,7 @@ describe('under random faults', function () {
                 idempotent,
                 deadline: clock.now() + timeout,
               };
-              fates.expect(call.name, fate);
+              injector.expect(call.name, fate);
               calls.push(call);
               const made =
                 type === 'write'
@@ -195,7 +195,7 @@ describe('under random faults', function () {
           await clock.advance(3_010);
           for (const { name, type, idempotent, end } of calls) {
             count(`${type}${idempotent ? ' idempotent' : ''} ${end}`);
-            const times = fates.times(name);
+            const times = injector.times(name);
             expect(end, name).to.not.equal(undefined);
             if (type === 'read') expect(end, name).to.not.equal('unknown');
             else if (end === 'not_applied') expect(times, name).to.equal(0);

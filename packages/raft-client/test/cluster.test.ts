@@ -202,25 +202,25 @@ describe('a node with a service of its app', () => {
     for await (const sum of client.duplex('lol.test.v1.Counter', 'Add', numbers)) sums.push(text(sum));
     expect(sums.map(Number)).to.deep.equal([before + 1, before + 3, before + 6]);
 
-    let putAway = false;
+    let isClosed = false;
     const endless = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
       try {
         for (;;) yield payload('1');
       } finally {
-        putAway = true;
+        isClosed = true;
       }
     };
     for await (const _ of client.duplex('lol.test.v1.Counter', 'Add', endless())) break;
     expect(signals.at(-1)?.aborted).to.equal(true);
-    expect(putAway).to.equal(true);
+    expect(isClosed).to.equal(true);
   });
 
   it('does not start if a service has a reserved name, and leaks nothing', async () => {
     const network = new MemoryNetwork();
-    const given = options(network);
-    const started = RaftNode.start({ ...given, services: [{ name: 'lol.v1.Raft', methods: {} }] });
+    const input = options(network);
+    const started = RaftNode.start({ ...input, services: [{ name: 'lol.v1.Raft', methods: {} }] });
     expect(await started.catch((error: unknown) => error)).to.be.instanceOf(InvalidArgumentError);
-    expect(await given.transport.start({} as never, {} as never).catch((error: unknown) => error)).to.include({
+    expect(await input.transport.start({} as never, {} as never).catch((error: unknown) => error)).to.include({
       code: 'CLOSED',
     });
   });

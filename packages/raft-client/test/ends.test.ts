@@ -72,10 +72,10 @@ describe('deadlines', () => {
   it('yield to a response that arrived in time, even after a blocked event loop', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
-    let answer = () => {};
+    let respond = () => {};
     a.script = (request) => {
       if (request.type === 'status') return a.play(request);
-      return new Promise((resolve) => (answer = () => resolve(a.play(request))));
+      return new Promise((resolve) => (respond = () => resolve(a.play(request))));
     };
     const write = watch(client.write(payload('x'), { timeout: 500 }));
     await clock.settle();
@@ -84,7 +84,7 @@ describe('deadlines', () => {
     let late = false;
     clock.defer = (callback) => {
       late = true;
-      answer();
+      respond();
       defer(callback);
     };
     await clock.advance(600);
@@ -95,15 +95,15 @@ describe('deadlines', () => {
   it('ignore late results', async () => {
     const { clock, cluster, client } = start();
     const a = cluster.node('a');
-    let answer = () => {};
+    let respond = () => {};
     a.script = (request) => {
       if (request.type === 'status') return a.play(request);
-      return new Promise((resolve) => (answer = () => resolve(a.play(request))));
+      return new Promise((resolve) => (respond = () => resolve(a.play(request))));
     };
     const write = watch(client.write(payload('x'), { timeout: 500 }));
     await clock.advance(510);
     expect(write.error).to.include({ code: 'DEADLINE_EXCEEDED' });
-    answer();
+    respond();
     await clock.settle();
     expect(write.value).to.equal(undefined);
   });
@@ -150,13 +150,13 @@ describe('aborts', () => {
     let listeners = 0;
     const add = signal.addEventListener.bind(signal);
     const remove = signal.removeEventListener.bind(signal);
-    signal.addEventListener = (...given: Parameters<typeof add>) => {
+    signal.addEventListener = (...args: Parameters<typeof add>) => {
       listeners++;
-      add(...given);
+      add(...args);
     };
-    signal.removeEventListener = (...given: Parameters<typeof remove>) => {
+    signal.removeEventListener = (...args: Parameters<typeof remove>) => {
       listeners--;
-      remove(...given);
+      remove(...args);
     };
     const write = client.write(payload('x'), { signal });
     expect(listeners).to.equal(1);

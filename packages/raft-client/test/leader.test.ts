@@ -16,9 +16,9 @@ describe('finding the leader', () => {
     ]);
     expect(cluster.node('b').requests).to.deep.equal([]);
     expect(cluster.node('c').requests).to.deep.equal([]);
-    const asked = cluster.nodes.map((node) => node.statusRequests);
+    const requestsBefore = cluster.nodes.map((node) => node.statusRequests);
     await client.write(payload('4'));
-    expect(cluster.nodes.map((node) => node.statusRequests)).to.deep.equal(asked);
+    expect(cluster.nodes.map((node) => node.statusRequests)).to.deep.equal(requestsBefore);
     expect(cluster.nodes.map((node) => node.dials)).to.deep.equal([1, 1, 1]);
   });
 
@@ -78,8 +78,8 @@ describe('finding the leader', () => {
     const write = watch(client.write(payload('1')));
     await clock.advance(2_000);
     expect(write.isOpen).to.equal(true);
-    const asked = cluster.node('a').statusRequests;
-    expect(asked).to.be.within(3, 15);
+    const requestsBefore = cluster.node('a').statusRequests;
+    expect(requestsBefore).to.be.within(3, 15);
     cluster.elect('c');
     await clock.advance(1_100);
     expect(write.value && text(write.value.value)).to.equal('c answers 1');
@@ -134,12 +134,12 @@ describe('finding the leader', () => {
     cluster.elect('c', [cluster.node('b'), cluster.node('c')]);
     expect(left.role).to.equal('leader');
     const slow = cluster.node('c');
-    let answer = () => {};
-    slow.script = (request) => new Promise((resolve) => (answer = () => resolve(slow.play(request))));
+    let respond = () => {};
+    slow.script = (request) => new Promise((resolve) => (respond = () => resolve(slow.play(request))));
     const write = watch(client.write(payload('x')));
     await clock.settle();
     slow.script = undefined;
-    answer();
+    respond();
     await clock.advance(100);
     expect(write.value && text(write.value.value)).to.equal('c answers x');
     expect(left.writes).to.deep.equal([]);

@@ -67,9 +67,9 @@ describe('local reads', () => {
 describe('status', () => {
   it('is that of the named node, or of the leader by default', async () => {
     const { clock, client } = start();
-    const asked = [client.status('b'), client.status()];
+    const requests = [client.status('b'), client.status()];
     await clock.settle();
-    const [b, leader] = await Promise.all(asked);
+    const [b, leader] = await Promise.all(requests);
     expect([b?.id, b?.role]).to.deep.equal(['b', 'follower']);
     expect([leader?.id, leader?.role]).to.deep.equal(['a', 'leader']);
   });

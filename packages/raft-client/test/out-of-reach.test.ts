@@ -126,16 +126,16 @@ describe('a leader whose address is unreachable', () => {
   it('loses no call on a connection that is replaced', async () => {
     const { clock, cluster, client } = behindOneName('b', 'a');
     const b = cluster.node('b');
-    let answer = (): void => undefined;
+    let respond = (): void => undefined;
     b.script = (request) =>
-      request.type === 'query' ? new Promise((resolve) => (answer = () => resolve(b.play(request)))) : b.play(request);
+      request.type === 'query' ? new Promise((resolve) => (respond = () => resolve(b.play(request)))) : b.play(request);
     const slow = watch(client.read(payload('slow'), { level: 'local' }));
     await clock.settle();
     const write = watch(client.write(payload('x')));
     await clock.advance(500);
     expect(write.value && text(write.value.value)).to.equal('a answers x');
     expect([slow.isOpen, b.connections.size]).to.deep.equal([true, 1]);
-    answer();
+    respond();
     await clock.settle();
     expect(slow.value && text(slow.value.value)).to.equal('b answers slow');
     expect(b.connections.size).to.equal(0);

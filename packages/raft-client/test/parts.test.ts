@@ -16,9 +16,9 @@ describe('deadlines of many items', () => {
     const expired: [number, number][] = [];
     const deadlines = new TimerWheel<number>(clock, (delay) => expired.push([delay, clock.now() - begun]));
     const delays = [500, 7, 7.5, 3, 1_000, 12, 499, 3];
-    const places = delays.map((delay) => deadlines.add(delay, begun + delay));
+    const slots = delays.map((delay) => deadlines.add(delay, begun + delay));
     expect(clock.pendingTimers).to.equal(1);
-    deadlines.remove(12, begun + 12, places[delays.indexOf(12)] ?? NaN);
+    deadlines.remove(12, begun + 12, slots[delays.indexOf(12)] ?? NaN);
     await clock.advance(2_000);
     expect(expired.map(([delay]) => delay).sort((a, b) => a - b)).to.deep.equal([3, 3, 7, 7.5, 499, 500, 1_000]);
     for (const [delay, after] of expired) expect(after - delay).to.be.within(0, 5);
@@ -51,13 +51,13 @@ describe('the queue of calls', () => {
   it('is ordered by call number, and skips settled calls', () => {
     const numbers = fc.uniqueArray(fc.nat(3_000), { maxLength: 200, size: 'max' });
     fc.assert(
-      fc.property(numbers, fc.func(fc.boolean()), fc.nat(100), (given, isSettled, taken) => {
+      fc.property(numbers, fc.func(fc.boolean()), fc.nat(100), (input, isSettled, taken) => {
         const queue = new CallQueue();
-        const calls = given.map(call);
+        const calls = input.map(call);
         for (const one of calls) queue.add(one);
         const first = [];
         for (let i = 0; i < taken; i++) first.push(queue.shift()?.number);
-        const sorted = given.toSorted((a, b) => a - b);
+        const sorted = input.toSorted((a, b) => a - b);
         expect(first.filter((n) => n !== undefined)).to.deep.equal(sorted.slice(0, taken));
         for (const one of calls)
           if (isSettled(one.number)) one.resolve({ type: 'write', index: 0, value: new Uint8Array(0) });

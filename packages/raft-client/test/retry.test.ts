@@ -19,7 +19,7 @@ import { decide } from '../src/calls/retry.js';
 import { type FakeNode, payload, SILENCE, text } from './support/fake-cluster.js';
 import { type Settled, start, watch } from './support/fixture.js';
 
-const said = ({ value }: Settled<Answer>) => value && text(value.value);
+const responseText = ({ value }: Settled<Answer>) => value && text(value.value);
 
 /** Fails the first `times` calls other than status requests. */
 function failing(node: FakeNode, error: () => RaftError, times = Infinity): void {
@@ -38,34 +38,34 @@ describe('a client after a failed attempt', () => {
       const write = watch(client.write(payload('x')));
       await clock.settle();
       expect(cluster.node('a').writes).to.have.lengthOf(1);
-      const asked = cluster.node('a').statusRequests;
+      const requestsBefore = cluster.node('a').statusRequests;
       await clock.advance(500);
-      expect(said(write)).to.equal('a answers x');
+      expect(responseText(write)).to.equal('a answers x');
       expect(cluster.node('a').writes).to.have.lengthOf(4);
-      expect(cluster.node('a').statusRequests).to.equal(asked);
+      expect(cluster.node('a').statusRequests).to.equal(requestsBefore);
     }
   });
 
   it('also retries for the callback API, which gets its request back', async () => {
     const { clock, cluster, client } = start();
-    const heard: unknown[] = [];
+    const received: unknown[] = [];
     const end = (throws = false) => ({
       resolve: ({ value }: Answer): void => {
-        heard.push(text(value));
+        received.push(text(value));
         if (throws) throw new Error('not as expected');
       },
       reject: (error: unknown, request: { readonly payload: Uint8Array }): void =>
-        void heard.push((error as Error).message, text(request.payload)),
+        void received.push((error as Error).message, text(request.payload)),
     });
     failing(cluster.node('a'), () => new OverloadedError('test'), 1);
-    const given = payload('x');
-    client.writeThen(given, {}, end());
-    client.readThen(given, undefined, end(true));
-    given.fill(0);
+    const input = payload('x');
+    client.writeThen(input, {}, end());
+    client.readThen(input, undefined, end(true));
+    input.fill(0);
     await clock.advance(500);
-    expect(heard.sort()).to.deep.equal(['a answers x', 'a answers x', 'not as expected', 'x']);
+    expect(received.sort()).to.deep.equal(['a answers x', 'a answers x', 'not as expected', 'x']);
     client.writeThen(payload('y'), { timeout: 0 }, end());
-    expect(heard.slice(4), 'at once').to.deep.equal(['the deadline has passed', 'y']);
+    expect(received.slice(4), 'at once').to.deep.equal(['the deadline has passed', 'y']);
   });
 
   it('reports an unknown outcome if the retry is refused and the first attempt may have been applied', async () => {
@@ -111,7 +111,7 @@ describe('a client after a failed attempt', () => {
     failing(cluster.node('a'), () => new LeadershipLostError(), 1);
     const write = watch(client.write(payload('x'), { idempotent: true }));
     await clock.settle();
-    expect(said(write)).to.equal('a answers x');
+    expect(responseText(write)).to.equal('a answers x');
     expect(cluster.node('a').writes).to.deep.equal(['x', 'x']);
   });
 
@@ -121,7 +121,7 @@ describe('a client after a failed attempt', () => {
       failing(cluster.node('a'), () => failure, 1);
       const read = watch(client.read(payload('x')));
       await clock.advance(100);
-      expect(said(read)).to.equal('a answers x');
+      expect(responseText(read)).to.equal('a answers x');
     }
   });
 
@@ -140,7 +140,7 @@ describe('a client after a failed attempt', () => {
     await clock.advance(100);
     expect(write.error).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
     expect(write.error?.message).to.equal('a: the connection broke');
-    expect([said(idempotent), said(read)]).to.deep.equal(['b answers i', 'b answers r']);
+    expect([responseText(idempotent), responseText(read)]).to.deep.equal(['b answers i', 'b answers r']);
     expect(cluster.node('b').writes).to.deep.equal(['i']);
   });
 
@@ -153,7 +153,7 @@ describe('a client after a failed attempt', () => {
       cluster.elect('b');
       const write = watch(client.write(payload('x')));
       await clock.settle();
-      expect(said(write)).to.equal('b answers x');
+      expect(responseText(write)).to.equal('b answers x');
     }
   });
 
@@ -203,7 +203,7 @@ describe('a client after a failed attempt', () => {
     };
     const write = watch(client.write(payload('x')));
     await clock.settle();
-    expect(said(write)).to.equal('a answers x');
+    expect(responseText(write)).to.equal('a answers x');
   });
 
   it('retries if the group has left its leader and runs elsewhere', async () => {
@@ -215,7 +215,7 @@ describe('a client after a failed attempt', () => {
     };
     const write = watch(client.write(payload('x')));
     await clock.advance(1_000);
-    expect(said(write)).to.equal('b answers x');
+    expect(responseText(write)).to.equal('b answers x');
   });
 
   it('retries if the group has moved to a node that lacked it before', async () => {
@@ -234,7 +234,7 @@ describe('a client after a failed attempt', () => {
     await clock.advance(100);
     cluster.node('c').paused = false;
     await clock.advance(1_000);
-    expect(said(write)).to.equal('c answers x');
+    expect(responseText(write)).to.equal('c answers x');
   });
 
   it('retries a call before later calls', async () => {

@@ -18,7 +18,7 @@ import { start, watch, type Fixture } from './support/fixture.js';
 const LOCK = 'lol.lock.v1.Lock';
 
 /** The service calls that each node received. */
-function asked({ cluster }: Fixture): string[] {
+function requestsOf({ cluster }: Fixture): string[] {
   return cluster.nodes.flatMap(({ address, requests }) =>
     requests.filter((r) => r.type === 'invoke').map((r) => `${address} ${r.method} ${text(r.payload)}`),
   );
@@ -50,7 +50,7 @@ describe('calls of services', () => {
     const second = watch(client.call(LOCK, 'Acquire', payload('y')));
     await clock.advance(1_000);
     expect(text(second.value ?? payload(''))).to.equal('c answers y');
-    expect(asked(fixture)).to.deep.equal(['a Acquire x', 'a Acquire y', 'c Acquire y']);
+    expect(requestsOf(fixture)).to.deep.equal(['a Acquire x', 'a Acquire y', 'c Acquire y']);
   });
 
   it('are retried only if they had no effect or are idempotent', async () => {
@@ -69,7 +69,7 @@ describe('calls of services', () => {
       const call = watch(fixture.client.call(LOCK, 'Acquire', payload('x'), { idempotent }));
       await fixture.clock.advance(3_000);
       const what = `${error.code} ${error.outcome} ${idempotent}`;
-      expect(asked(fixture), what).to.have.lengthOf(attempts);
+      expect(requestsOf(fixture), what).to.have.lengthOf(attempts);
       if (attempts === 1) expect(call.error, what).to.equal(error);
       else expect(text(call.value ?? payload('')), what).to.equal('a answers x');
     }
@@ -83,7 +83,7 @@ describe('calls of services', () => {
       a.script = (request) => (request.type === 'invoke' ? new Promise(() => undefined) : a.play(request));
       const call = watch(client.call(LOCK, 'Acquire', payload('x'), { idempotent, timeout: 60_000 }));
       await clock.settle();
-      expect(asked(fixture)).to.deep.equal(['a Acquire x']);
+      expect(requestsOf(fixture)).to.deep.equal(['a Acquire x']);
       a.kill();
       cluster.elect('b');
       await clock.advance(3_000);
@@ -142,11 +142,11 @@ describe('calls of services', () => {
     const fixture = start();
     const { clock, cluster, client } = fixture;
     for (const node of cluster.nodes)
-      node.script = (r) => (r.type === 'invoke' ? answer(node, r.payload) : node.play(r));
+      node.script = (r) => (r.type === 'invoke' ? respond(node, r.payload) : node.play(r));
     cluster.depose();
     expect(text(await client.call(LOCK, 'Look', payload('x'), { node: 'b' }))).to.equal('b saw x');
     for (let i = 0; i < 3; i++) await client.call(LOCK, 'Look', payload('y'), { leader: false });
-    expect(asked(fixture)).to.have.lengthOf(4);
+    expect(requestsOf(fixture)).to.have.lengthOf(4);
     cluster.node('b').kill();
     const gone = watch(client.call(LOCK, 'Look', payload('z'), { node: 'b' }));
     await clock.settle();
@@ -163,7 +163,7 @@ describe('calls of services', () => {
   });
 });
 
-function answer({ address }: FakeNode, bytes: Uint8Array) {
+function respond({ address }: FakeNode, bytes: Uint8Array) {
   return { type: 'invoke' as const, value: payload(`${address} saw ${text(bytes)}`) };
 }
 
@@ -278,13 +278,13 @@ describe('duplex calls of services', () => {
   };
 
   it('go to the leader, and are retried only before the first message is consumed', async () => {
-    for (const hears of [false, true]) {
+    for (const isNotified of [false, true]) {
       const { clock, cluster, client } = start();
       let refusals = 0;
       cluster.node('a').invokeDuplex = async function* (messages) {
         refusals++;
         cluster.elect('c');
-        if (hears) for await (const _ of messages) break;
+        if (isNotified) for await (const _ of messages) break;
         throw new NotLeaderError({ id: 'c', address: 'c' });
         yield item('never');
       };
@@ -293,8 +293,8 @@ describe('duplex calls of services', () => {
       const end = watch(collect(talk(client, ['1', '2'].map(payload)), seen));
       await clock.advance(2_000);
       expect(refusals).to.equal(1);
-      expect(seen).to.deep.equal(hears ? [] : ['1', '2']);
-      expect(end.error?.code).to.equal(hears ? 'NOT_LEADER' : undefined);
+      expect(seen).to.deep.equal(isNotified ? [] : ['1', '2']);
+      expect(end.error?.code).to.equal(isNotified ? 'NOT_LEADER' : undefined);
       // The next call follows the hint.
       const next = watch(collect(talk(client, [payload('3')]), seen));
       await clock.advance(1_000);

@@ -15,20 +15,20 @@ import { type FakeCluster, type FakeNode, payload, SILENCE, text } from './suppo
 import { type Fixture, type Settled, start as startAny, watch } from './support/fixture.js';
 
 const start = (options: Partial<RaftClientOptions> = {}): Fixture => startAny({ session: true, ...options });
-const said = ({ value }: Settled<Answer>): string | undefined => value && text(value.value);
-const asked = (cluster: FakeCluster, type: ServiceRequest['type']) =>
+const responseText = ({ value }: Settled<Answer>): string | undefined => value && text(value.value);
+const requestsOf = (cluster: FakeCluster, type: ServiceRequest['type']) =>
   cluster.nodes.flatMap((node) => node.requests.filter((request) => request.type === type));
 const operations = (cluster: FakeCluster): string[] =>
-  asked(cluster, 'session').map((request) => (request.type === 'session' ? request.operation : ''));
+  requestsOf(cluster, 'session').map((request) => (request.type === 'session' ? request.operation : ''));
 const writes = (cluster: FakeCluster): string[] =>
-  asked(cluster, 'write').map((r) => (r.type === 'write' ? `${text(r.payload)} ${r.sequence}/${r.window}` : ''));
+  requestsOf(cluster, 'write').map((r) => (r.type === 'write' ? `${text(r.payload)} ${r.sequence}/${r.window}` : ''));
 
 /** Makes the node apply a request and then fail, as if the response were lost. */
 function losing(node: FakeNode, error: () => RaftError, times = Infinity): void {
   let left = times;
   node.script = (request) => {
-    const answer = node.play(request);
-    if (request.type !== 'write' || left-- <= 0) return answer;
+    const response = node.play(request);
+    if (request.type !== 'write' || left-- <= 0) return response;
     throw error();
   };
 }
@@ -40,7 +40,7 @@ describe('a client with a session', () => {
     expect(operations(cluster)).to.deep.equal([]);
     const all = ['x', 'y', 'z'].map((name) => watch(client.write(payload(name))));
     await clock.settle();
-    expect(all.map(said)).to.deep.equal(['a answers x', 'a answers y', 'a answers z']);
+    expect(all.map(responseText)).to.deep.equal(['a answers x', 'a answers y', 'a answers z']);
     expect(operations(cluster)).to.deep.equal(['open']);
     expect(writes(cluster)).to.deep.equal(['x 1/1', 'y 2/2', 'z 3/3']);
     await client.write(payload('later'));
@@ -62,7 +62,7 @@ describe('a client with a session', () => {
     const written = watch(client.write(payload('x'), { place: { session, sequence: 1 } }));
     await clock.settle();
     await clock.advance(1_000);
-    expect(said(written)).to.equal('a answers x');
+    expect(responseText(written)).to.equal('a answers x');
     expect(writes(cluster)).to.deep.equal(['x 1/1', 'x 1/1']);
     await client.operateSession('close', session);
     expect(operations(cluster)).to.deep.equal(['open', 'close']);
@@ -76,7 +76,7 @@ describe('a client with a session', () => {
       losing(cluster.node('a'), () => failure, 1);
       const write = watch(client.write(payload('x')));
       await clock.advance(100);
-      expect(said(write)).to.equal('a answers x');
+      expect(responseText(write)).to.equal('a answers x');
       expect(writes(cluster)).to.deep.equal(['x 1/1', 'x 1/1']);
       expect(cluster.applied).to.deep.equal(['x']);
     }
@@ -94,7 +94,9 @@ describe('a client with a session', () => {
     cluster.elect('b', [cluster.node('b'), cluster.node('c')]);
     await clock.advance(100);
     // The responses are those of the first attempts.
-    expect([...first, ...lost].map(said)).to.deep.equal(['x', 'y', 'v', 'w'].map((name) => `a answers ${name}`));
+    expect([...first, ...lost].map(responseText)).to.deep.equal(
+      ['x', 'y', 'v', 'w'].map((name) => `a answers ${name}`),
+    );
     expect(cluster.applied).to.deep.equal(['x', 'y', 'v', 'w']);
   });
 
@@ -103,15 +105,15 @@ describe('a client with a session', () => {
     await client.write(payload('warm'));
     const a = cluster.node('a');
     a.script = (request) => {
-      const answer = a.play(request);
+      const response = a.play(request);
       if (request.type === 'write') a.paused = true;
-      return a.paused ? SILENCE : answer;
+      return a.paused ? SILENCE : response;
     };
     const write = watch(client.write(payload('x'), { timeout: 8_000 }));
     await clock.settle();
     cluster.elect('b', [cluster.node('b'), cluster.node('c')]);
     await clock.advance(4_000);
-    expect(said(write)).to.equal('a answers x');
+    expect(responseText(write)).to.equal('a answers x');
     expect(cluster.applied).to.deep.equal(['warm', 'x']);
   });
 
@@ -130,7 +132,7 @@ describe('a client with a session', () => {
     const y = watch(client.write(payload('y')));
     await clock.advance(200);
     expect(x.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'unknown' });
-    expect(said(y)).to.equal('a answers y');
+    expect(responseText(y)).to.equal('a answers y');
     await client.write(payload('z'));
     expect(writes(cluster)).to.deep.equal(['warm 1/1', 'x 2/1', 'y 3/2', 'z 4/1']);
     expect(() => a.play(held[0] as ServiceRequest))
@@ -154,7 +156,7 @@ describe('a client with a session', () => {
     isOpen = true;
     cluster.change();
     await clock.settle();
-    expect(all.map(said)).to.deep.equal(all.map((_, i) => `a answers ${i}`));
+    expect(all.map(responseText)).to.deep.equal(all.map((_, i) => `a answers ${i}`));
     expect(cluster.applied).to.have.lengthOf(10);
   });
 
@@ -172,12 +174,12 @@ describe('a client with a session', () => {
     const many = (name: string) => Array.from({ length: 20 }, (_, i) => watch(client.write(payload(`${name}${i}`))));
     const first = many('x');
     await clock.advance(5_000);
-    expect(first.map(said)).to.deep.equal(first.map((_, i) => `a answers x${i}`));
+    expect(first.map(responseText)).to.deep.equal(first.map((_, i) => `a answers x${i}`));
     expect(mostAtOnce).to.equal(3);
     const before = writes(cluster).length;
     const second = many('y');
     await clock.settle();
-    expect(second.map(said)).to.deep.equal(second.map((_, i) => `a answers y${i}`));
+    expect(second.map(responseText)).to.deep.equal(second.map((_, i) => `a answers y${i}`));
     expect(writes(cluster).length - before, 'none was refused any more').to.equal(20);
   });
 
@@ -213,7 +215,7 @@ describe('a client with a session', () => {
     await clock.settle();
     release?.();
     await clock.settle();
-    expect(all.map(said)).to.deep.equal(['a answers first', 'a answers second', 'a answers third']);
+    expect(all.map(responseText)).to.deep.equal(['a answers first', 'a answers second', 'a answers third']);
   });
 
   it('J1: writes the original payload although the caller reuses its buffer', async () => {
@@ -232,7 +234,7 @@ describe('a client with a session', () => {
       cluster.time += 20_000;
       await clock.advance(20_000);
     }
-    const keeps = asked(cluster, 'session').filter((r) => r.type === 'session' && r.operation === 'keep');
+    const keeps = requestsOf(cluster, 'session').filter((r) => r.type === 'session' && r.operation === 'keep');
     expect(keeps).to.have.lengthOf.within(8, 10);
     expect(keeps.at(-1)).to.include({ acknowledged: 1 });
     expect(cluster.sessions.bytes).to.equal(0);
@@ -246,8 +248,8 @@ describe('a client with a session', () => {
     const a = cluster.node('a');
     // The write is applied, its response is lost, and the session expires before the retry.
     a.script = (request) => {
-      const answer = a.play(request);
-      if (request.type !== 'write' || text(request.payload) !== 'doubt') return answer;
+      const response = a.play(request);
+      if (request.type !== 'write' || text(request.payload) !== 'doubt') return response;
       a.script = undefined;
       cluster.time += 100_000;
       throw new LeadershipLostError();
@@ -257,7 +259,7 @@ describe('a client with a session', () => {
     const fresh = watch(client.write(payload('fresh')));
     await clock.advance(200);
     expect(doubt.error).to.be.instanceOf(SessionExpiredError).and.to.include({ outcome: 'unknown' });
-    expect(said(fresh)).to.equal('a answers fresh');
+    expect(responseText(fresh)).to.equal('a answers fresh');
     expect(cluster.applied).to.deep.equal(['warm', 'doubt', 'fresh']);
     expect(operations(cluster)).to.deep.equal(['open', 'open']);
   });
@@ -305,7 +307,7 @@ describe('a client with a session', () => {
     expect(write.isOpen).to.equal(true);
     await other.client.close();
     await clock.advance(2_000);
-    expect(said(write)).to.equal('a answers x');
+    expect(responseText(write)).to.equal('a answers x');
   });
 
   it('fails all queued writes if no session can be opened', async () => {
@@ -325,7 +327,7 @@ describe('a client with a session', () => {
     const { clock, cluster, client } = start({ maxPending: 2 });
     const all = ['x', 'y', 'z'].map((name) => watch(client.write(payload(name))));
     await clock.settle();
-    expect(all.map(said)).to.deep.equal(['a answers x', 'a answers y', undefined]);
+    expect(all.map(responseText)).to.deep.equal(['a answers x', 'a answers y', undefined]);
     expect(all[2]?.error).to.be.instanceOf(OverloadedError);
     expect(operations(cluster)).to.deep.equal(['open']);
   });
@@ -343,7 +345,7 @@ describe('a client with a session', () => {
     const good = watch(client.write(payload('good')));
     await clock.advance(1_000);
     expect(bad.error).to.be.instanceOf(InvalidArgumentError);
-    expect(said(good)).to.equal('a answers good');
+    expect(responseText(good)).to.equal('a answers good');
     await client.write(payload('next'));
     expect(writes(cluster).at(-1)).to.equal('next 3/1');
   });

@@ -4,7 +4,7 @@ import type { Answer } from '../src/index.js';
 import { payload, SILENCE, text } from './support/fake-cluster.js';
 import { type Settled, start, watch } from './support/fixture.js';
 
-const said = ({ value }: Settled<Answer>) => value && text(value.value);
+const responseText = ({ value }: Settled<Answer>) => value && text(value.value);
 
 describe('a node that goes silent, as a paused process does', () => {
   it('fails its writes before their deadline, and later writes go to the next leader', async () => {
@@ -22,13 +22,13 @@ describe('a node that goes silent, as a paused process does', () => {
     // The node is suspected, so the client probes the others.
     const next = watch(client.write(payload('next')));
     await clock.settle();
-    expect(said(next)).to.equal('b answers next');
+    expect(responseText(next)).to.equal('b answers next');
     expect([write.isOpen, read.isOpen, inTime.isOpen]).to.deep.equal([true, true, true]);
     await clock.advance(1_000);
     expect(write.error).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
     expect(write.error?.message).to.include('silent');
     expect(inTime.error).to.include({ outcome: 'unknown' });
-    expect(said(read)).to.equal('b answers read');
+    expect(responseText(read)).to.equal('b answers read');
     expect(a.connections.size).to.equal(0);
     expect(cluster.node('b').writes).to.deep.equal(['next']);
   });
@@ -52,10 +52,10 @@ describe('a node that goes silent, as a paused process does', () => {
   it('keeps its connection if it sends any response in time', async () => {
     const { clock, cluster, client } = start({ timeout: 60_000 });
     const a = cluster.node('a');
-    let answer = () => {};
+    let respond = () => {};
     a.script = (request) => {
       if (request.type === 'status') return a.play(request);
-      return new Promise((resolve) => (answer = () => resolve(a.play(request))));
+      return new Promise((resolve) => (respond = () => resolve(a.play(request))));
     };
     // A write that takes long, because the leader has no quorum or a slow disk.
     const write = watch(client.write(payload('slow')));
@@ -63,13 +63,13 @@ describe('a node that goes silent, as a paused process does', () => {
     expect(write.isOpen).to.equal(true);
     expect(a.connections.size).to.equal(1);
     expect(a.statusRequests).to.be.within(10, 70);
-    answer();
+    respond();
     await clock.settle();
-    expect(said(write)).to.equal('a answers slow');
+    expect(responseText(write)).to.equal('a answers slow');
     // No response is outstanding, so no more probes are sent.
-    const asked = a.statusRequests;
+    const requestsBefore = a.statusRequests;
     await clock.advance(10_000);
-    expect(a.statusRequests).to.equal(asked);
+    expect(a.statusRequests).to.equal(requestsBefore);
   });
 
   it('keeps its calls while the transport receives data, because it is only busy', async () => {
@@ -94,7 +94,7 @@ describe('a node that goes silent, as a paused process does', () => {
     cluster.elect('b', [cluster.node('b'), cluster.node('c')]);
     const other = watch(client.write(payload('next')));
     await clock.advance(2_000);
-    expect(said(other)).to.equal('b answers next');
+    expect(responseText(other)).to.equal('b answers next');
   });
 
   it('receives the queued calls if it recovers in time', async () => {
@@ -110,7 +110,7 @@ describe('a node that goes silent, as a paused process does', () => {
     expect([sent.isOpen, waits.isOpen]).to.deep.equal([true, true]);
     a.paused = false;
     await clock.settle();
-    expect([said(sent), said(waits)]).to.deep.equal(['a answers sent', 'a answers waits']);
+    expect([responseText(sent), responseText(waits)]).to.deep.equal(['a answers sent', 'a answers waits']);
     await clock.advance(5_000);
     expect(a.connections.size).to.equal(1);
     expect(a.dials).to.equal(1);
@@ -122,7 +122,7 @@ describe('a node that goes silent, as a paused process does', () => {
     cluster.node('b').listening = 'hang';
     const write = watch(client.write(payload('x')));
     await clock.settle();
-    expect(said(write)).to.equal('a answers x');
+    expect(responseText(write)).to.equal('a answers x');
   });
 
   it('does not slow down the search for the next leader', async () => {
@@ -136,7 +136,7 @@ describe('a node that goes silent, as a paused process does', () => {
     await clock.advance(290);
     cluster.elect('b', [cluster.node('b')]);
     await clock.advance(350);
-    expect(said(write)).to.equal('b answers x');
+    expect(responseText(write)).to.equal('b answers x');
   });
 
   it('times out during the dial', async () => {
@@ -164,7 +164,7 @@ describe('a node that goes silent, as a paused process does', () => {
       });
     const read = watch(client.read(payload('x')));
     await clock.advance(2_200);
-    expect(said(read)).to.equal('b answers x');
+    expect(responseText(read)).to.equal('b answers x');
   });
 
   it('leaves no call pending, even if the transport does', async () => {

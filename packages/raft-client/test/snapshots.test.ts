@@ -21,7 +21,7 @@ class Slow {
   readonly asked: string[] = [];
   readonly #clock: VirtualClock;
   readonly #timers: Timer[] = [];
-  #answer: ((response: ServiceResponse) => void) | undefined;
+  #respond: ((response: ServiceResponse) => void) | undefined;
 
   constructor({ clock, cluster }: Fixture) {
     this.#clock = clock;
@@ -32,7 +32,7 @@ class Slow {
     if (request.type !== 'takeSnapshot') return node.play(request);
     this.asked.push(node.address);
     return new Promise((resolve, reject) => {
-      this.#answer = resolve;
+      this.#respond = resolve;
       this.#timers.push(this.#clock.setTimer(timeout, () => reject(new DeadlineExceededError('unknown'))));
     });
   }
@@ -40,7 +40,7 @@ class Slow {
   /** Responds to the last request only. */
   finish(): void {
     for (const timer of this.#timers) timer.cancel();
-    this.#answer?.({ type: 'takeSnapshot', index: 300, size: 7_000 });
+    this.#respond?.({ type: 'takeSnapshot', index: 300, size: 7_000 });
   }
 }
 
@@ -53,9 +53,9 @@ describe('a requested snapshot', () => {
           ? { type: 'takeSnapshot', index: node.address.charCodeAt(0), size: 5 }
           : node.play(request);
     }
-    const asked = [client.takeSnapshot('b'), client.takeSnapshot()];
+    const requests = [client.takeSnapshot('b'), client.takeSnapshot()];
     await clock.settle();
-    expect(await Promise.all(asked)).to.deep.equal([
+    expect(await Promise.all(requests)).to.deep.equal([
       { index: 98, size: 5 },
       { index: 97, size: 5 },
     ]);
@@ -134,7 +134,7 @@ describe('a snapshot that is read', () => {
       ...change,
     };
   };
-  const WHOLE = [part(0, 4), part(4, 4), part(8, 2)];
+  const ALL_PARTS = [part(0, 4), part(4, 4), part(8, 2)];
 
   /** The parts received, and the error that ended the stream. */
   async function read(parts: AsyncIterable<SnapshotPart>): Promise<{ seen: SnapshotPart[]; error?: RaftError }> {
@@ -150,9 +150,9 @@ describe('a snapshot that is read', () => {
 
   it('arrives in parts from the named node, using the credential of the client', async () => {
     const { cluster, client } = start({ credential: 'secret' });
-    cluster.node('b').parts = WHOLE;
+    cluster.node('b').parts = ALL_PARTS;
     const { signal } = new AbortController();
-    expect(await read(client.readSnapshot('b', { signal }))).to.deep.equal({ seen: WHOLE });
+    expect(await read(client.readSnapshot('b', { signal }))).to.deep.equal({ seen: ALL_PARTS });
     expect(cluster.nodes.flatMap(({ streams }) => streams)).to.deep.equal([
       { request: { type: 'readSnapshot', group: 'main' }, options: { credential: 'secret', signal } },
     ]);
@@ -160,13 +160,13 @@ describe('a snapshot that is read', () => {
 
   it('fails after the parts received so far if the connection breaks', async () => {
     const { clock, cluster, client } = start();
-    Object.assign(cluster.node('b'), { parts: WHOLE.slice(0, 2), stalls: true });
+    Object.assign(cluster.node('b'), { parts: ALL_PARTS.slice(0, 2), stalls: true });
     const reading = watch(read(client.readSnapshot('b')));
     await clock.settle();
     expect(reading.isOpen).to.equal(true);
     cluster.node('b').disconnect();
     await clock.settle();
-    expect(reading.value?.seen).to.deep.equal(WHOLE.slice(0, 2));
+    expect(reading.value?.seen).to.deep.equal(ALL_PARTS.slice(0, 2));
     expect(reading.value?.error?.code).to.equal('UNAVAILABLE');
   });
 
@@ -186,10 +186,10 @@ describe('a snapshot that is read', () => {
 
   const faults: Record<string, [StreamItem[], number]> = {
     'with nothing': [[], 0],
-    'before its end': [WHOLE.slice(0, 2), 2],
+    'before its end': [ALL_PARTS.slice(0, 2), 2],
     'with a gap': [[part(0, 4), part(8, 2)], 1],
     'with a part twice': [[part(0, 4), part(0, 4), part(4, 6)], 1],
-    'from its middle': [WHOLE.slice(1), 0],
+    'from its middle': [ALL_PARTS.slice(1), 0],
     'beyond its end': [[part(0, 4), part(4, 8)], 1],
     'as another one': [[part(0, 4), part(4, 6, { index: 301 })], 1],
     'in another size': [[part(0, 4), part(4, 6, { size: 11 })], 1],

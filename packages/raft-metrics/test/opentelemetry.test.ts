@@ -77,13 +77,13 @@ describe('metrics through a meter of OpenTelemetry', function () {
     const exported = parseExposition(
       new PrometheusSerializer('', false, undefined, true, true).serialize(resourceMetrics),
     );
-    const told = new Scrape(await registry.metrics());
+    const reported = new Scrape(await registry.metrics());
     for (const [name, family] of exported) {
-      const same = told.families.get(name);
+      const same = reported.families.get(name);
       expect(same, `${name} in prom-client`).to.not.equal(undefined);
       expect(family.type, name).to.equal(same?.type);
     }
-    const absent = [...told.families].filter(([name, { series }]) => series.length > 0 && !exported.has(name));
+    const absent = [...reported.families].filter(([name, { series }]) => series.length > 0 && !exported.has(name));
     expect(absent.map(([name]) => name)).to.deep.equal([]);
 
     metrics.detach();

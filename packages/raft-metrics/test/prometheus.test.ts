@@ -68,7 +68,7 @@ async function watch(cluster: Cluster): Promise<{ leader: Watched; followers: Wa
   return { leader, followers: all.filter((each) => each !== leader), all };
 }
 
-async function look({ node, registry }: Watched): Promise<Scrape> {
+async function scrapeNode({ node, registry }: Watched): Promise<Scrape> {
   const scrape = new Scrape(await registry.metrics());
   for (const name of scrape.alive) alive.add(name);
   expect(scrape.value('lol_raft_node_info', { node: node.host.id, cluster: node.host.clusterId })).to.equal(1);
@@ -109,7 +109,7 @@ describe('metrics in a registry of prom-client', function () {
     for (const each of all) {
       const status = each.node.group().status();
       // Everything is read in this very turn.
-      const scrape = await look(each);
+      const scrape = await scrapeNode(each);
       expect([...scrape.families.keys()]).to.deep.equal(ALL_METRICS.map(({ name }) => name));
       for (const { name, type, help } of ALL_METRICS) expect(scrape.families.get(name)).to.include({ type, help });
       for (const [name, value] of [
@@ -141,7 +141,7 @@ describe('metrics in a registry of prom-client', function () {
       );
     }
 
-    const led = await look(leader);
+    const led = await scrapeNode(leader);
     expect(led.value('lol_raft_proposals_total', group)).to.equal(30);
     expect(led.value('lol_raft_write_duration_seconds', group, '_count')).to.equal(30);
     expect(led.value('lol_raft_write_duration_seconds', { ...group, le: '+Inf' }, '_bucket')).to.equal(30);
@@ -155,7 +155,7 @@ describe('metrics in a registry of prom-client', function () {
       expect(led.value('lol_raft_peer_replication_state', { ...at, state: 'replicate' })).to.equal(1);
       expect(led.value('lol_raft_peer_last_contact_seconds', at)).to.be.within(0, 10);
     }
-    const followed = await look(first);
+    const followed = await scrapeNode(first);
     expect(followed.value('lol_raft_proposals_total', group)).to.equal(0);
     expect(followed.value('lol_raft_read_duration_seconds', { ...group, level: 'local' }, '_count')).to.equal(3);
     expect(followed.value('lol_raft_read_duration_seconds', { ...group, level: 'linearizable' }, '_count')).to.equal(1);
@@ -164,18 +164,18 @@ describe('metrics in a registry of prom-client', function () {
     ).to.equal(2);
     expect(followed.find('lol_raft_peer_match_index'), 'only leaders know').to.equal(undefined);
     await until('the leader is silent for a moment', async () =>
-      ((await look(first)).find('lol_raft_leader_suspicion', group) ?? 0) > 0 ? true : undefined,
+      ((await scrapeNode(first)).find('lol_raft_leader_suspicion', group) ?? 0) > 0 ? true : undefined,
     );
     expect(led.find('lol_raft_leader_suspicion'), 'leaders suspect nobody').to.equal(undefined);
 
     // Transfer leadership to the first follower. Every node counts one more leader.
-    const before = await Promise.all(all.map(look));
+    const before = await Promise.all(all.map(scrapeNode));
     await leader.node.group().transferLeadership(first.node.host.id);
     await allApplied(cluster);
     for (const [at, each] of all.entries()) {
       const rise = (name: string, scrape: Scrape): number =>
         scrape.value(name, group) - (before[at] as Scrape).value(name, group);
-      const scrape = await look(each);
+      const scrape = await scrapeNode(each);
       expect(rise('lol_raft_leader_changes_total', scrape), each.id).to.equal(1);
       expect(rise('lol_raft_elections_total', scrape), each.id).to.equal(each === first ? 1 : 0);
       expect(rise('lol_raft_term', scrape)).to.equal(1);
@@ -189,21 +189,21 @@ describe('metrics in a registry of prom-client', function () {
     await until('the log is compacted', () =>
       first.node.group().status().firstIndex > second.node.group().status().lastIndex + 1 ? true : undefined,
     );
-    const cut = await look(first);
+    const cut = await scrapeNode(first);
     expect(cut.value('lol_raft_peer_connected', { peer: second.id })).to.equal(0);
     expect(cut.value('lol_raft_peer_disconnects_total', { peer: second.id })).to.be.at.least(1);
-    await look(second);
+    await scrapeNode(second);
     cluster.network.heal();
     await until('the snapshot has arrived', () =>
       second.node.group().status().appliedIndex >= taken.index ? true : undefined,
     );
     await allApplied(cluster);
     await until('the snapshot is installed', async () =>
-      ((await look(second)).find('lol_raft_snapshot_install_duration_seconds', group, '_count') ?? 0) > 0
+      ((await scrapeNode(second)).find('lol_raft_snapshot_install_duration_seconds', group, '_count') ?? 0) > 0
         ? true
         : undefined,
     );
-    const gave = await look(first);
+    const gave = await scrapeNode(first);
     expect(gave.value('lol_raft_snapshot_take_duration_seconds', group, '_count')).to.equal(1);
     expect(gave.value('lol_raft_snapshot_size_bytes', group)).to.equal(taken.size);
     expect(gave.value('lol_raft_snapshot_index', group)).to.equal(taken.index);
@@ -224,7 +224,7 @@ describe('metrics in a registry of prom-client', function () {
     await allApplied(cluster);
     for (const node of cluster.nodes) await node.group().tune(new Map([['consensus.checkInterval', 10]]));
     const values = async (): Promise<number[]> => {
-      const scrape = await look(leader);
+      const scrape = await scrapeNode(leader);
       return ['replica_diverged', 'divergences_total'].map((name) => scrape.value(`lol_raft_${name}`, group));
     };
     expect(await values()).to.deep.equal([0, 0]);
@@ -252,7 +252,7 @@ describe('metrics in a registry of prom-client', function () {
     });
     const { appliedIndex, commitIndex } = leader.node.group().status();
     const late = leader.node.group().read(payload, { level: { type: 'local', minIndex: commitIndex } });
-    const busy = await look(leader);
+    const busy = await scrapeNode(leader);
     expect(busy.value('lol_raft_apply_lag_entries', group)).to.equal(commitIndex - appliedIndex);
     expect(busy.value('lol_raft_pending_writes', group)).to.equal(2);
     expect(busy.value('lol_raft_pending_write_bytes', group)).to.equal(leader.node.group().pending.writeBytes);
@@ -262,7 +262,7 @@ describe('metrics in a registry of prom-client', function () {
     isSlow = false;
     go();
     await Promise.all([open, late]);
-    const done = await look(leader);
+    const done = await scrapeNode(leader);
     for (const name of ['apply_lag_entries', 'pending_writes', 'pending_reads', 'pending_read_bytes'])
       expect(done.value(`lol_raft_${name}`, group), name).to.equal(0);
   });
@@ -276,7 +276,7 @@ describe('metrics in a registry of prom-client', function () {
     slow.node.storage.hold('before');
     const { lastIndex } = leader.node.group().status();
     await writes(leader.node, 3);
-    const scrape = await look(leader);
+    const scrape = await scrapeNode(leader);
     const at = { ...group, peer: slow.id };
     expect(scrape.value('lol_raft_peer_lag_entries', at)).to.equal(3);
     expect(scrape.value('lol_raft_peer_match_index', at)).to.equal(lastIndex);
@@ -286,13 +286,13 @@ describe('metrics in a registry of prom-client', function () {
     other.node.storage.hold('before');
     const change = leader.node.group().changeMembership([{ type: 'demote', id: slow.node.host.id }]);
     await until('it is joint', async () =>
-      (await look(leader)).value('lol_raft_membership_joint', group) === 1 ? true : undefined,
+      (await scrapeNode(leader)).value('lol_raft_membership_joint', group) === 1 ? true : undefined,
     );
-    expect((await look(leader)).value('lol_raft_members', { ...group, role: 'outgoing' })).to.equal(1);
+    expect((await scrapeNode(leader)).value('lol_raft_members', { ...group, role: 'outgoing' })).to.equal(1);
     slow.node.storage.resume();
     other.node.storage.resume();
     await change;
-    const after = await look(leader);
+    const after = await scrapeNode(leader);
     expect(after.value('lol_raft_membership_joint', group)).to.equal(0);
     expect(after.value('lol_raft_members', { ...group, role: 'voter' })).to.equal(2);
     expect(after.value('lol_raft_members', { ...group, role: 'learner' })).to.equal(1);
@@ -303,7 +303,7 @@ describe('metrics in a registry of prom-client', function () {
     const { leader: only } = await watch(cluster);
     const { storage } = only.node;
     await writes(only.node, 1);
-    const idle = await look(only);
+    const idle = await scrapeNode(only);
     expect(idle.value('lol_raft_slow_disk_writes_total')).to.equal(0);
     expect(idle.value('lol_raft_storage_full')).to.equal(0);
 
@@ -315,35 +315,37 @@ describe('metrics in a registry of prom-client', function () {
     await until('half of electionTimeoutMin is over', () => (Date.now() - held > 210 ? true : undefined));
     storage.resume();
     await slow.catch(() => undefined);
-    expect((await look(only)).value('lol_raft_slow_disk_writes_total')).to.be.at.least(1);
+    expect((await scrapeNode(only)).value('lol_raft_slow_disk_writes_total')).to.be.at.least(1);
     await cluster.leader();
 
     storage.full = true;
     const waiting = writes(only.node, 1);
-    await until('it is full', async () => ((await look(only)).value('lol_raft_storage_full') === 1 ? true : undefined));
+    await until('it is full', async () =>
+      (await scrapeNode(only)).value('lol_raft_storage_full') === 1 ? true : undefined,
+    );
     const refused = await failureOf(only.node.group().write(payload));
     expect(refused).to.include({ code: 'STORAGE_FULL' });
     expect(
-      (await look(only)).value('lol_raft_writes_failed_total', { code: 'STORAGE_FULL', outcome: 'not_applied' }),
+      (await scrapeNode(only)).value('lol_raft_writes_failed_total', { code: 'STORAGE_FULL', outcome: 'not_applied' }),
     ).to.equal(1);
     storage.full = false;
     await waiting.catch(() => undefined);
     await until('there is capacity', async () =>
-      (await look(only)).value('lol_raft_storage_full') === 0 ? true : undefined,
+      (await scrapeNode(only)).value('lol_raft_storage_full') === 0 ? true : undefined,
     );
     await cluster.leader();
 
     storage.failWrite(1);
     await failureOf(writes(only.node, 1));
     await until('it has failed', () => only.node.group().failure);
-    const failed = await look(only);
+    const failed = await scrapeNode(only);
     expect(failed.value('lol_raft_group_failed', group)).to.equal(1);
     expect(failed.value('lol_raft_has_leader', group)).to.equal(0);
     expect(failed.value('lol_raft_groups')).to.equal(1);
     expect(failed.value('lol_raft_writes_failed_total', { code: 'STORAGE_FAILED', outcome: 'unknown' })).to.equal(1);
     await failureOf(only.node.group().read(payload));
     expect(
-      (await look(only)).value('lol_raft_reads_failed_total', { level: 'linearizable', code: 'STORAGE_FAILED' }),
+      (await scrapeNode(only)).value('lol_raft_reads_failed_total', { level: 'linearizable', code: 'STORAGE_FAILED' }),
     ).to.equal(1);
   });
 
@@ -364,7 +366,7 @@ describe('metrics in a registry of prom-client', function () {
       leader.node.group().status().appliedIndex >= 4 ? true : undefined,
     );
     await writes(leader.node, 1);
-    const scrape = await look(leader);
+    const scrape = await scrapeNode(leader);
     expect(scrape.value('lol_raft_proposals_total', group)).to.equal(3);
     expect(scrape.value('lol_raft_write_duration_seconds', group, '_count')).to.equal(1);
     for (const code of ['DEADLINE_EXCEEDED', 'ABORTED'])
@@ -380,7 +382,7 @@ describe('metrics in a registry of prom-client', function () {
     events.emit('peerFault', { group: main, peer, why: 'it is a test' });
     events.emit('snapshotFailed', { group: main, what: 'fetch', error: new Error('it is a test') });
     events.emit('connectionRefused', { reason: 'it is a test', remote: 'mem:x' });
-    const scrape = await look(leader);
+    const scrape = await scrapeNode(leader);
     expect(scrape.value('lol_raft_connections_refused_total')).to.equal(1);
     expect(scrape.value('lol_raft_peer_faults_total', { ...group, peer })).to.equal(1);
     expect(scrape.value('lol_raft_snapshots_failed_total', { ...group, operation: 'fetch' })).to.equal(1);
@@ -389,9 +391,9 @@ describe('metrics in a registry of prom-client', function () {
     // Non-members leave no series behind, however many there were.
     for (let i = 0; i < 50; i++) events.emit('messagesDropped', { peer: nodeId(`x${i}`), messages: 1 });
     events.emit('messagesDropped', { peer, messages: 7 });
-    const series = (await look(leader)).families.get('lol_raft_peer_dropped_messages_total')?.series;
+    const series = (await scrapeNode(leader)).families.get('lol_raft_peer_dropped_messages_total')?.series;
     expect(series).to.have.length(2);
-    expect((await look(leader)).value('lol_raft_peer_dropped_messages_total', { peer })).to.be.at.least(7);
+    expect((await scrapeNode(leader)).value('lol_raft_peer_dropped_messages_total', { peer })).to.be.at.least(7);
   });
 
   it('follow groups that are started and stopped at run time', async () => {

@@ -25,15 +25,15 @@ const HISTOGRAM = {
 } as const;
 const CATALOGUE: readonly MetricDescription[] = [COUNTER, GAUGE, HISTOGRAM];
 
-const whole = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
+const integer = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
 // A sum of -0 is decoded as 0.
 const any = fc.double().map((value) => (value === 0 ? 0 : value));
 const text = fc.string({ unit: character, maxLength: 20 });
 const families: fc.Arbitrary<MetricFamily[]> = fc
   .tuple(
-    fc.array(fc.record({ labels: fc.record({ a: text, b: text }), value: whole })),
+    fc.array(fc.record({ labels: fc.record({ a: text, b: text }), value: integer })),
     fc.array(fc.record({ labels: fc.constant({}), value: any })),
-    fc.array(fc.record({ labels: fc.record({ a: text }), sum: any, counts: fc.tuple(whole, whole, whole) })),
+    fc.array(fc.record({ labels: fc.record({ a: text }), sum: any, counts: fc.tuple(integer, integer, integer) })),
   )
   .map(([c, g, h]): MetricFamily[] => [
     { type: 'counter', metric: COUNTER, series: c },
@@ -44,23 +44,25 @@ const families: fc.Arbitrary<MetricFamily[]> = fc
 describe('the codec of samples', () => {
   it('round-trips the first sample and later ones', () => {
     fc.assert(
-      fc.property(families, families, whole, (first, second, elapsed) => {
+      fc.property(families, families, integer, (first, second, elapsed) => {
         const decoder = new SampleDecoder();
-        for (const [told, catalogue] of [
+        for (const [reported, catalogue] of [
           [first, CATALOGUE],
           [second, undefined],
         ] as const) {
-          const bytes = encodeSample({ node: 'n1', elapsed, catalogue, families: told });
+          const bytes = encodeSample({ node: 'n1', elapsed, catalogue, families: reported });
           expect(bytes.constructor).to.equal(Uint8Array);
           const plain = JSON.stringify(decoder.decode(bytes), spell);
-          expect(plain).to.equal(JSON.stringify({ node: 'n1', elapsed, catalogue: CATALOGUE, families: told }, spell));
+          expect(plain).to.equal(
+            JSON.stringify({ node: 'n1', elapsed, catalogue: CATALOGUE, families: reported }, spell),
+          );
         }
       }),
     );
   });
 
   it('refuses invalid counts instead of encoding wrong ones', () => {
-    const tell = (value: number): void => {
+    const encodeValue = (value: number): void => {
       const series = [{ labels: { a: '', b: '' }, value }];
       encodeSample({
         node: 'n1',
@@ -69,7 +71,7 @@ describe('the codec of samples', () => {
         families: [{ type: 'counter', metric: COUNTER, series }],
       });
     };
-    const tellBucket = (value: number): void => {
+    const encodeBucket = (value: number): void => {
       const series = [{ labels: { a: '' }, sum: 1, counts: [0, value, 0] }];
       encodeSample({
         ...{ node: 'n1', elapsed: 0, catalogue: [HISTOGRAM] },
@@ -77,8 +79,8 @@ describe('the codec of samples', () => {
       });
     };
     for (const value of [-1, 0.5, NaN, 2 ** 53]) {
-      expect(() => tell(value), `a counter of ${value}`).to.throw(InvalidArgumentError);
-      expect(() => tellBucket(value), `a bucket of ${value}`).to.throw(InvalidArgumentError);
+      expect(() => encodeValue(value), `a counter of ${value}`).to.throw(InvalidArgumentError);
+      expect(() => encodeBucket(value), `a bucket of ${value}`).to.throw(InvalidArgumentError);
     }
   });
 

@@ -153,19 +153,19 @@ describe('the service of metrics', () => {
 
   it('disposes of its own metrics, but not of shared ones', async () => {
     const metrics = new CountedMetrics(host);
-    const given = serve({ metrics });
+    const input = serve({ metrics });
     const kept = serve();
     PrometheusMetrics.attach(metrics, { registry: new Registry() }).detach();
-    given[Symbol.dispose]();
+    input[Symbol.dispose]();
     kept[Symbol.dispose]();
     await host.group('main').write(payload);
     const proposals = async (service: MetricsService) =>
       (await read(service, { prefixes: ['lol_raft_proposals_total'] })).families[0]?.series[0];
-    expect(await proposals(given)).to.include({ value: 1 });
+    expect(await proposals(input)).to.include({ value: 1 });
     expect(await proposals(kept)).to.include({ value: 0 });
     metrics[Symbol.dispose]();
     await host.group('main').write(payload);
-    expect(await proposals(given)).to.include({ value: 1 });
+    expect(await proposals(input)).to.include({ value: 1 });
   });
 
   it('lists the metrics of the app after those of the host, and refuses duplicates', async () => {

@@ -170,13 +170,13 @@ describe('metrics over any transport', function () {
       const access = { tokens: [reader.record], certificates: [], anonymous: undefined };
       await using fixture = await start(kind, access);
       const { address: node } = fixture;
-      const nobody = fixture.client();
-      expect(await failureOf(readMetrics(nobody, { node }))).to.include({ code: 'UNAUTHENTICATED' });
-      expect(await failureOf(watchMetrics(nobody, { node }).next())).to.include({ code: 'UNAUTHENTICATED' });
+      const anonymous = fixture.client();
+      expect(await failureOf(readMetrics(anonymous, { node }))).to.include({ code: 'UNAUTHENTICATED' });
+      expect(await failureOf(watchMetrics(anonymous, { node }).next())).to.include({ code: 'UNAUTHENTICATED' });
       expect(fixture.service.watchers).to.equal(0);
-      const somebody = fixture.client(reader.token);
-      expect((await readMetrics(somebody, { node })).node).to.equal('n1');
-      expect(((await watchMetrics(somebody, { node }).next()).value as MetricsSample).node).to.equal('n1');
+      const authenticated = fixture.client(reader.token);
+      expect((await readMetrics(authenticated, { node })).node).to.equal('n1');
+      expect(((await watchMetrics(authenticated, { node }).next()).value as MetricsSample).node).to.equal('n1');
     });
 
   it('gRPC: a third-party client finds the service by reflection, and watches it using only the .proto', async () => {
@@ -192,19 +192,19 @@ describe('metrics over any transport', function () {
     const root = path.dirname(createRequire(import.meta.url).resolve('@grpc/reflection/package.json'));
     const { grpc } = load('grpc/reflection/v1/reflection.proto', path.join(root, 'build/proto'));
     const reflection = new grpc.reflection.v1.ServerReflection(target, credentials.createInsecure());
-    const asked = reflection.serverReflectionInfo();
-    const answers: any[] = [];
-    asked.on('data', (answer: unknown) => answers.push(answer));
-    asked.on('error', () => undefined);
-    asked.write({ listServices: '' });
-    asked.write({ fileContainingSymbol: METRICS_SERVICE });
-    await until('all responses arrive', () => answers.length === 2);
-    asked.end();
+    const reflectionCall = reflection.serverReflectionInfo();
+    const responses: any[] = [];
+    reflectionCall.on('data', (response: unknown) => responses.push(response));
+    reflectionCall.on('error', () => undefined);
+    reflectionCall.write({ listServices: '' });
+    reflectionCall.write({ fileContainingSymbol: METRICS_SERVICE });
+    await until('all responses arrive', () => responses.length === 2);
+    reflectionCall.end();
     reflection.close();
-    expect(answers[0].listServicesResponse.service.map(({ name }: { name: string }) => name)).to.include(
+    expect(responses[0].listServicesResponse.service.map(({ name }: { name: string }) => name)).to.include(
       METRICS_SERVICE,
     );
-    const file = Buffer.concat(answers[1].fileDescriptorResponse.fileDescriptorProto).toString('latin1');
+    const file = Buffer.concat(responses[1].fileDescriptorResponse.fileDescriptorProto).toString('latin1');
     for (const word of ['WatchRequest', 'Histogram', 'catalogue']) expect(file).to.include(word);
 
     const { Metrics } = load(METRICS_PROTO.file, folder).lol.metrics.v1;

@@ -4,8 +4,6 @@ try {
   await import('../dist/src/cli/lol-sim.js');
 } catch (error) {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
-  console.error(
-    `lol-sim or a dependency is not built: run "npm run build" in its repository (${error.message})`,
-  );
+  console.error(`lol-sim or a dependency is not built: run "npm run build" in its repository (${error.message})`);
   process.exitCode = 1;
 }

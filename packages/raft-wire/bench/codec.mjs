@@ -75,9 +75,9 @@ const replies = (n) =>
   }));
 for (const n of [1, 64]) {
   const sent = calls(n);
-  const answered = replies(n);
+  const responded = replies(n);
   report(`client: ${n} write calls of 256 B a frame`, n, () => encodeClientFrame(sent), decodeClientFrame);
-  report(`server: ${n} write replies a frame`, n, () => encodeServerFrame(answered), decodeServerFrame);
+  report(`server: ${n} write replies a frame`, n, () => encodeServerFrame(responded), decodeServerFrame);
 }
 
 function framing(bytes) {

@@ -10,8 +10,7 @@ export function checkInteger(what: string, value: number, min: number, max: numb
 
 /** @throws {InvalidArgumentError} over `limit` messages. */
 export function atMost(count: number, limit: number): void {
-  if (count > limit)
-    throw new InvalidArgumentError(`${count} messages are over the batch limit of ${limit}`);
+  if (count > limit) throw new InvalidArgumentError(`${count} messages are over the batch limit of ${limit}`);
 }
 
 const PRINTABLE = /^[\x20-\x7e]+$/;

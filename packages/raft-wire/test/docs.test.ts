@@ -37,12 +37,12 @@ describe('docs/protocol.md', () => {
       payload: text('hi'),
     },
   };
-  const answer = { type: 'reply' as const, id: 1, response: { type: 'write' as const, index: 300, value: text('ok') } };
+  const reply = { type: 'reply' as const, id: 1, response: { type: 'write' as const, index: 300, value: text('ok') } };
   const examples: Record<string, string> = {
     hello: frame('hello', 'control', encodeHello({ type: 'client', protocolMin: 1, protocolMax: 1 })),
     'hello-reply': frame('helloReply', 'control', encodeHelloReply({ type: 'client', protocol: 1 })),
     call: frame('client', 'service', encodeClientFrame([call])),
-    reply: frame('server', 'service', encodeServerFrame([answer])),
+    reply: frame('server', 'service', encodeServerFrame([reply])),
   };
 
   it('has these examples and no others', () => {

@@ -33,10 +33,10 @@ describe('the example of the README', () => {
     const child = spawn(process.execPath, [PROGRAM], { stdio: ['ignore', 'ignore', 'inherit'] });
     const ended = once(child, 'exit');
     try {
-      const ask = (page: string): Promise<Response | undefined> =>
+      const fetchPage = (page: string): Promise<Response | undefined> =>
         fetch(`http://127.0.0.1:${http}${page}`).catch(() => undefined);
-      await until('it is ready', async () => (await ask('/readyz'))?.ok === true);
-      expect(await (await ask('/total'))?.json()).to.deep.equal({ total: 0 });
+      await until('it is ready', async () => (await fetchPage('/readyz'))?.ok === true);
+      expect(await (await fetchPage('/total'))?.json()).to.deep.equal({ total: 0 });
       child.kill('SIGTERM');
       expect(await ended).to.deep.equal([0, null]);
     } finally {

@@ -42,10 +42,10 @@ describe('a sharded service', function () {
   const settled = ({ epoch, moves, groups }: ShardMap): boolean =>
     epoch > 0 && moves.length === 0 && Object.values(groups).every(({ wanted }) => wanted === undefined);
 
-  async function change(service: MapService, wish: MapChange): Promise<MapChanged> {
+  async function change(service: MapService, layout: MapChange): Promise<MapChanged> {
     await service.until('nothing is under way', settled);
     const [host] = service.hosts.values();
-    return host!.directory.change(wish);
+    return host!.directory.change(layout);
   }
 
   it('splits its keys over groups while clients write, and merges them again', async () => {

@@ -90,17 +90,17 @@ describe('a disk that fills up', function () {
   });
 
   it('by default 256 MiB are left', async () => {
-    let asked = 0;
+    let spaceChecks = 0;
     const fs = {
       ...nodeFileSystem,
       freeBytes: async () => {
-        asked++;
+        spaceChecks++;
         return 256 * MIB - 1;
       },
     };
     const store = new FsSnapshots(folder.path, {}, fs);
     await refusal(store.create(SNAPSHOT_OWNER, snapshotName(1)), 'STORAGE_FULL');
-    expect(asked).to.equal(1);
+    expect(spaceChecks).to.equal(1);
     await store.close();
   });
 });

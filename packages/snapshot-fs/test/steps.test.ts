@@ -27,7 +27,7 @@ describe('faults at every system call', function () {
   this.timeout(300_000);
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let round = 0;
-  const place = () => path.join(folder.path, String(++round));
+  const nextFolder = () => path.join(folder.path, String(++round));
   beforeEach(async () => {
     folder = await temporaryFolder();
   });
@@ -37,7 +37,7 @@ describe('faults at every system call', function () {
   async function record(): Promise<SystemCall[]> {
     const calls: SystemCall[] = [];
     const store = storeOf(
-      place(),
+      nextFolder(),
       watched(nodeFileSystem, (call) => void calls.push(call)),
     );
     await runScenario(store, () => undefined);
@@ -56,14 +56,14 @@ describe('faults at every system call', function () {
     const numbers = await steps();
     expect(numbers).to.have.length.greaterThan(50);
     for (const step of numbers) {
-      const at = place();
+      const at = nextFolder();
       const { fs, die } = crashable(nodeFileSystem);
       let calls = 0;
       let dead: () => void = () => undefined;
       const end = new Promise<void>((resolve) => {
         dead = resolve;
       });
-      const said = new Set<Milestone>();
+      const milestones = new Set<Milestone>();
       const store = storeOf(
         at,
         watched(fs, async () => {
@@ -73,8 +73,8 @@ describe('faults at every system call', function () {
           }
         }),
       );
-      await Promise.race([end, runScenario(store, (each) => said.add(each))]);
-      await expectConsistent(at, said);
+      await Promise.race([end, runScenario(store, (each) => milestones.add(each))]);
+      await expectConsistent(at, milestones);
     }
   });
 
@@ -85,7 +85,7 @@ describe('faults at every system call', function () {
       const numbers = calls.flatMap((call, i) => (call.name === name ? [i + 1] : []));
       expect(numbers, name).not.to.deep.equal([]);
       for (const number of new Set([numbers[0], numbers.at(-1)])) {
-        const at = place();
+        const at = nextFolder();
         const { signal, stdout } = spawnSync(process.execPath, [child, at, String(number)], { encoding: 'utf8' });
         expect(signal, name).to.equal('SIGKILL');
         await expectConsistent(at, new Set(stdout.trim().split('\n')) as ReadonlySet<Milestone>);
@@ -97,30 +97,30 @@ describe('faults at every system call', function () {
     const numbers = await steps();
     for (const code of ['EIO', 'ENOSPC']) {
       for (const step of numbers) {
-        const at = place();
+        const at = nextFolder();
         let calls = 0;
         let failed: SystemCall | undefined;
-        const said = new Set<Milestone>();
+        const milestones = new Set<Milestone>();
         const fs = watched(nodeFileSystem, (call) => {
           if (++calls !== step) return;
           failed = call;
           throw Object.assign(new Error(`${code}: injected`), { code });
         });
         const store = storeOf(at, fs);
-        const error = await runScenario(store, (each) => said.add(each)).catch((caught: unknown) => caught);
+        const error = await runScenario(store, (each) => milestones.add(each)).catch((caught: unknown) => caught);
         const what = `${code} of ${failed?.name} of ${failed?.file}: ${String(error)}`;
         expect(error, what).to.be.instanceOf(RaftError);
         const { code: ours, message } = error as RaftError;
         expect(ours, what).to.equal(code === 'EIO' ? 'SNAPSHOT_STORE' : 'STORAGE_FULL');
         expect(message, what).to.include(at);
         await store.close().catch((caught: unknown) => expect(caught, what).to.be.instanceOf(RaftError));
-        await expectConsistent(at, said);
+        await expectConsistent(at, milestones);
       }
     }
   });
 
   it('a commit resolves after the file, its name and every parent directory are synced', async () => {
-    const at = path.join(place(), 'new', 'folder');
+    const at = path.join(nextFolder(), 'new', 'folder');
     const calls: string[] = [];
     const relative = (file: string) => path.relative(folder.path, file);
     const store = storeOf(
@@ -133,9 +133,9 @@ describe('faults at every system call', function () {
     );
     const file = path.join(home, `7-2-${'1'.padStart(32, '0')}`);
     const order = (...expected: readonly string[]) => {
-      const places = expected.map((call) => calls.lastIndexOf(call));
-      expect(places, `${expected.join(', ')} in\n${calls.join('\n')}`).not.to.include(-1);
-      expect(places).to.deep.equal([...places].sort((a, b) => a - b));
+      const positions = expected.map((call) => calls.lastIndexOf(call));
+      expect(positions, `${expected.join(', ')} in\n${calls.join('\n')}`).not.to.include(-1);
+      expect(positions).to.deep.equal([...positions].sort((a, b) => a - b));
     };
     order(`write ${file}.partial`, `sync ${file}.partial`, `rename ${file}.partial`, `syncDirectory ${home}`);
     for (let directory = home; path.dirname(directory) !== '.'; directory = path.dirname(directory)) {
@@ -167,7 +167,7 @@ describe('faults at every system call', function () {
     const fs = watched(nodeFileSystem, ({ name }) => {
       if (isBroken && (name === 'datasync' || name === 'sync')) throw Object.assign(new Error('EIO'), { code: 'EIO' });
     });
-    const store = storeOf(place(), fs);
+    const store = storeOf(nextFolder(), fs);
     for (const size of [9 * MIB, 1000]) {
       isBroken = true;
       const bytes = pattern(size);
@@ -190,7 +190,7 @@ describe('faults at every system call', function () {
     const fs = watched(nodeFileSystem, ({ name }) => {
       if (name === 'sync') controller.abort();
     });
-    const store = storeOf(place(), fs);
+    const store = storeOf(nextFolder(), fs);
     const bytes = pattern(1000);
     const writer = await store.create(SNAPSHOT_OWNER, snapshotName(1), controller.signal);
     await writer.write(bytes);
@@ -204,7 +204,7 @@ describe('faults at every system call', function () {
   });
 
   it('without hard links, a damaged copy is refused and leaves no file', async () => {
-    const at = place();
+    const at = nextFolder();
     const fs: FileSystem = {
       ...nodeFileSystem,
       link: () => Promise.reject(Object.assign(new Error('EPERM'), { code: 'EPERM' })),
@@ -221,7 +221,7 @@ describe('faults at every system call', function () {
   });
 
   it('abort waits for the call in progress, even after an overlapping call was refused', async () => {
-    const store = storeOf(place(), nodeFileSystem);
+    const store = storeOf(nextFolder(), nodeFileSystem);
     const writer = await store.create(SNAPSHOT_OWNER, snapshotName(1));
     const writing = writer.write(pattern(8 * MIB)).then(() => 'written', String);
     await refusal(writer.commit(), 'INVALID_ARGUMENT');

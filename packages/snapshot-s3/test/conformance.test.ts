@@ -1,13 +1,13 @@
 import { snapshotConformance } from '@lolraft/raft-testkit';
 import { describe, it } from 'mocha';
-import { PART_BYTES, s3Place } from './support/place.js';
+import { PART_BYTES, s3Fixture } from './support/place.js';
 import { hasRealServer, strictest } from './support/servers.js';
 
 const server = strictest();
 
 describe(`S3Snapshots conforms, on ${server.name}`, () => {
   server.hooks();
-  const groups = snapshotConformance({ create: () => s3Place(server), borders: [PART_BYTES, 2 * PART_BYTES] });
+  const groups = snapshotConformance({ create: () => s3Fixture(server), borders: [PART_BYTES, 2 * PART_BYTES] });
   for (const { title, cases } of groups) {
     describe(title, () => {
       for (const { title, timeout, run } of cases) it(title, run).timeout(timeout);

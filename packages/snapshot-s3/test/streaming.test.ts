@@ -16,19 +16,19 @@ const server = strictest();
 
 describe(`a large resource, on ${server.name}`, function () {
   this.timeout(60_000 + MEBIBYTES * 500);
-  let place: { readonly bucket: string; readonly client: S3Client } | undefined;
+  let fixture: { readonly bucket: string; readonly client: S3Client } | undefined;
   after(async () => {
-    if (place === undefined) return;
-    await removeBucket(place.client, place.bucket);
-    place.client.destroy();
+    if (fixture === undefined) return;
+    await removeBucket(fixture.client, fixture.bucket);
+    fixture.client.destroy();
   });
   server.hooks();
   before(async () => {
-    place = await newBucket(server);
+    fixture = await newBucket(server);
   });
 
   it('is uploaded and downloaded in little memory, without a stall', async () => {
-    const args = [child, server.endpoint(), place?.bucket ?? '', String(MEBIBYTES)];
+    const args = [child, server.endpoint(), fixture?.bucket ?? '', String(MEBIBYTES)];
     const { stdout } = await promisify(execFile)(process.execPath, args);
     const { grownBytes, stallMs } = JSON.parse(stdout) as Gauged;
     console.log(

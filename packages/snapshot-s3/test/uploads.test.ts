@@ -313,10 +313,10 @@ describe(`uploads through a bad network, on ${server.name}`, function () {
     await refusal(putSnapshot(s3, small, nextName()), 'SNAPSHOT_STORE');
     await refusal(putSnapshot(s3, large, nextName()), 'SNAPSHOT_STORE');
     await refusal(s3.adopt(SNAPSHOT_OWNER, nextName(), tag), 'SNAPSHOT_STORE');
-    const asked = proxy.seen.filter(({ headers }) => headers['x-amz-server-side-encryption'] === 'AES256');
-    expect(new Set(asked.map(({ action }) => action))).to.deep.equal(
+    const encrypted = proxy.seen.filter(({ headers }) => headers['x-amz-server-side-encryption'] === 'AES256');
+    expect(new Set(encrypted.map(({ action }) => action))).to.deep.equal(
       new Set(['PutObject', 'CreateMultipartUpload', 'CopyObject']),
     );
-    for (const { headers } of asked) expect(headers['x-amz-storage-class']).to.equal('STANDARD');
+    for (const { headers } of encrypted) expect(headers['x-amz-storage-class']).to.equal('STANDARD');
   });
 });

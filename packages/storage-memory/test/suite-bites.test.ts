@@ -86,12 +86,12 @@ const FAULTS: Readonly<Record<string, () => RaftStorage>> = {
     })();
   },
   'exposes its internal buffers': () => {
-    const given = new Map<string, EntryBatch>();
+    const returned = new Map<string, EntryBatch>();
     return new (class extends Wrapped {
       override async read(group: GroupId, from: number, to: number, maxBytes: number): Promise<EntryBatch> {
         const key = `${group} ${from} ${to} ${maxBytes}`;
-        const batch = given.get(key) ?? (await this.inner.read(group, from, to, maxBytes));
-        given.set(key, batch);
+        const batch = returned.get(key) ?? (await this.inner.read(group, from, to, maxBytes));
+        returned.set(key, batch);
         return batch;
       }
     })();
@@ -144,8 +144,8 @@ const FAULTS: Readonly<Record<string, () => RaftStorage>> = {
 describe('the storage conformance suite', () => {
   for (const [fault, open] of Object.entries(FAULTS)) {
     it(`finds a storage that ${fault}`, async () => {
-      const place = { open: async () => open(), destroy: async () => undefined };
-      const cases = storageConformance({ create: async () => place }).flatMap((group) => group.cases);
+      const fixture = { open: async () => open(), destroy: async () => undefined };
+      const cases = storageConformance({ create: async () => fixture }).flatMap((group) => group.cases);
       let found: string | undefined;
       for (const { title, run } of cases) {
         await run().catch(() => {

@@ -158,9 +158,9 @@ describe('a damaged directory opens with all its data or not at all', function (
     const bytes = await store.bytesOf(file);
     let last = 0;
     for (let at = 0; at + 7 <= bytes.length; ) {
-      const room = 32_768 - (at % 32_768);
-      if (room < 7) {
-        at += room;
+      const blockRemainder = 32_768 - (at % 32_768);
+      if (blockRemainder < 7) {
+        at += blockRemainder;
         continue;
       }
       const type = bytes[at + 6];

@@ -7,7 +7,7 @@ import { afterEach, before, beforeEach, describe, it } from 'mocha';
 import { RocksStorage } from '../src/index.js';
 import { QUIET } from './support/damaged-store.js';
 
-const LIVES = 12;
+const RUNS = 12;
 
 interface Line {
   readonly opening?: true;
@@ -52,7 +52,7 @@ describe('a process that is killed at any moment', function () {
   it('loses no acknowledged write, and keeps the write in progress atomic', async () => {
     const directory = path.join(folder.path, 'data');
     let acknowledged = '';
-    for (let i = 0; i < LIVES; i++) {
+    for (let i = 0; i < RUNS; i++) {
       const lines = await live(directory, i % 5 === 4 ? 0 : Math.floor(Math.random() * 80));
       const state = lines.find((line) => line.state !== undefined)?.state;
       if (state !== undefined) acknowledged = state;

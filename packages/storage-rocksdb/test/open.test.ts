@@ -136,10 +136,10 @@ describe('opening a directory', function () {
 
   it('lets exactly one of two processes format a directory', async () => {
     const children = [startChild(childFile('hold'), [directory]), startChild(childFile('hold'), [directory])];
-    const answers = await Promise.all(children.map((child) => nextMessage<string>(child)));
-    expect(answers.filter((answer) => answer === 'open')).to.have.length(1);
-    expect(answers.filter((answer) => answer.startsWith('STORAGE_LOCKED'))).to.have.length(1);
-    children[answers.indexOf('open')]?.send('close');
+    const replies = await Promise.all(children.map((child) => nextMessage<string>(child)));
+    expect(replies.filter((reply) => reply === 'open')).to.have.length(1);
+    expect(replies.filter((reply) => reply.startsWith('STORAGE_LOCKED'))).to.have.length(1);
+    children[replies.indexOf('open')]?.send('close');
     await Promise.all(children.map(ended));
     await openAndClose();
   });

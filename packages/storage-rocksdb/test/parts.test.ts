@@ -192,13 +192,13 @@ describe('files', function () {
   });
 
   it('the space guard refreshes before it refuses, and counts the bytes written meanwhile', async () => {
-    const roomy = new RocksSpaceGuard(folder.path, 0);
-    await roomy.admit(1000);
-    expect(roomy.admit(1000), 'known to have free space').to.equal(undefined);
-    const error = await refusal(roomy.admit(Number.MAX_SAFE_INTEGER / 8) ?? Promise.resolve(), 'STORAGE_FULL');
+    const ample = new RocksSpaceGuard(folder.path, 0);
+    await ample.admit(1000);
+    expect(ample.admit(1000), 'known to have free space').to.equal(undefined);
+    const error = await refusal(ample.admit(Number.MAX_SAFE_INTEGER / 8) ?? Promise.resolve(), 'STORAGE_FULL');
     expect(error.message).to.include(folder.path);
-    expect(roomy.isShort).to.equal(true);
-    await roomy.admit(1000);
+    expect(ample.isShort).to.equal(true);
+    await ample.admit(1000);
   });
 
   it('a write-ahead log of records that span blocks: torn at its end, damaged before it', async () => {
@@ -212,7 +212,7 @@ describe('files', function () {
     const database = path.join(copy, 'db');
     const name = (await readdir(database)).find((each) => each.endsWith('.log')) ?? '';
     const file = path.join(database, name);
-    const whole = await readFile(file);
+    const intact = await readFile(file);
     const isValid = async (bytes: Buffer): Promise<boolean> => {
       await writeFile(file, bytes);
       return checkWriteAheadLogs(database, false).then(
@@ -221,26 +221,26 @@ describe('files', function () {
       );
     };
     const changed = (change: (bytes: Buffer) => unknown): Buffer => {
-      const bytes = Buffer.from(whole);
+      const bytes = Buffer.from(intact);
       change(bytes);
       return bytes;
     };
-    expect(await isValid(whole)).to.equal(true);
+    expect(await isValid(intact)).to.equal(true);
     expect(await checkWriteAheadLogs(database, false), 'nothing is torn').to.equal(undefined);
-    const lastStart = whole.length - 100_400;
+    const lastStart = intact.length - 100_400;
     // Pages are lost within the last record. Its later fragments exist, but do not count as a new record.
     expect(await isValid(changed((bytes) => bytes.fill(0, lastStart + 8192, lastStart + 12_288)))).to.equal(true);
-    expect(await isValid(whole.subarray(0, whole.length - 50_000))).to.equal(true);
+    expect(await isValid(intact.subarray(0, intact.length - 50_000))).to.equal(true);
     const torn = await checkWriteAheadLogs(database, false);
     expect(torn?.file).to.equal(file);
-    expect(torn?.offset).to.be.within(lastStart, whole.length);
+    expect(torn?.offset).to.be.within(lastStart, intact.length);
     const newer = path.join(database, '999999.log');
     await writeFile(newer, Buffer.alloc(0));
     expect((await checkWriteAheadLogs(database, false))?.file, 'a newer log without writes').to.equal(file);
-    await writeFile(newer, whole);
+    await writeFile(newer, intact);
     await refusal(checkWriteAheadLogs(database, false), 'CORRUPTION');
     await rm(newer);
-    expect(await isValid(Buffer.concat([whole, Buffer.alloc(40_000)])), 'zeros behind the end').to.equal(true);
+    expect(await isValid(Buffer.concat([intact, Buffer.alloc(40_000)])), 'zeros behind the end').to.equal(true);
     expect(await checkWriteAheadLogs(database, false), 'zeros are no data').to.equal(undefined);
     for (const at of [20, 5000, 40_000, 100_000, lastStart - 20_000]) {
       expect(await isValid(changed((bytes) => bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at))), `byte ${at}`).to.equal(

@@ -58,7 +58,7 @@ function hardStateTwice(): string[] {
 
 /** The same without strace: records this process's calls to the file system and RocksDB, in order. */
 describe('the disk requests before a call is acknowledged', () => {
-  const asked: string[] = [];
+  const requested: string[] = [];
   let folder: Awaited<ReturnType<typeof temporaryFolder>>;
   let restore: () => void;
 
@@ -73,15 +73,15 @@ describe('the disk requests before a call is acknowledged', () => {
     const batch = Reflect.get(databases, 'batch');
     files.datasync = async function () {
       await datasync.call(this);
-      asked.push('hard state');
+      requested.push('hard state');
     };
     files.sync = async function () {
       await sync.call(this);
-      asked.push('file or folder');
+      requested.push('file or folder');
     };
     databases.batch = function (operations: Operation[], options: { sync: boolean }, done: Callback) {
       batch.call(this, operations, options, (error) => {
-        asked.push(options.sync ? 'log' : 'log without a sync');
+        requested.push(options.sync ? 'log' : 'log without a sync');
         done(error);
       });
     };
@@ -100,9 +100,9 @@ describe('the disk requests before a call is acknowledged', () => {
     const storage = await RocksStorage.open(path.join(folder.path, 'data'), QUIET);
     await storage.write([bootstrapWrite(A), bootstrapWrite(AB)]);
     const requestsOf = async (action: Promise<void>): Promise<string[]> => {
-      asked.length = 0;
+      requested.length = 0;
       await action;
-      return [...asked];
+      return [...requested];
     };
     const during = (...writes: Parameters<RocksStorage['write']>[0]) => requestsOf(storage.write(writes));
     expect(await during({ group: A, entries: [entries(1, 5)] })).to.deep.equal(['log']);

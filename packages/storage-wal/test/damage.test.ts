@@ -39,7 +39,7 @@ describe('a damaged directory opens with all its data or not at all', function (
   });
   after(() => store.remove());
 
-  const isWhole = (opened: Opened): boolean => 'state' in opened && opened.state === store.last.after;
+  const isIntact = (opened: Opened): boolean => 'state' in opened && opened.state === store.last.after;
 
   it('the identity: a flipped byte anywhere', async () => {
     const { length } = await store.bytesOf('identity');
@@ -52,9 +52,9 @@ describe('a damaged directory opens with all its data or not at all', function (
   it('the mark: damage to one copy loses nothing, and damage to both is refused', async () => {
     for (const copy of [0, 4096]) {
       for (let at = 0; at < 24; at++)
-        expect(isWhole(await store.flip('mark', copy + at)), `byte ${copy + at}`).to.equal(true);
+        expect(isIntact(await store.flip('mark', copy + at)), `byte ${copy + at}`).to.equal(true);
       expect(
-        isWhole(await store.openWith('mark', (bytes) => bytes.fill(0, copy, Math.min(copy + 4096, bytes.length)))),
+        isIntact(await store.openWith('mark', (bytes) => bytes.fill(0, copy, Math.min(copy + 4096, bytes.length)))),
       ).to.equal(true);
     }
     expectRefusal(await store.openWith('mark', (bytes) => bytes.fill(0)), 'both copies');
@@ -245,8 +245,8 @@ describe('a log of several segments', function () {
       ],
       1,
     );
-    const [stranger = ''] = await other.files(/^log\/.*log$/);
-    const bytes = await other.bytesOf(stranger);
+    const [foreignFile = ''] = await other.files(/^log\/.*log$/);
+    const bytes = await other.bytesOf(foreignFile);
     for (const file of files) expectRefusal(await store.openWith(file, () => bytes), file);
     await other.remove();
   });

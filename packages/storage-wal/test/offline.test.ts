@@ -69,7 +69,7 @@ describe('a damaged directory of a stopped node', () => {
     readonly sound: readonly number[];
   }
 
-  async function look(group = A): Promise<Seen> {
+  async function inspectGroup(group = A): Promise<Seen> {
     await using inspection = await walFormat.inspect(directory);
     const found: InspectedEntry[] = [];
     for await (const entry of inspection.entries(group)) found.push(entry);
@@ -92,12 +92,12 @@ describe('a damaged directory of a stopped node', () => {
       return undefined;
     });
     expect(await opened()).to.be.instanceOf(DamagedDirectoryError);
-    const seen = await look();
+    const seen = await inspectGroup();
     expect(seen.problems).to.have.length(1);
     expect(seen.problems[0]).to.match(/0000000001\.log is damaged at byte \d+/);
     expect(seen.sound).to.deep.equal([...upTo(1, 14), ...upTo(16, 60)]);
     expect(seen.entries[14]).to.deep.include({ index: 15, problem: 'entry 15 fails its checksum' });
-    expect((await look(AB)).sound).to.deep.equal(upTo(1, 60));
+    expect((await inspectGroup(AB)).sound).to.deep.equal(upTo(1, 60));
   });
 
   it('loses only the contents of a record whose header is damaged', async () => {
@@ -108,16 +108,16 @@ describe('a damaged directory of a stopped node', () => {
       damageHeaderBefore(log, at);
       return undefined;
     });
-    const seen = await look();
+    const seen = await inspectGroup();
     expect(seen.sound).to.deep.equal([...upTo(1, 20), ...upTo(31, 60)]);
     expect(seen.entries[20]).to.deep.include({ index: 21, problem: 'entries 21 to 30 are missing' });
-    expect((await look(AB)).sound).to.deep.equal(upTo(1, 60));
+    expect((await inspectGroup(AB)).sound).to.deep.equal(upTo(1, 60));
   });
 
   it('is readable up to a truncated end, and reports the loss', async () => {
     await sample();
     await damage(entries(41, 1).bytes, (log, at) => Buffer.from(log.subarray(0, at)));
-    const seen = await look();
+    const seen = await inspectGroup();
     expect(seen.sound).to.deep.equal(upTo(1, 40));
     expect(seen.problems.join()).to.match(/acknowledged is damaged or missing/);
     expect(seen.entries.at(-1)).to.deep.include({ index: 41, header: undefined });
@@ -131,7 +131,7 @@ describe('a damaged directory of a stopped node', () => {
     const files = await segments();
     expect(files.length).to.be.greaterThan(3);
     await rm(files[2] ?? '');
-    const seen = await look();
+    const seen = await inspectGroup();
     expect(seen.problems[0]).to.match(/0000000003\.log is missing/);
     expect(seen.sound).to.include.members([1, 60]);
     expect(seen.sound.length).to.be.lessThan(60);
@@ -157,7 +157,7 @@ describe('a damaged directory of a stopped node', () => {
       damageHeaderBefore(log, at);
       return undefined;
     });
-    const seen = await look();
+    const seen = await inspectGroup();
     expect(seen.sound).to.deep.equal([...upTo(1, 5), 11, 12]);
     expect(seen.entries[5]?.problem).to.match(/a truncation had removed it/);
   });
@@ -165,7 +165,7 @@ describe('a damaged directory of a stopped node', () => {
   it('is read without its mark', async () => {
     await sample();
     await rm(path.join(directory, 'mark'));
-    const seen = await look();
+    const seen = await inspectGroup();
     expect(seen.problems).to.have.length(1);
     expect(seen.problems[0]).to.match(/mark is missing/);
     expect(seen.sound).to.deep.equal(upTo(1, 60));
@@ -188,7 +188,7 @@ describe('a damaged directory of a stopped node', () => {
       log.fill(0, at + 600, at + 4000);
       return undefined;
     });
-    const seen = await look();
+    const seen = await inspectGroup();
     expect(seen.problems).to.deep.equal([]);
     expect(seen.sound).to.deep.equal(upTo(1, 60));
     expect(await opened()).to.equal(undefined);
@@ -198,7 +198,7 @@ describe('a damaged directory of a stopped node', () => {
     await sample();
     const files = [...(await segments()), path.join(directory, 'mark'), path.join(directory, 'identity')];
     const before = await Promise.all(files.map((file) => readFile(file)));
-    await look();
+    await inspectGroup();
     expect(await Promise.all(files.map((file) => readFile(file)))).to.deep.equal(before);
   });
 

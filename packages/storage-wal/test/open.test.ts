@@ -141,10 +141,10 @@ describe('opening a directory', function () {
 
   it('lets exactly one of two processes format a directory', async () => {
     const children = [startChild(childFile('hold'), [directory]), startChild(childFile('hold'), [directory])];
-    const answers = await Promise.all(children.map((child) => nextMessage<string>(child)));
-    expect(answers.filter((answer) => answer === 'open')).to.have.length(1);
-    expect(answers.filter((answer) => answer.startsWith('STORAGE_LOCKED'))).to.have.length(1);
-    children[answers.indexOf('open')]?.send('close');
+    const replies = await Promise.all(children.map((child) => nextMessage<string>(child)));
+    expect(replies.filter((reply) => reply === 'open')).to.have.length(1);
+    expect(replies.filter((reply) => reply.startsWith('STORAGE_LOCKED'))).to.have.length(1);
+    children[replies.indexOf('open')]?.send('close');
     await Promise.all(children.map(ended));
     await openAndClose();
   });
@@ -161,17 +161,17 @@ describe('opening a directory', function () {
 
   it('acquires the lock if another contender disconnects while it is probed', async () => {
     await mkdir(path.join(directory, 'lock'), { recursive: true });
-    const asked: Promise<unknown>[] = [];
+    const closings: Promise<unknown>[] = [];
     for (const name of ['0'.repeat(16), 'f'.repeat(16)]) {
       const leaving = createServer((socket) => {
         leaving.close();
         socket.destroy();
       }).listen(path.join(directory, 'lock', name));
       await once(leaving, 'listening');
-      asked.push(once(leaving, 'close'));
+      closings.push(once(leaving, 'close'));
     }
     await openAndClose();
-    await Promise.all(asked);
+    await Promise.all(closings);
   });
 
   it('takes a directory whose process was killed, but not one whose process is paused', async function () {

@@ -26,11 +26,11 @@ describe('the index of a log', () => {
         const model = new Map<number, number>();
         let [first, last, offset] = [1, 0, 0];
         for (const { kind, size, at } of steps) {
-          const place = { segment: Math.floor(offset / 100_000), offset, length: size * 1000 };
-          offset += place.length;
+          const extent = { segment: Math.floor(offset / 100_000), offset, length: size * 1000 };
+          offset += extent.length;
           if (kind <= 5) {
-            index.append(last + 1, last + size, size, place);
-            for (let i = 0; i < size; i++) model.set(++last, place.offset);
+            index.append(last + 1, last + size, size, extent);
+            for (let i = 0; i < size; i++) model.set(++last, extent.offset);
           } else if (kind === 6 && last >= first) {
             last = first - 1 + (at % (last - first + 2));
             index.cut(last);
@@ -42,8 +42,8 @@ describe('the index of a log', () => {
           } else if (index.length > 0) {
             const block = at % index.length;
             const [from, to] = [index.first(block), index.last(block)];
-            index.move(from, to, to - from + 1, place);
-            for (let i = from; i <= to; i++) model.set(i, place.offset);
+            index.move(from, to, to - from + 1, extent);
+            for (let i = from; i <= to; i++) model.set(i, extent.offset);
           }
           for (const [entry, record] of model) {
             const block = index.find(entry);
@@ -147,30 +147,30 @@ describe('the end of a log', () => {
     }
     return { bytes, ends };
   }
-  const judge = (bytes: Buffer, start: number, write: number, marked = 0, stop = start) =>
+  const classify = (bytes: Buffer, start: number, write: number, marked = 0, stop = start) =>
     classifyTail({ bytes, seed: SEED, start, stop, write }, marked);
 
   it('is distinguished from a torn write and from damage', () => {
     const { bytes, ends } = log();
     const [, , third = 0, end = 0] = ends;
-    expect(judge(bytes, end, 4)).to.equal('clean');
-    expect(judge(bytes, end, 4, 4), 'the mark knows of more').to.equal('damaged');
+    expect(classify(bytes, end, 4)).to.equal('clean');
+    expect(classify(bytes, end, 4, 4), 'the mark knows of more').to.equal('damaged');
     const flipped = Buffer.from(bytes);
     flipped[third + 9] = (flipped[third + 9] ?? 0) ^ 1;
-    expect(judge(flipped, third, 3), 'all sectors are there').to.equal('damaged');
+    expect(classify(flipped, third, 3), 'all sectors are there').to.equal('damaged');
     const torn = Buffer.from(bytes).fill(0, third, third + 512 - (third % 512));
-    expect(judge(torn, third, 3), 'its further records prove nothing').to.equal('torn');
-    expect(judge(torn, third, 3, 3)).to.equal('damaged');
+    expect(classify(torn, third, 3), 'its further records prove nothing').to.equal('torn');
+    expect(classify(torn, third, 3, 3)).to.equal('damaged');
     const middle = Buffer.from(bytes).fill(0, ends[1], (ends[1] ?? 0) + 1024);
-    expect(judge(middle, ends[1] ?? 0, 2), 'another write follows').to.equal('damaged');
-    expect(judge(bytes.subarray(0, (ends[1] ?? 0) - 1), START, 1), 'the file ends early').to.equal('torn');
+    expect(classify(middle, ends[1] ?? 0, 2), 'another write follows').to.equal('damaged');
+    expect(classify(bytes.subarray(0, (ends[1] ?? 0) - 1), START, 1), 'the file ends early').to.equal('torn');
   });
 
   it('counts as torn if a write ends early at any byte', () => {
     const { bytes, ends } = log();
     const [start = 0, end = 0] = ends;
     for (let at = start + 1; at < end; at += at < start + 100 || at > end - 600 ? 1 : 97)
-      expect(judge(Buffer.from(bytes).fill(0, at), start, 1), `byte ${at}`).to.equal('torn');
+      expect(classify(Buffer.from(bytes).fill(0, at), start, 1), `byte ${at}`).to.equal('torn');
   });
 });
 

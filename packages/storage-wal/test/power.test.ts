@@ -8,7 +8,7 @@ import { WalStorage, type WalStorageOptions } from '../src/index.js';
 import { copyStore } from './support/folder.js';
 
 const SECTOR = 512;
-const LIVES = 25;
+const RUNS = 25;
 const WRITES = 12;
 const OPTIONS: WalStorageOptions = { reserveBytes: 0, segmentBytes: 64 * 1024, markIntervalMs: 1 };
 
@@ -72,7 +72,7 @@ describe('a loss of power at any moment', function () {
 
   it('keeps each write atomic, and loses no acknowledged write', async () => {
     let opened = 0;
-    for (let life = 0; life < LIVES; life++) {
+    for (let life = 0; life < RUNS; life++) {
       directory = path.join(folder.path, `life-${life}`);
       const storage = await WalStorage.open(directory, OPTIONS);
       const workload = await Workload.of(storage);
@@ -97,6 +97,6 @@ describe('a loss of power at any moment', function () {
       }
       await storage.close();
     }
-    expect(opened).to.be.above(LIVES);
+    expect(opened).to.be.above(RUNS);
   });
 });

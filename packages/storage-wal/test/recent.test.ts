@@ -9,12 +9,12 @@ describe('interned bytes', () => {
       reads++;
       return bytes[0];
     });
-    const given = Uint8Array.of(1, 2);
-    const first = recent.intern(given);
+    const input = Uint8Array.of(1, 2);
+    const first = recent.intern(input);
     expect(recent.intern(Uint8Array.of(1, 2))).to.equal(first);
-    given[0] = 9;
+    input[0] = 9;
     expect(first).to.deep.equal({ bytes: Uint8Array.of(1, 2), value: 1 });
-    expect(recent.intern(given).value).to.equal(9);
+    expect(recent.intern(input).value).to.equal(9);
     expect(reads).to.equal(2);
   });
 

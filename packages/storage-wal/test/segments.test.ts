@@ -152,8 +152,8 @@ describe('the files of the log', function () {
   it('a segment head with ten thousand groups does not block the event loop for long', async () => {
     let storage = await open(64 * KIB);
     const groups = Array.from({ length: 10_000 }, (_, i) => groupId(`g${i}`));
-    const founded = [A, ...groups].map((group) => bootstrapWrite(group));
-    for (let i = 0; i < founded.length; i += 1000) await storage.write(founded.slice(i, i + 1000));
+    const bootstrapWrites = [A, ...groups].map((group) => bootstrapWrite(group));
+    for (let i = 0; i < bootstrapWrites.length; i += 1000) await storage.write(bootstrapWrites.slice(i, i + 1000));
     let last = 0;
     for (let round = 0; round < 2; round++) {
       const newest = async (): Promise<string | undefined> => (await readdir(log)).sort().at(-1);

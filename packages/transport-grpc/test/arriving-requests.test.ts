@@ -128,12 +128,12 @@ describe('requests that arrive over gRPC', () => {
 
   it('count until their calls end, and do not run if they do not fit', async () => {
     const { memory, seen, start } = await serve();
-    const whole = message(Buffer.alloc(600_000));
+    const complete = message(Buffer.alloc(600_000));
     for (const count of [1, 2]) {
-      start(UNARY, whole).stream.end();
+      start(UNARY, complete).stream.end();
       await until('it runs', () => seen.calls === count);
     }
-    const third = start(UNARY, whole);
+    const third = start(UNARY, complete);
     third.stream.end();
     await until('it is refused or runs', () => third.code !== undefined || seen.calls > 2);
     expect([third.code, seen.calls, memory.bytes]).to.deep.equal([status.RESOURCE_EXHAUSTED, 2, 1_200_000]);

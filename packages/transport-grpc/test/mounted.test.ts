@@ -52,7 +52,7 @@ const methods: ServiceDescription['methods'] = {
 const duplex: NonNullable<ServiceDescription['duplex']> = { Talk: { role: 'write' } };
 /** `{ name: 'x' }` and `{ token: 7 }`. */
 const REQUEST = Uint8Array.of(10, 1, 0x78);
-const ANSWER = Uint8Array.of(8, 7);
+const RESPONSE = Uint8Array.of(8, 7);
 /** Field 9, with 64 KiB. */
 const LONG = Uint8Array.of(74, 0x80, 0x80, 4);
 
@@ -97,14 +97,14 @@ describe("an app's own service over gRPC", () => {
     const seen: [InvokeRequest, string | undefined][] = [];
     node.onCallWith = async (request, context) => {
       seen.push([request as InvokeRequest, context.remote]);
-      return { type: 'invoke', value: ANSWER };
+      return { type: 'invoke', value: RESPONSE };
     };
     expect((await acquire()).response).to.deep.equal({ token: 7 });
     const connection = await new GrpcClientTransport().connect(node.address);
     const request = { type: 'invoke', service: NAME, method: 'Acquire', payload: REQUEST } as const;
-    expect(await connection.call(request)).to.deep.equal({ type: 'invoke', value: ANSWER });
+    expect(await connection.call(request)).to.deep.equal({ type: 'invoke', value: RESPONSE });
     await connection.close();
-    expect(seen.map(([asked]) => ({ ...asked, payload: [...asked.payload] }))).to.deep.equal(
+    expect(seen.map(([invocation]) => ({ ...invocation, payload: [...invocation.payload] }))).to.deep.equal(
       [request, request].map((each) => ({ ...each, payload: [...REQUEST] })),
     );
     for (const [{ payload }, remote] of seen) {
@@ -120,7 +120,7 @@ describe("an app's own service over gRPC", () => {
     node.onStreamWith = async function* (request, { signal }) {
       expect(request).to.include({ type: 'invokeStream', service: NAME, method: 'Watch' });
       signal.addEventListener('abort', () => (aborted = true));
-      for (; made < 3; made++) yield { type: 'invokeItem', bytes: ANSWER };
+      for (; made < 3; made++) yield { type: 'invokeItem', bytes: RESPONSE };
       await new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
     };
     const stream = stub['Watch']!({ name: 'x' }) as ClientReadableStream<{ token: number }>;
@@ -145,14 +145,14 @@ describe("an app's own service over gRPC", () => {
 
     it('is a bidirectional method, which either side may end first', async () => {
       await start();
-      const heard: string[] = [];
+      const received: string[] = [];
       node.onDuplexWith = async function* (request, messages) {
         expect(request).to.deep.equal({ type: 'invokeDuplex', service: NAME, method: 'Talk' });
         for await (const bytes of messages) {
           expect(bytes.constructor).to.equal(Uint8Array);
-          heard.push(Buffer.from(bytes).toString('latin1').slice(2));
-          if (heard.at(-1) === 'bye') return;
-          yield { type: 'invokeItem', bytes: Uint8Array.of(8, heard.length) };
+          received.push(Buffer.from(bytes).toString('latin1').slice(2));
+          if (received.at(-1) === 'bye') return;
+          yield { type: 'invokeItem', bytes: Uint8Array.of(8, received.length) };
         }
         yield { type: 'invokeItem', bytes: Uint8Array.of(8, 99) };
       };
@@ -165,13 +165,13 @@ describe("an app's own service over gRPC", () => {
       const second = talk();
       second.stream.write({ name: 'bye' });
       expect(await second.end).to.equal(status.OK);
-      expect(heard).to.deep.equal(['a', 'b', 'c', 'bye']);
+      expect(received).to.deep.equal(['a', 'b', 'c', 'bye']);
     });
 
     it('ends with the errors of the method, and notifies it of a cancellation or deadline', async () => {
       await start();
       node.onDuplexWith = async function* () {
-        yield { type: 'invokeItem', bytes: ANSWER };
+        yield { type: 'invokeItem', bytes: RESPONSE };
         throw new AppError('SESSION_GONE', 'session 5');
       };
       const failed = talk();
@@ -180,7 +180,7 @@ describe("an app's own service over gRPC", () => {
 
       const ends: unknown[] = [];
       node.onDuplexWith = async function* (_request, _messages, { signal }) {
-        yield { type: 'invokeItem', bytes: ANSWER };
+        yield { type: 'invokeItem', bytes: RESPONSE };
         await new Promise((resolve) => signal.addEventListener('abort', resolve));
         ends.push((signal.reason as Error).name);
       };
@@ -201,14 +201,14 @@ describe("an app's own service over gRPC", () => {
       let made = 0;
       let goOn: () => void = () => undefined;
       const pause = new Promise<void>((resolve) => (goOn = resolve));
-      let heard = 0;
+      let received = 0;
       node.onDuplexWith = async function* (_request, messages) {
         await pause;
-        for await (const bytes of messages) heard += bytes.length;
+        for await (const bytes of messages) received += bytes.length;
         // A field that the stub does not know, and keeps waiting for.
         for (; made < 1000; made++) yield { type: 'invokeItem', bytes: Buffer.concat([LONG, Buffer.alloc(size)]) };
       };
-      node.onCallWith = async () => ({ type: 'invoke', value: ANSWER });
+      node.onCallWith = async () => ({ type: 'invoke', value: RESPONSE });
       const deaf = stub['Talk']!() as Talk;
       deaf.on('error', () => undefined);
       let taken = 0;
@@ -218,7 +218,7 @@ describe("an app's own service over gRPC", () => {
       deaf.end();
       goOn();
       await until('the method responds', () => made > 0);
-      expect(heard).to.be.above(500 * size);
+      expect(received).to.be.above(500 * size);
       for (let i = 0; i < 20; i++) expect((await acquire()).response).to.deep.equal({ token: 7 });
       expect(made * size, 'what the caller has not read').to.be.below(8 * 1024 * 1024);
       deaf.cancel();
@@ -291,8 +291,8 @@ describe("an app's own service over gRPC", () => {
     const health = new (load(protoPath).grpc.health.v1.Health)(node.target, credentials.createInsecure());
     const check = (service: string): Promise<string> =>
       new Promise((resolve) =>
-        health.check({ service }, (error: { code: number } | null, answer: { status: string }) =>
-          resolve(error === null ? answer.status : status[error.code]!),
+        health.check({ service }, (error: { code: number } | null, reply: { status: string }) =>
+          resolve(error === null ? reply.status : status[error.code]!),
         ),
       );
     expect(await check(NAME)).to.equal('SERVING');
@@ -303,20 +303,20 @@ describe("an app's own service over gRPC", () => {
     const { grpc } = load('grpc/reflection/v1/reflection.proto', path.join(root, 'build/proto'));
     const reflection = new grpc.reflection.v1.ServerReflection(node.target, credentials.createInsecure());
     const stream = reflection.serverReflectionInfo();
-    const answers: any[] = [];
-    stream.on('data', (answer: unknown) => answers.push(answer));
+    const responses: any[] = [];
+    stream.on('data', (reply: unknown) => responses.push(reply));
     stream.on('error', () => undefined);
     stream.write({ listServices: '' });
     stream.write({ fileContainingSymbol: NAME });
     stream.write({ fileContainingSymbol: 'lol.v1.Raft' });
-    await until('all have responses', () => answers.length === 3);
+    await until('all have responses', () => responses.length === 3);
     stream.end();
     reflection.close();
-    const names = answers[0].listServicesResponse.service.map(({ name }: { name: string }) => name);
+    const names = responses[0].listServicesResponse.service.map(({ name }: { name: string }) => name);
     expect(names).to.include.members([NAME, 'lol.v1.Raft']);
-    const file = Buffer.concat(answers[1].fileDescriptorResponse.fileDescriptorProto).toString('latin1');
+    const file = Buffer.concat(responses[1].fileDescriptorResponse.fileDescriptorProto).toString('latin1');
     expect(file).to.include('AcquireRequest');
-    expect(answers[2].fileDescriptorResponse.fileDescriptorProto).to.have.length.above(0);
+    expect(responses[2].fileDescriptorResponse.fileDescriptorProto).to.have.length.above(0);
   });
 
   it('does not start with invalid descriptors', async () => {

@@ -45,9 +45,9 @@ describe('a generic gRPC client', () => {
 
   it('writes, reads and administers by unary calls', async () => {
     await start();
-    const asked: ServiceRequest[] = [];
+    const requests: ServiceRequest[] = [];
     node.onCallWith = async (request): Promise<ServiceResponse> => {
-      asked.push(structuredClone(request));
+      requests.push(structuredClone(request));
       if (request.type === 'write') return { type: 'write', index: 7, value: request.payload.slice().reverse() };
       if (request.type === 'transferLeadership') return { type: request.type, leader: 'n2' as NodeId, term: 3 };
       if (request.type === 'tune') return { type: 'tune', settings: [{ name: 'a.b', value: Infinity, scope: 'node' }] };
@@ -70,7 +70,7 @@ describe('a generic gRPC client', () => {
     );
     const { response } = await genericClient.call('tune', { group: 'main', settings: [{ name: 'a.b', number: 5 }] });
     expect(response.settings[0].number).to.equal(Infinity);
-    expect(asked.map(({ type }) => type)).to.deep.equal(['write', 'takeSnapshot', 'transferLeadership', 'tune']);
+    expect(requests.map(({ type }) => type)).to.deep.equal(['write', 'takeSnapshot', 'transferLeadership', 'tune']);
   });
 
   it('receives a failure as a status, with the complete error in the trailers', async () => {
@@ -273,12 +273,12 @@ describe('a generic gRPC client', () => {
 
   it('sees calls in flight settle while the node closes, and then cannot connect', async () => {
     await start();
-    let answer: (() => void) | undefined;
+    let respond: (() => void) | undefined;
     node.onCallWith = () =>
-      new Promise((resolve) => (answer = () => resolve({ type: 'query', index: 5, value: new Uint8Array() })));
+      new Promise((resolve) => (respond = () => resolve({ type: 'query', index: 5, value: new Uint8Array() })));
     const query = { group: 'main', linearizable: {} };
     const pending = genericClient.call('query', query);
-    await until('the handler is called', () => answer !== undefined);
+    await until('the handler is called', () => respond !== undefined);
     let late = 0;
     const closing = node.close();
     node.onCallWith = async () => ({ type: 'query', index: ++late, value: new Uint8Array() });
@@ -288,7 +288,7 @@ describe('a generic gRPC client', () => {
       status.UNAVAILABLE,
     ]);
     expect(late).to.equal(0);
-    answer?.();
+    respond?.();
     expect((await pending).response.index).to.equal(5);
     await closing;
     expect((await genericClient.call('query', query)).error?.code).to.equal(status.UNAVAILABLE);
@@ -311,8 +311,8 @@ describe('the health service', () => {
     const health = new loaded.grpc.health.v1.Health(node.target, credentials.createInsecure());
     const check = (service: string): Promise<string> =>
       new Promise((resolve) =>
-        health.check({ service }, (error: { code: number } | null, answer: { status: string }) =>
-          resolve(error === null ? answer.status : status[error.code]!),
+        health.check({ service }, (error: { code: number } | null, respond: { status: string }) =>
+          resolve(error === null ? respond.status : status[error.code]!),
         ),
       );
     try {
@@ -324,7 +324,7 @@ describe('the health service', () => {
       expect(await check('somebody')).to.equal('NOT_FOUND');
       const seen: string[] = [];
       const watch = health.watch({ service: 'lol.v1.Raft/main' });
-      watch.on('data', (answer: { status: string }) => seen.push(answer.status));
+      watch.on('data', (respond: { status: string }) => seen.push(respond.status));
       watch.on('error', () => undefined);
       await until('the watch has begun', () => seen.length === 1);
       failure = 'its app has failed';
@@ -335,7 +335,7 @@ describe('the health service', () => {
       const open: string[] = [];
       let isOver = false;
       const other = health.watch({ service: '' });
-      other.on('data', (answer: { status: string }) => open.push(answer.status));
+      other.on('data', (respond: { status: string }) => open.push(respond.status));
       other.on('error', () => undefined);
       other.on('end', () => (isOver = true));
       await until('the other watch has begun', () => open.length === 1);

@@ -20,7 +20,7 @@ function sizeOf({ details, metadata }: ReturnType<typeof failureOf>): number {
 }
 
 describe('trailers of an error', () => {
-  const told = (error: RaftError) =>
+  const reported = (error: RaftError) =>
     decodeError(new Uint8Array(failureOf(error).metadata.get(ERROR_TRAILER)[0] as Buffer));
 
   it('stay within the limit of clients, for any message and details', () => {
@@ -32,14 +32,14 @@ describe('trailers of an error', () => {
         const failure = failureOf(error);
         expect(sizeOf(failure)).to.be.below(MAX_TRAILER_BYTES);
         expect(failure.details).to.match(/^[A-Z_]+: ./u);
-        expect(told(error).code).to.equal(error.code);
+        expect(reported(error).code).to.equal(error.code);
       }
   });
 
   it('keep the details of an app, and short messages, intact', () => {
     const details = new Uint8Array(4_096).fill(7);
-    expect(told(new AppError('FULL', 'x'.repeat(4_096), { details })).app?.details).to.deep.equal(details);
+    expect(reported(new AppError('FULL', 'x'.repeat(4_096), { details })).app?.details).to.deep.equal(details);
     expect(failureOf(new InvalidArgumentError('ключ')).details).to.equal('INVALID_ARGUMENT: ключ');
-    expect(told(new InvalidArgumentError('ключ')).message).to.equal('ключ');
+    expect(reported(new InvalidArgumentError('ключ')).message).to.equal('ключ');
   });
 });

@@ -97,10 +97,7 @@ const FAULTS: Readonly<Record<string, readonly [Make, string]>> = {
     'of the background class are dropped and counted',
   ],
   'does not report that a peer is down': [reporting(() => ({ onPeerDown: () => undefined })), 'go down at once'],
-  'does not report refusals': [
-    reporting(() => ({ onRefused: () => undefined })),
-    'with another cluster are refused',
-  ],
+  'does not report refusals': [reporting(() => ({ onRefused: () => undefined })), 'with another cluster are refused'],
   'does not close': [
     (settings) => Object.assign(new Wrapped(settings, () => ({})), { close: () => Promise.resolve() }),
     'close is idempotent',
@@ -199,7 +196,7 @@ const CLIENT_FAULTS: Readonly<Record<string, readonly [() => ClientTransport, st
 };
 
 /** Runs the case that must detect the fault. */
-async function bites(found: string, create: Make, createClient: () => ClientTransport): Promise<boolean> {
+async function expectDetected(found: string, create: Make, createClient: () => ClientTransport): Promise<boolean> {
   const made: Transport[] = [];
   const cases = transportConformance({
     create: (settings = {}) => {
@@ -224,12 +221,12 @@ describe('the conformance suite finds a transport over gRPC that', () => {
   const sound: Make = (settings) => new Wrapped(settings, () => ({}));
   const soundClient = (): ClientTransport => new GrpcClientTransport();
   for (const [fault, [create, found]] of Object.entries(FAULTS))
-    it(fault, async () => expect(await bites(found, create, soundClient)).to.equal(true));
+    it(fault, async () => expect(await expectDetected(found, create, soundClient)).to.equal(true));
   for (const [fault, [createClient, found]] of Object.entries(CLIENT_FAULTS))
-    it(fault, async () => expect(await bites(found, sound, createClient)).to.equal(true));
+    it(fault, async () => expect(await expectDetected(found, sound, createClient)).to.equal(true));
 
   it('and finds no fault in a correct one', async () => {
     for (const [, found] of Object.values(FAULTS))
-      expect(await bites(found, sound, soundClient), found).to.equal(false);
+      expect(await expectDetected(found, sound, soundClient), found).to.equal(false);
   });
 });

@@ -161,13 +161,13 @@ describe('a duplex call', () => {
   }
 
   it('copies the messages that it queues, on both sides', async () => {
-    const heard: (number | undefined)[] = [];
+    const received: (number | undefined)[] = [];
     const { answers } = call(async function* (_request, messages) {
-      for await (const [byte] of messages) heard.push(byte);
+      for await (const [byte] of messages) received.push(byte);
       for await (const bytes of reusing(5)) yield { type: 'invokeItem', bytes };
     }, reusing(5));
     for (let i = 0; i < 5; i++) expect((await answers.next()).value).to.deep.equal(item(i));
-    expect(heard).to.deep.equal([0, 1, 2, 3, 4]);
+    expect(received).to.deep.equal([0, 1, 2, 3, 4]);
   });
 
   it('delivers an error after earlier responses, however late they are read', async () => {

@@ -37,21 +37,21 @@ describe('the call table', () => {
 
   it('probes few slots, even with many consecutive ids', () => {
     const table = new CallTable<{ readonly id: number }>();
-    let looked = 0;
+    let probes = 0;
     const callOf = (number: number) => ({
       get id() {
-        looked++;
+        probes++;
         return number;
       },
     });
     const open = 1_000;
     for (let id = 1; id <= open; id++) table.add(callOf(id));
-    looked = 0;
+    probes = 0;
     const rounds = 10_000;
     for (let id = 1; id <= rounds; id++) {
       table.delete(id);
       table.add(callOf(id + open));
     }
-    expect(looked / rounds).to.be.below(6);
+    expect(probes / rounds).to.be.below(6);
   });
 });

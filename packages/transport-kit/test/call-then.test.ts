@@ -9,15 +9,15 @@ const RESPONSE = { type: 'takeSnapshot', index: 1, size: 2 } as const;
 describe('a call without a promise', () => {
   it('gets its response, and goes through an overridden `call`', async () => {
     const { client } = linked({ onCall: () => Promise.resolve(RESPONSE) });
-    const ask = () => new Promise((resolve, reject) => client.callThen(REQUEST, {}, { resolve, reject }));
-    expect(await ask()).to.deep.equal(RESPONSE);
+    const sendRequest = () => new Promise((resolve, reject) => client.callThen(REQUEST, {}, { resolve, reject }));
+    expect(await sendRequest()).to.deep.equal(RESPONSE);
     const call = client.call.bind(client);
     const seen: unknown[] = [];
     client.call = (request, options) => {
       seen.push(request);
       return call(request, options);
     };
-    expect([await ask(), seen]).to.deep.equal([RESPONSE, [REQUEST]]);
+    expect([await sendRequest(), seen]).to.deep.equal([RESPONSE, [REQUEST]]);
     await client.close();
   });
 
@@ -52,7 +52,7 @@ describe('a response without a promise', () => {
       onCall: callHandler((_request, _context, end) => {
         if (ends.push(() => end.resolve(RESPONSE)) < calls) return;
         const before = answers();
-        for (const answer of ends) answer();
+        for (const respond of ends) respond();
         sentMeanwhile = answers() - before;
       }),
     });

@@ -163,7 +163,7 @@ describe('a client that sends a burst of calls', () => {
     }
   }
 
-  const answered = (channel: RecordingChannel): number[] =>
+  const responded = (channel: RecordingChannel): number[] =>
     channel.written.flatMap((frame) => decodeServerFrame(frame).map(({ id }) => id));
 
   it('has its calls started at once and in order, without monopolizing a turn', async () => {
@@ -182,7 +182,7 @@ describe('a client that sends a burst of calls', () => {
     expect(turns).to.be.above(5);
     await turn();
     expect(served.handled).to.deep.equal(upTo(500).map((n) => `a${n}`));
-    expect(answered(channel)).to.deep.equal(upTo(500));
+    expect(responded(channel)).to.deep.equal(upTo(500));
   });
 
   it('does not delay a client with few calls', async () => {
@@ -207,7 +207,7 @@ describe('a client that sends a burst of calls', () => {
     }
     await turn();
     expect(channel.isPaused).to.equal(false);
-    expect(answered(channel)).to.deep.equal(upTo(302));
+    expect(responded(channel)).to.deep.equal(upTo(302));
     channel.events?.onFrame(frameOf(303));
     expect(served.handled.at(-1)).to.equal('a303');
     expect(channel.isPaused, 'little needs no pause').to.equal(false);
@@ -271,7 +271,7 @@ describe('a client that sends a burst of calls', () => {
     channel.events?.onFrame(frameOf(...upTo(100)));
     channel.events?.onHalfClosed();
     while (channel.isOpen) await turn();
-    expect(answered(channel)).to.deep.equal(upTo(100));
+    expect(responded(channel)).to.deep.equal(upTo(100));
 
     const gone = new Served();
     const { channel: broken } = gone.client('b');

@@ -13,7 +13,7 @@ const local: LocalIdentity = {
   clusterVersionMax: 1,
 };
 const peer: LocalIdentity = { ...local, node: nodeId('n2'), store: storeId('2'.repeat(32)), incarnation: 2 };
-const stranger: LocalIdentity = { ...peer, cluster: 'b'.repeat(32) as LocalIdentity['cluster'] };
+const foreignPeer: LocalIdentity = { ...peer, cluster: 'b'.repeat(32) as LocalIdentity['cluster'] };
 
 /** Each side checks for itself: the other may run another build, or not be a node at all. */
 describe('the peer handshake', () => {
@@ -45,7 +45,7 @@ describe('the peer handshake', () => {
   it('accepts a dial only from another node of the same cluster that targets this one', () => {
     expect(hello(peer)).to.equal(undefined);
     expect(hello(peer, 'n1')).to.equal(undefined);
-    expect(hello(stranger)).to.equal('wrong_cluster');
+    expect(hello(foreignPeer)).to.equal('wrong_cluster');
     expect(hello(peer, 'n3')).to.equal('wrong_node');
     expect(hello({ ...peer, node: local.node })).to.equal('same_node');
     expect(hello(local)).to.equal('same_node');
@@ -53,7 +53,7 @@ describe('the peer handshake', () => {
 
   it('accepts a reply only from the targeted node of the same cluster', () => {
     expect(reply(peer)).to.equal(undefined);
-    expect(reply(stranger)).to.match(/cluster/);
+    expect(reply(foreignPeer)).to.match(/cluster/);
     expect(reply(peer, 'n3')).to.match(/n1 meant to reach n3, and reached n2/);
     expect(reply({ ...peer, node: local.node }, 'n1')).to.match(/two nodes run under the id n1/);
     expect(reply(local, 'n1')).to.match(/a connection of n1 to itself/);

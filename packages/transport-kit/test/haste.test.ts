@@ -29,9 +29,9 @@ describe('many calls of one turn', () => {
   });
 
   it('are flushed early in a few batches if there are very many', async () => {
-    const [asked, answered] = await countFrames(256);
-    expect(asked).to.be.within(3, 8);
-    expect(answered).to.be.within(3, 16);
+    const [requested, responded] = await countFrames(256);
+    expect(requested).to.be.within(3, 8);
+    expect(responded).to.be.within(3, 16);
   });
 
   it('all end, although a whole flush of them cannot be encoded', async () => {
@@ -46,7 +46,7 @@ describe('many calls of one turn', () => {
   });
 
   it('wait for the end of the turn while the socket has unsent data', async () => {
-    const [asked] = await countFrames(256, 1);
-    expect(asked).to.equal(1);
+    const [requested] = await countFrames(256, 1);
+    expect(requested).to.equal(1);
   });
 });

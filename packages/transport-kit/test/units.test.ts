@@ -108,15 +108,15 @@ describe('back-off', () => {
 
 describe('the idle detector', () => {
   it('pings once and then times out, and any byte resets it', () => {
-    const silence = new IdleDetector();
-    const judge = (now: number, bytes: number): string => silence.judge(now, bytes, { interval: 100, timeout: 300 });
-    expect(judge(0, 0)).to.equal('fine');
-    expect(judge(99, 0)).to.equal('fine');
-    expect(judge(100, 0)).to.equal('ping');
-    expect(judge(200, 0)).to.equal('fine');
-    expect(judge(299, 1)).to.equal('fine');
-    expect(judge(400, 1)).to.equal('ping');
-    expect(judge(599, 1)).to.equal('dead');
+    const detector = new IdleDetector();
+    const check = (now: number, bytes: number): string => detector.judge(now, bytes, { interval: 100, timeout: 300 });
+    expect(check(0, 0)).to.equal('fine');
+    expect(check(99, 0)).to.equal('fine');
+    expect(check(100, 0)).to.equal('ping');
+    expect(check(200, 0)).to.equal('fine');
+    expect(check(299, 1)).to.equal('fine');
+    expect(check(400, 1)).to.equal('ping');
+    expect(check(599, 1)).to.equal('dead');
   });
 });
 

@@ -106,11 +106,11 @@ describe('client', () => {
     const connection = await new WsClientTransport(options).connect(proxy.address);
     proxy.freeze();
     const errors: RaftError[] = [];
-    let asked = 0;
+    let callCount = 0;
     // More than all sockets on the way can hold.
     while (errors.length === 0) {
       for (let i = 0; i < 10; i++) {
-        asked++;
+        callCount++;
         connection.call(write(100 * KIB)).catch((error: unknown) => errors.push(error as RaftError));
       }
       await new Promise((resolve) => setImmediate(resolve));
@@ -119,7 +119,7 @@ describe('client', () => {
     const refused = errors.splice(0).length;
     proxy.cut();
     await connection.closed;
-    await until('all have ended', () => errors.length === asked - refused);
+    await until('all have ended', () => errors.length === callCount - refused);
     const outcomes = errors.map(({ outcome }) => outcome);
     const firstUnsent = outcomes.indexOf('not_applied');
     expect(firstUnsent, 'some were sent, and some were not').to.be.greaterThan(0);

@@ -29,7 +29,7 @@ const TALK: InvokeDuplexRequest = { type: 'invokeDuplex', service: 'lol.test.v1.
 const item = (length: number): InvokeItem => ({ type: 'invokeItem', bytes: new Uint8Array(length) });
 
 /** Yields messages of these lengths, and then hangs. */
-async function* say(...lengths: readonly number[]): AsyncGenerator<Uint8Array, void, undefined> {
+async function* messagesOf(...lengths: readonly number[]): AsyncGenerator<Uint8Array, void, undefined> {
   for (const length of lengths) yield new Uint8Array(length);
   await new Promise(() => undefined);
 }
@@ -53,15 +53,18 @@ describe('duplex calls', () => {
     return connection;
   }
 
-  function open(connection: ClientConnection, messages: AsyncIterable<Uint8Array> = say()): AsyncIterator<InvokeItem> {
+  function open(
+    connection: ClientConnection,
+    messages: AsyncIterable<Uint8Array> = messagesOf(),
+  ): AsyncIterator<InvokeItem> {
     const call = connection.duplex?.(TALK, messages);
     if (call === undefined) throw new Error('no such calls');
     return call[Symbol.asyncIterator]();
   }
 
-  async function failure(answers: AsyncIterator<InvokeItem>): Promise<RaftError> {
+  async function failure(responses: AsyncIterator<InvokeItem>): Promise<RaftError> {
     try {
-      while ((await answers.next()).done !== true);
+      while ((await responses.next()).done !== true);
     } catch (error) {
       if (error instanceof RaftError) return error;
       throw error;
@@ -70,7 +73,7 @@ describe('duplex calls', () => {
   }
 
   /** Responds once immediately, and then reads the client's messages unless `reads` is false. */
-  function attend(node: Node, reads = true): CallContext[] {
+  function serveDuplex(node: Node, reads = true): CallContext[] {
     const contexts: CallContext[] = [];
     node.onDuplexWith = async function* (_request, messages, context) {
       contexts.push(context);
@@ -113,10 +116,10 @@ describe('duplex calls', () => {
 
   it('have messages of a bounded size, in both directions', async () => {
     const node = await start({ maxMessageBytes: 2 * MIB });
-    const contexts = attend(node);
+    const contexts = serveDuplex(node);
     const connection = await new WsClientTransport({ limits: { maxMessageBytes: 2 * MIB } }).connect(node.address);
     closing.push(() => connection.close());
-    const tooLong = await failure(open(connection, say(1, 2 * MIB)));
+    const tooLong = await failure(open(connection, messagesOf(1, 2 * MIB)));
     expect(tooLong.code).to.equal('INVALID_ARGUMENT');
     expect(tooLong.message).to.include('maxMessageBytes');
     await until('the method is notified', () => contexts[0]?.signal.aborted === true);
@@ -129,7 +132,7 @@ describe('duplex calls', () => {
 
   it('are limited in number per connection, and free their slot when they end', async () => {
     const node = await start({ maxCalls: 2 });
-    const contexts = attend(node);
+    const contexts = serveDuplex(node);
     const connection = await connect(node.address);
     const calls = [open(connection), open(connection)];
     for (const call of calls) await call.next();
@@ -141,16 +144,16 @@ describe('duplex calls', () => {
 
   it('share a byte limit, and only the call that exceeds it fails', async () => {
     const node = await start({ maxCallBytes: MIB });
-    const contexts = attend(node, false);
+    const contexts = serveDuplex(node, false);
     const connection = await connect(node.address);
     const large = 200 * 1024;
     let taken = 0;
-    const speak = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
+    const produce = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
       yield new Uint8Array(large);
       taken++;
-      yield* say();
+      yield* messagesOf();
     };
-    const calls = Array.from({ length: 8 }, () => open(connection, speak()));
+    const calls = Array.from({ length: 8 }, () => open(connection, produce()));
     const broken: unknown[] = [];
     for (const call of calls) {
       await call.next();
@@ -165,7 +168,7 @@ describe('duplex calls', () => {
     for (const call of calls) await call.return?.();
     await until('all are notified', () => contexts.every(({ signal }) => signal.aborted));
     // Their memory has been released.
-    const again = Array.from({ length: 5 }, () => open(connection, speak()));
+    const again = Array.from({ length: 5 }, () => open(connection, produce()));
     for (const call of again) await call.next();
     await until('these have spoken too', () => taken === calls.length + again.length);
     await connection.call(queryRequest());
@@ -174,7 +177,7 @@ describe('duplex calls', () => {
 
   it('close the connection of a client that sends without credit', async () => {
     const node = await start();
-    attend(node, false);
+    serveDuplex(node, false);
     const raw = await Raw.client(node.address);
     const call = { type: 'call', id: 1, timeout: undefined, traceparent: undefined, credential: undefined } as const;
     const input = (length: number): ClientMessage => ({ type: 'input', id: 1, bytes: new Uint8Array(length) });

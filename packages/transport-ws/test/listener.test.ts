@@ -7,22 +7,22 @@ import type { WsTransportOptions } from '../src/index.js';
 import { Node, until } from './support/node.js';
 import { Raw } from './support/raw.js';
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   readonly body: string;
   readonly headers: IncomingHttpHeaders;
 }
 
-function get(port: number, path: string, headers: Record<string, string>): Promise<Answer> {
+function get(port: number, path: string, headers: Record<string, string>): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
-    const asked = request({ host: '127.0.0.1', port, path, headers }, (response) => {
+    const httpRequest = request({ host: '127.0.0.1', port, path, headers }, (response) => {
       let body = '';
       response.setEncoding('utf8');
       response.on('data', (chunk: string) => (body += chunk));
       response.on('end', () => resolve({ status: response.statusCode ?? 0, body, headers: response.headers }));
     });
-    asked.on('error', reject);
-    asked.end();
+    httpRequest.on('error', reject);
+    httpRequest.end();
   });
 }
 

@@ -156,24 +156,24 @@ describe('a node that receives untrusted input', () => {
 
   it('refuses calls over the bounds of a connection as overloaded', async () => {
     await again({ limits: { maxCalls: 10, maxCallBytes: 100 * KIB } });
-    const answers: (() => void)[] = [];
+    const responders: (() => void)[] = [];
     node.onCallWith = () =>
-      new Promise((resolve) => answers.push(() => resolve({ type: 'query', index: 1, value: new Uint8Array() })));
+      new Promise((resolve) => responders.push(() => resolve({ type: 'query', index: 1, value: new Uint8Array() })));
     const connection = await new WsClientTransport().connect(node.address);
     const codes: string[] = [];
-    const ask = (count: number, bytes: number): Promise<unknown>[] =>
+    const sendCalls = (count: number, bytes: number): Promise<unknown>[] =>
       Array.from({ length: count }, () => {
         return connection
           .call(queryRequest(new Uint8Array(bytes)))
           .catch((error: unknown) => codes.push(codeOf(error)));
       });
-    const many = ask(15, 10);
+    const many = sendCalls(15, 10);
     await until('those over the bound are refused', () => codes.length === 5);
-    for (const answer of answers.splice(0)) answer();
+    for (const respond of responders.splice(0)) respond();
     await Promise.all(many);
-    const large = ask(4, 40 * KIB);
+    const large = sendCalls(4, 40 * KIB);
     await until('those over the bound of bytes are refused', () => codes.length === 7);
-    for (const answer of answers.splice(0)) answer();
+    for (const answer of responders.splice(0)) answer();
     await Promise.all(large);
     expect(new Set(codes)).to.deep.equal(new Set(['OVERLOADED']));
     node.onCallWith = async () => ({ type: 'query', index: 1, value: new Uint8Array() });
@@ -195,13 +195,13 @@ describe('a node that receives untrusted input', () => {
     };
     const raw = await Raw.client(node.address);
     raw.ask(...Array.from({ length: total }, (_, i) => query(i + 1)));
-    const answered = (): number[] =>
+    const responded = (): number[] =>
       raw.received.flatMap(({ type, bytes }) =>
         type === 'server' ? decodeServerFrame(bytes).map(({ id }) => id) : [],
       );
-    await until('all have responses', () => answered().length === total, 20_000);
+    await until('all have responses', () => responded().length === total, 20_000);
     expect(seenAfter, 'calls before the heartbeat came').to.be.within(2, total - 1);
-    expect(answered()).to.deep.equal(Array.from({ length: total }, (_, i) => i + 1));
+    expect(responded()).to.deep.equal(Array.from({ length: total }, (_, i) => i + 1));
     raw.ws.terminate();
     await peer.close();
   }).timeout(30_000);
@@ -231,10 +231,10 @@ describe('a node that receives untrusted input', () => {
     expect(sent, 'all were taken').to.be.below(total);
     expect(node.calls).to.be.below(sent);
     raw.ws.resume();
-    const answered = (): number =>
+    const responded = (): number =>
       raw.received.reduce((sum, { type, bytes }) => sum + (type === 'server' ? decodeServerFrame(bytes).length : 0), 0);
     await until('all that were sent are asked for', () => raw.received.length > 1 && node.calls >= sent, 20_000);
-    await until('every response has arrived', () => answered() === sent, 20_000);
+    await until('every response has arrived', () => responded() === sent, 20_000);
     raw.ws.terminate();
   }).timeout(60_000);
 
@@ -265,11 +265,11 @@ describe('a node that receives untrusted input', () => {
       return { type: 'query', index: bad ? -1 : 1, value: new Uint8Array() };
     };
     const request = queryRequest();
-    const cursed = queryRequest(new Uint8Array([7]));
+    const failingRequest = queryRequest(new Uint8Array([7]));
     const codes = await Promise.all([
       connection.call(request).then(({ type }) => type),
       connection.call(request, { credential: 'with\nnewline' }).catch(codeOf),
-      connection.call(cursed).catch(codeOf),
+      connection.call(failingRequest).catch(codeOf),
       connection.call(request).then(({ type }) => type),
     ]);
     expect(codes[0]).to.equal('query');

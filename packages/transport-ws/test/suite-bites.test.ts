@@ -431,8 +431,7 @@ const FOUND_BY: Readonly<Record<string, string>> = {
   'reports after it has closed': 'after close nothing is sent',
   'leaves a timer behind': 'close leaves nothing behind',
   'does not notify a handler that its caller has gone': 'end when their caller gives up',
-  'does not pass the deadline of the caller to a handler':
-    'carry deadline, trace, credential, and the forwarded flag',
+  'does not pass the deadline of the caller to a handler': 'carry deadline, trace, credential, and the forwarded flag',
   'loses credentials': 'carry deadline, trace, credential, and the forwarded flag',
   'loses traces': 'carry deadline, trace, credential, and the forwarded flag',
   'loses the forwarded flag': 'carry deadline, trace, credential, and the forwarded flag',
@@ -450,7 +449,7 @@ const FOUND_BY: Readonly<Record<string, string>> = {
 };
 
 /** Runs the case that must detect the fault. */
-async function bites(found: string, create: Make, createClient: () => ClientTransport): Promise<boolean> {
+async function expectDetected(found: string, create: Make, createClient: () => ClientTransport): Promise<boolean> {
   const made: Transport[] = [];
   const cases = transportConformance({
     create: (settings = {}) => {
@@ -475,9 +474,9 @@ describe('the conformance suite finds a transport that', () => {
   const sound: Make = (settings) => new Wrapped(settings);
   const soundClient = (): ClientTransport => new WsClientTransport();
   for (const [fault, create] of Object.entries(FAULTS)) {
-    it(fault, async () => expect(await bites(FOUND_BY[fault] ?? fault, create, soundClient)).to.equal(true));
+    it(fault, async () => expect(await expectDetected(FOUND_BY[fault] ?? fault, create, soundClient)).to.equal(true));
   }
   for (const [fault, createClient] of Object.entries(CLIENT_FAULTS)) {
-    it(fault, async () => expect(await bites(FOUND_BY[fault] ?? fault, sound, createClient)).to.equal(true));
+    it(fault, async () => expect(await expectDetected(FOUND_BY[fault] ?? fault, sound, createClient)).to.equal(true));
   }
 });

@@ -162,8 +162,8 @@ async function start() {
   const isUsed = (bundle) => process.env.NODE_V8_COVERAGE === undefined && (!isLocal || isCurrent(bundle));
   // A server does not need the client bundle.
   if (!isServer && isUsed('client') && (await load('client.cjs').runClient())) return;
-  const runWhole = () => (isUsed('whole') ? load('whole.cjs').runWhole() : import('../src/main.js'));
-  await (isServer ? runServer(runWhole) : runWhole());
+  const runFull = () => (isUsed('whole') ? load('whole.cjs').runFull() : import('../src/main.js'));
+  await (isServer ? runServer(runFull) : runFull());
 }
 
 module.exports = Object.assign(start, { isCurrent });

@@ -3,7 +3,13 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { report, rowsOf } from '../soak-report.mjs';
 
-const result = (name, code = 0, figures = ['5 held']) => ({ name, what: `what ${name} does`, code, seconds: 7, figures });
+const result = (name, code = 0, figures = ['5 held']) => ({
+  name,
+  what: `what ${name} does`,
+  code,
+  seconds: 7,
+  figures,
+});
 const names = ['first', 'the-second', 'third'];
 
 describe('the report of a soak', () => {

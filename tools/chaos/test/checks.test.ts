@@ -133,8 +133,8 @@ describe('the checks of a run', () => {
     const has = (group: string, ...held: OwnershipReport['held']): OwnershipReport => ({ group, last: 1, held });
     const a = has('a', { from: '', to: 'm' });
     checkMatchesMap(map, [a, has('b', { from: 'm' })]);
-    for (const looks of [[a], [a, has('b', { from: 'n' })], [a, has('b'), has('c', { from: 'm' })]])
-      expect(() => checkMatchesMap(map, looks)).to.throw('b does not serve the keys from "m" to the end');
+    for (const reports of [[a], [a, has('b', { from: 'n' })], [a, has('b'), has('c', { from: 'm' })]])
+      expect(() => checkMatchesMap(map, reports)).to.throw('b does not serve the keys from "m" to the end');
     expect(() => checkMatchesMap(map, [a, has('b', { from: 'k' })])).to.throw(/both serve the keys from "k" to "m"/);
   });
 
@@ -161,23 +161,23 @@ describe('the checks of a run', () => {
   });
 
   it('a key that vanishes before its lease has ended, or without the others, is found', () => {
-    const book = new LeaseTracker(true);
+    const tracker = new LeaseTracker(true);
     let isOver = false;
-    book.attach('lease 1', ['a', 'b'], () => isOver);
-    expect(() => book.deleted('a', 7)).to.throw(/lease 1 is alive/);
+    tracker.attach('lease 1', ['a', 'b'], () => isOver);
+    expect(() => tracker.deleted('a', 7)).to.throw(/lease 1 is alive/);
     isOver = true;
-    book.deleted('a', 7);
-    book.deleted('of no lease', 8);
-    book.deleted('b', 7);
-    expect(() => book.deleted('b', 8)).to.throw(/at revision 7, and b at 8/);
+    tracker.deleted('a', 7);
+    tracker.deleted('of no lease', 8);
+    tracker.deleted('b', 7);
+    expect(() => tracker.deleted('b', 8)).to.throw(/at revision 7, and b at 8/);
   });
 
   it('an acknowledged change that a watch does not deliver is found', () => {
-    const told = new ObservedChanges();
-    told.put(5, 'k', 'v');
-    told.watched({ name: 'w1', first: 4, last: 5, changes: [{ revision: 5, key: 'k', value: 'v' }] });
-    told.check();
-    told.watched({ name: 'w2', first: 4, last: 6, changes: [] });
-    expect(() => told.check()).to.throw(/w2 missed revision 5: k = v/);
+    const observed = new ObservedChanges();
+    observed.put(5, 'k', 'v');
+    observed.watched({ name: 'w1', first: 4, last: 5, changes: [{ revision: 5, key: 'k', value: 'v' }] });
+    observed.check();
+    observed.watched({ name: 'w2', first: 4, last: 6, changes: [] });
+    expect(() => observed.check()).to.throw(/w2 missed revision 5: k = v/);
   });
 });

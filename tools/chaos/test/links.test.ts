@@ -60,32 +60,32 @@ describe('links between nodes', () => {
 
   it('forward all bytes in both directions', async () => {
     const near = await dial('lol (node n1)');
-    const answers = new Inbox(near);
+    const nearInbox = new Inbox(near);
     const far = await accepted;
-    const said = new Inbox(far);
+    const farInbox = new Inbox(far);
     near.write('there');
-    await said.has('there');
-    expect(said.text).to.equal(`${head('lol (node n1)')}there`);
+    await farInbox.has('there');
+    expect(farInbox.text).to.equal(`${head('lol (node n1)')}there`);
     far.write('back');
-    await answers.has('back');
+    await nearInbox.has('back');
   });
 
   it('hold one direction and release it later without loss', async () => {
     const near = await dial('lol (node n1)');
-    const answers = new Inbox(near);
+    const nearInbox = new Inbox(near);
     const far = await accepted;
-    const said = new Inbox(far);
-    await said.has('\r\n\r\n');
+    const farInbox = new Inbox(far);
+    await farInbox.has('\r\n\r\n');
     links.set('n1', 'n2', 'held');
     near.write('held');
     far.write('passes');
-    await answers.has('passes');
+    await nearInbox.has('passes');
     // Any bytes in flight have arrived by the time a second response does.
     far.write('again');
-    await answers.has('again');
-    expect(said.text).not.to.include('held');
+    await nearInbox.has('again');
+    expect(farInbox.text).not.to.include('held');
     links.set('n1', 'n2', 'open');
-    await said.has('held');
+    await farInbox.has('held');
   });
 
   it('break, and stay broken for new connections', async () => {

@@ -14,11 +14,11 @@ const MAX_SECONDS = 120;
 
 /** Runs chaos, and adds the log of faults to a failure. */
 async function runLogged(options: RunOptions): ReturnType<typeof run> {
-  const story: string[] = [];
+  const logLines: string[] = [];
   try {
-    return await run(options, (line) => story.push(line));
+    return await run(options, (line) => logLines.push(line));
   } catch (error) {
-    if (error instanceof Error) error.message += `\nseed ${String(options.seed)}:\n${story.join('\n')}`;
+    if (error instanceof Error) error.message += `\nseed ${String(options.seed)}:\n${logLines.join('\n')}`;
     throw error;
   }
 }

@@ -37,10 +37,10 @@ class Start {
   }
 
   /** Waits for this text in the output, after the first `from` characters. */
-  async says(text: string | RegExp, from = 0): Promise<void> {
+  async prints(text: string | RegExp, from = 0): Promise<void> {
     const found = (): boolean => {
-      const said = this.output.slice(from);
-      return typeof text === 'string' ? said.includes(text) : text.test(said);
+      const printed = this.output.slice(from);
+      return typeof text === 'string' ? printed.includes(text) : text.test(printed);
     };
     await until(
       () => found() || this.over,
@@ -119,7 +119,7 @@ describe('the local cluster', function () {
 
   it('Ctrl-C stops all nodes with exit code 0, and a restart keeps the data', async () => {
     const first = start('--data', folder);
-    await first.says('Ctrl-C ends all');
+    await first.prints('Ctrl-C ends all');
     const { nodes } = first;
     expect(nodes.map(({ id }) => id)).to.deep.equal(['n1', 'n2', 'n3']);
     const endpoints = nodes.map(({ address }) => address);
@@ -133,8 +133,8 @@ describe('the local cluster', function () {
       const id = victim?.id ?? '';
       const killed = first.output.length;
       process.kill(victim?.pid ?? 0, 'SIGKILL');
-      await first.says(`${id} (process ${victim?.pid ?? 0}) is gone: SIGKILL`, killed);
-      await first.says(
+      await first.prints(`${id} (process ${victim?.pid ?? 0}) is gone: SIGKILL`, killed);
+      await first.prints(
         new RegExp(
           `is gone[^]*n\\d leads, in term \\d+, .* after ${id} was gone|n\\d leads, in term \\d+\n[^]*is gone`,
         ),
@@ -142,8 +142,8 @@ describe('the local cluster', function () {
       );
       const restarted = first.output.length;
       first.kill('SIGUSR2');
-      await first.says(`${id} starts again`, restarted);
-      await first.says(new RegExp(`starts again[^]*${id} (is a follower of n\\d|leads), in term`), restarted);
+      await first.prints(`${id} starts again`, restarted);
+      await first.prints(new RegExp(`starts again[^]*${id} (is a follower of n\\d|leads), in term`), restarted);
 
       // A hanging node does not delay the shutdown.
       const paused = nodes.find((node) => node !== victim)?.pid ?? 0;
@@ -153,7 +153,7 @@ describe('the local cluster', function () {
       expect(nodes.filter(({ pid }) => isAlive(pid))).to.deep.equal([]);
 
       const second = start('--data', folder);
-      await second.says('Ctrl-C ends all');
+      await second.prints('Ctrl-C ends all');
       expect(second.nodes.map(({ address }) => address)).to.deep.equal(endpoints);
       expect(await get(client, 'hello')).to.equal('world');
 

@@ -25,14 +25,14 @@ class Child {
     });
   }
 
-  tell(message: ToNode): void {
+  send(message: ToNode): void {
     this.process.send(message);
   }
 
   /** Blocks the event loop of the node, and waits until it goes on. */
   async block(milliseconds: number): Promise<void> {
     const before = this.unblocked;
-    this.tell({ type: 'block', milliseconds });
+    this.send({ type: 'block', milliseconds });
     await until(() => this.unblocked > before, `${this.id} goes on`);
   }
 }
@@ -43,7 +43,7 @@ describe('a blocked event loop', function () {
 
   const leader = (): Child | undefined => nodes.find(({ state }) => state?.role === 'leader');
   const term = (): number => Math.max(...nodes.map(({ state }) => state?.term ?? 0));
-  const whole = (): boolean => {
+  const isHealthy = (): boolean => {
     const first = leader()?.state;
     return (
       first !== undefined && nodes.every(({ state }) => state?.term === first.term && state.leader === first.leader)
@@ -55,7 +55,7 @@ describe('a blocked event loop', function () {
     const members: { id: string; address: string }[] = [];
     for (const id of ids) members.push({ id, address: `ws://127.0.0.1:${await freePort()}` });
     nodes = ids.map((id) => new Child(id, members));
-    await until(whole, 'a leader that all follow', 30_000);
+    await until(isHealthy, 'a leader that all follow', 30_000);
   });
 
   afterEach(async () => {
@@ -77,7 +77,7 @@ describe('a blocked event loop', function () {
     // Any election would have started within one more timeout.
     await settled();
     expect(term()).to.equal(before);
-    expect(whole()).to.equal(true);
+    expect(isHealthy()).to.equal(true);
   });
 
   it('of all nodes at once causes no election', async () => {
@@ -85,14 +85,14 @@ describe('a blocked event loop', function () {
     await Promise.all(nodes.map((node) => node.block(LONG)));
     await settled();
     expect(term()).to.equal(before);
-    expect(whole()).to.equal(true);
+    expect(isHealthy()).to.equal(true);
   });
 
   it('of the leader costs one election, and its return none', async () => {
     const old = leader() as Child;
     const before = term();
     await old.block(LONG);
-    await until(() => whole() && leader() !== old, 'the others have gone on without it');
+    await until(() => isHealthy() && leader() !== old, 'the others have gone on without it');
     const after = term();
     expect(after).to.be.greaterThan(before);
     await settled();

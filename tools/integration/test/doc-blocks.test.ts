@@ -139,10 +139,10 @@ function faultOfCommand(
   [program = '', ...words]: readonly string[],
   declared: ReadonlyMap<string, Declared>,
   known: ReadonlySet<string>,
-  isWhole: boolean,
+  isComplete: boolean,
 ): string | undefined {
   const ours = declared.get(program);
-  if (ours !== undefined) return faultOf(ours, words, isWhole);
+  if (ours !== undefined) return faultOf(ours, words, isComplete);
   if (program === 'npm') return faultOfNpm(words);
   const [file = ''] = words;
   if (program === 'npx') return faultOfNpx(words);

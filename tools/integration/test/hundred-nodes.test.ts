@@ -7,7 +7,7 @@ import { bytes, Journal } from './support/journal.js';
 import { resources } from './support/resources.js';
 import { until } from './support/wait.js';
 
-const FOUNDER = 'n1';
+const INITIAL_MEMBER = 'n1';
 
 interface Node {
   readonly id: string;
@@ -28,7 +28,7 @@ class GrowingCluster implements AsyncDisposable {
 
   static async found(): Promise<GrowingCluster> {
     const cluster = new GrowingCluster();
-    const { host } = await cluster.#start(FOUNDER);
+    const { host } = await cluster.#start(INITIAL_MEMBER);
     cluster.#cluster = host.clusterId;
     await cluster.leader();
     cluster.#writes = cluster.#write();
@@ -152,7 +152,7 @@ describe('a hundred nodes in one process', function () {
       const before = resources();
       {
         await using cluster = await GrowingCluster.found();
-        const votes = new Set([FOUNDER, ...ids].slice(0, voters));
+        const votes = new Set([INITIAL_MEMBER, ...ids].slice(0, voters));
         for (let i = 0; i < ids.length; i += size)
           await cluster.join(ids.slice(i, i + size), (id) => (votes.has(id) ? 'voter' : 'learner'));
         const { membership } = (await cluster.leader()).group.status();

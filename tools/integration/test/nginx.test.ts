@@ -34,7 +34,7 @@ ${servers}}`;
 describe('nginx in front of a node, set up as the documentation says', function () {
   let folder = '';
   let nginx: ChildProcess | undefined;
-  let said = '';
+  let output = '';
   let ports: readonly number[] = [];
 
   before(async function () {
@@ -46,10 +46,10 @@ describe('nginx in front of a node, set up as the documentation says', function 
     ports = await freePorts(4);
     writeFileSync(path.join(folder, 'nginx.conf'), configuration(ports));
     const program = spawn('nginx', ['-p', folder, '-c', 'nginx.conf'], { stdio: ['ignore', 'ignore', 'pipe'] });
-    program.stderr.on('data', (piece) => (said += String(piece)));
+    program.stderr.on('data', (piece) => (output += String(piece)));
     nginx = program;
     await until(() => {
-      if (program.exitCode !== null) throw new Error(`nginx has ended: ${said}`);
+      if (program.exitCode !== null) throw new Error(`nginx has ended: ${output}`);
       // nginx responds with an error while no node is behind it.
       return fetch(`http://127.0.0.1:${ports[0] ?? 0}`).then(
         ({ status }) => status === 502,
@@ -82,9 +82,9 @@ describe('nginx in front of a node, set up as the documentation says', function 
       transport,
       storage: new MemoryStorage(),
     });
-    await using asking = new RaftClient({ transport: client, endpoints: [address], session: false });
-    expect((await asking.status(address)).id).to.equal(host.id);
-    await use(asking);
+    await using proxiedClient = new RaftClient({ transport: client, endpoints: [address], session: false });
+    expect((await proxiedClient.status(address)).id).to.equal(host.id);
+    await use(proxiedClient);
   }
 
   /** Writes far more than nginx's default request limit. There are no retries, so a cut connection fails a write. */
@@ -111,6 +111,6 @@ describe('nginx in front of a node, set up as the documentation says', function 
     const address = `grpc://127.0.0.1:${proxy}`;
     const transport = new GrpcTransport({ listen: `127.0.0.1:${own}`, advertise: address });
     await through(address, transport, new GrpcClientTransport(), writeMuch);
-    expect(said).not.to.include('too large');
+    expect(output).not.to.include('too large');
   });
 });

@@ -33,8 +33,11 @@ describe('the revisions of kvs after data was lost', function () {
     const args = [programOf('kvs'), 'serve', '--id', 'n1', '--members', `n1=${address}`, '--data-dir', at(name)];
     const server = await ServerProcess.start(name, process.execPath, [...args, ...flags], at(`${name}.log`));
     try {
-      const ask = flags.includes('manual') ? 'init' : 'info';
-      await until(() => run('raftctl', ask, '--endpoints', address).then(Boolean, () => false), `${name} serves`);
+      const subcommand = flags.includes('manual') ? 'init' : 'info';
+      await until(
+        () => run('raftctl', subcommand, '--endpoints', address).then(Boolean, () => false),
+        `${name} serves`,
+      );
       await using client = new KvsClient({ transport: new WsClientTransport(), endpoints: [address], timeout: 60_000 });
       return await use(client);
     } finally {

@@ -60,24 +60,24 @@ describe('the runbooks', function () {
       PORT: String((await freePortRange(PORTS)) - 1),
     });
     expect(code, `${out}\n${err}`).to.equal(0);
-    const said = new Map(pages().map((name) => [name, out.split(mark(name))[1]?.split('\n== ')[0] ?? '']));
-    for (const name of pages().slice(1)) expect(said.get(name), name).to.match(/^hello$/m);
+    const outputs = new Map(pages().map((name) => [name, out.split(mark(name))[1]?.split('\n== ')[0] ?? '']));
+    for (const name of pages().slice(1)) expect(outputs.get(name), name).to.match(/^hello$/m);
     expect(out.match(/^cluster \w+ is created/gm)).to.have.length(5);
-    expect(said.get('rolling-upgrade.md')).to.match(/\bleader\b/);
-    expect(said.get('backup-and-restore.md'))
+    expect(outputs.get('rolling-upgrade.md')).to.match(/\bleader\b/);
+    expect(outputs.get('backup-and-restore.md'))
       .to.match(/^keys +1$/m)
       .and.to.match(/^the count is 2$/m);
-    expect(said.get('replacing-a-dead-node.md'))
+    expect(outputs.get('replacing-a-dead-node.md'))
       .to.match(/as expected, not all nodes answer/)
       .and.to.match(/^n4 .*voter/m)
       .and.to.match(/^n3 .*unreachable/m);
-    expect(said.get('damaged-directory.md'))
+    expect(outputs.get('damaged-directory.md'))
       .to.match(/remove nothing/)
       .and.to.match(/as expected, it is damaged/)
       .and.to.match(/^MISSING: entries \d+ to \d+ of group main/m)
       .and.to.match(/is an old copy, or was run twice[\s\S]*is trusted/)
       .and.to.match(/has bootstrapped a second cluster[\s\S]*^written to the second cluster$/m);
-    expect(said.get('losing-a-majority.md'))
+    expect(outputs.get('losing-a-majority.md'))
       .to.match(/all of it is sound/)
       .and.to.match(/^the count is 3$/m)
       .and.to.match(/voters n1, n5, n6/)

@@ -107,12 +107,12 @@ describe('clusters that share a bucket', function () {
 async function takeMany(
   leader: Running,
   count: number,
-  look: (n: number) => Promise<void> = async () => undefined,
+  inspect: (n: number) => Promise<void> = async () => undefined,
 ): Promise<void> {
   for (let n = 0; n < count; n++) {
     await ends(leader.group().write(bytes(`${n}`)), `write ${n}`);
     await ends(leader.group().takeSnapshot(), `snapshot ${n}`);
-    await look(n);
+    await inspect(n);
   }
 }
 

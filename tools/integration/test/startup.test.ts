@@ -79,7 +79,7 @@ describe('a client command', function () {
     });
 });
 
-const TELL_REJECTED = `const vm = require('node:vm');
+const REPORT_REJECTED = `const vm = require('node:vm');
 vm.Script = class extends vm.Script {
   constructor(...args) {
     super(...args);
@@ -169,7 +169,7 @@ describe('a command', function () {
     }
     // V8 rejects cached code made with other flags, and a node changes a flag after it starts.
     const reporter = path.join(folder, 'tell.cjs');
-    writeFileSync(reporter, TELL_REJECTED);
+    writeFileSync(reporter, REPORT_REJECTED);
     const again = [path.join(app, 'bin/kvs.cjs'), 'serve', ...members, '--check-config'];
     expect((await run(process.execPath, ['--require', reporter, ...again])).stderr).to.equal('rejected: false\n');
   });

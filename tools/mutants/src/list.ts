@@ -1,5 +1,5 @@
 import { AGREEMENT } from './lists/agreement.js';
-import { ASKED } from './lists/asked.js';
+import { REQUESTS } from './lists/asked.js';
 import { DUPLEX } from './lists/duplex.js';
 import { ELECTION, LEADER, LOG } from './lists/core.js';
 import { DECLARED } from './lists/declared.js';
@@ -57,7 +57,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...FORWARDING,
   ...MEMBERSHIP,
   ...AGREEMENT,
-  ...ASKED,
+  ...REQUESTS,
   ...SNAPSHOTS,
   ...SESSIONS,
   ...STORAGE_PORT,

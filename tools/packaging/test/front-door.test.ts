@@ -123,7 +123,7 @@ describe('a first install', function () {
   it('works from the tarballs of npm run pack, with the command that it prints', async () => {
     using project = new Project();
     const where = project.folder;
-    await project.sh(/^ {2}(npm install .+)$/m.exec((await tarballs()).said)?.[1] ?? 'false');
+    await project.sh(/^ {2}(npm install .+)$/m.exec((await tarballs()).output)?.[1] ?? 'false');
     expect(await project.components()).to.include.members(publishedPackages().map(({ name }) => name));
     await hasPackages(where);
     await runsTheReadme(where);

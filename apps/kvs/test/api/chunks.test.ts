@@ -34,9 +34,9 @@ describe('a long response', () => {
   for (const [type, response] of Object.entries(RESPONSES))
     it(`is encoded in short chunks that add up to the whole ${type}`, async () => {
       const message = await pagedMessage(type, response, new NodeMemory(1).reserve(CALL, 0) ?? expect.fail());
-      const whole = encodeMessage<object>(proto[type as keyof typeof RESPONSES], response);
-      expect(message.length).to.equal(whole.length);
-      expect(Buffer.concat(await shortChunks(message.chunks())).equals(whole)).to.equal(true);
+      const full = encodeMessage<object>(proto[type as keyof typeof RESPONSES], response);
+      expect(message.length).to.equal(full.length);
+      expect(Buffer.concat(await shortChunks(message.chunks())).equals(full)).to.equal(true);
       const etcdJson = (await shortChunks(etcdChunks(type, response))).join('');
       expect(etcdJson === JSON.stringify(toJson(type, response))).to.equal(true);
       expect((await shortChunks(jsonChunks(response))).join('') === jsonText(response)).to.equal(true);

@@ -22,7 +22,7 @@ describe('the client commands', function () {
   });
   after(() => served[Symbol.asyncDispose]());
 
-  async function says(args: readonly string[], input?: string | Uint8Array): Promise<string> {
+  async function outputOf(args: readonly string[], input?: string | Uint8Array): Promise<string> {
     const { code, out, err } = await kvs(args, input);
     expect(err).to.equal('');
     expect(code, args.join(' ')).to.equal(0);
@@ -30,9 +30,9 @@ describe('the client commands', function () {
   }
 
   it('put, get, and report a missing key', async () => {
-    expect(await says(['put', 'greeting', 'hello wörld'])).to.match(/^revision \d+\n$/);
-    expect(await says(['get', 'greeting'])).to.equal('hello wörld\n');
-    const json = JSON.parse(await says(['get', 'greeting', '--json'])) as object;
+    expect(await outputOf(['put', 'greeting', 'hello wörld'])).to.match(/^revision \d+\n$/);
+    expect(await outputOf(['get', 'greeting'])).to.equal('hello wörld\n');
+    const json = JSON.parse(await outputOf(['get', 'greeting', '--json'])) as object;
     expect(json).to.deep.include({ key: 'greeting', value: 'hello wörld', version: 1 });
     const none = await kvs(['get', 'nothing']);
     expect([none.code, none.out.toString(), none.err]).to.deep.equal([3, '', '']);
@@ -41,29 +41,31 @@ describe('the client commands', function () {
 
   it('guard a change with a token, and report a stale one', async () => {
     const guarded = (token: string) => ['--guard', 'lock', '--guard-token', token];
-    expect(await says(['put', 'fenced', 'new', ...guarded('7')])).to.match(/^revision \d+\n$/);
+    expect(await outputOf(['put', 'fenced', 'new', ...guarded('7')])).to.match(/^revision \d+\n$/);
     const late = await kvs(['put', 'fenced', 'late', ...guarded('6')]);
     expect(late.code).to.equal(1);
     expect(late.err).to.match(/token 6 is stale.* 7 /);
     expect((await kvs(['del', 'fenced', ...guarded('6')])).code).to.equal(1);
-    expect(await says(['get', 'fenced'])).to.equal('new\n');
+    expect(await outputOf(['get', 'fenced'])).to.equal('new\n');
     expect((await kvs(['put', 'fenced', 'x', '--guard', 'lock'])).code).to.not.equal(0);
-    expect(await says(['del', 'fenced', ...guarded('8')])).to.equal('deleted 1\n');
+    expect(await outputOf(['del', 'fenced', ...guarded('8')])).to.equal('deleted 1\n');
   });
 
   it('round-trip bytes as hex, as base64 and from standard input', async () => {
     const bytes = Buffer.from([0, 255, 10, 128, 13]);
-    await says(['put', 'binary', '-'], bytes);
+    await outputOf(['put', 'binary', '-'], bytes);
     expect((await kvs(['get', 'binary'])).out).to.deep.equal(bytes);
-    expect(await says(['get', '--hex', Buffer.from('binary').toString('hex')])).to.equal(`${bytes.toString('hex')}\n`);
+    expect(await outputOf(['get', '--hex', Buffer.from('binary').toString('hex')])).to.equal(
+      `${bytes.toString('hex')}\n`,
+    );
     const base64 = Buffer.from('binary').toString('base64');
-    expect(await says(['get', '--base64', base64])).to.equal(`${bytes.toString('base64')}\n`);
-    expect(JSON.parse(await says(['get', 'binary', '--json']))).to.deep.include({
+    expect(await outputOf(['get', '--base64', base64])).to.equal(`${bytes.toString('base64')}\n`);
+    expect(JSON.parse(await outputOf(['get', 'binary', '--json']))).to.deep.include({
       key: 'binary',
       value: { base64: bytes.toString('base64') },
     });
-    await says(['put', '--hex', '00ff', 'ab']);
-    expect(await says(['get', '--hex', '00ff'])).to.equal('ab\n');
+    await outputOf(['put', '--hex', '00ff', 'ab']);
+    expect(await outputOf(['get', '--hex', '00ff'])).to.equal('ab\n');
     const wrong = await kvs(['put', '--hex', 'xyz', '00']);
     expect([wrong.code, wrong.err]).to.deep.equal([2, 'kvs: the key is not valid hex\n']);
   });
@@ -74,7 +76,7 @@ describe('the client commands', function () {
     try {
       const file = path.join(folder, 'value');
       await writeFile(file, bytes);
-      await Promise.all([says(['put', 'piped'], bytes), says(['put', 'filed', '--file', file])]);
+      await Promise.all([outputOf(['put', 'piped'], bytes), outputOf(['put', 'filed', '--file', file])]);
       const [piped, filed] = await Promise.all([kvs(['get', 'piped', '--raw']), kvs(['get', 'filed', '--raw'])]);
       expect([piped.out, filed.out]).to.deep.equal([bytes, bytes]);
       const [none, twice, lost, cut, miss] = await Promise.all([
@@ -111,28 +113,28 @@ describe('the client commands', function () {
   });
 
   it('say after a second what they wait for', async () => {
-    const nobody = served.spawn(['get', 'k', '--endpoints', 'ws://127.0.0.1:1', '--timeout', '10m']);
+    const unreachable = served.spawn(['get', 'k', '--endpoints', 'ws://127.0.0.1:1', '--timeout', '10m']);
     try {
       let err = '';
-      for await (const chunk of nobody.stderr) {
+      for await (const chunk of unreachable.stderr) {
         err += String(chunk);
         if (err.includes('\n')) break;
       }
       expect(err).to.match(/^kvs: waits: no node responds: .*127\.0\.0\.1:1/);
     } finally {
-      nobody.kill();
-      if (nobody.exitCode === null && nobody.signalCode === null) await once(nobody, 'exit');
+      unreachable.kill();
+      if (unreachable.exitCode === null && unreachable.signalCode === null) await once(unreachable, 'exit');
     }
   });
 
   it('list, count and delete ranges', async () => {
     for (const key of ['r/a', 'r/b', 'r/c']) await client.put(key, key.toUpperCase());
-    expect(await says(['range', '--prefix', 'r/'])).to.equal('r/a\tR/A\nr/b\tR/B\nr/c\tR/C\n');
-    expect(await says(['range', 'r/b', '--to', 'r/d', '--keys-only'])).to.equal('r/b\nr/c\n');
-    expect(await says(['range', '--prefix', 'r/', '--limit', '1', '--json'])).to.match(/^\{"key":"r\/a",.*\}\n$/);
-    expect(await says(['range', '--prefix', 'r/', '--count'])).to.equal('3\n');
-    expect(await says(['del', 'r/b'])).to.equal('deleted 1\n');
-    expect(await says(['del', '--prefix', 'r/'])).to.equal('deleted 2\n');
+    expect(await outputOf(['range', '--prefix', 'r/'])).to.equal('r/a\tR/A\nr/b\tR/B\nr/c\tR/C\n');
+    expect(await outputOf(['range', 'r/b', '--to', 'r/d', '--keys-only'])).to.equal('r/b\nr/c\n');
+    expect(await outputOf(['range', '--prefix', 'r/', '--limit', '1', '--json'])).to.match(/^\{"key":"r\/a",.*\}\n$/);
+    expect(await outputOf(['range', '--prefix', 'r/', '--count'])).to.equal('3\n');
+    expect(await outputOf(['del', 'r/b'])).to.equal('deleted 1\n');
+    expect(await outputOf(['del', '--prefix', 'r/'])).to.equal('deleted 2\n');
     expect((await kvs(['del', 'r/b'])).code).to.equal(3);
     expect((await kvs(['del'])).code).to.equal(2);
     expect((await kvs(['range', '--to', 'x'])).code).to.equal(2);
@@ -149,17 +151,17 @@ describe('the client commands', function () {
       const { code, err } = await kvs(['del', ...args]);
       expect([code, err.includes('--all')], args.join(' ')).to.deep.equal([2, true]);
     }
-    expect(await says(['get', 'kept'])).to.equal('v\n');
+    expect(await outputOf(['get', 'kept'])).to.equal('v\n');
     const count = await client.count('all');
-    expect(await says(['del', '--prefix', '', '--all'])).to.equal(`deleted ${count}\n`);
+    expect(await outputOf(['del', '--prefix', '', '--all'])).to.equal(`deleted ${count}\n`);
     await client.put('again', 'v');
-    expect(await says(['del', '--all'])).to.equal('deleted 1\n');
+    expect(await outputOf(['del', '--all'])).to.equal('deleted 1\n');
     expect(await client.count('all')).to.equal(0);
   });
 
   it('compare and swap', async () => {
-    expect(await says(['cas', 'c', '1', '--expect-absent'])).to.match(/^revision \d+\n$/);
-    expect(await says(['cas', 'c', '2', '--expect', '1'])).to.match(/^revision/);
+    expect(await outputOf(['cas', 'c', '1', '--expect-absent'])).to.match(/^revision \d+\n$/);
+    expect(await outputOf(['cas', 'c', '2', '--expect', '1'])).to.match(/^revision/);
     const miss = await kvs(['cas', 'c', '3', '--expect', '1']);
     expect(miss.code).to.equal(3);
     expect(miss.out.toString()).to.match(/^not swapped: it is 2, of revision \d+\n$/);
@@ -171,7 +173,7 @@ describe('the client commands', function () {
   });
 
   it('show the status of every node', async () => {
-    const [header, row, ...rest] = (await says(['status'])).trimEnd().split('\n');
+    const [header, row, ...rest] = (await outputOf(['status'])).trimEnd().split('\n');
     expect(header).to.match(/^NODE +ADDRESS +MEMBER +STORE +ROLE +TERM/);
     expect(row)
       .to.include(address)
@@ -180,13 +182,13 @@ describe('the client commands', function () {
     expect(rest[0]).to.match(/^membership of entry \d+: voters n1$/);
     const { code, out } = await kvs(['status', '--json', '--endpoints', `${address},ws://127.0.0.1:1`]);
     expect(code).to.equal(1);
-    const answers = out
+    const responses = out
       .toString()
       .trimEnd()
       .split('\n')
       .map((line) => JSON.parse(line) as { status?: object; error?: object });
-    expect(answers[0]?.status).to.include({ id: 'n1', role: 'leader' });
-    expect(answers[1]?.error).to.include({ code: 'UNAVAILABLE' });
+    expect(responses[0]?.status).to.include({ id: 'n1', role: 'leader' });
+    expect(responses[1]?.error).to.include({ code: 'UNAVAILABLE' });
   });
 
   it('say in one line what went wrong', async () => {
@@ -197,12 +199,12 @@ describe('the client commands', function () {
     ]);
     const empty = await kvs(['put', '', 'v']);
     expect([empty.code, empty.err]).to.deep.equal([2, 'kvs: the key is empty\n']);
-    const past = await kvs(['get', 'greeting', '--revision', '999999', '--json']);
-    expect(past.code).to.equal(1);
-    expect(JSON.parse(past.err)).to.have.nested.property('error.code', 'FUTURE_REVISION');
-    const nobody = await kvs(['get', 'k', '--endpoints', 'ws://127.0.0.1:1', '--timeout', '300']);
-    expect(nobody.code).to.equal(1);
-    expect(nobody.err).to.match(/^kvs: the deadline has passed.*127\.0\.0\.1:1.*\n$/);
+    const future = await kvs(['get', 'greeting', '--revision', '999999', '--json']);
+    expect(future.code).to.equal(1);
+    expect(JSON.parse(future.err)).to.have.nested.property('error.code', 'FUTURE_REVISION');
+    const unreachable = await kvs(['get', 'k', '--endpoints', 'ws://127.0.0.1:1', '--timeout', '300']);
+    expect(unreachable.code).to.equal(1);
+    expect(unreachable.err).to.match(/^kvs: the deadline has passed.*127\.0\.0\.1:1.*\n$/);
     const noPem = await kvs(['get', 'k', '--tls-ca', '/does/not/exist']);
     expect(noPem.code).to.equal(2);
     expect(noPem.err).to.match(/^kvs: .*\/does\/not\/exist.*\n$/);
@@ -266,11 +268,11 @@ describe('the client commands', function () {
   });
 
   it('print help', async () => {
-    const help = await says(['--help']);
+    const help = await outputOf(['--help']);
     for (const word of ['serve', 'put', 'get', 'del', 'range', 'cas', 'status', 'Exit codes', 'KVS_ENDPOINTS']) {
       expect(help).to.include(word);
     }
-    expect(await says(['range', '--help'])).to.include('--prefix');
-    expect(await says(['--version'])).to.match(/^\d+\.\d+\.\d+\n$/);
+    expect(await outputOf(['range', '--help'])).to.include('--prefix');
+    expect(await outputOf(['--version'])).to.match(/^\d+\.\d+\.\d+\n$/);
   });
 });

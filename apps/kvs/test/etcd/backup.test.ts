@@ -18,7 +18,7 @@ import * as arbitrary from '../support/arbitraries.js';
 import { runs } from '../support/load.js';
 import { bytes, del, put, range, text, txn } from '../support/requests.js';
 import { largeStore, stateBytes, stateOf, storeAfter } from '../support/states.js';
-import { addUser, allow, ENABLE, PEOPLE } from '../users/support.js';
+import { addUser, allow, ENABLE, USER_SETUP } from '../users/support.js';
 import { type Bucket, BoltReader, withoutChecksum } from './bolt-reader.js';
 
 type Stored = Record<keyof KeyValue, string | number>;
@@ -58,7 +58,7 @@ function keysAt(changes: Bucket, revision: number): Stored[] {
 describe("a store in etcd's database", () => {
   it('has the keys of each revision that is kept', async () => {
     const commands = fc.array(arbitrary.command, { maxLength: 50, size: 'max' });
-    let past = 0;
+    let historyCount = 0;
     await fc.assert(
       fc.asyncProperty(commands, fc.boolean(), async (all: readonly Command[], isRestored) => {
         const store = Store.empty();
@@ -72,12 +72,12 @@ describe("a store in etcd's database", () => {
           expect(keysAt(changes, revision), `revision ${revision}`).to.deep.equal(
             result.kvs.map((kv) => ({ ...kv, key: text(kv.key), value: text(kv.value) })),
           );
-          past++;
+          historyCount++;
         }
       }),
       runs(300),
     );
-    expect(past).to.be.above(1_000);
+    expect(historyCount).to.be.above(1_000);
   });
 
   it('has the compacted revision and the leases', async () => {
@@ -110,7 +110,12 @@ describe("a store in etcd's database", () => {
     // As strings, these two sort in the opposite order.
     const names = ['\u{1f600}', '\uffee'];
     const machine = { type: 'addUser', user: 'machine', password: null } as const;
-    for (const change of [...PEOPLE, ...names.map((name) => addUser(name)), machine, allow('some', 'read', '', '\0')])
+    for (const change of [
+      ...USER_SETUP,
+      ...names.map((name) => addUser(name)),
+      machine,
+      allow('some', 'read', '', '\0'),
+    ])
       expect(store.changeUsers(change)).to.equal(undefined);
     expect(store.changeUsers(ENABLE)).to.equal(undefined);
     const buckets = await bucketsIn(store);
@@ -130,19 +135,19 @@ describe("a store in etcd's database", () => {
   it('is streamed completely, once no transaction is in progress', async () => {
     const store = storeAfter([put('a')]);
     store.put(bytes('b'), bytes('x'));
-    const told: Required<proto.SnapshotResponse.$Properties>[] = [];
-    const telling = streamSnapshot(() => store, '3.5.0', {
+    const received: Required<proto.SnapshotResponse.$Properties>[] = [];
+    const streaming = streamSnapshot(() => store, '3.5.0', {
       gone: new AbortController().signal,
-      send: async (response) => void told.push(response as (typeof told)[0]),
+      send: async (response) => void received.push(response as (typeof received)[0]),
     });
     for (let turn = 0; turn < 20; turn++) await setImmediate();
-    expect(told).to.have.length(0);
+    expect(received).to.have.length(0);
     store.commit();
-    await telling;
-    const file = withoutChecksum(Buffer.concat(told.map(({ blob }) => blob ?? new Uint8Array(0))));
+    await streaming;
+    const file = withoutChecksum(Buffer.concat(received.map(({ blob }) => blob ?? new Uint8Array(0))));
     const keys = (new BoltReader(file).buckets.get('key') ?? []).map(([, value]) => entryOf(value).key);
     expect(keys).to.deep.equal(['a', 'b']);
-    expect(told.map(({ remaining_bytes }) => remaining_bytes).slice(-2)).to.deep.equal([0, 0]);
+    expect(received.map(({ remaining_bytes }) => remaining_bytes).slice(-2)).to.deep.equal([0, 0]);
   });
 
   it('is sorted in many short steps', async () => {

@@ -76,8 +76,8 @@ export class BoltReader {
     for (let i = 0; i < count; i++) {
       const at = page * PAGE + HEAD + i * ELEMENT;
       const [a = 0, b = 0, c = 0, d = 0] = [0, 4, 8, 12].map((field) => this.#file.readUInt32LE(at + field));
-      const [place, keyLength, valueLength] = kind === BRANCH ? [a, b, 0] : [b, c, d];
-      const start = at + place;
+      const [offset, keyLength, valueLength] = kind === BRANCH ? [a, b, 0] : [b, c, d];
+      const start = at + offset;
       if (start + keyLength + valueLength > end) throw new Error(`an element of page ${page} goes beyond it`);
       const key = this.#file.toString('latin1', start, start + keyLength);
       if (kind === BRANCH) {

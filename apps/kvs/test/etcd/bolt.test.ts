@@ -44,10 +44,10 @@ describe('a database of bbolt', () => {
       fc.string({ minLength: 1, maxLength: 30 }),
       fc.nat(3_000).map((n) => 'k'.repeat(n + 1)),
     );
-    const latin = key.map((given) => Buffer.from(given).toString('latin1'));
+    const latin = key.map((input) => Buffer.from(input).toString('latin1'));
     const bucket = fc
       .dictionary(latin, text, { maxKeys: 300 })
-      .map((given): Bucket => Object.entries(given).sort(([a], [b]) => (a < b ? -1 : 1)));
+      .map((input): Bucket => Object.entries(input).sort(([a], [b]) => (a < b ? -1 : 1)));
     await fc.assert(
       fc.asyncProperty(fc.record({ a: bucket, b: bucket, c: fc.constant([]) }), async (buckets) => {
         expect(Object.fromEntries(await written(buckets))).to.deep.equal(buckets);

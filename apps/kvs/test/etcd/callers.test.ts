@@ -5,7 +5,7 @@ import { describe, it } from 'mocha';
 import type { PeerCertificate } from 'node:tls';
 import { Authenticator } from '../../src/api/etcd/auth/authenticator.js';
 import { Store } from '../../src/machine/state/store.js';
-import { ENABLE, PEOPLE } from '../users/support.js';
+import { ENABLE, USER_SETUP } from '../users/support.js';
 
 const DAY = 24 * 60 * 60 * 1000;
 
@@ -17,7 +17,7 @@ function certificateOf(CN: string, days = 1): PeerCertificate {
 
 function callersWith(require: TlsOptions['require']): Authenticator {
   const store = Store.empty();
-  for (const change of [...PEOPLE, ENABLE]) store.changeUsers(change);
+  for (const change of [...USER_SETUP, ENABLE]) store.changeUsers(change);
   const tls = { cert: '', key: '', ...(require === undefined ? undefined : { require }) };
   return new Authenticator({
     group: {} as RaftGroup,

@@ -93,7 +93,7 @@ describe("etcd's users with certificates", () => {
   });
 
   it('need a token at the gateway', async () => {
-    const ask = async (
+    const send = async (
       { endpoints: [endpoint = ''] }: Served,
       name: string,
     ): Promise<[number | undefined, unknown]> => {
@@ -101,18 +101,18 @@ describe("etcd's users with certificates", () => {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         // By this header, etcd notices that a call comes from its gateway.
         const headers = { accept: '*/*' };
-        const terms = { method: 'POST', ca: authority.cert, cert, key, headers, agent: false };
-        const asked = request(`https://${endpoint}/v3/kv/range`, terms, resolve);
-        asked.once('error', reject);
-        asked.end('{"key":"YQ=="}');
+        const options = { method: 'POST', ca: authority.cert, cert, key, headers, agent: false };
+        const outgoing = request(`https://${endpoint}/v3/kv/range`, options, resolve);
+        outgoing.once('error', reject);
+        outgoing.end('{"key":"YQ=="}');
       });
       return [response.statusCode, (JSON.parse(await text(response)) as { readonly message?: unknown }).message];
     };
     for (const served of [kvs, etcd])
       expect(await as(served, 'root', ['auth', 'enable'])).to.include({ code: 0, error: '' });
     const refused = [400, 'etcdserver: user name is empty'];
-    for (const served of [kvs, etcd]) expect(await ask(served, '')).to.deep.equal(refused);
+    for (const served of [kvs, etcd]) expect(await send(served, '')).to.deep.equal(refused);
     // At the gateway, etcd does not even respond to a client whose certificate has a name.
-    expect(await ask(kvs, 'root')).to.deep.equal(refused);
+    expect(await send(kvs, 'root')).to.deep.equal(refused);
   });
 });

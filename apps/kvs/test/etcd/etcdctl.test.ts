@@ -154,9 +154,9 @@ describe('etcdctl', () => {
       [kvs, etcd].map(async ({ endpoints }) => {
         const texts: string[] = [];
         let id = '';
-        let asked = 0;
+        let counter = 0;
         const run = async (...args: readonly string[]): Promise<string> => {
-          const node = endpoints[asked++ % endpoints.length] as string;
+          const node = endpoints[counter++ % endpoints.length] as string;
           const { stdout, error } = await etcdctl([node], args);
           texts.push(`${stdout}${error}`.replaceAll(id === '' ? /(?<=lease )[0-9a-f]+/g : id, 'ID'));
           return stdout;
@@ -257,17 +257,17 @@ describe('etcdctl', () => {
       '--join',
       members.flatMap(({ peerURLs }) => peerURLs).join(),
     ];
-    const place = ['--data-dir', path.join(folder.path, 'data')];
+    const dataFlags = ['--data-dir', path.join(folder.path, 'data')];
     const newcomer = await ServerProcess.start(
       'n9',
       process.execPath,
-      [PROGRAM, ...args, ...place],
+      [PROGRAM, ...args, ...dataFlags],
       path.join(folder.path, 'log'),
     );
     try {
-      let said = { error: absent, stdout: '' };
-      await until(async () => !(said = await add()).error.includes(absent), 'the node responds');
-      expect(said.stdout).to.include('added to cluster');
+      let output = { error: absent, stdout: '' };
+      await until(async () => !(output = await add()).error.includes(absent), 'the node responds');
+      expect(output.stdout).to.include('added to cluster');
       expect((await etcdctl([first], ['member', 'list'])).stdout).to.include(`n9, ws://${address}`);
       expect((await add()).error).to.include('etcdserver: Peer URLs already exists');
     } finally {

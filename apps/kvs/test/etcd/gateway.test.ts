@@ -44,7 +44,7 @@ interface Counted {
 describe("etcd's API as JSON over HTTP", () => {
   let kvs: Served | undefined;
   let etcd: Served | undefined;
-  const ask = (served: Served | undefined, path: string, body: object, signal?: AbortSignal): Promise<Response> =>
+  const send = (served: Served | undefined, path: string, body: object, signal?: AbortSignal): Promise<Response> =>
     fetch(`http://${served?.endpoints[0] ?? ''}${path}`, {
       ...{ method: 'POST', body: JSON.stringify(body) },
       ...(signal === undefined ? undefined : { signal }),
@@ -66,9 +66,9 @@ describe("etcd's API as JSON over HTTP", () => {
 
   it('responds as etcd does', async () => {
     for (const [path, body] of REQUESTS) {
-      const answers = await Promise.all([kvs, etcd].map((served) => ask(served, `/v3/${path}`, body)));
+      const responses = await Promise.all([kvs, etcd].map((served) => send(served, `/v3/${path}`, body)));
       const [ours, theirs] = await Promise.all(
-        answers.map(async (answer) => [answer.status, comparable(await answer.json())]),
+        responses.map(async (response) => [response.status, comparable(await response.json())]),
       );
       expect(ours, `${path} ${JSON.stringify(body)}`).to.deep.equal(theirs);
     }
@@ -79,13 +79,13 @@ describe("etcd's API as JSON over HTTP", () => {
       [kvs, etcd].map(async (served) => {
         const left = new AbortController();
         const range = { key: of('w/'), range_end: of('w0') };
-        await ask(served, '/v3/kv/put', { key: of('w/1'), value: of('x') });
-        const now = (await (await ask(served, '/v3/kv/range', { key: of('w/1') })).json()) as {
+        await send(served, '/v3/kv/put', { key: of('w/1'), value: of('x') });
+        const now = (await (await send(served, '/v3/kv/range', { key: of('w/1') })).json()) as {
           header: { revision: string };
         };
         const create_request = { ...range, start_revision: now.header.revision };
-        const response = await ask(served, '/v3/watch', { create_request }, left.signal);
-        await ask(served, '/v3/kv/deleterange', { key: of('w/1') });
+        const response = await send(served, '/v3/watch', { create_request }, left.signal);
+        await send(served, '/v3/kv/deleterange', { key: of('w/1') });
         let seen = '';
         const reader = response.body?.getReader();
         while (!seen.includes('DELETE')) seen += Buffer.from((await reader?.read())?.value ?? []).toString();
@@ -108,9 +108,9 @@ describe("etcd's API as JSON over HTTP", () => {
   it('names the limit that a transaction is beyond, and refuses huge ones unparsed', async () => {
     let txn: object = {};
     for (let depth = 0; depth < 9; depth++) txn = { success: [{ request_txn: txn }] };
-    expect(await (await ask(kvs, '/v3/kv/txn', txn)).text()).to.match(/too many operations in txn request: .*8/);
+    expect(await (await send(kvs, '/v3/kv/txn', txn)).text()).to.match(/too many operations in txn request: .*8/);
     const compare = Array.from({ length: 30_000 }, () => ({}));
-    expect(await (await ask(kvs, '/v3/kv/txn', { compare })).text()).to.include('more than 50000 fields');
+    expect(await (await send(kvs, '/v3/kv/txn', { compare })).text()).to.include('more than 50000 fields');
   });
 
   it("has etcd's probes, each also by itself", async () => {
@@ -134,19 +134,19 @@ describe("etcd's API as JSON over HTTP", () => {
     };
     for (const [text, requests] of Object.entries(refusals))
       for (const request of requests) {
-        const answer = await ask(kvs, '/v3/maintenance/downgrade', request);
-        expect(await answer.json(), JSON.stringify(request)).to.include({ message: `etcdserver: ${text}` });
+        const response = await send(kvs, '/v3/maintenance/downgrade', request);
+        expect(await response.json(), JSON.stringify(request)).to.include({ message: `etcdserver: ${text}` });
       }
   });
 
   it('gives the same hash at the paths of all versions, and another one after a change', async () => {
     const hash = async (name: string): Promise<unknown> =>
-      ((await (await ask(kvs, `/v3/maintenance/${name}`, {})).json()) as { hash: unknown }).hash;
+      ((await (await send(kvs, `/v3/maintenance/${name}`, {})).json()) as { hash: unknown }).hash;
     const before = await hash('hash');
     expect(before)
       .to.be.a('number')
       .and.equal(await hash('hashkv'));
-    await ask(kvs, '/v3/kv/put', { key: of('hashed'), value: of('once') });
+    await send(kvs, '/v3/kv/put', { key: of('hashed'), value: of('once') });
     expect(await hash('hash')).to.not.equal(before);
   });
 
@@ -154,14 +154,14 @@ describe("etcd's API as JSON over HTTP", () => {
     const [transactions, size] = [320, 128];
     for (let i = 0; i < transactions; i++) {
       const success = Array.from({ length: size }, (_, at) => ({ request_put: { key: of(`many/${i}/${at}`) } }));
-      expect((await ask(kvs, '/v3/kv/txn', { success })).status).to.equal(200);
+      expect((await send(kvs, '/v3/kv/txn', { success })).status).to.equal(200);
     }
     const range = { key: of('many/'), range_end: of('many0') };
-    const before = (await (await ask(kvs, '/v3/kv/range', { ...range, count_only: true })).json()) as Counted;
+    const before = (await (await send(kvs, '/v3/kv/range', { ...range, count_only: true })).json()) as Counted;
     expect(before.count).to.equal(String(transactions * size));
-    const refused = await ask(kvs, '/v3/kv/txn', { success: [{ request_delete_range: range }] });
+    const refused = await send(kvs, '/v3/kv/txn', { success: [{ request_delete_range: range }] });
     expect(await refused.text()).to.include('request is too large: it would change more than 32768 keys');
-    const deleted = (await (await ask(kvs, '/v3/kv/deleterange', range)).json()) as Counted;
+    const deleted = (await (await send(kvs, '/v3/kv/deleterange', range)).json()) as Counted;
     expect(deleted.deleted).to.equal(before.count);
     expect(Number(deleted.header.revision)).to.equal(Number(before.header.revision) + 1);
   });

@@ -17,7 +17,7 @@ import * as arbitrary from '../support/arbitraries.js';
 import { runs } from '../support/load.js';
 import { bytes, put } from '../support/requests.js';
 import { stateBytes, stateOf, storeAfter } from '../support/states.js';
-import { addUser, ENABLE, grant, PEOPLE } from '../users/support.js';
+import { addUser, ENABLE, grant, USER_SETUP } from '../users/support.js';
 import { bucketsWith, databaseOf, type Entries, openBytes } from './bolt-files.js';
 
 type Entry = Entries[number];
@@ -78,7 +78,7 @@ async function expectRefusal(buckets: readonly BoltBucket[], text: string): Prom
   expect(error).to.be.instanceOf(InvalidArgumentError).and.have.property('message').that.includes(text);
 }
 
-function protectedStore(changes = PEOPLE): Store {
+function protectedStore(changes = USER_SETUP): Store {
   const store = storeAfter([put('a', 'one')]);
   for (const change of [...changes, ENABLE]) expect(store.changeUsers(change)).to.equal(undefined);
   return store;
@@ -129,7 +129,7 @@ describe('the import of a database of etcd', () => {
     expect(store.users.users.get('root')).to.deep.equal({ password: HASH, since: 7, roles: ['root'] });
     expect(stateBytes(store)[0]).to.equal(7);
     const passwords = new Passwords();
-    const results = await Promise.all(['secret', 'wrong'].map((given) => passwords.verify(given, HASH)));
+    const results = await Promise.all(['secret', 'wrong'].map((password) => passwords.verify(password, HASH)));
     expect(results).to.deep.equal([true, false]);
   });
 

@@ -48,8 +48,8 @@ function adapt(module: string, copy: string): void {
 
 /** Runs all tests. A test with subtests counts only if it fails by itself. */
 async function run(folder: string): Promise<Outcome> {
-  const terms = ['-json', '-p', '1', '-vet=off', '-count', '1', '-timeout', '60m'];
-  const child = spawn('go', ['test', ...terms, ...PACKAGES.map((name) => `./${name}`)], {
+  const flags = ['-json', '-p', '1', '-vet=off', '-count', '1', '-timeout', '60m'];
+  const child = spawn('go', ['test', ...flags, ...PACKAGES.map((name) => `./${name}`)], {
     cwd: folder,
     env: { ...process.env, KVS_PROGRAM: PROGRAM },
     stdio: ['ignore', 'pipe', 'inherit'],

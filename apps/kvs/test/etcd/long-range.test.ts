@@ -62,8 +62,8 @@ class Node implements kv.ReadDeps {
     return decodeMessage('range', proto.RangeResponse, await encoded('RangeResponse', body));
   }
 
-  async txn(given: proto.TxnRequest.$Properties): Promise<proto.TxnResponse> {
-    const request = decodeMessage('txn', proto.TxnRequest, encodeMessage(proto.TxnRequest, given));
+  async txn(input: proto.TxnRequest.$Properties): Promise<proto.TxnResponse> {
+    const request = decodeMessage('txn', proto.TxnRequest, encodeMessage(proto.TxnRequest, input));
     const { body } = await kv.txn(this, request, CALL);
     return decodeMessage('txn', proto.TxnResponse, await encoded('TxnResponse', body));
   }
@@ -115,10 +115,10 @@ const failureOf = (work: Promise<unknown>): Promise<string> => work.then(() => '
 describe('a long range of etcd', () => {
   it('supports every order, filter and limit, at the current and at earlier revisions', async () => {
     const node = new Node();
-    const past = { revision: node.state.revision, records: [...node.state.records()] };
+    const historical = { revision: node.state.revision, records: [...node.state.records()] };
     execute(node.state, { type: 'deleteRange', key: keyOf(100), rangeEnd: keyOf(260), prevKv: false });
     for (let n = 600; n < 900; n++) node.put(n, n % 7);
-    for (const { revision, records } of [past, { revision: 0, records: [...node.state.records()] }])
+    for (const { revision, records } of [historical, { revision: 0, records: [...node.state.records()] }])
       for (const request of requests())
         expect(summary(await node.range({ ...request, revision })), JSON.stringify(request)).to.deep.equal(
           expected(records, request),
@@ -210,7 +210,7 @@ describe('a long range of etcd', () => {
   it('is written as JSON no faster than it is read', async () => {
     const node = new Node();
     const request = { success: [{ request_txn: { success: [{ request_range: ALL }] } }, { request_range: ALL }] };
-    const whole = await node.txn(request);
+    const full = await node.txn(request);
     const sent = decodeMessage('txn', proto.TxnRequest, encodeMessage(proto.TxnRequest, request));
     const { body } = await kv.txn(node, sent, CALL);
     let text = '';
@@ -227,7 +227,7 @@ describe('a long range of etcd', () => {
       expect.fail(String(error)),
     );
     await finished;
-    expect(text === JSON.stringify(toJson('TxnResponse', whole))).to.equal(true);
+    expect(text === JSON.stringify(toJson('TxnResponse', full))).to.equal(true);
     expect(most).to.be.below(256 * 1024);
   });
 });

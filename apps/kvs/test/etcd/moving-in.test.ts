@@ -17,7 +17,7 @@ const [SAVE = '', SERVE = '', INIT = ''] = Array.from(
 const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
 const ROOT = ['--user', 'root:rootpw'];
 
-async function ask(endpoint: string, ...args: readonly string[]): Promise<string> {
+async function outputOf(endpoint: string, ...args: readonly string[]): Promise<string> {
   const { code, stdout, error } = await etcdctl([endpoint], args);
   expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
   return stdout;
@@ -30,7 +30,7 @@ async function contentsOf(endpoint: string): Promise<string[]> {
       ['get', '', '--prefix', '-w', 'fields'],
       ['user', 'list'],
       ['user', 'get', 'alice', '--detail'],
-    ].map((args) => ask(endpoint, ...ROOT, ...args)),
+    ].map((args) => outputOf(endpoint, ...ROOT, ...args)),
   );
   return [keys.slice(keys.indexOf('"Key"')), ...users];
 }
@@ -58,7 +58,7 @@ describe('a move from etcd to kvs', () => {
     skipWithout(this, 'etcdctl', 'etcd');
     await using etcd = await serveEtcd(['--bcrypt-cost', '4'], { dataDir: fileOf('etcd') });
     const [endpoint = ''] = etcd.endpoints;
-    const run = (line: string): Promise<string> => ask(endpoint, ...line.split(' '));
+    const run = (line: string): Promise<string> => outputOf(endpoint, ...line.split(' '));
     for (let i = 0; i < 8; i++) await run(`put key/${i % 5} ${'x'.repeat(1 + i ** 5)}`);
     lease = /lease ([0-9a-f]+)/.exec(await run('lease grant 600'))?.[1] ?? '';
     await run(`put leased x --lease ${lease}`);
@@ -82,7 +82,7 @@ describe('a move from etcd to kvs', () => {
     expect((await promisify(execFile)('sh', save)).stdout).to.match(new RegExp(`revision +${revision}\\n`));
     copyFileSync(fileOf('etcd/member/snap/db'), fileOf('copy.db'));
     // The holder of the lock cannot release it without a login.
-    await ask(endpoint, ...ROOT, 'auth', 'disable');
+    await outputOf(endpoint, ...ROOT, 'auth', 'disable');
 
     const addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`);
     endpoints = addresses.splice(3);
@@ -104,8 +104,10 @@ describe('a move from etcd to kvs', () => {
   it('keeps keys, revisions, leases and users on each node', async () => {
     for (const endpoint of endpoints) expect(await contentsOf(endpoint)).to.deep.equal(contents);
     const [endpoint = ''] = endpoints;
-    expect(await ask(endpoint, ...ROOT, 'lease', 'timetolive', lease, '--keys')).to.match(/TTL\(600s\).*\[leased\]/);
-    expect(await ask(endpoint, ...ROOT, 'lease', 'keep-alive', '--once', lease)).to.include(`${lease} keepalived`);
+    expect(await outputOf(endpoint, ...ROOT, 'lease', 'timetolive', lease, '--keys')).to.match(
+      /TTL\(600s\).*\[leased\]/,
+    );
+    expect(await outputOf(endpoint, ...ROOT, 'lease', 'keep-alive', '--once', lease)).to.include(`${lease} keepalived`);
   });
 
   it('keeps passwords and permissions', async () => {
@@ -118,7 +120,7 @@ describe('a move from etcd to kvs', () => {
 
   it("continues above etcd's revision, and reports etcd's history as compacted", async () => {
     const [endpoint = ''] = endpoints;
-    const header = await ask(endpoint, ...ROOT, 'get', 'x', '-w', 'fields');
+    const header = await outputOf(endpoint, ...ROOT, 'get', 'x', '-w', 'fields');
     expect(Number(/"Revision" : (\d+)/.exec(header)?.[1])).to.be.above(revision);
     const watch = await etcdctl([endpoint], [...ROOT, 'watch', 'key/0', '--rev', String(revision - 1)]);
     expect(watch.error).to.include('compacted');
@@ -145,7 +147,7 @@ describe('a move from etcd to kvs', () => {
   it('restores what etcdctl saves of kvs, with passwords of both kinds', async () => {
     const [endpoint = ''] = endpoints;
     await etcdctl([endpoint], [...ROOT, 'user', 'passwd', 'alice', '--interactive=false'], 'new');
-    await ask(endpoint, ...ROOT, 'snapshot', 'save', fileOf('kvs.db'));
+    await outputOf(endpoint, ...ROOT, 'snapshot', 'save', fileOf('kvs.db'));
     const ready = (at: string): ReturnType<typeof etcdctl> => etcdctl([at], ['--user', 'alice:new', 'get', 'key/0']);
     await using again = await serveKvs(1, ['--restore', fileOf('kvs.db')], { ready });
     expect(await contentsOf(again.endpoints[0] ?? '')).to.deep.equal(contents);

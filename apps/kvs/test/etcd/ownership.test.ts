@@ -3,10 +3,10 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { etcdctl, skipWithout, RunningCtl, serveEtcd, serveKvs, type Served } from './support.js';
 
-const of = (given: string): string => Buffer.from(given).toString('base64');
-const plain = (given: string): string => Buffer.from(given, 'base64').toString();
+const of = (text: string): string => Buffer.from(text).toString('base64');
+const plain = (text: string): string => Buffer.from(text, 'base64').toString();
 
-interface Answer {
+interface JsonResponse {
   readonly status: number;
   readonly body: {
     readonly key?: string;
@@ -29,23 +29,26 @@ describe('server-side locks and elections', () => {
     await Promise.all(servers.map((each) => each[Symbol.asyncDispose]()));
   });
 
-  async function ask(endpoint: string, path: string, body: object, signal?: AbortSignal): Promise<Answer> {
-    const terms = signal === undefined ? undefined : { signal };
-    const answer = await fetch(`http://${endpoint}/v3/${path}`, {
+  async function send(endpoint: string, path: string, body: object, signal?: AbortSignal): Promise<JsonResponse> {
+    const options = signal === undefined ? undefined : { signal };
+    const response = await fetch(`http://${endpoint}/v3/${path}`, {
       ...{ method: 'POST', body: JSON.stringify(body) },
-      ...terms,
+      ...options,
     });
-    return { status: answer.status, body: (await answer.json()) as Answer['body'] };
+    return { status: response.status, body: (await response.json()) as JsonResponse['body'] };
   }
 
   /** Runs a scenario on each server, at any of its nodes. Lease ids differ between the servers. */
   async function compare(
-    act: (ask: (path: string, body: object) => Promise<Answer>, served: Served) => Promise<unknown>,
+    act: (send: (path: string, body: object) => Promise<JsonResponse>, served: Served) => Promise<unknown>,
   ): Promise<unknown> {
     const [ours, theirs] = await Promise.all(
       servers.map((served) => {
-        let asked = 0;
-        return act((path, body) => ask(served.endpoints[asked++ % served.endpoints.length] ?? '', path, body), served);
+        let counter = 0;
+        return act(
+          (path, body) => send(served.endpoints[counter++ % served.endpoints.length] ?? '', path, body),
+          served,
+        );
       }),
     );
     expect(ours).to.deep.equal(theirs);
@@ -53,11 +56,11 @@ describe('server-side locks and elections', () => {
   }
 
   it('grant a lock in order, and exclude clients that lock on their own side', async () => {
-    const said = await compare(async (call, { endpoints }) => {
+    const results = await compare(async (call, { endpoints }) => {
       const leases = [await call('lease/grant', { TTL: 600 }), await call('lease/grant', { TTL: 600 })];
       const [first = '', second = ''] = leases.map(({ body }) => body.ID ?? '');
-      const hidden = (answer: Answer): string =>
-        plain(answer.body.key ?? '')
+      const hidden = (response: JsonResponse): string =>
+        plain(response.body.key ?? '')
           .replace(BigInt(first).toString(16), 'FIRST')
           .replace(BigInt(second).toString(16), 'SECOND');
       const got = [hidden(await call('lock/lock', { name: of('door'), lease: first }))];
@@ -83,7 +86,7 @@ describe('server-side locks and elections', () => {
       const refused = await call('lock/lock', { name: of('door'), lease: '77' });
       return [...got, refused.body.message];
     });
-    expect(said).to.deep.equal([
+    expect(results).to.deep.equal([
       ...['door/FIRST', 'door/FIRST', '', 'door/SECOND'],
       'etcdserver: requested lease not found',
     ]);
@@ -97,7 +100,7 @@ describe('server-side locks and elections', () => {
   it('elect a leader, and report it', async () => {
     await compare(async (call, { endpoints }) => {
       const [endpoint = ''] = endpoints;
-      const nobody = await call('election/leader', { name: of('boss') });
+      const noLeader = await call('election/leader', { name: of('boss') });
       const ended = new AbortController();
       const observed = fetch(`http://${endpoint}/v3/election/observe`, {
         ...{ method: 'POST', body: JSON.stringify({ name: of('boss') }), signal: ended.signal },
@@ -119,7 +122,7 @@ describe('server-side locks and elections', () => {
       const last = await call('election/leader', { name: of('boss') });
       const wrong = await call('election/resign', {});
       return [
-        ...[nobody, late, last, wrong].map(({ status, body }) => [status, body.message]),
+        ...[noLeader, late, last, wrong].map(({ status, body }) => [status, body.message]),
         ...[first, second].map(({ body }) => plain(body.kv?.value ?? '')),
         ...[proclaimed.status, resigned.status],
       ];
@@ -129,9 +132,9 @@ describe('server-side locks and elections', () => {
   it('remove a waiter that gives up', async () => {
     const [{ endpoints } = { endpoints: [] }] = servers;
     const [endpoint = ''] = endpoints;
-    const { body } = await ask(endpoint, 'lock/lock', { name: of('gate') });
+    const { body } = await send(endpoint, 'lock/lock', { name: of('gate') });
     const ended = new AbortController();
-    const waiting = ask(endpoint, 'lock/lock', { name: of('gate') }, ended.signal).catch((error: unknown) => error);
+    const waiting = send(endpoint, 'lock/lock', { name: of('gate') }, ended.signal).catch((error: unknown) => error);
     await until(async () => (await keysOf(endpoints, 'gate')).length === 2, 'the other one waits');
     ended.abort();
     await waiting;
@@ -143,12 +146,12 @@ describe('server-side locks and elections', () => {
     const [{ endpoints } = { endpoints: [] }] = servers;
     const [endpoint = ''] = endpoints;
     const name = of('chair');
-    const { leader } = (await ask(endpoint, 'election/campaign', { name })).body;
-    const { ID } = (await ask(endpoint, 'lease/grant', { TTL: 600 })).body;
-    const waiting = ask(endpoint, 'election/campaign', { name, lease: ID });
+    const { leader } = (await send(endpoint, 'election/campaign', { name })).body;
+    const { ID } = (await send(endpoint, 'lease/grant', { TTL: 600 })).body;
+    const waiting = send(endpoint, 'election/campaign', { name, lease: ID });
     await until(async () => (await keysOf(endpoints, 'chair')).length === 2, 'the candidate waits');
-    await ask(endpoint, 'lease/revoke', { ID });
-    await ask(endpoint, 'election/resign', { leader });
+    await send(endpoint, 'lease/revoke', { ID });
+    await send(endpoint, 'election/resign', { leader });
     expect((await waiting).body).to.include({ message: 'election: not leader' });
   });
 });

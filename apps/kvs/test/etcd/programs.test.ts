@@ -117,8 +117,8 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
   it('Patroni: which of two databases leads', async function () {
     skipWithoutPython(this, 'patroni.dcs.etcd3', 'patroni');
     const script = path.join(PROGRAMS, 'patroni_members.py');
-    const told = await runThroughKill<object>(kvs, '/usr/bin/python3', (endpoints) => [script, endpoints.join()]);
-    expect(told).to.deep.equal({ database: '7' });
+    const report = await runThroughKill<object>(kvs, '/usr/bin/python3', (endpoints) => [script, endpoints.join()]);
+    expect(report).to.deep.equal({ database: '7' });
   });
 
   it("Python's etcd3: a lock, a lease and a watch", async function () {

@@ -66,10 +66,10 @@ export class RandomRequests {
 
   /** What a watch is created with. */
   watch(): Message {
-    const past = Math.max(1, this.revision - this.#random.below(40));
+    const earlier = Math.max(1, this.revision - this.#random.below(40));
     return {
       ...this.#interval(),
-      start_revision: this.#random.pick([0, 0, past, past, past, this.revision + 3, -1]),
+      start_revision: this.#random.pick([0, 0, earlier, earlier, earlier, this.revision + 3, -1]),
       filters: ['NOPUT', 'NODELETE'].filter(() => this.#chance(0.2)),
       watch_id: this.#chance(0.3) ? this.#random.pick([1_000, 1_001, -7, GREATEST]) : 0,
       ...{ prev_kv: this.#chance(0.5), fragment: this.#chance(0.5), progress_notify: this.#chance(0.2) },

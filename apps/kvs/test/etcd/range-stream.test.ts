@@ -37,8 +37,8 @@ describe('a range of etcd as a stream', () => {
   before(async () => {
     kvs = await serveKvs(1, [], {
       ready: async (endpoint) => {
-        const answer = await fetch(`http://${endpoint}/readyz`).catch(() => undefined);
-        return { code: answer?.ok === true ? 0 : 1, stdout: '', error: '' };
+        const response = await fetch(`http://${endpoint}/readyz`).catch(() => undefined);
+        return { code: response?.ok === true ? 0 : 1, stdout: '', error: '' };
       },
     });
     client = new KV(kvs.endpoints[0] ?? '', credentials.createInsecure()) as unknown as KvClient;
@@ -54,7 +54,7 @@ describe('a range of etcd as a stream', () => {
       client?.put({ key: Buffer.from(key), value }, (error) => (error === null ? resolve() : reject(error))),
     );
 
-  async function ask(request: Range, onFirst?: () => Promise<void>): Promise<Chunk[]> {
+  async function send(request: Range, onFirst?: () => Promise<void>): Promise<Chunk[]> {
     const chunks: Chunk[] = [];
     const stream = client?.rangeStream({ key: Buffer.from('a'), range_end: Buffer.from('z'), ...request }) ?? [];
     for await (const { range_response } of stream) {
@@ -66,7 +66,7 @@ describe('a range of etcd as a stream', () => {
     chunks.flatMap(({ kvs: found }) => (found ?? []).map(({ key }) => Buffer.from(key ?? '').toString())).join('');
 
   it('comes in pages of one revision, with the header and count in the last one', async () => {
-    const chunks = await ask({}, () => put('bb', Buffer.from('new')));
+    const chunks = await send({}, () => put('bb', Buffer.from('new')));
     expect(chunks).to.have.length.above(1);
     expect(keysOf(chunks)).to.equal('abc');
     const last = chunks.pop();
@@ -77,21 +77,21 @@ describe('a range of etcd as a stream', () => {
   });
 
   it('has a limit, past revisions, and counts', async () => {
-    const some = await ask({ limit: 2, revision: 4 });
+    const some = await send({ limit: 2, revision: 4 });
     expect(keysOf(some)).to.equal('ab');
     expect(some.at(-1)).to.deep.include({ more: true, count: 3 });
-    expect(await ask({ count_only: true, revision: 3 })).to.have.length(1);
-    expect((await ask({ count_only: true, revision: 3 }))[0]).to.deep.include({ kvs: [], count: 2 });
+    expect(await send({ count_only: true, revision: 3 })).to.have.length(1);
+    expect((await send({ count_only: true, revision: 3 }))[0]).to.deep.include({ kvs: [], count: 2 });
   });
 
   it('has the keys that one long response has, over gRPC and as JSON', async () => {
-    const keys = keysOf(await ask({}));
-    const whole = await new Promise<Chunk>((resolve, reject) =>
+    const keys = keysOf(await send({}));
+    const full = await new Promise<Chunk>((resolve, reject) =>
       client?.range({ key: Buffer.from('a'), range_end: Buffer.from('z') }, (error, response) =>
         error === null ? resolve(response) : reject(error),
       ),
     );
-    expect(keysOf([whole])).to.equal(keys);
+    expect(keysOf([full])).to.equal(keys);
     const body = JSON.stringify({ key: btoa('a'), range_end: btoa('z') });
     const response = await fetch(`http://${kvs?.endpoints[0]}/v3/kv/range`, { method: 'POST', body });
     expect(response.headers.get('transfer-encoding')).to.equal('chunked');
@@ -101,7 +101,7 @@ describe('a range of etcd as a stream', () => {
 
   it('rejects sorting, filters and invalid ranges', async () => {
     const codeOf = (request: object): Promise<unknown> =>
-      ask(request).then(
+      send(request).then(
         () => 'none',
         (error: unknown) => (error as ServiceError).code,
       );

@@ -164,9 +164,9 @@ describe('a node that waits for the bootstrap', () => {
     const [first = '', second = '', endpoint = ''] = ports.map((port) => `127.0.0.1:${port}`);
     const folder = makeDataFolder(undefined, 'etcd-waiting');
     const start = (id: string, ...more: string[]): Promise<ServerProcess> => {
-      const place = ['--members', `n1=ws://${first},n2=ws://${second}`, '--data-dir', path.join(folder.path, id)];
+      const flags = ['--members', `n1=ws://${first},n2=ws://${second}`, '--data-dir', path.join(folder.path, id)];
       const log = path.join(folder.path, `${id}.log`);
-      return ServerProcess.start(id, process.execPath, [PROGRAM, 'serve', '--id', id, ...place, ...more], log);
+      return ServerProcess.start(id, process.execPath, [PROGRAM, 'serve', '--id', id, ...flags, ...more], log);
     };
     const nodes = [await start('n1', '--etcd-listen', endpoint)];
     try {

@@ -57,23 +57,23 @@ describe("callers of etcd's API", () => {
   });
 
   it('send the token to the gateway in a header', async () => {
-    const ask = async (headers: Readonly<Record<string, string>>): Promise<[number | undefined, string]> => {
+    const send = async (headers: Readonly<Record<string, string>>): Promise<[number | undefined, string]> => {
       const url = `https://${kvs?.endpoints[0] ?? ''}/v3/kv/range`;
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        const asked = request(url, { method: 'POST', ca: authority.cert, agent: false, headers }, resolve);
-        asked.once('error', reject);
-        asked.end('{"key":"YQ==","keys_only":true}');
+        const outgoing = request(url, { method: 'POST', ca: authority.cert, agent: false, headers }, resolve);
+        outgoing.once('error', reject);
+        outgoing.end('{"key":"YQ==","keys_only":true}');
       });
       return [response.statusCode, await text(response)];
     };
-    const [status, body] = await ask({ authorization: reader.token });
+    const [status, body] = await send({ authorization: reader.token });
     expect(status).to.equal(200);
     expect(body).to.include('"key":"YQ=="');
-    expect(await ask({})).to.deep.equal([
+    expect(await send({})).to.deep.equal([
       401,
       '{"error":"etcdserver: invalid auth token","code":16,"message":"etcdserver: invalid auth token"}\n',
     ]);
-    expect((await ask({ 'sec-fetch-site': 'cross-site' }))[0]).to.equal(403);
+    expect((await send({ 'sec-fetch-site': 'cross-site' }))[0]).to.equal(403);
   });
 
   it('lose their open streams with the next item after their token is removed', async () => {

@@ -16,15 +16,15 @@ interface Listed {
 describe("etcd's snapshots", () => {
   const folder = makeDataFolder(undefined, 'etcd-snapshot');
   let kvs: Served;
-  let asked = 0;
+  let counter = 0;
   /** Uses the nodes in turn. */
   const run = async (...args: readonly string[]): Promise<string> => {
-    const { code, stdout, error } = await etcdctl([kvs.endpoints[asked++ % kvs.endpoints.length] ?? ''], args);
+    const { code, stdout, error } = await etcdctl([kvs.endpoints[counter++ % kvs.endpoints.length] ?? ''], args);
     expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
     return stdout;
   };
   const save = (name: string, ...as: readonly string[]): Promise<CtlResult> =>
-    etcdctl([kvs.endpoints[asked++ % kvs.endpoints.length] ?? ''], [...as, 'snapshot', 'save', fileOf(name)]);
+    etcdctl([kvs.endpoints[counter++ % kvs.endpoints.length] ?? ''], [...as, 'snapshot', 'save', fileOf(name)]);
   const fileOf = (name: string): string => path.join(folder.path, `${name}.db`);
 
   /** An etcd that begins with the snapshot of this name. */
@@ -62,21 +62,21 @@ describe("etcd's snapshots", () => {
     expect(JSON.parse(status.stdout)).to.include({ revision: header.revision, totalKey });
 
     await using etcd = await restored('data');
-    const ask = async (...args: readonly string[]): Promise<string> => (await etcdctl(etcd.endpoints, args)).stdout;
-    const theirs = JSON.parse(await ask('get', '', '--prefix', '-w', 'json')) as Listed;
+    const ctl = async (...args: readonly string[]): Promise<string> => (await etcdctl(etcd.endpoints, args)).stdout;
+    const theirs = JSON.parse(await ctl('get', '', '--prefix', '-w', 'json')) as Listed;
     expect(theirs.kvs).to.deep.equal(all);
     expect(theirs.header.revision).to.equal(header.revision);
     expect(all.some(({ lease }) => lease === Number(`0x${id}`))).to.equal(true);
-    expect(await ask('lease', 'timetolive', id, '--keys')).to.match(/granted with TTL\(600s\).*keys\(\[leased\]\)/);
+    expect(await ctl('lease', 'timetolive', id, '--keys')).to.match(/granted with TTL\(600s\).*keys\(\[leased\]\)/);
     for (const revision of ['9', '12', '14', String(header.revision - 1)]) {
-      const past = ['get', '', '--prefix', '--rev', revision];
-      expect(await ask(...past), `revision ${revision}`).to.equal(await run(...past));
+      const historyArgs = ['get', '', '--prefix', '--rev', revision];
+      expect(await ctl(...historyArgs), `revision ${revision}`).to.equal(await run(...historyArgs));
     }
     const gone = (await etcdctl(etcd.endpoints, ['get', 'a', '--rev', '8'])).error;
     expect(gone).to.include('required revision has been compacted');
-    await ask('lease', 'revoke', id);
-    expect(await ask('get', 'leased')).to.equal('');
-    expect(JSON.parse(await ask('put', 'new', '1', '-w', 'json'))).to.have.nested.property(
+    await ctl('lease', 'revoke', id);
+    expect(await ctl('get', 'leased')).to.equal('');
+    expect(JSON.parse(await ctl('put', 'new', '1', '-w', 'json'))).to.have.nested.property(
       'header.revision',
       header.revision + 2,
     );
@@ -90,10 +90,10 @@ describe("etcd's snapshots", () => {
     for (let i = 0; i < 12; i++) await post('kv/put', { key: btoa(`large/${String(i)}`), value });
     const put = (): Promise<Response> => post('kv/put', { key: btoa('changed'), value: btoa('x') });
     const { header } = (await (await put()).json()) as { header: { revision: string } };
-    const answer = await post('maintenance/snapshot');
+    const response = await post('maintenance/snapshot');
     const blobs: Buffer[] = [];
     let [line, left] = ['', Infinity];
-    for await (const part of answer.body ?? []) {
+    for await (const part of response.body ?? []) {
       const lines = `${line}${Buffer.from(part as Uint8Array).toString()}`.split('\n');
       line = lines.pop() ?? '';
       for (const each of lines) {
@@ -128,7 +128,7 @@ describe("etcd's snapshots", () => {
     expect((await save('users', ...ROOT)).code).to.equal(0);
 
     await using etcd = await restored('users');
-    const ask = async (args: readonly string[], input?: string): Promise<string> => {
+    const ctl = async (args: readonly string[], input?: string): Promise<string> => {
       const { code, stdout, error } = await etcdctl(etcd.endpoints, args, input);
       expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
       return stdout;
@@ -138,14 +138,14 @@ describe("etcd's snapshots", () => {
       ['user', 'get', 'alice', '--detail'],
       ['role', 'get', 'some'],
     ])
-      expect(await ask(args)).to.equal(await run(...ROOT, ...args));
+      expect(await ctl(args)).to.equal(await run(...ROOT, ...args));
     for (const [user, password] of [
       ['root', 'new'],
       ['alice', 'newer'],
     ] as const)
-      await ask(['user', 'passwd', user, '--interactive=false'], password);
-    await ask(['auth', 'enable']);
-    await ask(['--user', 'alice:newer', 'put', 'key/1', 'x']);
+      await ctl(['user', 'passwd', user, '--interactive=false'], password);
+    await ctl(['auth', 'enable']);
+    await ctl(['--user', 'alice:newer', 'put', 'key/1', 'x']);
     expect((await etcdctl(etcd.endpoints, ['--user', 'alice:pw', 'get', 'key/1'])).error).to.include(
       'invalid user ID or password',
     );

@@ -68,8 +68,8 @@ async function serve(
 export async function leaderOf({ endpoints }: Served, token?: string): Promise<number> {
   const headers = token === undefined ? {} : { authorization: token };
   for (const [i, endpoint] of endpoints.entries()) {
-    const answer = await fetch(`http://${endpoint}/v3/maintenance/status`, { method: 'POST', body: '{}', headers });
-    const status = (await answer.json()) as { leader?: string; header: { member_id: string } };
+    const response = await fetch(`http://${endpoint}/v3/maintenance/status`, { method: 'POST', body: '{}', headers });
+    const status = (await response.json()) as { leader?: string; header: { member_id: string } };
     if (status.leader === status.header.member_id) return i;
   }
   throw new Error('no node leads');
@@ -94,7 +94,7 @@ export function expectNothingLost({ written, seen }: ClientReport): void {
   expect(written.filter((n) => !seen.includes(n))).to.deep.equal([]);
 }
 
-interface ServeTerms {
+interface ServeOptions {
   readonly scheme?: string;
   /** Modules that each node loads first. */
   readonly preloads?: readonly URL[];
@@ -102,8 +102,8 @@ interface ServeTerms {
   readonly ready?: (endpoint: string) => Promise<CtlResult>;
 }
 
-export function serveKvs(nodes: number, more: readonly string[] = [], terms: ServeTerms = {}): Promise<Served> {
-  const { scheme = 'ws', ready, preloads = [] } = terms;
+export function serveKvs(nodes: number, more: readonly string[] = [], options: ServeOptions = {}): Promise<Served> {
+  const { scheme = 'ws', ready, preloads = [] } = options;
   const first = preloads.flatMap(({ href }) => ['--import', href]);
   const make = async (folder: string): Promise<readonly Launched[]> => {
     const ports = await freePorts(2 * nodes);
@@ -119,15 +119,15 @@ export function serveKvs(nodes: number, more: readonly string[] = [], terms: Ser
   return serve('kvs-etcd', make, ready);
 }
 
-interface EtcdTerms extends ServeTerms {
+interface EtcdOptions extends ServeOptions {
   /** An existing directory. Default: a new one. */
   readonly dataDir?: string;
   /** By default the one that is installed. */
   readonly program?: string;
 }
 
-export function serveEtcd(more: readonly string[] = [], terms: EtcdTerms = {}): Promise<Served> {
-  const { scheme = 'http', ready, dataDir, program = 'etcd' } = terms;
+export function serveEtcd(more: readonly string[] = [], options: EtcdOptions = {}): Promise<Served> {
+  const { scheme = 'http', ready, dataDir, program = 'etcd' } = options;
   const make = async (folder: string): Promise<readonly Launched[]> => {
     const [client = 0, peer = 0] = await freePorts(2);
     const endpoint = `127.0.0.1:${String(client)}`;

@@ -43,8 +43,8 @@ describe("tools at the port of etcd's API", () => {
 
   before(async () => {
     const ready = async (endpoint: string) => {
-      const answer = await fetch(`http://${endpoint}/health`).catch(() => undefined);
-      return { code: answer?.ok === true ? 0 : 1, stdout: '', error: '' };
+      const response = await fetch(`http://${endpoint}/health`).catch(() => undefined);
+      return { code: response?.ok === true ? 0 : 1, stdout: '', error: '' };
     };
     kvs = await serveKvs(1, [], { ready });
   });
@@ -57,8 +57,8 @@ describe("tools at the port of etcd's API", () => {
     const health = open(service);
     const check = (name: string): Promise<object> =>
       new Promise((resolve, reject) => {
-        health['check']!({ service: name }, (error: ServiceError | null, answer: object) => {
-          if (error === null) resolve(answer);
+        health['check']!({ service: name }, (error: ServiceError | null, response: object) => {
+          if (error === null) resolve(response);
           else reject(error);
         });
       });
@@ -79,8 +79,8 @@ describe("tools at the port of etcd's API", () => {
       const name = `grpc.reflection.${version}.ServerReflection`;
       const reflection = open(loadSync(file, { oneofs: true })[name] as ServiceDefinition);
       const stream = reflection['ServerReflectionInfo']!() as ClientDuplexStream<object, any>;
-      const answers: any[] = [];
-      stream.on('data', (answer) => answers.push(answer));
+      const responses: any[] = [];
+      stream.on('data', (response) => responses.push(response));
       const ended = once(stream, 'end');
       stream.write({ listServices: '*' });
       // More than a connection takes at once.
@@ -88,7 +88,7 @@ describe("tools at the port of etcd's API", () => {
       for (const symbol of symbols) stream.write({ fileContainingSymbol: symbol });
       stream.end();
       await ended;
-      const [listed, ...described] = answers;
+      const [listed, ...described] = responses;
       expect(listed.listServicesResponse.service.map((each: { name: string }) => each.name).sort()).to.deep.equal(
         SERVICES,
       );
@@ -102,8 +102,8 @@ describe("tools at the port of etcd's API", () => {
       const key = Buffer.from(version);
       const call = (method: string, request: object): Promise<any> =>
         new Promise((resolve, reject) => {
-          kv[method]!(request, (error: ServiceError | null, answer: object) => {
-            if (error === null) resolve(answer);
+          kv[method]!(request, (error: ServiceError | null, response: object) => {
+            if (error === null) resolve(response);
             else reject(error);
           });
         });
@@ -127,9 +127,9 @@ describe("tools at the port of etcd's API", () => {
   it('may send a body with a GET, as Patroni does', async () => {
     const { port, hostname } = new URL(`http://${kvs.endpoints[0]!}`);
     // fetch does not allow a body with a GET.
-    const asked = request({ port, hostname, path: '/version', headers: { 'content-length': 2 } }).end('{}');
-    const [answer] = (await once(asked, 'response')) as [IncomingMessage];
-    answer.resume();
-    expect(answer.statusCode).to.equal(200);
+    const outgoing = request({ port, hostname, path: '/version', headers: { 'content-length': 2 } }).end('{}');
+    const [response] = (await once(outgoing, 'response')) as [IncomingMessage];
+    response.resume();
+    expect(response.statusCode).to.equal(200);
   });
 });

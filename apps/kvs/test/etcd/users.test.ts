@@ -103,14 +103,14 @@ function comparable({ code, stdout, error }: CtlResult): CtlResult {
 }
 
 /** Posts a request to the gateway, and returns its response. */
-async function ask(endpoint: string, path: string, request: object, token?: string): Promise<Record<string, unknown>> {
+async function send(endpoint: string, path: string, request: object, token?: string): Promise<Record<string, unknown>> {
   const headers = token === undefined ? {} : { authorization: token };
-  const answer = await fetch(`http://${endpoint}/v3/${path}`, {
+  const response = await fetch(`http://${endpoint}/v3/${path}`, {
     method: 'POST',
     body: JSON.stringify(request),
     headers,
   });
-  return (await answer.json()) as Record<string, unknown>;
+  return (await response.json()) as Record<string, unknown>;
 }
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -185,8 +185,8 @@ describe("etcd's users and roles", () => {
     it('let a user watch its own keys, until that right ends', async () => {
       const denied = await etcdctl(kvs.endpoints, [...ALICE, 'watch', 'others']);
       expect(denied.error).to.include('code = PermissionDenied desc = etcdserver: permission denied');
-      const nobody = await etcdctl(kvs.endpoints, ['watch', 'mine/']);
-      expect(nobody.error).to.include('code = InvalidArgument desc = etcdserver: user name is empty');
+      const anonymous = await etcdctl(kvs.endpoints, ['watch', 'mine/']);
+      expect(anonymous.error).to.include('code = InvalidArgument desc = etcdserver: user name is empty');
       await using watch = new RunningCtl(kvs.endpoints, [...ALICE, 'watch', 'mine/', '--prefix']);
       await until(async () => {
         await must(...ALICE, 'put', 'mine/1', 'seen');
@@ -199,7 +199,7 @@ describe("etcd's users and roles", () => {
 
     it('close the native API, which has no users', async () => {
       // Patroni asks for these before it logs in.
-      const { members } = (await ask(at(0), 'cluster/member/list', {})) as { members: { peerURLs: [string] }[] };
+      const { members } = (await send(at(0), 'cluster/member/list', {})) as { members: { peerURLs: [string] }[] };
       const endpoints = members.map(({ peerURLs: [url] }) => url).join();
       for (const args of [
         ['get', 'mine/1'],
@@ -238,7 +238,7 @@ describe("etcd's users and roles", () => {
       expect((await etcdctl(kvs.endpoints, [...ALICE, 'compact', '2'])).error).to.include('permission denied');
       await must(...ROOT, 'compact', '2');
       for (const path of ['maintenance/status', 'maintenance/alarm'])
-        expect(await ask(at(0), path, {}), path).to.include({ message: 'etcdserver: user name is empty' });
+        expect(await send(at(0), path, {}), path).to.include({ message: 'etcdserver: user name is empty' });
     });
 
     it('refuse a snapshot over JSON by its status, so that the error is not kept as a backup', async () => {
@@ -254,11 +254,11 @@ describe("etcd's users and roles", () => {
 
     it('accept a token on every node, also after the leader is killed and all nodes restart', async () => {
       const login = { name: 'alice', password: 'pw' };
-      const { token: first } = (await ask(at(0), 'auth/authenticate', login)) as { token: string };
+      const { token: first } = (await send(at(0), 'auth/authenticate', login)) as { token: string };
       const leader = await leaderOf(kvs, first);
-      const { token } = (await ask(at(leader), 'auth/authenticate', login)) as { token: string };
+      const { token } = (await send(at(leader), 'auth/authenticate', login)) as { token: string };
       const put = (i: number): Promise<Record<string, unknown>> =>
-        ask(at(i), 'kv/put', { key: base64('mine/3'), value: base64('x') }, token);
+        send(at(i), 'kv/put', { key: base64('mine/3'), value: base64('x') }, token);
       await kvs.restart(leader, 'SIGKILL');
       for (const i of [1, 2]) expect(await put(leader + i), `node ${leader + i}`).to.have.property('header');
       for (const i of [0, 1, 2]) await kvs.restart(i);

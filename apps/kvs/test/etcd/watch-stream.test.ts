@@ -67,8 +67,8 @@ class Stream {
       ]);
   }
 
-  drain(room: number): void {
-    this.capacity = room;
+  drain(capacity: number): void {
+    this.capacity = capacity;
     this.watches.drained();
   }
 }
@@ -87,17 +87,17 @@ describe("a stream of watches of etcd's API", () => {
   it('reports no progress before the start revision of a watch', async () => {
     const stream = new Stream();
     stream.watch('a', { start_revision: 3, progress_notify: true });
-    const ask = async (): Promise<void> => {
+    const requestProgress = async (): Promise<void> => {
       await turn();
       stream.watches.receive({ progress_request: {} });
       stream.watches.tick();
     };
     for (let revision = 1; revision < 3; revision++) {
-      await ask();
+      await requestProgress();
       expect(stream.responses).to.deep.equal([]);
       stream.run(put('b', 'v'));
     }
-    await ask();
+    await requestProgress();
     expect(await stream.next(2)).to.deep.equal([
       [-1, 3, ''],
       [0, 3, ''],

@@ -17,7 +17,7 @@ const show = (value: Uint8Array | null | undefined): string => text(value ?? byt
 describe("watches of etcd's API", () => {
   it('stay within the memory limit of the node, and release their memory', () => {
     const store = Store.empty();
-    const told: proto.WatchResponse.$Properties[] = [];
+    const received: proto.WatchResponse.$Properties[] = [];
     let free = 2_500;
     const deps = {
       hub: new WatchHub(() => store),
@@ -29,21 +29,21 @@ describe("watches of etcd's API", () => {
       },
     };
     const watches = new EtcdWatches(deps, {
-      send: (one) => told.push(one) > 0,
+      send: (one) => received.push(one) > 0,
       fail: (error) => expect.fail(String(error)),
     });
     const create = (): void =>
       watches.receive({ create_request: proto.WatchCreateRequest.decode(new Uint8Array([10, 1, 97])) });
     for (let i = 0; i < 3; i++) create();
-    expect(told.map(({ watch_id, canceled = false }) => [watch_id, canceled])).to.deep.equal([
+    expect(received.map(({ watch_id, canceled = false }) => [watch_id, canceled])).to.deep.equal([
       [0, false],
       [1, false],
       [-1, true],
     ]);
-    expect(told.at(-1)?.cancel_reason).to.equal('etcdserver: too many requests');
+    expect(received.at(-1)?.cancel_reason).to.equal('etcdserver: too many requests');
     watches.receive({ cancel_request: { watch_id: 0 } });
     create();
-    expect(told.at(-1)).to.include({ watch_id: 2, created: true }).and.not.to.have.property('canceled');
+    expect(received.at(-1)).to.include({ watch_id: 2, created: true }).and.not.to.have.property('canceled');
     watches.end();
     expect(free).to.equal(2_500);
   });
@@ -63,14 +63,14 @@ describe("watches of etcd's API", () => {
     hub.changed();
 
     const watch = async (request: proto.WatchCreateRequest.$Properties): Promise<string[]> => {
-      const told: string[] = [];
+      const received: string[] = [];
       const watches = new EtcdWatches(
         { hub, header: (revision) => ({ revision }), admit: () => undefined, reserve: () => undefined },
         {
           send: ({ created, compact_revision, events = [] }) => {
-            if (compact_revision) told.push(`compacted ${String(compact_revision)}`);
+            if (compact_revision) received.push(`compacted ${String(compact_revision)}`);
             else if (created !== true)
-              told.push(
+              received.push(
                 (events ?? [])
                   .map(({ kv, prev_kv }) => `${show(kv?.key)}=${show(kv?.value)} was ${show(prev_kv?.value)}`)
                   .join(),
@@ -87,7 +87,7 @@ describe("watches of etcd's API", () => {
       await turn();
       await turn();
       watches.end();
-      return told;
+      return received;
     };
     const all = { key: Uint8Array.of(0), range_end: Uint8Array.of(0), prev_kv: true };
     const rest = ['a= was 3,b=4 was '];

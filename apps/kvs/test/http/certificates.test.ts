@@ -37,9 +37,9 @@ describe('client certificates in the HTTP API', () => {
     const { cert, key } = authority.issue('n1');
     const tls = { tlsCert: file('cert', cert), tlsKey: file('key', key), tlsCa: file('ca', authority.cert) };
     const members = { n1: `wss://127.0.0.1:${http + 1}` };
-    const given = { id: 'n1', members, storage: 'memory', httpListen: String(http), httpApi: true, ...tls, ...more };
+    const settings = { id: 'n1', members, storage: 'memory', httpListen: String(http), httpApi: true, ...tls, ...more };
     const log = pino({ level: 'silent' });
-    server = await serve(KVS, checkSettings(KVS, given), log, new AbortController().signal);
+    server = await serve(KVS, checkSettings(KVS, settings), log, new AbortController().signal);
     const { host } = server;
     await until(() => [...host.groups.values()].every((group) => group.status().role === 'leader'), 'it leads');
     return http;
@@ -47,9 +47,9 @@ describe('client certificates in the HTTP API', () => {
 
   async function status(port: number, method: string, own: Certificate): Promise<number | undefined> {
     const url = `https://127.0.0.1:${port}/v1/keys/a`;
-    const asked = request(url, { method, ca: authority.cert, cert: own.cert, key: own.key, agent: false });
-    asked.end();
-    const [response] = (await once(asked, 'response')) as [IncomingMessage];
+    const outgoing = request(url, { method, ca: authority.cert, cert: own.cert, key: own.key, agent: false });
+    outgoing.end();
+    const [response] = (await once(outgoing, 'response')) as [IncomingMessage];
     response.resume();
     return response.statusCode;
   }
@@ -67,8 +67,11 @@ describe('client certificates in the HTTP API', () => {
 
   it('are required if the node requires them of all clients', async () => {
     const port = await start({ tlsRequire: 'everybody' });
-    const answer = await fetch(`http://127.0.0.1:${port}/v1/keys`);
-    expect([answer.status, ((await answer.json()) as { code: string }).code]).to.deep.equal([401, 'UNAUTHENTICATED']);
+    const response = await fetch(`http://127.0.0.1:${port}/v1/keys`);
+    expect([response.status, ((await response.json()) as { code: string }).code]).to.deep.equal([
+      401,
+      'UNAUTHENTICATED',
+    ]);
     expect((await fetch(`http://127.0.0.1:${port}/livez`)).status).to.equal(200);
   });
 });

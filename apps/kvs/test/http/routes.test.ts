@@ -66,70 +66,70 @@ describe('the routes of keys over HTTP', () => {
   });
   after(() => server.close());
 
-  async function ask(method: string, path: string, body?: string, authorization = 'writer'): Promise<[number, any]> {
-    const answer = await fetch(`${server.url}${path}`, {
+  async function send(method: string, path: string, body?: string, authorization = 'writer'): Promise<[number, any]> {
+    const response = await fetch(`${server.url}${path}`, {
       method,
       headers: { authorization },
       ...(body === undefined ? undefined : { body }),
     });
-    return [answer.status, await answer.json()];
+    return [response.status, await response.json()];
   }
 
   it('let a reader do transactions that read, and no others', async () => {
     const read = { then: [{ op: 'get', key: 'a' }] };
     const write = { if: [{ key: 'a', exists: true }], then: [{ op: 'txn', else: [{ op: 'delete', key: 'a' }] }] };
-    expect((await ask('POST', '/v1/txn', JSON.stringify(read), 'reader'))[0]).to.equal(200);
+    expect((await send('POST', '/v1/txn', JSON.stringify(read), 'reader'))[0]).to.equal(200);
     expect(node.written).to.deep.equal([]);
     for (const change of [write, { ...read, guard: { name: 'lock', token: 1 } }]) {
-      const [status, { code }] = await ask('POST', '/v1/txn', JSON.stringify(change), 'reader');
+      const [status, { code }] = await send('POST', '/v1/txn', JSON.stringify(change), 'reader');
       expect([status, code]).to.deep.equal([403, 'PERMISSION_DENIED']);
     }
     expect(node.written).to.deep.equal([]);
-    expect((await ask('POST', '/v1/txn', JSON.stringify(write)))[0]).to.equal(200);
+    expect((await send('POST', '/v1/txn', JSON.stringify(write)))[0]).to.equal(200);
     expect(node.written).to.have.lengthOf(1);
   });
 
   it('change a key only at the expected revision, and only once in a session', async () => {
-    expect(await ask('PUT', '/v1/keys/a?ifRevision=0', '1')).to.deep.equal([200, { revision: 2 }]);
-    expect((await ask('PUT', '/v1/keys/a?ifRevision=0', '2'))[0]).to.equal(409);
-    expect((await ask('DELETE', '/v1/keys/a?ifRevision=1'))[0]).to.equal(409);
-    expect((await ask('GET', '/v1/keys/a'))[1]).to.include({ value: '1', modRevision: 2 });
-    expect((await ask('POST', '/v1/sessions'))[1]).to.deep.equal({ session: 7, ttl: 60_000 });
-    expect((await ask('DELETE', '/v1/keys/a?ifRevision=2&session=7&sequence=1'))[0]).to.equal(200);
+    expect(await send('PUT', '/v1/keys/a?ifRevision=0', '1')).to.deep.equal([200, { revision: 2 }]);
+    expect((await send('PUT', '/v1/keys/a?ifRevision=0', '2'))[0]).to.equal(409);
+    expect((await send('DELETE', '/v1/keys/a?ifRevision=1'))[0]).to.equal(409);
+    expect((await send('GET', '/v1/keys/a'))[1]).to.include({ value: '1', modRevision: 2 });
+    expect((await send('POST', '/v1/sessions'))[1]).to.deep.equal({ session: 7, ttl: 60_000 });
+    expect((await send('DELETE', '/v1/keys/a?ifRevision=2&session=7&sequence=1'))[0]).to.equal(200);
     expect(node.written.at(-1)).to.deep.equal({ session: 7, sequence: 1 });
   });
 
   it('grant leases, renew them, attach keys, and delete those with the lease', async () => {
-    const [status, granted] = await ask('POST', '/v1/leases?ttl=30s');
+    const [status, granted] = await send('POST', '/v1/leases?ttl=30s');
     expect([status, granted.ttl]).to.deep.equal([201, 30_000]);
     const path = `/v1/leases/${granted.lease}`;
-    await ask('PUT', `/v1/keys/a?lease=${granted.lease}`, '1');
-    await ask('PUT', '/v1/keys/a?keepLease=true', '2');
-    expect((await ask('GET', '/v1/keys/a'))[1]).to.include({ value: '2', lease: granted.lease });
-    expect(await ask('PUT', path)).to.deep.equal([200, granted]);
-    expect((await ask('GET', '/v1/leases'))[1].leases).to.deep.equal([{ ...granted, count: 1 }]);
+    await send('PUT', `/v1/keys/a?lease=${granted.lease}`, '1');
+    await send('PUT', '/v1/keys/a?keepLease=true', '2');
+    expect((await send('GET', '/v1/keys/a'))[1]).to.include({ value: '2', lease: granted.lease });
+    expect(await send('PUT', path)).to.deep.equal([200, granted]);
+    expect((await send('GET', '/v1/leases'))[1].leases).to.deep.equal([{ ...granted, count: 1 }]);
     const attach = { then: [{ op: 'put', key: 'b', value: '1', lease: granted.lease }] };
-    expect((await ask('POST', '/v1/txn', JSON.stringify(attach)))[0]).to.equal(200);
-    expect((await ask('DELETE', path))[1]).to.include({ deleted: 2 });
+    expect((await send('POST', '/v1/txn', JSON.stringify(attach)))[0]).to.equal(200);
+    expect((await send('DELETE', path))[1]).to.include({ deleted: 2 });
     for (const [method, at] of [
       ['PUT', path],
       ['DELETE', path],
       ['PUT', `/v1/keys/a?lease=${granted.lease}`],
     ] as const)
-      expect((await ask(method, at))[0], `${method} ${at}`).to.equal(404);
-    expect((await ask('POST', '/v1/leases?ttl=30s&id=7'))[1].lease).to.equal(7);
-    expect((await ask('POST', '/v1/leases?ttl=30s&id=7'))[0]).to.equal(409);
+      expect((await send(method, at))[0], `${method} ${at}`).to.equal(404);
+    expect((await send('POST', '/v1/leases?ttl=30s&id=7'))[1].lease).to.equal(7);
+    expect((await send('POST', '/v1/leases?ttl=30s&id=7'))[0]).to.equal(409);
     for (const wrong of ['', '?ttl=soon', '?ttl=5'])
-      expect((await ask('POST', `/v1/leases${wrong}`))[0], wrong).to.equal(400);
+      expect((await send('POST', `/v1/leases${wrong}`))[0], wrong).to.equal(400);
   });
 
   it('return all pages of a range at the revision of the first', async () => {
-    for (const key of 'abcde') await ask('PUT', `/v1/keys/${key}`, 'old');
-    const [, first] = await ask('GET', '/v1/keys?limit=2');
-    for (const key of 'cf') await ask('PUT', `/v1/keys/${key}`, 'new');
+    for (const key of 'abcde') await send('PUT', `/v1/keys/${key}`, 'old');
+    const [, first] = await send('GET', '/v1/keys?limit=2');
+    for (const key of 'cf') await send('PUT', `/v1/keys/${key}`, 'new');
     const found = [...first.kvs];
     for (let { next } = first; next !== undefined; ) {
-      const [, page] = await ask('GET', `/v1/keys?next=${next}`);
+      const [, page] = await send('GET', `/v1/keys?next=${next}`);
       found.push(...page.kvs);
       ({ next } = page);
     }
@@ -154,8 +154,8 @@ describe('the routes of keys over HTTP', () => {
       ['PUT', '/v1/sessions/x', undefined, 400],
     ];
     for (const [method, path, body, status] of wrong) {
-      const answer = await fetch(`${server.url}${path}`, { method, ...(body === undefined ? undefined : { body }) });
-      expect(answer.status, `${method} ${path}`).to.equal(status);
+      const response = await fetch(`${server.url}${path}`, { method, ...(body === undefined ? undefined : { body }) });
+      expect(response.status, `${method} ${path}`).to.equal(status);
     }
     expect(node.written).to.deep.equal([]);
   });

@@ -9,7 +9,7 @@ import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';
 import { RecordedLoad } from './support/recorded-load.js';
 
-const FOUNDERS = ['n1', 'n2', 'n3'];
+const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 10;
 /** Milliseconds between two rounds of a worker. The pause leaves CPU time for the nodes. */
 const PAUSE = 150 / LOAD;
@@ -36,10 +36,10 @@ describe('a cluster', function () {
   this.timeout(300_000);
   let fleet: Fleet;
   /** The current members. All of them run when a test begins. */
-  let members: readonly string[] = FOUNDERS;
+  let members: readonly string[] = INITIAL_MEMBERS;
 
   before(async () => {
-    fleet = await Fleet.bootstrap(FOUNDERS);
+    fleet = await Fleet.bootstrap(INITIAL_MEMBERS);
   });
   after(() => fleet[Symbol.asyncDispose]());
   beforeEach(async () => {
@@ -50,7 +50,7 @@ describe('a cluster', function () {
   it('loses no call of a retrying client during a rolling restart', async () => {
     await using client = new KvsClient({
       transport: fleet.transport,
-      endpoints: fleet.addressesOf(...FOUNDERS),
+      endpoints: fleet.addressesOf(...INITIAL_MEMBERS),
       timeout: 60_000,
     });
     const failures: unknown[] = [];
@@ -73,12 +73,12 @@ describe('a cluster', function () {
     };
     const workers = [worker(), worker(), worker()];
     try {
-      const first = await leaderOf(fleet, FOUNDERS);
+      const first = await leaderOf(fleet, INITIAL_MEMBERS);
       // The leader restarts first, so there is at least one failover.
-      for (const id of [first, ...FOUNDERS.filter((each) => each !== first)]) {
-        const before = await leaderOf(fleet, FOUNDERS);
+      for (const id of [first, ...INITIAL_MEMBERS.filter((each) => each !== first)]) {
+        const before = await leaderOf(fleet, INITIAL_MEMBERS);
         expect(await fleet.terminate(id)).to.deep.equal({ code: 0, signal: null });
-        const rest = FOUNDERS.filter((each) => each !== id);
+        const rest = INITIAL_MEMBERS.filter((each) => each !== id);
         const after = await leaderOf(fleet, rest);
         if (before === id) expect(rest).to.include(after);
         const goal = written.length + BETWEEN * LOAD;
@@ -96,11 +96,11 @@ describe('a cluster', function () {
   });
 
   it('shrinks to one node and grows to three again, under load', async () => {
-    await using load = new RecordedLoad(fleet, FOUNDERS);
-    const writes = new NumberedWrites(fleet.client(...FOUNDERS));
-    const administrator = fleet.client(...FOUNDERS);
+    await using load = new RecordedLoad(fleet, INITIAL_MEMBERS);
+    const writes = new NumberedWrites(fleet.client(...INITIAL_MEMBERS));
+    const administrator = fleet.client(...INITIAL_MEMBERS);
     await writes.many(BETWEEN, 3);
-    const left = [...FOUNDERS];
+    const left = [...INITIAL_MEMBERS];
     while (left.length > 1) {
       // Of three nodes a follower is removed, and of two the leader.
       const leader = await leaderOf(fleet, left);
@@ -134,25 +134,25 @@ describe('a cluster', function () {
   });
 
   it('completes a change whose leader is killed in the joint configuration, and loses no acknowledged write', async () => {
-    const founders = members;
-    await using load = new RecordedLoad(fleet, founders);
+    const initialMembers = members;
+    await using load = new RecordedLoad(fleet, initialMembers);
     const joining = ['k1', 'k2', 'k3'];
-    await Promise.all(joining.map((id) => fleet.join(id, founders)));
-    const writes = new NumberedWrites(fleet.client(...founders));
+    await Promise.all(joining.map((id) => fleet.join(id, initialMembers)));
+    const writes = new NumberedWrites(fleet.client(...initialMembers));
     await writes.many(BETWEEN, 3);
     await load.more(BETWEEN);
     const learn = joining.map((id): MemberChange => {
       const { address } = fleet.node(id);
       return { type: 'add', id: nodeId(id), address, role: 'learner' };
     });
-    await fleet.client(...founders).changeMembership(learn);
+    await fleet.client(...initialMembers).changeMembership(learn);
     for (const id of joining)
       await fleet.waitForStatus(id, 'learns', ({ appliedIndex }) => appliedIndex >= writes.lastIndex);
     const changes = [
       ...joining.map((id): MemberChange => ({ type: 'promote', id: nodeId(id) })),
-      ...founders.map((id): MemberChange => ({ type: 'remove', id: nodeId(id) })),
+      ...initialMembers.map((id): MemberChange => ({ type: 'remove', id: nodeId(id) })),
     ];
-    const leader = await leaderOf(fleet, founders);
+    const leader = await leaderOf(fleet, initialMembers);
     // A learner gets a vote only once it has the entry that binds its store, and a paused one gets no entries.
     await fleet.waitForStatus(
       leader,
@@ -166,7 +166,7 @@ describe('a cluster', function () {
     const paused = joining.slice(1).map((id) => fleet.node(id).process);
     for (const process of paused) process?.kill('SIGSTOP');
     try {
-      const change = fleet.client(...founders).changeMembership(changes, { force: true });
+      const change = fleet.client(...initialMembers).changeMembership(changes, { force: true });
       const ended = change.catch((error: unknown) => error);
       await fleet.waitForStatus(leader, 'is in a joint configuration', ({ membership }) => membership.joint);
       await fleet.kill(leader);
@@ -177,7 +177,7 @@ describe('a cluster', function () {
     }
 
     // A later leader completes the change if it has the entry. Otherwise the change is requested again.
-    const administrator = fleet.client(...founders, ...joining);
+    const administrator = fleet.client(...initialMembers, ...joining);
     const isNew = ({ membership }: NodeStatus): boolean =>
       membership.committed && !membership.joint && membership.members.every(({ id }) => joining.includes(id));
     await until(async () => {
@@ -187,7 +187,7 @@ describe('a cluster', function () {
         await administrator.changeMembership(changes, { expected: status.membership.index });
       return false;
     }, 'the change is made');
-    await Promise.all(founders.filter((id) => id !== leader).map((id) => fleet.removed(id)));
+    await Promise.all(initialMembers.filter((id) => id !== leader).map((id) => fleet.removed(id)));
     // The killed leader missed its removal, and learns of it now.
     await fleet.launch(leader);
     await fleet.removed(leader);

@@ -27,7 +27,7 @@ describe('a node under memory pressure', function () {
       ),
     );
     await connection.close();
-    for (const answer of responses) expect(answer.type === 'query' && answer.value.length).to.be.above(1_500_000);
+    for (const response of responses) expect(response.type === 'query' && response.value.length).to.be.above(1_500_000);
   });
 
   it('rejects puts at its quota, and accepts them again after deletes and compaction', async () => {

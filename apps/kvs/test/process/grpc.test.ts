@@ -25,7 +25,7 @@ describe('a node with a gRPC address', function () {
     await until(
       () =>
         kvs('status').then(
-          (said) => said.includes(node.address),
+          (output) => output.includes(node.address),
           () => false,
         ),
       'it shows its status',

@@ -14,7 +14,7 @@ import { until } from './support/processes.js';
 
 const run = promisify(execFile);
 
-interface Answered {
+interface JsonResponse {
   readonly status: number;
   readonly json: any;
 }
@@ -63,29 +63,29 @@ describe('keys as JSON over HTTP, of three processes', function () {
     return [leader ?? '', follower ?? ''];
   }
 
-  async function ask(
+  async function send(
     id: string,
     method: string,
     url: string,
     body?: string | Uint8Array,
     token: string | undefined = tokens.write.token,
-  ): Promise<Answered> {
-    const answer = await fetch(`${urls.get(id)}${url}`, {
+  ): Promise<JsonResponse> {
+    const response = await fetch(`${urls.get(id)}${url}`, {
       method,
       headers: token === '' ? {} : { authorization: `Bearer ${token}` },
       redirect: 'manual',
       ...(body === undefined ? undefined : { body }),
     });
-    return { status: answer.status, json: await answer.json() };
+    return { status: response.status, json: await response.json() };
   }
 
   it('puts, gets, compares and deletes, at any node', async () => {
     const [, follower] = await leaderAndFollower();
     const key = `/v1/keys/${encodeURIComponent('a/b ü')}`;
-    const made = await ask(follower, 'PUT', `${key}?ifRevision=0`, 'hello wörld');
+    const made = await send(follower, 'PUT', `${key}?ifRevision=0`, 'hello wörld');
     expect(made.status).to.equal(200);
     const { revision } = made.json;
-    expect(await ask(follower, 'GET', key)).to.deep.equal({
+    expect(await send(follower, 'GET', key)).to.deep.equal({
       status: 200,
       json: {
         key: 'a/b ü',
@@ -96,19 +96,19 @@ describe('keys as JSON over HTTP, of three processes', function () {
         lease: 0,
       },
     });
-    const again = await ask(follower, 'PUT', `${key}?ifRevision=0`, 'other');
+    const again = await send(follower, 'PUT', `${key}?ifRevision=0`, 'other');
     expect([again.status, again.json.code]).to.deep.equal([409, 'NOT_AS_EXPECTED']);
     expect(again.json.details.current).to.include({ value: 'hello wörld', modRevision: revision });
     const bytes = Uint8Array.of(0, 255, 10, 128);
-    expect((await ask(follower, 'PUT', `${key}?ifRevision=${revision}`, bytes)).status).to.equal(200);
-    expect((await ask(follower, 'GET', key)).json.value).to.deep.equal({ base64: 'AP8KgA==' });
+    expect((await send(follower, 'PUT', `${key}?ifRevision=${revision}`, bytes)).status).to.equal(200);
+    expect((await send(follower, 'GET', key)).json.value).to.deep.equal({ base64: 'AP8KgA==' });
     const authorization = { authorization: `Bearer ${tokens.read.token}` };
     const raw = await fetch(`${urls.get(follower)}${key}?raw`, { headers: authorization });
     expect(new Uint8Array(await raw.arrayBuffer())).to.deep.equal(bytes);
-    expect((await ask(follower, 'GET', `${key}?revision=${revision}`)).json.value).to.equal('hello wörld');
-    expect((await ask(follower, 'DELETE', key)).json).to.include({ deleted: 1 });
-    expect((await ask(follower, 'DELETE', key)).json).to.include({ deleted: 0 });
-    const gone = await ask(follower, 'GET', key);
+    expect((await send(follower, 'GET', `${key}?revision=${revision}`)).json.value).to.equal('hello wörld');
+    expect((await send(follower, 'DELETE', key)).json).to.include({ deleted: 1 });
+    expect((await send(follower, 'DELETE', key)).json).to.include({ deleted: 0 });
+    const gone = await send(follower, 'GET', key);
     expect([gone.status, gone.json.code]).to.deep.equal([404, 'KEY_NOT_FOUND']);
   });
 
@@ -123,24 +123,24 @@ describe('keys as JSON over HTTP, of three processes', function () {
         prevKv: false,
       })),
     );
-    const first = await ask(follower, 'GET', '/v1/keys?prefix=page/&limit=10&keysOnly');
+    const first = await send(follower, 'GET', '/v1/keys?prefix=page/&limit=10&keysOnly');
     expect(first.json).to.include({ count: 25 });
     expect(first.json.kvs[0]).to.include({ key: 'page/00' }).and.not.to.have.property('value');
     await client.delete('page/15');
     await client.put('page/99', 'new');
     const keys = first.json.kvs.map(({ key }: { key: string }) => key);
     for (let page = first.json; page.next !== undefined; ) {
-      ({ json: page } = await ask(leader, 'GET', `/v1/keys?next=${page.next}`));
+      ({ json: page } = await send(leader, 'GET', `/v1/keys?next=${page.next}`));
       expect(page.revision).to.equal(first.json.revision);
       keys.push(...page.kvs.map(({ key }: { key: string }) => key));
     }
     expect(keys).to.deep.equal(Array.from({ length: 25 }, (_, i) => `page/${String(i).padStart(2, '0')}`));
-    expect((await ask(leader, 'GET', '/v1/keys?next=AAAA')).json).to.include({ code: 'INVALID_ARGUMENT' });
+    expect((await send(leader, 'GET', '/v1/keys?next=AAAA')).json).to.include({ code: 'INVALID_ARGUMENT' });
   });
 
   it('runs transactions, and rejects invalid ones', async () => {
     const [, follower] = await leaderAndFollower();
-    const txn = (value: unknown, token?: string) => ask(follower, 'POST', '/v1/txn', JSON.stringify(value), token);
+    const txn = (value: unknown, token?: string) => send(follower, 'POST', '/v1/txn', JSON.stringify(value), token);
     const order = {
       if: [{ key: 'order', exists: false }],
       then: [{ op: 'put', key: 'order', value: '1' }],
@@ -155,9 +155,9 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect([wrong.status, wrong.json.message]).to.deep.equal([400, 'then[0].value is missing']);
     const twice = await txn({ then: [order.then[0], order.then[0]] });
     expect([twice.status, twice.json.outcome]).to.deep.equal([400, 'not_applied']);
-    expect((await ask(follower, 'GET', '/v1/keys?group=none')).status).to.equal(404);
-    expect((await ask(follower, 'GET', '/v1/keys?prefix=%FF')).status).to.equal(400);
-    expect((await ask(follower, 'GET', '/v1/keys?limits=5')).status).to.equal(400);
+    expect((await send(follower, 'GET', '/v1/keys?group=none')).status).to.equal(404);
+    expect((await send(follower, 'GET', '/v1/keys?prefix=%FF')).status).to.equal(400);
+    expect((await send(follower, 'GET', '/v1/keys?limits=5')).status).to.equal(400);
     const stale = { then: order.then, guard: { name: 'lock', token: 7 } };
     expect((await txn(stale)).status).to.equal(200);
     const late = await txn({ ...stale, guard: { name: 'lock', token: 6 } });
@@ -172,20 +172,20 @@ describe('keys as JSON over HTTP, of three processes', function () {
     const [leader, follower] = await leaderAndFollower();
     for (const id of [leader, follower]) {
       const reader = tokens.read.token;
-      expect((await ask(id, 'GET', '/v1/keys/ready', undefined, reader)).status).to.equal(200);
+      expect((await send(id, 'GET', '/v1/keys/ready', undefined, reader)).status).to.equal(200);
       const read = JSON.stringify({ then: [{ op: 'get', key: 'ready' }] });
-      expect((await ask(id, 'POST', '/v1/txn', read, reader)).json).to.include({ succeeded: true });
+      expect((await send(id, 'POST', '/v1/txn', read, reader)).json).to.include({ succeeded: true });
       const write = JSON.stringify({ then: [{ op: 'put', key: 'ready', value: 'no' }] });
-      const denied = await ask(id, 'POST', '/v1/txn', write, reader);
+      const denied = await send(id, 'POST', '/v1/txn', write, reader);
       expect([denied.status, denied.json.code]).to.deep.equal([403, 'PERMISSION_DENIED']);
-      expect((await ask(id, 'PUT', '/v1/keys/ready', 'no', reader)).status).to.equal(403);
-      expect((await ask(id, 'DELETE', '/v1/keys/ready', undefined, reader)).status).to.equal(403);
+      expect((await send(id, 'PUT', '/v1/keys/ready', 'no', reader)).status).to.equal(403);
+      expect((await send(id, 'DELETE', '/v1/keys/ready', undefined, reader)).status).to.equal(403);
       for (const token of ['', 'hunter2']) {
-        const unknown = await ask(id, 'GET', '/v1/keys', undefined, token);
+        const unknown = await send(id, 'GET', '/v1/keys', undefined, token);
         expect([unknown.status, unknown.json.code]).to.deep.equal([401, 'UNAUTHENTICATED']);
       }
     }
-    expect((await ask(follower, 'GET', '/v1/keys/ready')).json).to.include({ value: '1' });
+    expect((await send(follower, 'GET', '/v1/keys/ready')).json).to.include({ value: '1' });
     const large = path.join(folder, 'large');
     writeFileSync(large, Buffer.alloc(1_000_000, 'x'));
     const put = async (token: string): Promise<string> => {
@@ -196,14 +196,14 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect(await put('hunter2')).to.equal('401');
     expect(await put(tokens.write.token)).to.equal('200');
     expect((await client.get('large'))?.value.length).to.equal(1_000_000);
-    const limit = await ask(follower, 'PUT', '/v1/keys/large', new Uint8Array(1_600_000)).catch(() => undefined);
+    const limit = await send(follower, 'PUT', '/v1/keys/large', new Uint8Array(1_600_000)).catch(() => undefined);
     if (limit !== undefined) expect(limit.status).to.equal(413);
     expect((await client.get('large'))?.value.length).to.equal(1_000_000);
   });
 
   it('applies a write that curl retries only once, across a leader change', async () => {
     const [leader, follower] = await leaderAndFollower();
-    const opened = await ask(follower, 'POST', '/v1/sessions');
+    const opened = await send(follower, 'POST', '/v1/sessions');
     expect(opened.status).to.equal(201);
     const { session } = opened.json;
     const put = async (sequence: number): Promise<string> => {
@@ -232,8 +232,8 @@ describe('keys as JSON over HTTP, of three processes', function () {
     expect(JSON.parse(second)).to.deep.equal({ revision: before + 1 });
     const kv = await client.get('once');
     expect([Buffer.from(kv?.value ?? []).toString(), kv?.version]).to.deep.equal(['value 2', 2]);
-    expect((await ask(follower, 'DELETE', `/v1/sessions/${session}`)).json).to.deep.equal({});
-    const ended = await ask(follower, 'PUT', `/v1/keys/once?session=${session}&sequence=3`, 'x');
+    expect((await send(follower, 'DELETE', `/v1/sessions/${session}`)).json).to.deep.equal({});
+    const ended = await send(follower, 'PUT', `/v1/keys/once?session=${session}&sequence=3`, 'x');
     expect([ended.status, ended.json.code]).to.deep.equal([410, 'SESSION_EXPIRED']);
     expect(readFileSync(path.join(folder, `${follower}.log`), 'utf8')).not.to.include('a request over HTTP failed');
   });

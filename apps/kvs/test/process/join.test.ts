@@ -52,15 +52,15 @@ describe('kvs serve --join', function () {
     for (const id of ['n2', 'n3']) fleet.declare(id, undefined, ['n1']);
     const restore = withEnvironment({ KVS_JOIN_TIMEOUT: '1000' });
     try {
-      const inVain = await fleet.launch('n2');
-      expect(await inVain.exited).to.deep.equal({ code: 1, signal: null });
+      const failing = await fleet.launch('n2');
+      expect(await failing.exited).to.deep.equal({ code: 1, signal: null });
       expect(fleet.log('n2')).to.match(/kvs: no member to join responded in 1000 ms: .*ECONNREFUSED/);
     } finally {
       restore();
     }
-    const asking = await fleet.launch('n3');
+    const joining = await fleet.launch('n3');
     await until(() => fleet.log('n3').includes('looking up the cluster to join'), 'it asks');
-    asking.kill('SIGTERM');
-    expect(await asking.exited).to.deep.equal({ code: 0, signal: null });
+    joining.kill('SIGTERM');
+    expect(await joining.exited).to.deep.equal({ code: 0, signal: null });
   });
 });

@@ -7,7 +7,7 @@ import { LOAD } from '../support/load.js';
 import { Fleet } from './support/fleet.js';
 import { until } from './support/processes.js';
 
-const FOUNDERS = ['n1', 'n2', 'n3'];
+const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 const TTL = 6_000;
 /** Milliseconds between two checks of all leases. The pause leaves CPU time for the nodes. */
 const PAUSE = 200 / LOAD;
@@ -24,10 +24,10 @@ class Owners implements AsyncDisposable {
   readonly #owners: Owner[] = [];
   readonly #stop = new AbortController();
   readonly #watching: Promise<void>;
-  looks = 0;
+  checks = 0;
 
   constructor(fleet: Fleet) {
-    const endpoints = fleet.addressesOf(...FOUNDERS);
+    const endpoints = fleet.addressesOf(...INITIAL_MEMBERS);
     this.client = new KvsClient({ transport: fleet.transport, endpoints, timeout: 60_000 });
     this.#watching = this.#watch();
   }
@@ -54,11 +54,12 @@ class Owners implements AsyncDisposable {
     while (!this.#stop.signal.aborted) {
       for (const owner of this.#owners) {
         try {
-          const there = await this.count(owner);
-          this.looks++;
+          const present = await this.count(owner);
+          this.checks++;
           // Checked after the response: a lease that is alive now was alive during the read.
-          if (there < 2 && owner.lease.isAlive) this.violations.push(`${owner.lease.id} lives, and has ${there} keys`);
-          if (there === 1) this.violations.push(`${owner.lease.id} has lost one key, and not the other`);
+          if (present < 2 && owner.lease.isAlive)
+            this.violations.push(`${owner.lease.id} lives, and has ${present} keys`);
+          if (present === 1) this.violations.push(`${owner.lease.id} has lost one key, and not the other`);
         } catch (error) {
           if (!(error instanceof RaftError)) throw error;
         }
@@ -78,9 +79,12 @@ describe('leases in real processes', function () {
   this.timeout(300_000);
 
   it('delete their keys atomically and never early, whether the leader is killed or paused', async () => {
-    await using fleet = await Fleet.bootstrap(FOUNDERS);
+    await using fleet = await Fleet.bootstrap(INITIAL_MEMBERS);
     await using owners = new Owners(fleet);
-    await using forgetful = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf(...FOUNDERS) });
+    await using forgetful = new KvsClient({
+      transport: fleet.transport,
+      endpoints: fleet.addressesOf(...INITIAL_MEMBERS),
+    });
     for (let i = 0; i < 5; i++) await owners.add();
     const leader = async (): Promise<string> => String((await owners.client.status()).leader);
 
@@ -109,8 +113,8 @@ describe('leases in real processes', function () {
     } finally {
       process?.kill('SIGCONT');
     }
-    const seen = owners.looks;
-    await until(() => owners.looks > seen + 20, 'they are looked at');
+    const seen = owners.checks;
+    await until(() => owners.checks > seen + 20, 'they are looked at');
     expect(owners.violations).to.deep.equal([]);
     await owners.add();
     expect(owners.violations).to.deep.equal([]);

@@ -58,12 +58,12 @@ for (const storage of STORAGE_NAMES)
       };
       const before = await held();
       for (const id of ['n1', 'n3']) await rm(path.join(folder, id), { recursive: true });
-      const said = cluster.nodes.map(({ logFile }) => readFileSync(logFile, 'utf8').length);
+      const logLengths = cluster.nodes.map(({ logFile }) => readFileSync(logFile, 'utf8').length);
       await Promise.all(cluster.nodes.map(({ id }) => cluster.startNode(id)));
       await until(
         () =>
           cluster.nodes.every(({ logFile }, i) =>
-            readFileSync(logFile, 'utf8').slice(said[i]).includes('"role":"preCandidate"'),
+            readFileSync(logFile, 'utf8').slice(logLengths[i]).includes('"role":"preCandidate"'),
           ),
         'each has asked the others for their votes',
       );

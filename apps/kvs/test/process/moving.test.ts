@@ -6,7 +6,7 @@ import { LOAD } from '../support/load.js';
 import { Fleet } from './support/fleet.js';
 import { RecordedLoad } from './support/recorded-load.js';
 
-const FOUNDERS = ['n1', 'n2', 'n3'];
+const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 15;
 /** Milliseconds between two writes. The pause leaves CPU time for the nodes. */
 const PAUSE = 120 / LOAD;
@@ -25,13 +25,13 @@ describe('a cluster of three processes moves to three other ones under load', fu
 
   let fleet: Fleet;
   before(async () => {
-    fleet = await Fleet.bootstrap(FOUNDERS, 9);
+    fleet = await Fleet.bootstrap(INITIAL_MEMBERS, 9);
   });
   after(() => fleet[Symbol.asyncDispose]());
 
   // The second move starts from the result of the first.
   for (const [how, together, from, to] of [
-    ['one node at a time', false, FOUNDERS, ['m1', 'm2', 'm3']],
+    ['one node at a time', false, INITIAL_MEMBERS, ['m1', 'm2', 'm3']],
     ['all at once', true, ['m1', 'm2', 'm3'], ['k1', 'k2', 'k3']],
   ] as const) {
     it(`${how}: nothing acknowledged is lost, clients follow, and the old processes end by themselves`, async () => {

@@ -10,7 +10,7 @@ import { bytesServed, bytesWritten, withEnvironment } from './support/resources.
 const LARGE_COUNT = 4;
 /** The log is compacted beyond this index. All large values come before it. */
 const COMPACTED = 15;
-const FOUNDERS = ['n1', 'n2', 'n3'];
+const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 
 /** The work of the other nodes while an empty node caught up. */
 interface CatchUp {
@@ -30,16 +30,16 @@ class Scene {
 
   private constructor(fleet: Fleet) {
     this.fleet = fleet;
-    this.writes = new NumberedWrites(fleet.client(...FOUNDERS));
+    this.writes = new NumberedWrites(fleet.client(...INITIAL_MEMBERS));
   }
 
   static async create(): Promise<Scene> {
-    const scene = new Scene(await Fleet.bootstrap(FOUNDERS));
+    const scene = new Scene(await Fleet.bootstrap(INITIAL_MEMBERS));
     const { fleet, writes } = scene;
-    const client = fleet.client(...FOUNDERS);
+    const client = fleet.client(...INITIAL_MEMBERS);
     for (let n = 0; n < LARGE_COUNT; n++) await put(client, `large${n}`, LARGE_VALUE, { idempotent: true });
     await writes.many(25, 5);
-    for (const id of FOUNDERS) {
+    for (const id of INITIAL_MEMBERS) {
       await fleet.waitForStatus(id, 'has all', (status) => status.appliedIndex >= writes.lastIndex);
       await retryUnavailable(() => client.takeSnapshot(fleet.node(id).address));
       await fleet.waitForStatus(id, 'has compacted', (status) => status.firstIndex > COMPACTED);
@@ -83,8 +83,8 @@ class Scene {
 async function admitThree(): Promise<CatchUp[]> {
   const scene = await Scene.create();
   await using fleet = scene.fleet;
-  const { leader } = await fleet.client(...FOUNDERS).status();
-  const [lost = '', replaced = ''] = FOUNDERS.filter((id) => id !== leader);
+  const { leader } = await fleet.client(...INITIAL_MEMBERS).status();
+  const [lost = '', replaced = ''] = INITIAL_MEMBERS.filter((id) => id !== leader);
 
   await fleet.terminate(lost);
   fleet.wipe(lost);
@@ -93,7 +93,7 @@ async function admitThree(): Promise<CatchUp[]> {
   expect(await refused.exited).to.deep.equal({ code: 1, signal: null });
   expect(fleet.log(lost)).to.match(/kvs: the cluster knows another data directory under the id/);
   fleet.wipe(lost);
-  const rest = FOUNDERS.filter((id) => id !== lost);
+  const rest = INITIAL_MEMBERS.filter((id) => id !== lost);
   const renewal = scene.admit('renewed', lost, rest, { type: 'renew', id: nodeId(lost) });
   await until(
     async () =>
@@ -107,11 +107,11 @@ async function admitThree(): Promise<CatchUp[]> {
 
   const next = await fleet.join('m1', rest);
   const by = { id: nodeId('m1'), address: next.address };
-  catchUps.push(await scene.admit('replaced', 'm1', FOUNDERS, { type: 'replace', id: nodeId(replaced), by }));
+  catchUps.push(await scene.admit('replaced', 'm1', INITIAL_MEMBERS, { type: 'replace', id: nodeId(replaced), by }));
   await fleet.removed(replaced);
 
   const { address } = await fleet.join('m2', ['m1']);
-  const now = [...FOUNDERS.filter((id) => id !== replaced), 'm1'];
+  const now = [...INITIAL_MEMBERS.filter((id) => id !== replaced), 'm1'];
   const add: MemberChange = { type: 'add', id: nodeId('m2'), address, role: 'voter' };
   catchUps.push(await scene.admit('joined', 'm2', now, add));
   return catchUps;

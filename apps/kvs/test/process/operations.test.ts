@@ -125,8 +125,8 @@ describe('a process of kvs serve, for operators', () => {
   });
 
   it('is alive but not ready while it looks for its cluster, and exits with 0 then too', async () => {
-    const [http, port, nobody] = [await findFreePorts(1), await findFreePorts(1), await findFreePorts(1)];
-    const args = ['--id', 'n4', '--listen', `127.0.0.1:${port}`, '--join', `ws://127.0.0.1:${nobody}`];
+    const [http, port, unusedPort] = [await findFreePorts(1), await findFreePorts(1), await findFreePorts(1)];
+    const args = ['--id', 'n4', '--listen', `127.0.0.1:${port}`, '--join', `ws://127.0.0.1:${unusedPort}`];
     const more = ['--data-dir', path.join(folder, 'n4'), '--http-listen', String(http)];
     const child = spawn(process.execPath, [PROGRAM, 'serve', ...args, ...more], { stdio: 'ignore' });
     const ended = new Promise((resolve) => child.once('exit', resolve));

@@ -46,19 +46,19 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     folder.remove();
   });
 
-  async function ask(
+  async function send(
     node: number,
     method: string,
     url: string,
     body?: string,
     token = writer.token,
   ): Promise<[status: number, json: any]> {
-    const answer = await fetch(`${urls[node]}${url}`, {
+    const response = await fetch(`${urls[node]}${url}`, {
       method,
       headers: token === '' ? {} : { authorization: `Bearer ${token}` },
       ...(body === undefined ? undefined : { body }),
     });
-    return [answer.status, await answer.json()];
+    return [response.status, await response.json()];
   }
 
   const pathOf = (key: string): string => `/v1/keys/${encodeURIComponent(key)}`;
@@ -66,13 +66,16 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
   it('puts, compares, gets and deletes keys of every shard, at every node', async () => {
     for (const [i, key] of ['1', 'k', 'z'].entries()) {
       const [one, other] = i % 2 === 0 ? [0, 1] : [1, 0];
-      const [status, { revision }] = await ask(one, 'PUT', `${pathOf(key)}?ifRevision=0`, `value of ${key}`);
+      const [status, { revision }] = await send(one, 'PUT', `${pathOf(key)}?ifRevision=0`, `value of ${key}`);
       expect(status).to.equal(200);
-      expect((await ask(other, 'GET', pathOf(key)))[1]).to.include({ value: `value of ${key}`, modRevision: revision });
-      const [refused, why] = await ask(other, 'PUT', `${pathOf(key)}?ifRevision=0`, 'lost');
+      expect((await send(other, 'GET', pathOf(key)))[1]).to.include({
+        value: `value of ${key}`,
+        modRevision: revision,
+      });
+      const [refused, why] = await send(other, 'PUT', `${pathOf(key)}?ifRevision=0`, 'lost');
       expect([refused, why.code, why.details.current.modRevision]).to.deep.equal([409, 'NOT_AS_EXPECTED', revision]);
-      expect((await ask(one, 'DELETE', pathOf(key)))[1]).to.include({ deleted: 1 });
-      expect((await ask(other, 'GET', pathOf(key)))[0]).to.equal(404);
+      expect((await send(one, 'DELETE', pathOf(key)))[1]).to.include({ deleted: 1 });
+      expect((await send(other, 'GET', pathOf(key)))[0]).to.equal(404);
     }
   });
 
@@ -92,77 +95,77 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
           payload: encodeQuery(getKey(key)),
         } as const;
         for (let i = 0; i < 3; i++) {
-          const [, first] = await ask(node, 'PUT', pathOf(key), 'v');
+          const [, first] = await send(node, 'PUT', pathOf(key), 'v');
           const { value } = (await connection.call(query, { credential: reader.token })) as { value: Uint8Array };
           expect(resultOf('range', value).result.kvs[0]?.modRevision, `native, at ${id}`).to.equal(first.revision);
-          const [, second] = await ask(node, 'PUT', pathOf(key), 'v');
-          expect((await ask(node, 'GET', `${pathOf(key)}?level=local`))[1].modRevision, id).to.equal(second.revision);
+          const [, second] = await send(node, 'PUT', pathOf(key), 'v');
+          expect((await send(node, 'GET', `${pathOf(key)}?level=local`))[1].modRevision, id).to.equal(second.revision);
         }
-        await ask(node, 'DELETE', pathOf(key));
+        await send(node, 'DELETE', pathOf(key));
       }
       await connection.close();
     }
   });
 
   it('lists keys page by page over all shards, each shard at one revision', async () => {
-    for (const key of KEYS) expect((await ask(1, 'PUT', pathOf(key), 'old'))[0]).to.equal(200);
-    let [, page] = await ask(1, 'GET', '/v1/keys?limit=5');
+    for (const key of KEYS) expect((await send(1, 'PUT', pathOf(key), 'old'))[0]).to.equal(200);
+    let [, page] = await send(1, 'GET', '/v1/keys?limit=5');
     expect(page).to.include({ count: KEYS.length, revision: 0 });
     // It is in the shard that the first page has begun to read.
-    await ask(0, 'PUT', pathOf('6/key'), 'new');
+    await send(0, 'PUT', pathOf('6/key'), 'new');
     const found = [...page.kvs];
     while (page.next !== undefined) {
-      [, page] = await ask(0, 'GET', `/v1/keys?next=${page.next}`);
+      [, page] = await send(0, 'GET', `/v1/keys?next=${page.next}`);
       expect(page.count).to.equal(KEYS.length - found.length);
       expect(page.kvs).to.have.length(Math.min(5, page.count));
       found.push(...page.kvs);
     }
     expect(found.map(({ key }) => key)).to.deep.equal(KEYS);
     expect(new Set(found.map(({ value }) => value))).to.deep.equal(new Set(['old']));
-    const [, some] = await ask(0, 'GET', '/v1/keys?from=b&to=y&keysOnly');
+    const [, some] = await send(0, 'GET', '/v1/keys?from=b&to=y&keysOnly');
     expect(some.kvs.map(({ key }: { key: string }) => key)).to.deep.equal(KEYS.slice(11, 34));
     expect(some.next).to.equal(undefined);
   });
 
   it('runs transactions within a shard, and names the shards of a cross-shard one', async () => {
     const txn = (...keys: string[]): string => JSON.stringify({ then: keys.map((key) => ({ op: 'get', key })) });
-    expect((await ask(1, 'POST', '/v1/txn', txn('z/1', 'z/2')))[1]).to.include({ succeeded: true });
-    const [status, { code, details }] = await ask(1, 'POST', '/v1/txn', txn('1', 'z'));
+    expect((await send(1, 'POST', '/v1/txn', txn('z/1', 'z/2')))[1]).to.include({ succeeded: true });
+    const [status, { code, details }] = await send(1, 'POST', '/v1/txn', txn('1', 'z'));
     expect([status, code]).to.deep.equal([400, 'CROSS_SHARD']);
     const { shards } = await store.admin.map();
     expect(details.shards.map(({ group }: { group: string }) => group)).to.include(shards.at(-1)?.group);
   });
 
   it('grants leases, renews them, attaches keys, and ends them', async () => {
-    const [status, { lease }] = await ask(1, 'POST', '/v1/leases?ttl=60s');
+    const [status, { lease }] = await send(1, 'POST', '/v1/leases?ttl=60s');
     expect(status).to.equal(201);
-    expect((await ask(0, 'PUT', `${pathOf('leased')}?lease=${lease}`, '1'))[0]).to.equal(200);
-    expect(await ask(0, 'PUT', `/v1/leases/${lease}`)).to.deep.equal([200, { lease, ttl: 60_000 }]);
-    expect((await ask(1, 'PUT', `${pathOf('z/leased')}?lease=${lease}`, '1'))[0]).to.equal(200);
+    expect((await send(0, 'PUT', `${pathOf('leased')}?lease=${lease}`, '1'))[0]).to.equal(200);
+    expect(await send(0, 'PUT', `/v1/leases/${lease}`)).to.deep.equal([200, { lease, ttl: 60_000 }]);
+    expect((await send(1, 'PUT', `${pathOf('z/leased')}?lease=${lease}`, '1'))[0]).to.equal(200);
     const described = { lease, ttl: 60_000, count: 2, keys: ['leased', 'z/leased'], more: false };
-    expect((await ask(0, 'GET', `/v1/leases/${lease}`))[1]).to.deep.include(described);
+    expect((await send(0, 'GET', `/v1/leases/${lease}`))[1]).to.deep.include(described);
     const listed = { leases: [{ lease, ttl: 60_000, count: 2 }], more: false };
-    expect((await ask(1, 'GET', '/v1/leases'))[1]).to.deep.equal(listed);
-    expect((await ask(1, 'DELETE', `/v1/leases/${lease}`))[1]).to.have.all.keys('revision');
-    await until(async () => (await ask(1, 'GET', pathOf('leased')))[0] === 404, 'the key has gone with its lease');
-    expect((await ask(0, 'PUT', `/v1/leases/${lease}`))[0]).to.equal(404);
+    expect((await send(1, 'GET', '/v1/leases'))[1]).to.deep.equal(listed);
+    expect((await send(1, 'DELETE', `/v1/leases/${lease}`))[1]).to.have.all.keys('revision');
+    await until(async () => (await send(1, 'GET', pathOf('leased')))[0] === 404, 'the key has gone with its lease');
+    expect((await send(0, 'PUT', `/v1/leases/${lease}`))[0]).to.equal(404);
   });
 
   it('makes a change once in a session for its shard, at any node, also after the key has moved', async () => {
     const open = async (node: number): Promise<string> => {
-      const [status, { session, ttl }] = await ask(node, 'POST', '/v1/sessions?key=once');
+      const [status, { session, ttl }] = await send(node, 'POST', '/v1/sessions?key=once');
       expect([status, ttl > 0]).to.deep.equal([201, true]);
       return session;
     };
-    const put = (node: number, session: string, sequence: number, key = 'once'): ReturnType<typeof ask> =>
-      ask(node, 'PUT', `${pathOf(key)}?session=${session}&sequence=${sequence}`, `value ${sequence}`);
-    const version = async (): Promise<number> => (await ask(0, 'GET', pathOf('once')))[1].version;
+    const put = (node: number, session: string, sequence: number, key = 'once'): ReturnType<typeof send> =>
+      send(node, 'PUT', `${pathOf(key)}?session=${session}&sequence=${sequence}`, `value ${sequence}`);
+    const version = async (): Promise<number> => (await send(0, 'GET', pathOf('once')))[1].version;
 
     const session = await open(0);
     const first = await put(0, session, 1);
     expect(first[0]).to.equal(200);
     expect(await put(1, session, 1)).to.deep.equal(first);
-    expect((await ask(1, 'PUT', `/v1/sessions/${session}`))[0]).to.equal(200);
+    expect((await send(1, 'PUT', `/v1/sessions/${session}`))[0]).to.equal(200);
     await store.admin.split('once');
     expect(await put(1, session, 1)).to.deep.equal(first);
     for (const [sequence, key] of [
@@ -179,20 +182,20 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     expect(second[1].revision).to.be.above(first[1].revision);
     expect(await put(1, next, 1)).to.deep.equal(second);
     expect(await version()).to.equal(2);
-    expect((await ask(0, 'DELETE', `/v1/sessions/${next}`))[0]).to.equal(200);
+    expect((await send(0, 'DELETE', `/v1/sessions/${next}`))[0]).to.equal(200);
     expect((await put(1, next, 2))[1]).to.include({ code: 'SESSION_EXPIRED' });
     expect((await put(1, '7.shard-999999', 1))[1]).to.include({ code: 'SESSION_EXPIRED', outcome: 'unknown' });
     for (const wrong of ['7', 'x.main', '7.directory']) expect((await put(1, wrong, 1))[0], wrong).to.equal(400);
-    expect((await ask(1, 'PUT', `${pathOf('once')}?sequence=1`, 'v'))[0]).to.equal(400);
-    expect((await ask(1, 'PUT', `${pathOf('once')}?session=${session}`, 'v'))[0]).to.equal(400);
+    expect((await send(1, 'PUT', `${pathOf('once')}?sequence=1`, 'v'))[0]).to.equal(400);
+    expect((await send(1, 'PUT', `${pathOf('once')}?session=${session}`, 'v'))[0]).to.equal(400);
     expect(await version()).to.equal(2);
   });
 
   it('enforces the rights of the Raft port', async () => {
-    expect((await ask(1, 'GET', pathOf('z/key'), undefined, reader.token))[0]).to.equal(200);
+    expect((await send(1, 'GET', pathOf('z/key'), undefined, reader.token))[0]).to.equal(200);
     for (const node of [0, 1]) {
-      expect((await ask(node, 'PUT', pathOf('z/key'), 'no', reader.token))[0]).to.equal(403);
-      expect((await ask(node, 'GET', pathOf('z/key'), undefined, ''))[0]).to.equal(401);
+      expect((await send(node, 'PUT', pathOf('z/key'), 'no', reader.token))[0]).to.equal(403);
+      expect((await send(node, 'GET', pathOf('z/key'), undefined, ''))[0]).to.equal(401);
     }
   });
 
@@ -201,7 +204,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
       ['POST', '/v1/sessions', undefined],
       ['GET', '/v1/keys?group=other', undefined],
     ] as const) {
-      const [status, { code, outcome }] = await ask(1, method, url, body);
+      const [status, { code, outcome }] = await send(1, method, url, body);
       expect([status, code, outcome], url).to.deep.equal([501, 'NOT_ON_SHARDS', 'not_applied']);
     }
   });

@@ -37,8 +37,8 @@ describe('the history of a store with shards', function () {
     await using other = new KvsClient({ transport: fleet.transport, endpoints: fleet.addressesOf('n1') });
     for (const one of [client, other]) {
       const watch = one.watch({ key: 'z' }, { fromRevision: third });
-      const told = [await watch.next(), await watch.next()].map(({ value }) => value?.revision);
-      expect(told).to.deep.equal([third, third + 1]);
+      const received = [await watch.next(), await watch.next()].map(({ value }) => value?.revision);
+      expect(received).to.deep.equal([third, third + 1]);
       await watch.return();
       expect(await failure(one.watch({ key: 'z' }, { fromRevision: first }).next())).to.be.instanceOf(CompactedError);
       expect(await failure(one.watch('all', { fromRevision: third }).next())).to.be.instanceOf(NotOnShardsError);

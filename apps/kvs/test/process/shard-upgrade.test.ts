@@ -43,7 +43,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
       20,
     );
     await using load = new RecordedLoad(fleet, FIRST);
-    const goesOn = (): Promise<unknown> => Promise.all([more(counters, 10), load.more(8)]);
+    const makesProgress = (): Promise<unknown> => Promise.all([more(counters, 10), load.more(8)]);
 
     // The released hosts split a shard, and move replicas to a fourth host.
     await raftctl(RELEASED, 'shards', 'split', 'k3');
@@ -58,7 +58,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
       expect((await fleet.terminate(id))?.code, id).to.equal(0);
       fleet.node(id).program = program;
       await store.restart(id);
-      await goesOn();
+      await makesProgress();
     };
     await using shards = new ShardClient({ transport: fleet.transport, endpoints: fleet.addressesOf(...ALL) });
     const versions = async (): Promise<number[]> =>
@@ -84,7 +84,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
     await raftctl(KVS, 'shards', 'resume');
     expect(new Set(await versions())).to.deep.equal(new Set([5]));
     await raftctl(KVS, 'shards', 'policy', 'replaceAfter=3s');
-    await goesOn();
+    await makesProgress();
 
     await fleet.kill('n2');
     let health: unknown;
@@ -97,7 +97,7 @@ const KVS = fileURLToPath(new URL('../../../bin/kvs.cjs', import.meta.url));
     await until(isRepaired, () => `the replicas of n2 are rebuilt, but: ${JSON.stringify(health)}`, 120_000);
     // One more host can fail.
     await fleet.kill('n3');
-    await goesOn();
+    await makesProgress();
 
     await counters.check();
     await load.check();

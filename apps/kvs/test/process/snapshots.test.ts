@@ -112,8 +112,8 @@ describe('snapshots of three processes', function () {
       expect((await kvs('snapshot', 'now', ...cluster)).out).to.match(/^ws:\S+ was asked for a snapshot\n$/);
       expect((await kvs('snapshot', 'now', '--wait', ...cluster)).out).to.match(/^ws:\S+: index \d+, \d+ bytes\n$/);
       const node = processes.cluster.endpoints[1] ?? '';
-      const asked = await kvs('snapshot', 'now', '--node', node, '--json', ...cluster);
-      expect(JSON.parse(asked.out)).to.deep.equal({ node, requested: true });
+      const requested = await kvs('snapshot', 'now', '--node', node, '--json', ...cluster);
+      expect(JSON.parse(requested.out)).to.deep.equal({ node, requested: true });
       const waited = await kvs('snapshot', 'now', '--wait', '--node', node, '--json', ...cluster);
       const { index } = JSON.parse(waited.out) as { index: number };
       expect(index).to.be.at.least(3);

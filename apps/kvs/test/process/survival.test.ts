@@ -160,9 +160,9 @@ describe('three processes', function () {
     await cluster.startNode(victim.id);
     const { process } = cluster.node(victim.id);
     expect(await process?.exited).to.deep.equal({ code: 1, signal: null });
-    const said = process?.logTail(1)[0];
-    expect(said).to.match(/^kvs: the cluster knows another data directory under the id/);
-    expect(said).to.include('membership change');
+    const lastLine = process?.logTail(1)[0];
+    expect(lastLine).to.match(/^kvs: the cluster knows another data directory under the id/);
+    expect(lastLine).to.include('membership change');
     await writes.many(20, 1);
     expect(writes.acknowledged).to.equal(before + 40);
   });

@@ -8,7 +8,7 @@ import { Fleet, type FleetNode } from './support/fleet.js';
 import { until } from './support/processes.js';
 import { RecordedLoad } from './support/recorded-load.js';
 
-const FOUNDERS = ['n1', 'n2', 'n3'];
+const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 8;
 
 /** Waits until all nodes agree on a leader, and returns it. */
@@ -27,7 +27,7 @@ async function change(id: string, build: FleetNode['build'], fleet: Fleet, load:
   await fleet.terminate(id);
   fleet.node(id).build = build;
   await fleet.start(id);
-  const { commitIndex } = await fleet.waitForStatus(await leaderOf(fleet, FOUNDERS), 'answers', () => true);
+  const { commitIndex } = await fleet.waitForStatus(await leaderOf(fleet, INITIAL_MEMBERS), 'answers', () => true);
   await fleet.waitForStatus(id, 'has caught up', ({ appliedIndex }) => appliedIndex >= commitIndex);
   await load.more(BETWEEN);
 }
@@ -42,15 +42,15 @@ describe('two builds in one cluster', function () {
   this.timeout(300_000);
 
   it('survive a rolling upgrade, a downgrade, another upgrade and a version raise, under load', async () => {
-    await using fleet = await Fleet.bootstrap(FOUNDERS);
-    await using load = new RecordedLoad(fleet, FOUNDERS);
-    const writes = new NumberedWrites(fleet.client(...FOUNDERS));
-    const administrator = fleet.client(...FOUNDERS);
+    await using fleet = await Fleet.bootstrap(INITIAL_MEMBERS);
+    await using load = new RecordedLoad(fleet, INITIAL_MEMBERS);
+    const writes = new NumberedWrites(fleet.client(...INITIAL_MEMBERS));
+    const administrator = fleet.client(...INITIAL_MEMBERS);
     await writes.many(BETWEEN, 3);
 
     // Upgrade some nodes, and then all, the leader last.
-    const old = await leaderOf(fleet, FOUNDERS);
-    for (const id of [...FOUNDERS.filter((each) => each !== old), old]) await change(id, 'next', fleet, load);
+    const old = await leaderOf(fleet, INITIAL_MEMBERS);
+    for (const id of [...INITIAL_MEMBERS.filter((each) => each !== old), old]) await change(id, 'next', fleet, load);
     const { build } = await fleet.waitForStatus(
       'n1',
       'is the next build',
@@ -73,14 +73,14 @@ describe('two builds in one cluster', function () {
       change: del('none'),
     });
     expect(await failure(administrator.write(guarded))).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
-    const leader = await leaderOf(fleet, FOUNDERS);
-    const [last = '', other = ''] = FOUNDERS.filter((id) => id !== leader);
+    const leader = await leaderOf(fleet, INITIAL_MEMBERS);
+    const [last = '', other = ''] = INITIAL_MEMBERS.filter((id) => id !== leader);
     await until(async () => {
       const error = await failure(administrator.raiseClusterVersion(6));
       if (error !== undefined && !(error instanceof RaftError && error.code === 'CLUSTER_VERSION')) throw error;
       return error === undefined;
     }, 'the version is raised once the leader has met all of them');
-    for (const id of FOUNDERS)
+    for (const id of INITIAL_MEMBERS)
       await fleet.waitForStatus(id, 'has version 6', ({ clusterVersion }) => clusterVersion === 6);
     expect(await failure(administrator.write(guarded))).to.equal(undefined);
     // The new leader begins its term with an entry that only the next build knows.
@@ -99,7 +99,7 @@ describe('two builds in one cluster', function () {
     await fleet.start(last);
 
     // Nor does it join: it learns of the version, stops, and gets no vote.
-    const { address } = await fleet.join('m1', FOUNDERS);
+    const { address } = await fleet.join('m1', INITIAL_MEMBERS);
     const late = await failure(
       administrator.changeMembership([{ type: 'add', id: nodeId('m1'), address, role: 'voter' }]),
     );
@@ -115,7 +115,7 @@ describe('two builds in one cluster', function () {
 
     await load.more(BETWEEN);
     await load.check();
-    for (const id of FOUNDERS)
+    for (const id of INITIAL_MEMBERS)
       expect(await writes.problemOn(fleet.transport, fleet.node(id).address, false), id).to.equal(undefined);
   });
 });

@@ -127,10 +127,10 @@ describe('kvs serve without any setting', function () {
     if (!(await isFree(7001))) this.skip();
     const client = (...args: string[]) =>
       spawnSync(process.execPath, [PROGRAM, ...args], { encoding: 'utf8', env }).stdout;
-    const said = await served(() => {
+    const output = await served(() => {
       expect(client('put', 'k', 'kept')).to.match(/^revision/);
     });
-    expect(said).to.equal(
+    expect(output).to.equal(
       `kvs: one node for development at ws://127.0.0.1:7001; its data is in ${path.join(folder, 'data', 'development')}\n`,
     );
     let found = '';

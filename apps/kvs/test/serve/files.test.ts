@@ -136,9 +136,9 @@ describe('the files of a node', function () {
     running.stdout?.resume();
     running.stderr?.resume();
     const health = (): Promise<Ended> => kvs(['health', '--config', 'node.jsonc']);
-    let asked = await health();
-    for (const end = Date.now() + 40_000; asked.code !== 0 && Date.now() < end; ) asked = await health();
-    expect(asked.out).to.include('[+]files ok').and.to.include('readyz check passed');
+    let response = await health();
+    for (const end = Date.now() + 40_000; response.code !== 0 && Date.now() < end; ) response = await health();
+    expect(response.out).to.include('[+]files ok').and.to.include('readyz check passed');
     const call = ['get', 'greeting', '--endpoints', address, '--tls-ca', 'ca.pem'];
     expect((await kvs([...call, '--token-file', 'dashboard.token'])).code).to.equal(3);
     expect((await kvs(call)).err).to.include('no token');

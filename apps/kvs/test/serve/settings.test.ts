@@ -7,7 +7,7 @@ import { checkSettings as check } from '@lolraft/node-kit/node';
 import { KVS } from '../../src/node-app.js';
 
 const SETTINGS = settingsOf(KVS);
-const checkSettings = (given: Readonly<Record<string, unknown>>) => check(KVS, given);
+const checkSettings = (input: Readonly<Record<string, unknown>>) => check(KVS, input);
 const environmentName = (setting: Pick<Setting, 'flag'>): string => nameOf(KVS.variables, setting);
 const MEMBERS = 'n1=ws://127.0.0.1:7001,n2=ws://127.0.0.1:7002';
 
@@ -69,8 +69,8 @@ describe('settings of kvs serve', () => {
       [{ id: 'n4', listen: 'x:1', join: 7 }, /join must be a list/],
       [{ id: 'n4', listen: 'x:1', join, joinTimeout: '0' }, /joinTimeout/],
     ];
-    for (const [given, message] of refused)
-      expect(() => checkSettings({ ...given })).to.throw(InvalidArgumentError, message);
+    for (const [input, message] of refused)
+      expect(() => checkSettings({ ...input })).to.throw(InvalidArgumentError, message);
   });
 
   it('that cannot work are refused by name', () => {
@@ -92,8 +92,8 @@ describe('settings of kvs serve', () => {
       [{ ...base, tlsCert: 'x.pem' }, /tlsKey/],
       [{ ...base, datadir: 'x' }, /no setting datadir/],
     ];
-    for (const [given, message] of refused)
-      expect(() => checkSettings({ ...given })).to.throw(InvalidArgumentError, message);
+    for (const [input, message] of refused)
+      expect(() => checkSettings({ ...input })).to.throw(InvalidArgumentError, message);
   });
 
   it('each have an environment variable of their own', () => {
@@ -115,14 +115,14 @@ describe('settings of kvs serve', () => {
       drainDelay: 0,
     });
     const tls = { tlsCert: 'c', tlsKey: 'k' };
-    for (const [given, message] of [
+    for (const [input, message] of [
       [{ httpListen: 'nowhere' }, /host:port/],
       [{ httpTls: 'server' }, /httpTls needs tlsCert/],
       [{ httpTls: 'mutual', ...tls }, /mutual needs tlsCa/],
       [{ shutdownTimeout: 0 }, /shutdownTimeout must be an integer from 1/],
       [{ drainDelay: -1 }, /drainDelay must be an integer from 0/],
     ] as const)
-      expect(() => checkSettings({ ...base, ...given }), JSON.stringify(given)).to.throw(InvalidArgumentError, message);
+      expect(() => checkSettings({ ...base, ...input }), JSON.stringify(input)).to.throw(InvalidArgumentError, message);
     const document = readFileSync(new URL('../../../../../docs/operations.md', import.meta.url), 'utf8');
     for (const key of ['httpListen', 'httpTls', 'drainDelay', 'drainTimeout', 'shutdownTimeout', 'logLevel']) {
       const setting = SETTINGS.find((each) => each.key === key) ?? { flag: '?' };

@@ -83,8 +83,8 @@ describe('leases', function () {
     const level = { node: `mem:${follower!.id}` };
     const { encodeNamedLeases, decodeTtls, LESSOR_SERVICE } = await import('@lolraft/kvs-client');
     const request = encodeNamedLeases({ group: '', leases: [id, 7] });
-    const answer = await cluster.done(own.raft.call(LESSOR_SERVICE, 'KeepAlive', request, level));
-    expect(decodeTtls(answer)).to.deep.equal([3_000, 0]);
+    const response = await cluster.done(own.raft.call(LESSOR_SERVICE, 'KeepAlive', request, level));
+    expect(decodeTtls(response)).to.deep.equal([3_000, 0]);
     await cluster.clock.advance(2_000);
     expect(await cluster.done(client.leases.renew(id))).to.equal(3_000);
   });

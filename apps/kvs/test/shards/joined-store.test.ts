@@ -11,7 +11,7 @@ import { Store } from '../../src/machine/state/store.js';
 import { execute } from '../../src/machine/state/machine.js';
 import { put } from '../support/requests.js';
 import { stateBytes, storeAfter } from '../support/states.js';
-import { PEOPLE } from '../users/support.js';
+import { USER_SETUP } from '../users/support.js';
 
 const NO_LEASES = async (ids: readonly number[]): Promise<undefined[]> => ids.map(() => undefined);
 const keysOf = (store: Store): string[] => Array.from(store.records(), ({ key }) => key);
@@ -89,15 +89,15 @@ describe('a store merged from shards', () => {
     for (const command of [...attached, put('own')]) execute(shard, command);
     using joined = new JoinedStore(tmpdir());
     await joined.add(piecesOf(shard), { from: '', to: undefined });
-    const asked: (readonly number[])[] = [];
+    const lookups: (readonly number[])[] = [];
     const store = await joined.finish(async (ids) => {
-      asked.push(ids);
+      lookups.push(ids);
       return ids.map((id) => (id === 3 ? { ttl: 3_000 } : undefined));
     }, 2);
-    expect(asked).to.deep.equal([[2, 3], [4]]);
-    const whole = await decoded(store);
-    expect(keysOf(whole)).to.deep.equal(['of 1', 'of 3', 'own']);
-    expect(Array.from(whole.leases.after(0), ([id, { ttl }]) => [id, ttl])).to.deep.equal([
+    expect(lookups).to.deep.equal([[2, 3], [4]]);
+    const full = await decoded(store);
+    expect(keysOf(full)).to.deep.equal(['of 1', 'of 3', 'own']);
+    expect(Array.from(full.leases.after(0), ([id, { ttl }]) => [id, ttl])).to.deep.equal([
       [1, 1_000],
       [3, 3_000],
     ]);
@@ -105,7 +105,7 @@ describe('a store merged from shards', () => {
 
   it("keeps etcd's users and roles, which one shard has", async () => {
     const shard = storeAfter([put('b')]);
-    for (const change of PEOPLE) expect(shard.changeUsers(change)).to.equal(undefined);
+    for (const change of USER_SETUP) expect(shard.changeUsers(change)).to.equal(undefined);
     using joined = new JoinedStore(tmpdir());
     await joined.add(piecesOf(shard), { from: '', to: 'm' });
     await joined.add(piecesOf(storeAfter([put('m')])), { from: 'm', to: undefined });

@@ -21,18 +21,18 @@ describe('lease queries for a part of the keys', () => {
           { key: NONE, rangeEnd: at },
           { key: at, rangeEnd: TO_THE_END },
         ];
-        const ask = <T>(query: Query): T => runQuery(store, query).result as T;
-        for (const { id, ttl, epoch, keys } of ask<LeasesResult>(ALL).leases) {
+        const run = <T>(query: Query): T => runQuery(store, query).result as T;
+        for (const { id, ttl, epoch, keys } of run<LeasesResult>(ALL).leases) {
           const listed = parts.flatMap((part) =>
-            ask<LeasesResult>({ ...ALL, part }).leases.filter((one) => one.id === id),
+            run<LeasesResult>({ ...ALL, part }).leases.filter((one) => one.id === id),
           );
           expect(listed.flatMap((one) => (one.ttl > 0 ? [one.ttl] : []))).to.deep.equal([ttl]);
           expect(listed.reduce((sum, one) => sum + one.keys, 0)).to.equal(keys);
-          const asked = { type: 'lease', id, limit: 100, after: NONE } as const;
-          const whole = ask<LeaseResult>(asked);
-          const told = parts.map((part) => ask<LeaseResult>({ ...asked, part }));
-          expect(told.flatMap((one) => one.keys)).to.deep.equal(whole.keys);
-          expect(told.map(({ lease }) => lease?.epoch)).to.include(epoch);
+          const request = { type: 'lease', id, limit: 100, after: NONE } as const;
+          const full = run<LeaseResult>(request);
+          const results = parts.map((part) => run<LeaseResult>({ ...request, part }));
+          expect(results.flatMap((one) => one.keys)).to.deep.equal(full.keys);
+          expect(results.map(({ lease }) => lease?.epoch)).to.include(epoch);
         }
       }),
       { numRuns: 300 },

@@ -14,7 +14,7 @@ class Shard {
   readonly clock = new VirtualClock();
   readonly store = Store.empty();
   readonly alive = new Set<number>();
-  readonly asked: number[] = [];
+  readonly queried: number[] = [];
   readonly writes: (readonly Compare[])[] = [];
   listener: EndListener | undefined;
   /** Runs while a response about leases is on its way. */
@@ -32,7 +32,7 @@ class Shard {
       this.put(`k${id}`, id);
     }
     const timesToLive: KvsClient['leases']['timesToLive'] = async (ids) => {
-      this.asked.push(...ids);
+      this.queried.push(...ids);
       const times = ids.map((id) => (this.alive.has(id) ? { id, left: 1, ttl: 1 } : undefined));
       this.meanwhile?.();
       this.meanwhile = undefined;
@@ -60,7 +60,7 @@ class Shard {
     if (this.feed.isComplete) this.listener?.(ids);
   }
 
-  async looks(count: number): Promise<void> {
+  async runSweeps(count: number): Promise<void> {
     for (let i = 0; i < count; i++) {
       await this.clock.advance(500);
       await new Promise(setImmediate);
@@ -71,19 +71,19 @@ class Shard {
 describe('the sweeper of a shard', () => {
   it('checks a lease once, and again only after its end', async () => {
     const shard = new Shard(300);
-    await shard.looks(5);
+    await shard.runSweeps(5);
     shard.put('other', 0);
-    await shard.looks(5);
-    expect(shard.asked.splice(0)).to.have.length(300);
+    await shard.runSweeps(5);
+    expect(shard.queried.splice(0)).to.have.length(300);
     shard.end(7);
-    await shard.looks(5);
-    expect([shard.asked, shard.store.leases.attached]).to.deep.equal([[7], 299]);
+    await shard.runSweeps(5);
+    expect([shard.queried, shard.store.leases.attached]).to.deep.equal([[7], 299]);
   });
 
   it('deletes the keys of many leases in one write', async () => {
     const shard = new Shard(300);
     shard.end(...shard.alive);
-    await shard.looks(2);
+    await shard.runSweeps(2);
     expect(shard.writes.map(({ length }) => length)).to.deep.equal([128, 128, 44]);
     expect([shard.store.size, shard.listener]).to.deep.equal([0, undefined]);
   });
@@ -95,25 +95,25 @@ describe('the sweeper of a shard', () => {
       shard.end(1);
       shard.put('k2', 0);
     };
-    await shard.looks(2);
+    await shard.runSweeps(2);
     expect([shard.store.size, shard.store.leases.attached]).to.deep.equal([1, 0]);
   });
 
   it('deletes a key that comes after the end of its lease', async () => {
     const shard = new Shard(2);
     shard.end(1);
-    await shard.looks(3);
+    await shard.runSweeps(3);
     shard.put('late', 1);
-    await shard.looks(1);
+    await shard.runSweeps(1);
     expect(shard.store.size).to.equal(1);
   });
 
   it('checks all leases while the feed is incomplete', async () => {
     const shard = new Shard(2);
-    await shard.looks(1);
+    await shard.runSweeps(1);
     shard.feed.isComplete = false;
     shard.end(1);
-    await shard.looks(1);
+    await shard.runSweeps(1);
     expect(shard.store.size).to.equal(1);
   });
 });

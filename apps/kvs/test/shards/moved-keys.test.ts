@@ -13,7 +13,7 @@ import type { Store } from '../../src/machine/state/store.js';
 import * as arbitrary from '../support/arbitraries.js';
 import { put, txn } from '../support/requests.js';
 import { changesOf, stateBytes, stateOf, storeAfter } from '../support/states.js';
-import { ENABLE, PEOPLE } from '../users/support.js';
+import { ENABLE, USER_SETUP } from '../users/support.js';
 
 const ALL: Bounds = { from: '', to: undefined };
 /** Shards have no leases. */
@@ -180,10 +180,10 @@ describe('keys that move to another shard', function () {
     const cut = leaseRoutingKey(8);
     move(source, first, { from: cut, to: undefined }, 10);
     move(source, second, { from: '', to: cut }, 10);
-    const terms = (store: Store): unknown[] => [...store.leases.after(0)].map(([id, { ttl }]) => [id, ttl]);
-    expect([terms(first), terms(second)]).to.deep.equal([[[9, 2_000]], [[7, 1_000]]]);
+    const ttlsOf = (store: Store): unknown[] => [...store.leases.after(0)].map(([id, { ttl }]) => [id, ttl]);
+    expect([ttlsOf(first), ttlsOf(second)]).to.deep.equal([[[9, 2_000]], [[7, 1_000]]]);
     expect([...first.leases.used()]).to.deep.equal([7]);
-    expect(terms(await stateOf(stateBytes(first)))).to.deep.equal([[9, 2_000]]);
+    expect(ttlsOf(await stateOf(stateBytes(first)))).to.deep.equal([[9, 2_000]]);
     // The lease ends at its owner, and the key's shard has to delete the key.
     expect(execute(second, { type: 'leaseRevoke', id: 7 }).result).to.include({ type: 'leaseRevoke', deleted: 0 });
     expect(execute(first, leased('b', 7)).result).to.include({ type: 'put' });
@@ -199,23 +199,23 @@ describe('keys that move to another shard', function () {
     expect(retentionAfter(store)).to.deep.equal({ revisions: Number.MAX_SAFE_INTEGER, bytes: 2 ** 24 });
     execute(store, { type: 'setRetention', ...explicitRetention(300) });
     expect(retentionAfter(store)).to.deep.equal(explicitRetention(300));
-    const [whole, part] = [decodeKeys(encoded('')), decodeKeys(encoded('a'))];
-    expect([whole.pastBytes, whole.leases, whole.records.length]).to.deep.equal([300, [{ id: 7, ttl: 1_000 }], 1]);
+    const [full, part] = [decodeKeys(encoded('')), decodeKeys(encoded('a'))];
+    expect([full.pastBytes, full.leases, full.records.length]).to.deep.equal([300, [{ id: 7, ttl: 1_000 }], 1]);
     expect([part.pastBytes, part.leases, part.records.length]).to.deep.equal([300, [], 1]);
     expect(retentionAfter(storeAfter([]), part.pastBytes)).to.deep.equal(explicitRetention(300));
   });
 
   it('do not move while etcd auth is enabled', () => {
     const store = storeAfter([put('a', 'v')]);
-    for (const change of PEOPLE) expect(store.changeUsers(change)).to.equal(undefined);
+    for (const change of USER_SETUP) expect(store.changeUsers(change)).to.equal(undefined);
     encodeKeys(store, ALL, 1_000);
     expect(store.changeUsers(ENABLE)).to.equal(undefined);
     expect(() => encodeKeys(store, ALL, 1_000)).to.throw("etcd's users are enabled");
   });
 
   it('are refused if they are damaged, or of another build', () => {
-    const { bytes: whole } = encodeKeys(storeAfter([put('a', 'v')]), ALL, 1_000);
-    expect(() => decodeKeys(whole.subarray(0, whole.length - 1))).to.throw('cut short');
+    const { bytes: full } = encodeKeys(storeAfter([put('a', 'v')]), ALL, 1_000);
+    expect(() => decodeKeys(full.subarray(0, full.length - 1))).to.throw('cut short');
     expect(() => decodeKeys(Uint8Array.of(3, 1))).to.throw('another build');
   });
 });

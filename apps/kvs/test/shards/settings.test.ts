@@ -7,11 +7,11 @@ import { FailureReporter } from '../../src/shards/failure-reporter.js';
 import { put } from '../support/requests.js';
 import { storeAfter } from '../support/states.js';
 
-const given = { id: 'n1', members: 'n1=ws://127.0.0.1:7001', shards: '4' };
+const base = { id: 'n1', members: 'n1=ws://127.0.0.1:7001', shards: '4' };
 
 describe('the settings of a node with shards', () => {
   it('round-trip through their printed form', () => {
-    const settings = checkSettings(KVS, given);
+    const settings = checkSettings(KVS, base);
     expect(settings).to.deep.include({ shards: 4, groups: ['directory'] });
     const { shards, groups, members } = settings;
     expect(checkSettings(KVS, { id: 'n1', members, shards, groups })).to.deep.equal(settings);
@@ -20,7 +20,7 @@ describe('the settings of a node with shards', () => {
   it('are rejected with features that shards do not support', () => {
     const others = { etcdListen: '2379', groups: 'a,b', shards: '0' };
     for (const [key, value] of Object.entries(others))
-      expect(() => checkSettings(KVS, { ...given, [key]: value }), key).to.throw(key);
+      expect(() => checkSettings(KVS, { ...base, [key]: value }), key).to.throw(key);
   });
 });
 
@@ -39,16 +39,16 @@ describe('the initial split keys', () => {
 
 describe('background failures', () => {
   it('are reported if they persist, at a limited rate', () => {
-    const told: string[] = [];
+    const warnings: string[] = [];
     let now = 0;
-    const troubles = new FailureReporter(
-      (text) => void told.push(text),
+    const reporter = new FailureReporter(
+      (text) => void warnings.push(text),
       () => now,
     );
     for (; now < 25_000; now += 500) {
-      troubles.add('lasts', new Error('no way'));
-      if (now % 12_000 === 0) troubles.add('comes again', new Error('once'));
+      reporter.add('lasts', new Error('no way'));
+      if (now % 12_000 === 0) reporter.add('comes again', new Error('once'));
     }
-    expect(told).to.deep.equal(Array.from({ length: 2 }, () => 'lasts: no way; it is tried again'));
+    expect(warnings).to.deep.equal(Array.from({ length: 2 }, () => 'lasts: no way; it is tried again'));
   });
 });

@@ -5,17 +5,17 @@ import { describe, it } from 'mocha';
 import { ShardedKvsApp } from '../../src/shards/sharded-app.js';
 import { decodeUserResponse, encodeEnvelope } from '../../src/machine/users/envelope.js';
 import { put, range } from '../support/requests.js';
-import { ENABLE, PEOPLE } from '../users/support.js';
+import { ENABLE, USER_SETUP } from '../users/support.js';
 
 describe('the app of a shard', () => {
   it('replays the log of a store with users, and keeps enforcing auth', async () => {
     const store = new ShardedKvsApp({ onServing: () => undefined });
     const app = new ShardApp(store, { begins: 'with everything' });
-    const changes = [...PEOPLE, ENABLE].map((change) => encodeEnvelope({ change }));
+    const changes = [...USER_SETUP, ENABLE].map((change) => encodeEnvelope({ change }));
     const payloads = [encodeCommand(put('a', 'v')), ...changes];
     const commands = payloads.map((payload, i) => ({ index: i + 1, term: 1, time: 0, payload }));
-    const answers = await app.apply(commands);
-    expect(answers.slice(1).map((answer) => decodeUserResponse(answer)?.refused)).to.deep.equal(
+    const responses = await app.apply(commands);
+    expect(responses.slice(1).map((response) => decodeUserResponse(response)?.refused)).to.deep.equal(
       changes.map(() => undefined),
     );
     expect(store.store.users.areEnabled).to.equal(true);

@@ -52,13 +52,13 @@ describe('the cost of a snapshot', function () {
     const app = new KvsApp();
     const source = app.snapshot();
     const pieces = source.read() as Iterable<Uint8Array>;
-    let asked = 0;
+    let pulls = 0;
     for (const piece of pieces) {
-      asked++;
+      pulls++;
       expect(piece.length).to.be.above(0);
       break;
     }
-    expect(asked).to.equal(1);
+    expect(pulls).to.equal(1);
     source.release?.();
     expect(() => source.read(), 'a view that was let go').to.throw('closed');
   });

@@ -10,7 +10,7 @@ import type { Store } from '../../src/machine/state/store.js';
 import { compact, del, put, txn } from '../support/requests.js';
 import { inPieces, largeStore, stateBytes, stateOf, storeAfter, storedAs } from '../support/states.js';
 
-const STORY = [
+const COMMANDS = [
   put('a', '1'),
   put('b', '1'),
   put('a', '2'),
@@ -65,8 +65,8 @@ describe('damage to the bytes of a state', function () {
   this.timeout(300_000);
 
   it('is detected at every position: flipped bits, truncation and extra bytes', async () => {
-    for (const story of [STORY, LEASED]) {
-      const bytes = stateBytes(storeAfter(story));
+    for (const commands of [COMMANDS, LEASED]) {
+      const bytes = stateBytes(storeAfter(commands));
       for (let at = 1; at < bytes.length; at++) {
         for (const bit of [0x01, 0x80]) {
           const damaged = Buffer.from(bytes);
@@ -77,7 +77,7 @@ describe('damage to the bytes of a state', function () {
       for (let end = 0; end < bytes.length; end++)
         expect(await refusal(bytes.subarray(0, end)), `cut at ${end}`).to.be.instanceOf(CorruptionError);
     }
-    const bytes = stateBytes(storeAfter(STORY));
+    const bytes = stateBytes(storeAfter(COMMANDS));
     for (const more of ['\0', '\0\0\0\0', '\x04\0\0\0\0\0\0\0'])
       expect(await refusal(Buffer.concat([bytes, Buffer.from(more, 'latin1')]))).to.be.instanceOf(CorruptionError);
   });
@@ -109,9 +109,9 @@ describe('damage to the bytes of a state', function () {
 
   it('is detected with a valid checksum if no sequence of commands produces the state', async () => {
     // One change for each revision: those of one revision may have another order in another state.
-    const story = STORY.map((command) => (command.type === 'txn' ? del('b') : command));
-    const items = itemsOf(stateBytes(storeAfter(story)));
-    expect(digest(await stateOf(joined(items)))).to.equal(digest(storeAfter(story)));
+    const commands = COMMANDS.map((command) => (command.type === 'txn' ? del('b') : command));
+    const items = itemsOf(stateBytes(storeAfter(commands)));
+    expect(digest(await stateOf(joined(items)))).to.equal(digest(storeAfter(commands)));
     let refused = 0;
     for (const [i, item] of items.entries()) {
       // Drop an item, duplicate one, and swap two.
@@ -138,7 +138,7 @@ describe('damage to the bytes of a state', function () {
   });
 
   it('is detected in every number, with a valid checksum: each follows from the others', async () => {
-    const items = itemsOf(stateBytes(storeAfter(STORY)));
+    const items = itemsOf(stateBytes(storeAfter(COMMANDS)));
     // The items with data that no other number depends on, such as the retention.
     const free = new Set<string>();
     for (const [i, item] of items.entries()) {
@@ -164,7 +164,7 @@ describe('damage to the bytes of a state', function () {
 
   it('leaves the state as it was', async () => {
     const app = new KvsApp();
-    const good = stateBytes(storeAfter(STORY));
+    const good = stateBytes(storeAfter(COMMANDS));
     await app.install(storedAs(good));
     const before = app.store;
     const damaged = Buffer.from(good);
@@ -175,14 +175,14 @@ describe('damage to the bytes of a state', function () {
       expect(failure).to.be.instanceOf(Error);
       expect(app.store).to.equal(before);
     }
-    expect(digest(app.store)).to.equal(digest(storeAfter(STORY)));
+    expect(digest(app.store)).to.equal(digest(storeAfter(COMMANDS)));
   });
 
   it('that is a read error is rethrown, and leaves the state unchanged', async () => {
     const app = new KvsApp();
     const lost = new Error('the disk is gone');
     const read = async function* () {
-      yield* inPieces(stateBytes(storeAfter(STORY)).subarray(0, 100));
+      yield* inPieces(stateBytes(storeAfter(COMMANDS)).subarray(0, 100));
       throw lost;
     };
     let failure: unknown;
@@ -193,7 +193,7 @@ describe('damage to the bytes of a state', function () {
 
   it('is distinguished from an unknown version', async () => {
     for (const version of [0, 8, 254]) {
-      const bytes = stateBytes(storeAfter(STORY));
+      const bytes = stateBytes(storeAfter(COMMANDS));
       bytes[0] = version;
       const error = await refusal(bytes);
       expect(error).to.be.instanceOf(UnknownEntryError);

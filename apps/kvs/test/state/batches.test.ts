@@ -11,17 +11,17 @@ import { runs } from '../support/load.js';
 /** Applies commands in batches of these sizes in turn. @returns all responses, and the state. */
 function apply(commands: readonly Command[], sizes: readonly number[]): readonly unknown[] {
   const app = new KvsApp();
-  const answers: string[] = [];
+  const responses: string[] = [];
   for (let at = 0, turn = 0; at < commands.length; turn++) {
     const size = sizes[turn % sizes.length]!;
     const batch = commands.slice(at, at + size).map((command, i) => {
       const index = at + i + 1;
       return { index, term: 1, time: 0, payload: encodeCommand(command) };
     });
-    answers.push(...app.apply(batch).map((answer) => Buffer.from(answer).toString('hex')));
+    responses.push(...app.apply(batch).map((response) => Buffer.from(response).toString('hex')));
     at += size;
   }
-  return [...answers, digest(app.store), app.store.compactRevision, app.store.history.bytes];
+  return [...responses, digest(app.store), app.store.compactRevision, app.store.history.bytes];
 }
 
 describe('batches of commands', function () {
@@ -39,8 +39,8 @@ describe('batches of commands', function () {
       { weight: 1, arbitrary: tight },
     );
     let dropped = 0;
-    const same = fc.property(fc.array(some, { maxLength: 60, size: 'max' }), (given) => {
-      const commands = given.filter((command) => findFault(command) === undefined);
+    const same = fc.property(fc.array(some, { maxLength: 60, size: 'max' }), (input) => {
+      const commands = input.filter((command) => findFault(command) === undefined);
       const oneByOne = apply(commands, [1]);
       expect(apply(commands, [commands.length || 1])).to.deep.equal(oneByOne);
       expect(apply(commands, [2, 5, 3])).to.deep.equal(oneByOne);

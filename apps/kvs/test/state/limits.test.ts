@@ -107,9 +107,9 @@ describe('limits that depend on the state', () => {
     const large = filled(4, 'x'.repeat(PAGE_BYTES * 0.6));
     const two = runQuery(large, range('k', '\0')).result;
     expect(two.type === 'range' && two.kvs.length).to.equal(2);
-    const past = runQuery(large, range('k', '\0', { revision: 4 })).result;
-    expect(past).to.include({ more: true, count: 3 });
-    expect(past.type === 'range' && past.kvs.length).to.equal(2);
+    const historical = runQuery(large, range('k', '\0', { revision: 4 })).result;
+    expect(historical).to.include({ more: true, count: 3 });
+    expect(historical.type === 'range' && historical.kvs.length).to.equal(2);
     const keys = runQuery(large, range('k', '\0', { keysOnly: true })).result;
     expect(keys.type === 'range' && keys.kvs.length).to.equal(4);
     const huge = filled(2, 'x'.repeat(3 * PAGE_BYTES));

@@ -29,13 +29,13 @@ describe('the store, against a model of it', function () {
       const model = new Model();
       const clones: { readonly clone: Store; readonly digest: string }[] = [];
       for (const [at, one] of steps.entries()) {
-        const place = { index: at + 2, term: 1 };
+        const position = { index: at + 2, term: 1 };
         if ('clone' in one) {
           const clone = store.clone();
           clones.push({ clone, digest: digest(clone) });
         } else if ('query' in one) {
           const response = comparable(runQuery(store, one.query));
-          expect(response).to.deep.equal(model.answer(one.query));
+          expect(response).to.deep.equal(model.query(one.query));
           count(`query ${outcome(response)}`);
           const quick = runKeyQuery(store, one.query);
           if (quick !== undefined) {
@@ -49,8 +49,8 @@ describe('the store, against a model of it', function () {
           count('conflict');
         } else {
           const command = withEpochs(one.command, model);
-          const response = comparable(execute(store, command, place));
-          expect(response).to.deep.equal(model.execute(command, place));
+          const response = comparable(execute(store, command, position));
+          expect(response).to.deep.equal(model.execute(command, position));
           count(`${one.command.type} ${outcome(response)}`);
         }
       }

@@ -89,7 +89,7 @@ describe('the history, against a copy of all keys for each revision', function (
           expect(store.revision).to.equal(then.length - 1);
         }
         chunks = Math.max(chunks, store.history.size / 256);
-        const expectPast = (one: Store) => {
+        const expectHistory = (one: Store) => {
           for (let revision = Math.max(1, one.compactRevision); revision <= one.revision; revision++) {
             const expected = [...then[revision]!].sort(([a], [b]) => (a < b ? -1 : 1));
             const found = listing(runQuery(one, range('k', 'l', { revision }))).map((line) => line.replace(/@.*/, ''));
@@ -98,9 +98,9 @@ describe('the history, against a copy of all keys for each revision', function (
             expect(some).to.include({ count: expected.filter(([key]) => key >= name(100) && key < name(200)).length });
           }
         };
-        expectPast(store);
+        expectHistory(store);
         for (const { view, digest: before } of views) expect(digest(view)).to.equal(before);
-        if (views[0] !== undefined) expectPast(views[0].view);
+        if (views[0] !== undefined) expectHistory(views[0].view);
       }),
       { ...runs(15), examples: [[LONG]] },
     );

@@ -31,17 +31,17 @@ function fill(store: Store, count: number, length = 8, from = 0): void {
   }
 }
 
-const PLACE = { index: 1, term: 1 };
+const POSITION = { index: 1, term: 1 };
 
 describe('long requests come in steps', () => {
   it('deletes, and the compaction of their history', () => {
     const store = Store.empty();
     fill(store, MAX_TXN_KEYS);
-    const steps = stepsOf(executeInSteps(store, del('0', '\0'), PLACE, new WorkBudget()));
+    const steps = stepsOf(executeInSteps(store, del('0', '\0'), POSITION, new WorkBudget()));
     // Each key is visited, and then deleted.
     expect(steps).to.be.above((2 * MAX_TXN_KEYS) / STEP);
     expect([store.size, store.revision]).to.deep.equal([0, 2 + MAX_TXN_KEYS / 128]);
-    expect(stepsOf(executeInSteps(store, compact(store.revision), PLACE, new WorkBudget()))).to.be.above(
+    expect(stepsOf(executeInSteps(store, compact(store.revision), POSITION, new WorkBudget()))).to.be.above(
       MAX_TXN_KEYS / STEP,
     );
     expect(store.history.size).to.equal(0);
@@ -62,7 +62,7 @@ describe('long requests come in steps', () => {
       );
     const { revision } = store;
     const expiry = { type: 'leaseExpire', term: 1, leases: [{ id: 7, epoch: 1 }] } as const;
-    expect(stepsOf(executeInSteps(store, expiry, PLACE, new WorkBudget()))).to.be.above(keys / STEP);
+    expect(stepsOf(executeInSteps(store, expiry, POSITION, new WorkBudget()))).to.be.above(keys / STEP);
     expect([store.size, store.revision, store.leases.size, store.leases.attached]).to.deep.equal([
       0,
       revision + 1,
@@ -75,7 +75,7 @@ describe('long requests come in steps', () => {
     const [short, long] = [16, 4_000].map((length) => {
       const store = Store.empty();
       fill(store, 2_048, length);
-      return stepsOf(executeInSteps(store, del('0', '\0'), PLACE, new WorkBudget()));
+      return stepsOf(executeInSteps(store, del('0', '\0'), POSITION, new WorkBudget()));
     }) as [number, number];
     expect(long).to.be.above(10 * short);
     const store = Store.empty();
@@ -88,7 +88,7 @@ describe('long requests come in steps', () => {
     fill(store, 10_000);
     for (let i = 0; i < 40; i++) execute(store, put(`large${i}`, 'x'.repeat(1_000_000)));
     const before = [store.size, store.bytes, store.memoryBytes, store.history.size, store.revision];
-    const work = executeInSteps(store, del('0', '\0', true), PLACE, new WorkBudget());
+    const work = executeInSteps(store, del('0', '\0', true), POSITION, new WorkBudget());
     expect(complete(work).result).to.include({ code: 'RESPONSE_TOO_LARGE' });
     expect([store.size, store.bytes, store.memoryBytes, store.history.size, store.revision]).to.deep.equal(before);
   });
@@ -122,7 +122,7 @@ describe('long requests come in steps', () => {
 });
 
 describe('reads of old revisions', () => {
-  const pastSteps = (store: Store, revision: number, limit: number) =>
+  const historySteps = (store: Store, revision: number, limit: number) =>
     stepsOf(runQueryInSteps(store, range('0', '\0', { revision, limit }), new WorkBudget()));
 
   it('cost in proportion to their result, however much has changed since', () => {
@@ -131,7 +131,7 @@ describe('reads of old revisions', () => {
     const { revision } = store;
     for (let round = 0; round < 20; round++) fill(store, 1_000);
     expect(store.history.size).to.equal(21_000);
-    expect(pastSteps(store, revision, 10)).to.equal(1);
+    expect(historySteps(store, revision, 10)).to.equal(1);
     const many = txn([], Array(128).fill(range('0', '\0', { revision, limit: 1 })));
     expect(stepsOf(runQueryInSteps(store, many, new WorkBudget()))).to.be.at.most(2);
   });
@@ -145,7 +145,7 @@ describe('reads of old revisions', () => {
     fill(store, 50_000);
     const response = runQuery(store, range('0', '\0', { revision, limit: 1 }));
     expect(listing(response)).to.deep.equal([`9=old@${revision}`]);
-    expect(pastSteps(store, revision, 1)).to.be.at.most(20);
+    expect(historySteps(store, revision, 1)).to.be.at.most(20);
   });
 
   it('miss no key that follows thousands of newer ones', () => {
@@ -162,7 +162,7 @@ describe('reads of old revisions', () => {
     const store = Store.empty();
     execute(store, { type: 'setRetention', revisions: 60_000, bytes: 2 ** 40 });
     const known: { revision: number; all: string[]; some: string[] }[] = [];
-    const look = (revision: number) => ({
+    const listAt = (revision: number) => ({
       all: listing(runQuery(store, range('0', '\0', { revision }))),
       some: listing(runQuery(store, range(name(100), name(300), { revision, limit: 7 }))),
     });
@@ -172,10 +172,10 @@ describe('reads of old revisions', () => {
       const key = name(random % 700);
       // Entire ranges are created and deleted, so that many consecutive keys are missing.
       execute(store, Math.floor(i / 3_000 + (random % 700) / 100) % 3 === 0 ? del(key) : put(key, String(i)));
-      if (i % 1_999 === 0) known.push({ revision: store.revision, ...look(0) });
+      if (i % 1_999 === 0) known.push({ revision: store.revision, ...listAt(0) });
     }
     for (const { revision, all, some } of known) {
-      expect(look(revision), `at revision ${revision}`).to.deep.equal({ all, some });
+      expect(listAt(revision), `at revision ${revision}`).to.deep.equal({ all, some });
       for (const [from, to] of [
         [0, 700],
         [100, 300],

@@ -1,5 +1,5 @@
 import { callProgram } from '@lolraft/cli-kit';
-import { wholeProgram } from '../../src/whole.js';
+import { fullProgram } from '../../src/whole.js';
 
 /** The exit code and the output of a command. */
 export interface Ended {
@@ -15,7 +15,7 @@ export function withoutWaits(err: string): string {
 
 /** Runs `kvs` in this process, which is much faster than starting one. */
 export async function kvs(args: readonly string[], input?: string | Uint8Array): Promise<Ended> {
-  const { code, stdout, stderr } = await callProgram(wholeProgram(), args, input);
+  const { code, stdout, stderr } = await callProgram(fullProgram(), args, input);
   return { code, out: stdout, err: withoutWaits(stderr.toString()) };
 }
 

@@ -46,8 +46,8 @@ export class Model {
     return this.#states.at(-1)!;
   }
 
-  execute(command: Command, place: EntryPosition = { index: 1, term: 1 }): unknown {
-    const result = this.#perform(command, place);
+  execute(command: Command, position: EntryPosition = { index: 1, term: 1 }): unknown {
+    const result = this.#perform(command, position);
     return { revision: this.revision, result };
   }
 
@@ -56,7 +56,7 @@ export class Model {
     return this.#leases.get(id)?.epoch ?? 0;
   }
 
-  answer(query: Query): unknown {
+  query(query: Query): unknown {
     try {
       if (query.type === 'range') return { revision: this.revision, result: this.#range(this.#now, false, query) };
       if (query.type === 'lease') return { revision: this.revision, result: this.#lease(query) };
@@ -81,8 +81,8 @@ export class Model {
   }
 
   #info(id: number): unknown {
-    const terms = this.#leases.get(id);
-    return terms && { id, ...terms, keys: this.#keysOf(id).length };
+    const lease = this.#leases.get(id);
+    return lease && { id, ...lease, keys: this.#keysOf(id).length };
   }
 
   #lease({ id, limit, after }: LeaseRequest): unknown {
@@ -103,10 +103,10 @@ export class Model {
     return doomed.length;
   }
 
-  #perform(command: Command, place: EntryPosition): unknown {
+  #perform(command: Command, position: EntryPosition): unknown {
     if (command.type === 'leaseGrant') {
       if (this.#leases.has(command.id)) return failure('LEASE_EXISTS');
-      this.#leases.set(command.id, { ttl: command.ttl, epoch: place.index });
+      this.#leases.set(command.id, { ttl: command.ttl, epoch: position.index });
       return { type: 'leaseGrant' };
     }
     if (command.type === 'leaseRevoke') {
@@ -115,7 +115,7 @@ export class Model {
     }
     if (command.type === 'leaseExpire') {
       const before = this.#leases.size;
-      for (const { id, epoch } of command.term === place.term ? command.leases : [])
+      for (const { id, epoch } of command.term === position.term ? command.leases : [])
         if (this.#leases.get(id)?.epoch === epoch) this.#end(id);
       return { type: 'leaseExpire', expired: before - this.#leases.size };
     }
@@ -135,7 +135,7 @@ export class Model {
       const { name, token } = command.guard;
       const newest = this.#guards.get(name) ?? 0;
       if (token < newest) return { ...failure('STALE_TOKEN'), tokens: { token, newest } };
-      const result = this.#perform(command.change, place) as { readonly type: string };
+      const result = this.#perform(command.change, position) as { readonly type: string };
       if (result.type !== 'failure') this.#guards.set(name, token);
       return result;
     }

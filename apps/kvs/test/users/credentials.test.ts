@@ -3,14 +3,14 @@ import { describe, it } from 'mocha';
 import { Passwords } from '../../src/machine/users/passwords.js';
 import { Tokens } from '../../src/machine/users/tokens.js';
 import { Users } from '../../src/machine/users/users.js';
-import { addUser, ENABLE, PEOPLE, SECRET } from './support.js';
+import { addUser, ENABLE, USER_SETUP, SECRET } from './support.js';
 
 const MINUTE = 60_000;
 
 describe('the tokens of users', () => {
   const people = (): Users => {
     const users = Users.none();
-    for (const change of [...PEOPLE, ENABLE]) users.change(change);
+    for (const change of [...USER_SETUP, ENABLE]) users.change(change);
     return users;
   };
 
@@ -20,7 +20,7 @@ describe('the tokens of users', () => {
     const copy = users.clone();
     expect(new Tokens(() => copy).userOf(token)).to.equal('alice');
     const others = Users.none();
-    for (const change of PEOPLE) others.change(change);
+    for (const change of USER_SETUP) others.change(change);
     others.change({ type: 'enable', secret: SECRET.toUpperCase() });
     expect(new Tokens(() => others).userOf(token)).to.equal(undefined);
     const [text = '', signature = ''] = token.split('.');

@@ -8,11 +8,11 @@ import type { Store } from '../../src/machine/state/store.js';
 import type { UserChange } from '../../src/machine/users/user-change.js';
 import { put } from '../support/requests.js';
 import { stateBytes, stateOf, storeAfter, storedAs } from '../support/states.js';
-import { addRole, addUser, allow, ENABLE, grant, Log, PEOPLE } from './support.js';
+import { addRole, addUser, allow, ENABLE, grant, Log, USER_SETUP } from './support.js';
 
 /** With non-ASCII keys, a user without a password, a user with an empty hash, and a role without permissions. */
 const CHANGES: readonly UserChange[] = [
-  ...PEOPLE,
+  ...USER_SETUP,
   { type: 'addUser', user: 'машина', password: null },
   addUser('nobody', ''),
   addRole('бухгалтер'),

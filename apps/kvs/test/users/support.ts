@@ -25,7 +25,7 @@ export const allow = (role: string, access: Permission['access'], key: string, r
 export const ENABLE: UserChange = { type: 'enable', secret: SECRET };
 
 /** Root, and alice, who may read `a` to `f`, write `d` to `h` and do both with `x`. */
-export const PEOPLE: readonly UserChange[] = [
+export const USER_SETUP: readonly UserChange[] = [
   addUser('root'),
   grant('root', 'root'),
   addUser('alice'),
@@ -61,12 +61,12 @@ export class Log {
   /** Applies a command on behalf of a user. */
   as(user: string, command: Command): Response | UserRefusal {
     const voucher = proofOf(this.app.store.users, user);
-    return answerIn(this.apply(encodeEnvelope({ voucher }, encodeCommand(command))));
+    return decodeOutcome(this.apply(encodeEnvelope({ voucher }, encodeCommand(command))));
   }
 
-  ask(user: string, query: Query): Response | UserRefusal {
+  query(user: string, query: Query): Response | UserRefusal {
     const voucher = proofOf(this.app.store.users, user);
-    return answerIn(this.app.query(encodeEnvelope({ voucher }, encodeQuery(query))));
+    return decodeOutcome(this.app.query(encodeEnvelope({ voucher }, encodeQuery(query))));
   }
 
   /** @param user Default: no user, as before users are enabled. */
@@ -77,6 +77,6 @@ export class Log {
   }
 }
 
-function answerIn(bytes: Uint8Array): Response | UserRefusal {
+function decodeOutcome(bytes: Uint8Array): Response | UserRefusal {
   return decodeUserResponse(bytes)?.refused ?? decodeResponse(bytes);
 }

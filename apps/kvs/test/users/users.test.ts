@@ -10,7 +10,7 @@ import { KeySet, type Permission } from '../../src/machine/users/permissions.js'
 import type { UserChange } from '../../src/machine/users/user-change.js';
 import { Users } from '../../src/machine/users/users.js';
 import { bytes, compact, del, listing, put, range, txn, when } from '../support/requests.js';
-import { addRole, addUser, allow, ENABLE, grant, Log, PEOPLE } from './support.js';
+import { addRole, addUser, allow, ENABLE, grant, Log, USER_SETUP } from './support.js';
 
 function usersAfter(changes: readonly UserChange[]): Users {
   const users = Users.none();
@@ -20,7 +20,7 @@ function usersAfter(changes: readonly UserChange[]): Users {
 
 describe("etcd's users and roles", () => {
   it('change by the rules of etcd, and a rejected change has no effect', () => {
-    const users = usersAfter([...PEOPLE.slice(2), addUser('root')]);
+    const users = usersAfter([...USER_SETUP.slice(2), addUser('root')]);
     const { revision } = users;
     const refused = (...changes: readonly UserChange[]): unknown[] => changes.map((change) => users.change(change));
     expect(refused(ENABLE)).to.deep.equal(['rootRoleMissing']);
@@ -58,7 +58,7 @@ describe("etcd's users and roles", () => {
   });
 
   it('keep root as long as they are enabled', () => {
-    const users = usersAfter([...PEOPLE, addRole('root'), ENABLE]);
+    const users = usersAfter([...USER_SETUP, addRole('root'), ENABLE]);
     for (const change of [
       { type: 'deleteUser', user: 'root' },
       { type: 'revokeRole', user: 'root', role: 'root' },
@@ -70,7 +70,7 @@ describe("etcd's users and roles", () => {
   });
 
   it('lose a role that is deleted, and what it allowed', () => {
-    const users = usersAfter([...PEOPLE, ENABLE]);
+    const users = usersAfter([...USER_SETUP, ENABLE]);
     const x = boundsOf({ key: bytes('x'), rangeEnd: bytes('') });
     expect(users.permits('alice', 'write', x)).to.equal(true);
     users.change({ type: 'deleteRole', role: 'more' });
@@ -92,9 +92,9 @@ describe("etcd's users and roles", () => {
         fc.pre(rangeEnd === '' || key < rangeEnd);
         fc.pre(key !== '');
         const set = new KeySet(granted.map((each) => ({ access: 'read', ...each })));
-        const asked = { key, rangeEnd };
+        const requested = { key, rangeEnd };
         const isAllowed = keys
-          .filter((one) => holds(asked, one))
+          .filter((one) => holds(requested, one))
           .every((one) => granted.some((each) => holds(each, one)));
         expect(set.covers(boundsOf({ key: keyBytes(key), rangeEnd: keyBytes(rangeEnd) }))).to.equal(isAllowed);
       }),
@@ -108,7 +108,7 @@ describe('the state machine, while users are enabled', () => {
     log.plain({ type: 'leaseGrant', id: 5, ttl: 60_000 });
     log.plain({ ...put('q', 'of others'), lease: 5 });
     log.plain(put('b', 'readable'));
-    for (const change of [...PEOPLE, ENABLE]) expect(log.change(change)).to.equal(undefined);
+    for (const change of [...USER_SETUP, ENABLE]) expect(log.change(change)).to.equal(undefined);
     return log;
   };
 
@@ -147,13 +147,13 @@ describe('the state machine, while users are enabled', () => {
 
   it('serves only permitted reads', () => {
     const log = start();
-    const found = log.ask('alice', range('a', 'f'));
+    const found = log.query('alice', range('a', 'f'));
     expect(typeof found === 'string' ? found : listing(found)).to.deep.equal(['b=readable@3']);
-    expect(log.ask('alice', range('a', 'g'))).to.equal('permissionDenied');
-    expect(log.ask('alice', range('a', 'g', { countOnly: true }))).to.equal('permissionDenied');
+    expect(log.query('alice', range('a', 'g'))).to.equal('permissionDenied');
+    expect(log.query('alice', range('a', 'g', { countOnly: true }))).to.equal('permissionDenied');
     const lease = { type: 'lease', id: 5, after: bytes('') } as const;
-    expect(log.ask('alice', { ...lease, limit: 0 })).to.have.nested.property('result.type', 'lease');
-    expect(log.ask('alice', { ...lease, limit: 1 })).to.equal('permissionDenied');
+    expect(log.query('alice', { ...lease, limit: 0 })).to.have.nested.property('result.type', 'lease');
+    expect(log.query('alice', { ...lease, limit: 1 })).to.equal('permissionDenied');
   });
 
   it('rejects requests of other APIs, except for statistics', () => {
@@ -162,9 +162,9 @@ describe('the state machine, while users are enabled', () => {
     const before = app.store.revision;
     expect(log.plain(put('x')).result).to.include({ type: 'failure', code: 'INVALID' });
     expect(app.store.revision).to.equal(before);
-    const terms = { clusterVersion: 3 };
+    const info = { clusterVersion: 3 };
     for (const command of [put('x'), compact(2), { type: 'leaseRevoke', id: 5 } as const])
-      expect(() => app.validate(encodeCommand(command), terms)).to.throw("etcd's users are enabled");
+      expect(() => app.validate(encodeCommand(command), info)).to.throw("etcd's users are enabled");
     expect(() => app.query(encodeQuery(range('b')))).to.throw("etcd's users are enabled");
     expect(() => app.query(encodeQuery({ type: 'stats' }))).to.not.throw();
     expect(log.change({ type: 'disable' })).to.equal('userEmpty');

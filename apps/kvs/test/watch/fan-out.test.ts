@@ -69,16 +69,16 @@ describe('watch fan-out', () => {
   });
 
   it('resumes the blocked watches of a stream in order, only while it has capacity', async () => {
-    let room = 0;
+    let capacity = 0;
     const resumed: number[] = [];
-    const blocked = new BlockedWatches(() => room > 0);
-    for (let i = 0; i < 10; i++) blocked.add({ resume: () => void (room--, resumed.push(i)) }, 40_000);
-    room = 4;
+    const blocked = new BlockedWatches(() => capacity > 0);
+    for (let i = 0; i < 10; i++) blocked.add({ resume: () => void (capacity--, resumed.push(i)) }, 40_000);
+    capacity = 4;
     blocked.resume();
     expect(resumed).to.deep.equal([0, 1]);
     for (let i = 0; i < 10; i++) await turn();
     expect(resumed).to.deep.equal([0, 1, 2, 3]);
-    room = Infinity;
+    capacity = Infinity;
     blocked.resume();
     for (let i = 0; i < 10; i++) await turn();
     expect(resumed).to.deep.equal([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);

@@ -31,17 +31,17 @@ class Reader implements WatchSink {
   readonly size: number;
   oldest: number | undefined;
   watch: Watch | undefined;
-  #room: number;
+  #capacity: number;
 
-  constructor(terms: WatchFilter, size: number) {
-    this.terms = terms;
+  constructor(options: WatchFilter, size: number) {
+    this.terms = options;
     this.size = size;
-    this.#room = size;
+    this.#capacity = size;
   }
 
   take({ revision, changes }: WatchedRevision): number {
-    const taken = changes.slice(0, this.#room);
-    this.#room -= taken.length;
+    const taken = changes.slice(0, this.#capacity);
+    this.#capacity -= taken.length;
     for (const change of taken) {
       expect(change.revision).to.equal(revision);
       this.lines.push(JSON.stringify([revision, text(change.key), show(change.kv), show(change.previous)]));
@@ -55,7 +55,7 @@ class Reader implements WatchSink {
   }
 
   empty(hub: WatchHub): void {
-    this.#room = this.size;
+    this.#capacity = this.size;
     if (this.watch !== undefined) hub.resume(this.watch);
   }
 }
@@ -109,8 +109,8 @@ describe('the watches of a store', function () {
             if (store.compactRevision > before) return;
             hub.changed();
           } else if ('begin' in one) {
-            const { from, size, ...terms } = one.begin;
-            const reader = new Reader({ ...terms, from: Math.max(1, store.revision + from) }, size);
+            const { from, size, ...options } = one.begin;
+            const reader = new Reader({ ...options, from: Math.max(1, store.revision + from) }, size);
             reader.watch = hub.begin(reader.terms, reader);
             readers.push(reader);
           } else if ('empty' in one) readers[one.empty]?.empty(hub);
@@ -187,11 +187,11 @@ describe('the watches of a store', function () {
 
   it('continue for a while after a compaction, for readers that are behind it', async () => {
     const store = Store.empty();
-    const [patient, strict] = [new WatchHub(() => store, 300_000), new WatchHub(() => store, 0)];
+    const [lenient, strict] = [new WatchHub(() => store, 300_000), new WatchHub(() => store, 0)];
     const bounds = boundsOf({ key: bytes('a'), rangeEnd: bytes('') });
     const [live, slow, slowest] = ([Infinity, 1, 2] as const).map((size) => {
       const reader = new Reader({ bounds, from: 2 }, size);
-      const hub = size === 2 ? strict : patient;
+      const hub = size === 2 ? strict : lenient;
       reader.watch = hub.begin(reader.terms, reader);
       return reader;
     }) as [Reader, Reader, Reader];
@@ -200,14 +200,14 @@ describe('the watches of a store', function () {
       for (let n = 0; n < 10; n++) {
         execute(store, put('a', String(n)));
         if (n % 5 < 4) continue;
-        for (const hub of [patient, strict]) hub.compacting();
+        for (const hub of [lenient, strict]) hub.compacting();
         execute(store, compact(store.revision));
       }
-      for (const hub of [patient, strict]) hub.changed();
+      for (const hub of [lenient, strict]) hub.changed();
       while (live.lines.length < 10 * (i + 1)) await turn();
     }
     while (slow.lines.length < 30) {
-      slow.empty(patient);
+      slow.empty(lenient);
       await turn();
     }
     expect(slow.lines).to.deep.equal(live.lines);

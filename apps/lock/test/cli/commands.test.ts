@@ -5,9 +5,9 @@ import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { confirmed } from '../../src/cli/admin-commands.js';
-import { wholeProgram } from '../../src/whole.js';
+import { fullProgram } from '../../src/whole.js';
 import { LiveCluster, until } from './support/live-cluster.js';
-import { type Ended, lives, Program } from './support/programs.js';
+import { type Ended, isAlive, Program } from './support/programs.js';
 
 describe('the command line', function () {
   this.timeout(300_000);
@@ -44,11 +44,11 @@ describe('the command line', function () {
   /** Commands that start a child or wait for signals run in their own process. The others run in this one. */
   async function run(...args: readonly string[]): Promise<Ended> {
     if (args[0] === 'run' || args[0] === 'elect') return start(...args).ended;
-    const { code, stdout, stderr } = await callProgram(wholeProgram(), args);
+    const { code, stdout, stderr } = await callProgram(fullProgram(), args);
     return { code, out: stdout.toString(), err: stderr.toString() };
   }
 
-  async function says(...args: readonly string[]): Promise<string> {
+  async function outputOf(...args: readonly string[]): Promise<string> {
     const { code, out, err } = await run(...args);
     expect([code, err], args.join(' ')).to.deep.equal([0, '']);
     return out;
@@ -126,13 +126,13 @@ describe('the command line', function () {
       await program.prints(/pid \d+\n/);
       const pid = pidOf(program);
       const token = (await client.describe('lost'))?.holders[0]?.token ?? 0;
-      expect(await says('break', 'lost', '--fencing-token', String(token), '--yes')).to.equal('broken 1\n');
+      expect(await outputOf('break', 'lost', '--fencing-token', String(token), '--yes')).to.equal('broken 1\n');
       const { code, err } = await program.ended;
       expect([code, err]).to.deep.equal([
         76,
         'lock: lost is not held any more: an administrator has broken it (it may have been applied all the same)\n',
       ]);
-      await until(() => !lives(pid), 'what the command has started ends too');
+      await until(() => !isAlive(pid), 'what the command has started ends too');
     });
 
     it('loses the lock while suspended, and terminates the command on resuming', async () => {
@@ -154,12 +154,12 @@ describe('the command line', function () {
       program.kill('SIGSTOP');
       await using lock = await client.acquire('stopped');
       expect(lock.token).to.be.greaterThan(mine);
-      expect(lives(pidOf(program))).to.equal(true);
+      expect(isAlive(pidOf(program))).to.equal(true);
       program.kill('SIGCONT');
       const { code, err } = await program.ended;
       expect(code).to.equal(76);
       expect(err).to.match(/^lock: stopped is not held any more: its session has expired, or may have/);
-      expect(lives(pidOf(program))).to.equal(false);
+      expect(isAlive(pidOf(program))).to.equal(false);
       expect(lock.isHeld).to.equal(true);
     });
 
@@ -179,9 +179,9 @@ describe('the command line', function () {
       expect((await run('run', 'x', '--', '/does/not/exist')).code).to.equal(127);
       expect((await run('run', 'x', '--', '/')).code).to.equal(126);
       expect(await isFree('x')).to.equal(true);
-      const nobody = await run('run', '--endpoints', 'ws://127.0.0.1:1', '--timeout', '300', 'x', '--', 'true');
-      expect(nobody.code).to.equal(69);
-      expect(nobody.err).to.match(/^lock: the deadline has passed.*\n$/);
+      const unreachable = await run('run', '--endpoints', 'ws://127.0.0.1:1', '--timeout', '300', 'x', '--', 'true');
+      expect(unreachable.code).to.equal(69);
+      expect(unreachable.err).to.match(/^lock: the deadline has passed.*\n$/);
       const wrong = [
         ['x'],
         ['x', '--ttl', '1', '--', 'true'],
@@ -213,7 +213,9 @@ describe('the command line', function () {
       );
       await program.prints(/\d+\n/);
       await observer.prints(/"value":"me"/);
-      expect(await says('elect', 'boss', '--once')).to.match(new RegExp(`^token ${program.out.trim()}, .+: me\\n$`));
+      expect(await outputOf('elect', 'boss', '--once')).to.match(
+        new RegExp(`^token ${program.out.trim()}, .+: me\\n$`),
+      );
       program.kill('SIGTERM');
       expect((await program.ended).code).to.equal(143);
       await observer.prints(/null\n\{.*\}\nnull\n/);
@@ -230,24 +232,24 @@ describe('the command line', function () {
       });
       const lock = await named.acquire('one');
       const campaign = await named.campaign('two', { value: Uint8Array.of(0xff) });
-      expect(await says('ls', '--namespace', 'team')).to.equal(
+      expect(await outputOf('ls', '--namespace', 'team')).to.equal(
         'NAME  KIND      SIZE  HOLDERS  WAITING\none   mutex     1     1        0\ntwo   election  1     1        0\n',
       );
-      const [first] = (await says('ls', '--namespace', 'team', '--json')).split('\n');
+      const [first] = (await outputOf('ls', '--namespace', 'team', '--json')).split('\n');
       expect(JSON.parse(first ?? '')).to.deep.equal({ name: 'one', kind: 'mutex', size: 1, holds: 1, waiters: 0 });
-      expect(await says('info', 'one', '--namespace', 'team')).to.match(
+      expect(await outputOf('info', 'one', '--namespace', 'team')).to.match(
         new RegExp(
           `^one: mutex, holders 1, waiting 0\nSTATE +TOKEN +SESSION +OWNER +NOTE\nholds +${lock.token} +[0-9a-f]{32} +tester\n$`,
         ),
       );
-      expect(JSON.parse(await says('info', 'two', '--namespace', 'team', '--json'))).to.have.nested.property(
+      expect(JSON.parse(await outputOf('info', 'two', '--namespace', 'team', '--json'))).to.have.nested.property(
         'holders[0].value.base64',
         '/w==',
       );
-      expect(await says('sessions', '--namespace', 'team')).to.match(
+      expect(await outputOf('sessions', '--namespace', 'team')).to.match(
         /^SESSION +TTL +OWNER\n[0-9a-f]{32} +60000 ms +tester\n$/,
       );
-      expect(JSON.parse(await says('sessions', '--namespace', 'team', '--json'))).to.include({
+      expect(JSON.parse(await outputOf('sessions', '--namespace', 'team', '--json'))).to.include({
         owner: 'tester',
         ttl: 60_000,
       });
@@ -256,23 +258,35 @@ describe('the command line', function () {
       expect(await run('info', 'two', '--namespace', 'team', '--json')).to.include({ code: 3, out: 'null\n' });
       const gone = await run('break', 'one', '--namespace', 'team', '--fencing-token', '1', '--yes');
       expect([gone.code, gone.out]).to.deep.equal([3, 'nothing is held under token 1\n']);
-      const unasked = await run('break', 'one', '--namespace', 'team', '--fencing-token', String(lock.token));
-      expect([unasked.code, unasked.err]).to.deep.equal([2, 'lock: cannot ask for confirmation without a terminal; pass --yes\n']);
+      const unconfirmed = await run('break', 'one', '--namespace', 'team', '--fencing-token', String(lock.token));
+      expect([unconfirmed.code, unconfirmed.err]).to.deep.equal([
+        2,
+        'lock: cannot ask for confirmation without a terminal; pass --yes\n',
+      ]);
       expect(lock.isHeld).to.equal(true);
       expect(
         JSON.parse(
-          await says('break', 'one', '--namespace', 'team', '--fencing-token', String(lock.token), '--yes', '--json'),
+          await outputOf(
+            'break',
+            'one',
+            '--namespace',
+            'team',
+            '--fencing-token',
+            String(lock.token),
+            '--yes',
+            '--json',
+          ),
         ),
       ).to.deep.equal({ holds: 1 });
       await until(() => !lock.isHeld, 'its holder is notified');
     });
 
     it('shows quotas, and changes them individually', async () => {
-      const before = await says('quota', '--namespace', 'small');
+      const before = await outputOf('quota', '--namespace', 'small');
       expect(before)
         .to.match(/^QUOTA +LIMIT +USED\nsessions +20000 +0\n/)
         .and.match(/the default ones\n$/);
-      const after = await says('quota', '--namespace', 'small', 'sessions=1', 'name-bytes=10');
+      const after = await outputOf('quota', '--namespace', 'small', 'sessions=1', 'name-bytes=10');
       expect(after)
         .to.match(/sessions +1 +0\n/)
         .and.match(/name-bytes +10 +-\n/)
@@ -286,7 +300,7 @@ describe('the command line', function () {
       await named.session();
       const full = await run('run', '--namespace', 'small', 'x', '--', 'true');
       expect(full.code).to.equal(69);
-      expect(JSON.parse(await says('quota', '--namespace', 'small', '--reset', '--json'))).to.deep.include({
+      expect(JSON.parse(await outputOf('quota', '--namespace', 'small', '--reset', '--json'))).to.deep.include({
         isOwn: false,
         sessions: 1,
       });
@@ -296,11 +310,11 @@ describe('the command line', function () {
     });
 
     it('prints help', async () => {
-      const help = await says('--help');
+      const help = await outputOf('--help');
       expect(await start('--help').ended, 'of a process').to.deep.equal({ code: 0, out: help, err: '' });
       for (const word of ['run', 'elect', 'ls', 'info', 'sessions', 'break', 'quota', 'Exit codes', 'LOCK_ENDPOINTS'])
         expect(help).to.include(word);
-      expect(await says('run', '--help'))
+      expect(await outputOf('run', '--help'))
         .to.include('75')
         .and.include('LOL_LOCK_TOKEN');
     });

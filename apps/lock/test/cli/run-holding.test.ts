@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Interruptions } from '../../src/cli/interruptions.js';
 import { runAndRelease } from '../../src/cli/run-holding.js';
 import { until } from './support/live-cluster.js';
-import { lives } from './support/programs.js';
+import { isAlive } from './support/programs.js';
 
 /** A lock that stays held until the test ends it. */
 class FakeLock implements Lock {
@@ -50,16 +50,16 @@ describe('a command that runs while a lock is held', function () {
   let lock: FakeLock;
   let interruptions: Interruptions;
   /** The output on stderr. */
-  let said = '';
+  let output = '';
   const write = process.stderr.write.bind(process.stderr);
 
   beforeEach(() => {
     folder = mkdtempSync(path.join(tmpdir(), 'lol-run-'));
     lock = new FakeLock();
     interruptions = new Interruptions();
-    said = '';
+    output = '';
     process.stderr.write = (chunk: string | Uint8Array): boolean => {
-      said += String(chunk);
+      output += String(chunk);
       return true;
     };
   });
@@ -87,7 +87,7 @@ describe('a command that runs while a lock is held', function () {
     expect(await run('exit 0')).to.equal(0);
     expect(await run('[ "$LOL_LOCK_NAME $LOL_LOCK_TOKEN" = "fake 41" ] && exit 7')).to.equal(7);
     expect(await run('kill -KILL $$')).to.equal(137);
-    expect([lock.releases, said]).to.deep.equal([3, '']);
+    expect([lock.releases, output]).to.deep.equal([3, '']);
   });
 
   it('receives the signals of its parent, including one that arrived while it was starting', async () => {
@@ -101,7 +101,7 @@ describe('a command that runs while a lock is held', function () {
     const starting = run('exec sleep 1000');
     process.emit('SIGTERM', 'SIGTERM');
     expect(await starting).to.equal(143);
-    expect([lock.releases, said]).to.deep.equal([2, '']);
+    expect([lock.releases, output]).to.deep.equal([2, '']);
   });
 
   it('does not start after a signal, or if the lock is already lost', async () => {
@@ -117,8 +117,8 @@ describe('a command that runs while a lock is held', function () {
     const pid = await ready();
     lock.lose();
     expect(await running).to.equal(76);
-    expect(lives(pid)).to.equal(false);
-    expect(said).to.match(/^lock: fake is not held any more/);
+    expect(isAlive(pid)).to.equal(false);
+    expect(output).to.match(/^lock: fake is not held any more/);
     expect(lock.releases).to.equal(0);
   });
 
@@ -127,13 +127,13 @@ describe('a command that runs while a lock is held', function () {
     const pid = await ready();
     lock.lose();
     expect(await running).to.equal(76);
-    expect(lives(pid)).to.equal(false);
+    expect(isAlive(pid)).to.equal(false);
   });
 
   it('is reported as having lost the lock if it exits after an unnoticed loss', async () => {
     const running = run('sleep 0.1; exit 0');
     lock.wasPaused = true;
     expect(await running).to.equal(76);
-    expect(said).to.match(/^lock: fake is not held any more/);
+    expect(output).to.match(/^lock: fake is not held any more/);
   });
 });

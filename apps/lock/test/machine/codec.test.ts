@@ -16,7 +16,7 @@ import {
   LockApp,
   MAX_EXPIRY_BATCH,
 } from '../../src/index.js';
-import { answers, commands, queries, results, sampleWorld } from './support/samples.js';
+import { responses, commands, queries, results, sampleWorld } from './support/samples.js';
 import { sessionId, storedBytes } from './support/world.js';
 
 const GOLDEN = new URL('../../../test/machine/fixtures/v1.json', import.meta.url);
@@ -32,7 +32,7 @@ function encoded(): Record<string, string[]> {
     commands: commands.map((one) => hex(encodeCommand(one))),
     results: results.map((one) => hex(encodeResult(one))),
     queries: queries.map((one) => hex(encodeQuery(one))),
-    answers: answers.map((one) => hex(encodeQueryResponse(one))),
+    answers: responses.map((one) => hex(encodeQueryResponse(one))),
     state: [hex(stateBytes())],
   };
 }
@@ -60,7 +60,7 @@ describe('the formats of the lock machine', () => {
     expect(read('commands', decodeCommand)).to.deep.equal(commands);
     expect(read('results', decodeResult)).to.deep.equal(results);
     expect(read('queries', decodeQuery)).to.deep.equal(queries);
-    expect(read('answers', decodeQueryResponse)).to.deep.equal(answers);
+    expect(read('answers', decodeQueryResponse)).to.deep.equal(responses);
     const app = new LockApp();
     await app.install(storedBytes(Buffer.from(golden['state']?.[0] ?? '', 'hex'), 1));
     expect(app.digest()).to.equal(sampleWorld().app.digest());
@@ -71,9 +71,9 @@ describe('the formats of the lock machine', () => {
     const all = commands.map(encodeCommand);
     fc.assert(
       fc.property(fc.constantFrom(...all), fc.nat(), fc.nat(255), fc.nat(2), (bytes, at, byte, how) => {
-        const place = at % bytes.length;
+        const offset = at % bytes.length;
         const damaged =
-          how === 0 ? bytes.slice(0, place) : how === 1 ? Uint8Array.from([...bytes, byte]) : bytes.with(place, byte);
+          how === 0 ? bytes.slice(0, offset) : how === 1 ? Uint8Array.from([...bytes, byte]) : bytes.with(offset, byte);
         try {
           app.validate(damaged, { clusterVersion: 1 });
         } catch (error) {

@@ -56,7 +56,7 @@ describe('the lock machine with two thousand sessions and ten thousand waiters',
   });
 
   it('holds them', () => {
-    expect(world.ask({ type: 'namespace', namespace: 'ns' })).to.include({
+    expect(world.query({ type: 'namespace', namespace: 'ns' })).to.include({
       sessions: SESSIONS + 1,
       waiters: SESSIONS * WAITERS_OF_EACH,
     });
@@ -73,8 +73,8 @@ describe('the lock machine with two thousand sessions and ten thousand waiters',
     expect(stepsOf(() => expectType(world.cancel(last + 1, 2), 'cancelled'))).to.be.below(few);
     expect(stepsOf(() => expectType(world.release(last + 1, 1), 'released'))).to.be.below(few);
     expect(stepsOf(() => world.check('m0', 5))).to.be.below(few);
-    expect(stepsOf(() => world.ask({ type: 'object', namespace: 'ns', name: 'm0', limit: 3 }))).to.be.below(few);
-    expect(stepsOf(() => world.ask({ type: 'objects', namespace: 'ns', after: '', limit: 3 }))).to.be.below(few);
+    expect(stepsOf(() => world.query({ type: 'object', namespace: 'ns', name: 'm0', limit: 3 }))).to.be.below(few);
+    expect(stepsOf(() => world.query({ type: 'objects', namespace: 'ns', after: '', limit: 3 }))).to.be.below(few);
   });
 
   it('ends sessions at a cost proportional to their holds and waiters', () => {

@@ -48,7 +48,7 @@ class Observer {
   }
 }
 
-const holding = (places: readonly ModelStake[]): ModelStake[] => places.filter(({ token }) => token > 0);
+const holding = (stakes: readonly ModelStake[]): ModelStake[] => stakes.filter(({ token }) => token > 0);
 
 /** A faster deep-equal assertion: chai is slow when the values are equal. */
 function expectEqual(actual: unknown, expected: unknown): void {
@@ -59,8 +59,8 @@ function expectEqual(actual: unknown, expected: unknown): void {
 function objectsOf(world: World) {
   return new Map(
     NAMESPACES.flatMap((namespace) =>
-      world.ask({ type: 'objects', namespace, after: '', limit: 100 }).objects.map((object) => {
-        const { holders, waiting } = world.look(object.name, namespace);
+      world.query({ type: 'objects', namespace, after: '', limit: 100 }).objects.map((object) => {
+        const { holders, waiting } = world.describe(object.name, namespace);
         return [`${namespace}/${object.name}`, { ...object, namespace, holders, waiting }] as const;
       }),
     ),
@@ -71,27 +71,27 @@ type Objects = ReturnType<typeof objectsOf>;
 
 function expectSameState(world: World, objects: Objects, naive: Naive): void {
   for (const namespace of NAMESPACES) {
-    const { type: _, ...found } = world.ask({ type: 'namespace', namespace });
+    const { type: _, ...found } = world.query({ type: 'namespace', namespace });
     expectEqual(found, {
       quotas: naive.quotasOf(namespace),
       isOwn: naive.quotas.has(namespace),
       ...naive.counts(namespace),
     });
-    const things = naive.things.filter((thing) => thing.namespace === namespace);
+    const modelObjects = naive.objects.filter((object) => object.namespace === namespace);
     expectEqual(
       [...objects.values()].filter((object) => object.namespace === namespace).map(({ name }) => name),
-      things.map(({ name }) => name).toSorted(),
+      modelObjects.map(({ name }) => name).toSorted(),
     );
-    for (const { name, places } of things) {
+    for (const { name, stakes } of modelObjects) {
       const { holders = [], waiting = [] } = objects.get(`${namespace}/${name}`) ?? {};
       const seen = (each: ModelStake) => ({ session: each.session, requests: each.requests, token: each.token });
       expectEqual(
         waiting.map(({ session, requests, token }) => ({ session, requests, token })),
-        places.filter(({ token }) => token === 0).map(seen),
+        stakes.filter(({ token }) => token === 0).map(seen),
       );
       expectEqual(
         holders.map(({ session, requests, token }) => ({ session, requests, token })),
-        holding(places)
+        holding(stakes)
           .toSorted((a, b) => a.token - b.token)
           .map(seen),
       );
@@ -133,15 +133,15 @@ function grantsOf(objects: Objects): Map<string, number> {
 }
 
 export async function play(drafted: readonly DraftedStep[]): Promise<void> {
-  const told: string[] = [];
+  const trace: string[] = [];
   try {
-    await playAndTell(drafted, told);
+    await playWithTrace(drafted, trace);
   } catch (error) {
-    throw new Error(`${String(error)}\n${told.join('\n')}`, { cause: error });
+    throw new Error(`${String(error)}\n${trace.join('\n')}`, { cause: error });
   }
 }
 
-async function playAndTell(drafted: readonly DraftedStep[], told: string[]): Promise<void> {
+async function playWithTrace(drafted: readonly DraftedStep[], trace: string[]): Promise<void> {
   const naive = new Naive();
   const observer = new Observer();
   const newest = new Map<string, number>();
@@ -161,7 +161,7 @@ async function playAndTell(drafted: readonly DraftedStep[], told: string[]): Pro
     const command = draft(naive, world.term);
     const index = world.index + 1;
     const expected = naive.apply(command, index, world.term);
-    told.push(`${index} ${JSON.stringify(command)} -> ${JSON.stringify(expected)}`);
+    trace.push(`${index} ${JSON.stringify(command)} -> ${JSON.stringify(expected)}`);
     expectEqual(world.run(command), expected);
     observer.see(world.takeEvents());
     const objects = objectsOf(world);
@@ -181,14 +181,14 @@ function run(world: World, command: Command): void {
 }
 
 function expectSeen({ holds, sessions, leaders }: Observer, naive: Naive): void {
-  const all = naive.things.flatMap(({ places }) => holding(places));
+  const all = naive.objects.flatMap(({ stakes }) => holding(stakes));
   const expected = all.flatMap(({ session, requests, token }) =>
     requests.map((request) => [`${session} ${request}`, token] as const),
   );
   expectEqual(holds, new Map(expected));
   expectEqual(sessions, new Set(naive.sessions.keys()));
-  const elections = naive.things.flatMap(({ namespace, name, places }) =>
-    holding(places).flatMap(({ session, token, want }) =>
+  const elections = naive.objects.flatMap(({ namespace, name, stakes }) =>
+    holding(stakes).flatMap(({ session, token, want }) =>
       want.kind === 'election' ? [[`${namespace}/${name}`, `${session} ${token} ${want.value}`] as const] : [],
     ),
   );

@@ -31,7 +31,7 @@ describe('a mutex', () => {
     expect(w.check('m', w.index)).to.equal(true);
     w.cancel(3, 1);
     w.release(2, 1);
-    expect(w.look('m').object).to.equal(undefined);
+    expect(w.describe('m').object).to.equal(undefined);
   });
 
   it('gives a retried request the same result, even after it has ended', () => {
@@ -153,7 +153,7 @@ describe('a read-write lock', () => {
     expect(w.line('rw')).to.deep.equal({ holders: [3], waiting: [4, 5] });
     w.release(3, 1);
     expect(w.line('rw')).to.deep.equal({ holders: [4, 5], waiting: [] });
-    expect(w.look('rw').holders.map(({ token }) => token)).to.deep.equal([w.index, w.index]);
+    expect(w.describe('rw').holders.map(({ token }) => token)).to.deep.equal([w.index, w.index]);
   });
 
   it('lets readers in when the writer before them gives up', () => {
@@ -188,7 +188,7 @@ describe('an election', () => {
     const text = (bytes: Uint8Array | undefined): string => new TextDecoder().decode(bytes);
     const { token } = expectType(w.acquire(1, 1, 'e', campaign('one')), 'granted');
     w.acquire(2, 1, 'e', campaign('two'));
-    expect(text(w.look('e').holders[0]?.value)).to.equal('one');
+    expect(text(w.describe('e').holders[0]?.value)).to.equal('one');
     const proclaim = (n: number, as: number) =>
       w.run({
         type: 'proclaim',
@@ -234,7 +234,7 @@ describe('a barrier', () => {
     w.leave(2, 2, 'b');
     w.expire([3]);
     expect(w.leave(4, 2, 'b').type).to.equal('ended');
-    expect(w.look('b').object).to.equal(undefined);
+    expect(w.describe('b').object).to.equal(undefined);
   });
 });
 
@@ -264,9 +264,9 @@ describe('namespaces', () => {
     expect(w.acquire(2, 5, 'e', campaign('ab'))).to.deep.equal(exceeded('valueBytes', 1));
     set({ ownerBytes: 2 });
     expect(w.open(3, { owner: 'abc' })).to.deep.equal(exceeded('ownerBytes', 2));
-    expect(w.ask({ type: 'namespace', namespace: 'ns' })).to.include({ isOwn: true, sessions: 2 });
+    expect(w.query({ type: 'namespace', namespace: 'ns' })).to.include({ isOwn: true, sessions: 2 });
     expect(w.run({ type: 'setQuotas', namespace: 'ns', quotas: undefined })).to.deep.equal({ type: 'quotasSet' });
-    expect(w.ask({ type: 'namespace', namespace: 'ns' })).to.deep.include({ isOwn: false, quotas: DEFAULT_QUOTAS });
+    expect(w.query({ type: 'namespace', namespace: 'ns' })).to.deep.include({ isOwn: false, quotas: DEFAULT_QUOTAS });
     for (const n of [1, 2, 8]) w.close(n);
     expect(w.app.digest()).to.equal(new LockApp().digest());
   });
@@ -288,22 +288,25 @@ describe('queries', () => {
   it('list names and sessions in pages, and report the state of requests', () => {
     const w = world(3);
     for (const name of ['b', 'a', 'c', 'a\0']) w.acquire(1, w.index, name, mutex);
-    const page = (after: string, limit: number) => w.ask({ type: 'objects', namespace: 'ns', after, limit });
+    const page = (after: string, limit: number) => w.query({ type: 'objects', namespace: 'ns', after, limit });
     expect(page('', 2).objects.map(({ name }) => name)).to.deep.equal(['a', 'a\0']);
     expect(page('', 2).more).to.equal(true);
     expect(page('a', 9).objects.map(({ name }) => name)).to.deep.equal(['a\0', 'b', 'c']);
     expect(page('a', 3).more).to.equal(false);
-    const sessions = w.ask({ type: 'sessions', namespace: 'ns', after: sessionId(1), limit: 1 });
+    const sessions = w.query({ type: 'sessions', namespace: 'ns', after: sessionId(1), limit: 1 });
     expect(sessions.sessions.map(({ owner }) => owner)).to.deep.equal(['owner 2']);
     expect(sessions.more).to.equal(true);
     const state = (n: number, request: number) =>
-      w.ask({ type: 'request', session: sessionId(n), request: requestId(request) }).state;
+      w.query({ type: 'request', session: sessionId(n), request: requestId(request) }).state;
     expect(state(1, 3).type).to.equal('granted');
     expect(state(1, 99).type).to.equal('unknown');
     expect(state(9, 1).type).to.equal('sessionGone');
     w.acquire(2, 1, 'a', mutex);
     expect(state(2, 1)).to.deep.equal({ type: 'queued', position: 1 });
-    expect(w.ask({ type: 'session', session: sessionId(2) }).session).to.deep.include({ epoch: w.index, requests: 1 });
-    expect(w.ask({ type: 'object', namespace: 'ns', name: 'a', limit: 1 }).holders).to.have.lengthOf(1);
+    expect(w.query({ type: 'session', session: sessionId(2) }).session).to.deep.include({
+      epoch: w.index,
+      requests: 1,
+    });
+    expect(w.query({ type: 'object', namespace: 'ns', name: 'a', limit: 1 }).holders).to.have.lengthOf(1);
   });
 });

@@ -17,7 +17,7 @@ const SESSIONS_OF_CLIENT = 500;
 const MEMORY = 'process_resident_memory_bytes';
 const CPU = 'process_cpu_user_seconds_total';
 const SYSTEM = 'process_cpu_system_seconds_total';
-const SIGNS = 'lol_lock_keep_alives_total';
+const KEEP_ALIVES = 'lol_lock_keep_alives_total';
 const STATE = ['lol_lock_sessions', 'lol_lock_objects', 'lol_lock_holds', 'lol_lock_waiters'] as const;
 
 const mib = (bytes: number): string => `${Math.round(bytes / 2 ** 20)} MiB`;
@@ -65,8 +65,8 @@ describe('cost of the lock service, in three processes', function () {
           const waiting = client.acquire(`lock ${(n + 1 + 7 * i) % SESSIONS}`, { session });
           waiting.catch((error: unknown) => areEnding || failures.push(error));
         }
-        const asked = WAITS * (n + 1);
-        if (asked % AT_ONCE === 0) await until(() => waitsFor(asked), `${asked} wait`, 120_000);
+        const requested = WAITS * (n + 1);
+        if (requested % AT_ONCE === 0) await until(() => waitsFor(requested), `${requested} wait`, 120_000);
       }
       await until(isFull, 'all wait', 300_000);
       const filledIn = performance.now() - began;
@@ -82,15 +82,16 @@ describe('cost of the lock service, in three processes', function () {
           60_000,
         );
         const leader = (await cluster.led()) ?? 0;
-        const from = await cluster.metrics(CPU, SYSTEM, SIGNS);
+        const from = await cluster.metrics(CPU, SYSTEM, KEEP_ALIVES);
         const start = performance.now();
         const { term, lastIndex } = await cluster.status(leader);
-        let signs = 0;
+        let keepAlives = 0;
         await until(
           async () => {
-            signs = ((await cluster.metrics(SIGNS))[leader]?.[SIGNS] ?? 0) - (from[leader]?.[SIGNS] ?? 0);
+            keepAlives =
+              ((await cluster.metrics(KEEP_ALIVES))[leader]?.[KEEP_ALIVES] ?? 0) - (from[leader]?.[KEEP_ALIVES] ?? 0);
             await new Promise((resolve) => setTimeout(resolve, 200));
-            return signs >= SESSIONS && performance.now() - start >= QUIET_MS;
+            return keepAlives >= SESSIONS && performance.now() - start >= QUIET_MS;
           },
           'all send keep-alives',
           300_000,
@@ -105,7 +106,7 @@ describe('cost of the lock service, in three processes', function () {
         const busy = to.map(
           (node, n) => 1_000 * (node[CPU] + node[SYSTEM] - (from[n]?.[CPU] ?? 0) - (from[n]?.[SYSTEM] ?? 0)),
         );
-        quiet = { took, signs, busy };
+        quiet = { took, signs: keepAlives, busy };
       }
 
       // Waiters keep their positions at the next leader, and no session is lost.
@@ -120,10 +121,7 @@ describe('cost of the lock service, in three processes', function () {
       );
       const movedIn = performance.now() - moved;
       const { lastIndex: lastAfter } = await cluster.status((await cluster.led()) ?? 0);
-      expect(
-        lastAfter - lastBefore,
-        'only new leaders append entries, retries do not',
-      ).to.be.below(10);
+      expect(lastAfter - lastBefore, 'only new leaders append entries, retries do not').to.be.below(10);
       for (const node of await cluster.metrics(...STATE, 'lol_lock_sessions_expired_total'))
         expect(node).to.include({ ...all, lol_lock_sessions_expired_total: 0 });
       expect(failures).to.deep.equal([]);

@@ -22,13 +22,13 @@ describe('the local cluster of the lock service', function () {
   it('runs three nodes, says what to try, serves a lock, and ends', async () => {
     const child = spawn(process.execPath, [LOCAL, '--lock', '--data', folder], { stdio: ['ignore', 'pipe', 'pipe'] });
     const exited = new Promise<number | null>((resolve) => child.once('close', resolve));
-    let said = '';
+    let output = '';
     for (const stream of [child.stdout, child.stderr])
-      stream.setEncoding('utf8').on('data', (text: string) => (said += text));
+      stream.setEncoding('utf8').on('data', (text: string) => (output += text));
     try {
-      while (!said.includes('Ctrl-C ends all') && child.exitCode === null) await pause(20);
-      const [, endpoints] = /export LOCK_ENDPOINTS=(\S+)/.exec(said) ?? [];
-      expect(endpoints?.split(','), said).to.have.length(3);
+      while (!output.includes('Ctrl-C ends all') && child.exitCode === null) await pause(20);
+      const [, endpoints] = /export LOCK_ENDPOINTS=(\S+)/.exec(output) ?? [];
+      expect(endpoints?.split(','), output).to.have.length(3);
       const script = 'echo "$LOL_LOCK_NAME"; exit 0';
       const { stdout } = await promisify(execFile)(
         process.execPath,
@@ -39,8 +39,8 @@ describe('the local cluster of the lock service', function () {
       );
       expect(stdout).to.equal('job\n');
       child.kill('SIGTERM');
-      expect(await exited, said).to.equal(0);
-      expect(said).to.include(`the data stays in ${folder}`);
+      expect(await exited, output).to.equal(0);
+      expect(output).to.include(`the data stays in ${folder}`);
     } finally {
       child.kill('SIGKILL');
       await exited;

@@ -74,7 +74,7 @@ describe('an idle session at a change of leaders', () => {
     'a repeated OpenSession': (cluster, leader) => cluster.open(leader, 1, TTL),
     'a new Acquire': (cluster, leader) => cluster.done(cluster.acquire(leader, 1, 2, 'b')),
     'a repeated Acquire': (cluster, leader) => cluster.done(cluster.acquire(leader, 1, 1, 'a')),
-    Release: (cluster, leader) => cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 }),
+    Release: (cluster, leader) => cluster.request(leader, 'Release', { session: sessionOf(1), request: 1 }),
   };
   for (const [name, request] of Object.entries(requests))
     it(`has its full time from ${name}`, async () => {

@@ -50,7 +50,7 @@ describe('cost of the lock service', () => {
     const before = heap();
     const ends: Promise<unknown>[] = [];
     const wanted = WAITERS / objects;
-    const asked = performance.now();
+    const requestedAt = performance.now();
     for (let from = 0; from < WAITERS; from += 1_000) {
       for (let i = from; i < from + 1_000; i++) {
         const round = Math.floor(i / objects) + 1;
@@ -59,7 +59,7 @@ describe('cost of the lock service', () => {
       }
       await clock.until(() => leader.service.status().waitingRequests === from + 1_000, 'they wait');
     }
-    const waitsIn = performance.now() - asked;
+    const waitsIn = performance.now() - requestedAt;
     const after = heap();
     const { waiters, waitingRequests } = leader.service.status();
     expect({ waiters, waitingRequests }).to.deep.equal({ waiters: WAITERS, waitingRequests: WAITERS });
@@ -67,7 +67,7 @@ describe('cost of the lock service', () => {
     expect(clock.pendingTimers).to.be.below(20);
 
     const freed = performance.now();
-    await cluster.ask(leader, 'CloseSession', { session: sessionOf(0) });
+    await cluster.request(leader, 'CloseSession', { session: sessionOf(0) });
     const oneIn = performance.now() - freed;
     expect(leader.service.status().waitingRequests).to.equal(WAITERS - 1 - wanted);
     // Without keep-alives, all sessions expire and the waiters are notified.
@@ -77,9 +77,9 @@ describe('cost of the lock service', () => {
     expect(leader.service.status()).to.include({ sessions: 0, objects: 0, waiters: 0, waitingRequests: 0 });
     expect(results.length).to.equal(WAITERS);
     const endedIn = performance.now() - ended;
-    const signs = Math.round((4 * SESSIONS) / (keptIn / 1_000));
+    const keepAliveRate = Math.round((4 * SESSIONS) / (keptIn / 1_000));
     console.log(
-      `      ${signs} keep-alives a second; ${WAITERS} wait after ${Math.round(waitsIn)} ms, with ` +
+      `      ${keepAliveRate} keep-alives a second; ${WAITERS} wait after ${Math.round(waitsIn)} ms, with ` +
         `${Math.round((after - before) / WAITERS)} bytes each, state and test included; ` +
         `one session's end: ${oneIn.toFixed(1)} ms; the end of all: ${Math.round(endedIn)} ms`,
     );

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { type LockHttpOptions, type LockRoute, lockRoutes } from '../../src/index.js';
 import { Cluster, type Node, sid } from './support/cluster.js';
 
-interface Answered {
+interface HttpResult {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly json: any;
@@ -20,7 +20,7 @@ class Web {
     this.#options = options;
   }
 
-  async ask(node: Node, method: LockRoute['method'], url: string, body?: unknown): Promise<Answered> {
+  async request(node: Node, method: LockRoute['method'], url: string, body?: unknown): Promise<HttpResult> {
     const { pathname, searchParams } = new URL(url, 'http://node');
     const segments = pathname.split('/').map(decodeURIComponent);
     const fitting = lockRoutes(node.service, this.#options).filter(({ path, method: of }) => {
@@ -37,7 +37,7 @@ class Web {
     for (const [i, one] of route!.path.split('/').entries())
       if (one.startsWith(':')) parameters[one.slice(1)] = segments[i]!;
     const text = body === undefined ? '' : typeof body === 'string' ? body : JSON.stringify(body);
-    const answer = await this.#cluster.done(
+    const response = await this.#cluster.done(
       route!.handle({
         path: pathname,
         parameters,
@@ -48,7 +48,7 @@ class Web {
       }),
       `${method} ${url}`,
     );
-    return { status: answer.status, headers: answer.headers, json: JSON.parse(answer.body) };
+    return { status: response.status, headers: response.headers, json: JSON.parse(response.body) };
   }
 }
 
@@ -57,17 +57,17 @@ describe('lock service over HTTP', () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const web = new Web(cluster);
-    const opened = await web.ask(leader, 'POST', '/v1/namespaces/jobs/sessions', { ttl: 60_000, owner: 'curl' });
+    const opened = await web.request(leader, 'POST', '/v1/namespaces/jobs/sessions', { ttl: 60_000, owner: 'curl' });
     expect(opened.status).to.equal(201);
     const { session } = opened.json;
     expect(session).to.match(/^[0-9a-f]{32}$/);
-    expect((await web.ask(leader, 'PUT', `/v1/sessions/${session}`)).json).to.deep.equal({ ttl: 60_000 });
+    expect((await web.request(leader, 'PUT', `/v1/sessions/${session}`)).json).to.deep.equal({ ttl: 60_000 });
     const lock = `/v1/sessions/${session}/locks/${encodeURIComponent('a/b ü')}`;
-    const { status, json } = await web.ask(leader, 'POST', lock, { kind: 'mutex', request: 1 });
+    const { status, json } = await web.request(leader, 'POST', lock, { kind: 'mutex', request: 1 });
     expect(status).to.equal(200);
     expect(json.token).to.be.above(0);
     const shown = `/v1/namespaces/jobs/locks/${encodeURIComponent('a/b ü')}`;
-    expect((await web.ask(leader, 'GET', shown)).json).to.deep.equal({
+    expect((await web.request(leader, 'GET', shown)).json).to.deep.equal({
       name: 'a/b ü',
       kind: 'mutex',
       size: 1,
@@ -76,20 +76,20 @@ describe('lock service over HTTP', () => {
       holders: [{ session, owner: 'curl', token: json.token, requests: [1] }],
       waiting: [],
     });
-    const check = await web.ask(leader, 'GET', `${shown}/check?token=${json.token}`);
+    const check = await web.request(leader, 'GET', `${shown}/check?token=${json.token}`);
     expect(check.json).to.deep.equal({ current: true, newest: json.token });
-    const list = await web.ask(leader, 'GET', '/v1/namespaces/jobs/locks?limit=5');
+    const list = await web.request(leader, 'GET', '/v1/namespaces/jobs/locks?limit=5');
     expect(list.json).to.deep.equal({
       locks: [{ name: 'a/b ü', kind: 'mutex', size: 1, holds: 1, waiters: 0 }],
       more: false,
     });
-    expect((await web.ask(leader, 'GET', '/v1/namespaces/jobs/sessions')).json).to.deep.equal({
+    expect((await web.request(leader, 'GET', '/v1/namespaces/jobs/sessions')).json).to.deep.equal({
       sessions: [{ session, owner: 'curl', ttl: 60_000 }],
       more: false,
     });
-    expect((await web.ask(leader, 'DELETE', `${lock}?token=${json.token}`)).json).to.deep.equal({ left: 0 });
-    expect((await web.ask(leader, 'DELETE', `/v1/sessions/${session}`)).json).to.deep.equal({});
-    const gone = await web.ask(leader, 'PUT', `/v1/sessions/${session}`);
+    expect((await web.request(leader, 'DELETE', `${lock}?token=${json.token}`)).json).to.deep.equal({ left: 0 });
+    expect((await web.request(leader, 'DELETE', `/v1/sessions/${session}`)).json).to.deep.equal({});
+    const gone = await web.request(leader, 'PUT', `/v1/sessions/${session}`);
     expect([gone.status, gone.json.code]).to.deep.equal([410, 'SESSION_GONE']);
   });
 
@@ -98,9 +98,9 @@ describe('lock service over HTTP', () => {
     const leader = await cluster.leader();
     const web = new Web(cluster);
     for (const n of [1, 2, 3])
-      await web.ask(leader, 'POST', '/v1/namespaces/default/sessions', { session: sid(n), ttl: 600_000 });
-    const acquire = (n: number, body: unknown): Promise<Answered> =>
-      web.ask(leader, 'POST', `/v1/sessions/${sid(n)}/locks/a`, body);
+      await web.request(leader, 'POST', '/v1/namespaces/default/sessions', { session: sid(n), ttl: 600_000 });
+    const acquire = (n: number, body: unknown): Promise<HttpResult> =>
+      web.request(leader, 'POST', `/v1/sessions/${sid(n)}/locks/a`, body);
     await acquire(1, { request: 1 });
     const busy = await acquire(2, { request: 1 });
     expect([busy.status, busy.json.code]).to.deep.equal([409, 'BUSY']);
@@ -110,10 +110,12 @@ describe('lock service over HTTP', () => {
     expect([queued.status, queued.json]).to.deep.equal([202, { position: 1 }]);
     const waits = acquire(3, { request: 1, wait: 'open' });
     await cluster.clock.until(() => leader.service.status().waitingRequests === 1, 'it waits');
-    const released = await web.ask(leader, 'DELETE', `/v1/sessions/${sid(1)}/locks/a?request=1`);
+    const released = await web.request(leader, 'DELETE', `/v1/sessions/${sid(1)}/locks/a?request=1`);
     expect(released.json).to.deep.equal({ left: 0 });
     const granted = await acquire(2, { request: 3, wait: 'open' });
-    const broken = await web.ask(leader, 'POST', '/v1/namespaces/default/locks/a/break', { token: granted.json.token });
+    const broken = await web.request(leader, 'POST', '/v1/namespaces/default/locks/a/break', {
+      token: granted.json.token,
+    });
     expect(broken.json).to.deep.equal({ holds: 1 });
     expect((await waits).json.token).to.be.above(granted.json.token);
     const ended = await acquire(2, { request: 3 });
@@ -134,9 +136,9 @@ describe('lock service over HTTP', () => {
     const leader = await cluster.leader();
     const web = new Web(cluster);
     for (const n of [1, 2])
-      await web.ask(leader, 'POST', '/v1/namespaces/default/sessions', { session: sid(n), ttl: 600_000 });
-    const post = (n: number, name: string, body: unknown): Promise<Answered> =>
-      web.ask(leader, 'POST', `/v1/sessions/${sid(n)}/locks/${name}`, body);
+      await web.request(leader, 'POST', '/v1/namespaces/default/sessions', { session: sid(n), ttl: 600_000 });
+    const post = (n: number, name: string, body: unknown): Promise<HttpResult> =>
+      web.request(leader, 'POST', `/v1/sessions/${sid(n)}/locks/${name}`, body);
     await post(1, 's', { kind: 'semaphore', permits: 4, weight: 3, request: 1 });
     expect((await post(2, 's', { kind: 'semaphore', permits: 4, weight: 2, request: 1 })).status).to.equal(409);
     const other = await post(2, 's', { kind: 'mutex', request: 2 });
@@ -144,9 +146,12 @@ describe('lock service over HTTP', () => {
     await post(1, 'rw', { kind: 'rwlock', mode: 'read', request: 2 });
     expect((await post(2, 'rw', { kind: 'rwlock', mode: 'read', request: 3 })).status).to.equal(200);
     const { token } = (await post(1, 'e', { kind: 'election', value: 'ü', request: 3 })).json;
-    const shown = (): Promise<Answered> => web.ask(leader, 'GET', '/v1/namespaces/default/locks/e');
+    const shown = (): Promise<HttpResult> => web.request(leader, 'GET', '/v1/namespaces/default/locks/e');
     expect((await shown()).json.holders[0].value).to.equal('ü');
-    const proclaimed = await web.ask(leader, 'PUT', `/v1/sessions/${sid(1)}/locks/e`, { token, valueBase64: '/w==' });
+    const proclaimed = await web.request(leader, 'PUT', `/v1/sessions/${sid(1)}/locks/e`, {
+      token,
+      valueBase64: '/w==',
+    });
     expect(proclaimed.status).to.equal(200);
     expect((await shown()).json.holders[0].valueBase64).to.equal('/w==');
     const entering = post(1, 'b', { kind: 'barrier', parties: 2, request: 4, wait: 'open' });
@@ -155,12 +160,15 @@ describe('lock service over HTTP', () => {
     const leaving = post(1, 'b/leave', { request: 5 });
     await post(2, 'b/leave', { request: 5 });
     expect((await leaving).status).to.equal(200);
-    await web.ask(leader, 'PUT', '/v1/namespaces/default/quotas', { sessions: 2 });
-    const full = await web.ask(leader, 'POST', '/v1/namespaces/default/sessions', { ttl: 1_000 });
+    await web.request(leader, 'PUT', '/v1/namespaces/default/quotas', { sessions: 2 });
+    const full = await web.request(leader, 'POST', '/v1/namespaces/default/sessions', { ttl: 1_000 });
     expect([full.status, full.json.details]).to.deep.equal([429, { quota: 'sessions', limit: 2 }]);
-    expect((await web.ask(leader, 'GET', '/v1/namespaces/default')).json).to.deep.include({ own: true, sessions: 2 });
-    await web.ask(leader, 'DELETE', '/v1/namespaces/default/quotas');
-    expect((await web.ask(leader, 'GET', '/v1/namespaces/default')).json).to.deep.include({ own: false });
+    expect((await web.request(leader, 'GET', '/v1/namespaces/default')).json).to.deep.include({
+      own: true,
+      sessions: 2,
+    });
+    await web.request(leader, 'DELETE', '/v1/namespaces/default/quotas');
+    expect((await web.request(leader, 'GET', '/v1/namespaces/default')).json).to.deep.include({ own: false });
   });
 
   it('redirects to the leader if its address is known', async () => {
@@ -169,10 +177,10 @@ describe('lock service over HTTP', () => {
     const [other] = cluster.others(leader);
     const web = new Web(cluster, { leaderUrl: ({ id }) => `http://${id}.example:80/` });
     const url = `/v1/sessions/${sid(1)}/locks/a%2Fb?token=7`;
-    const sent = await web.ask(other!, 'DELETE', url);
+    const sent = await web.request(other!, 'DELETE', url);
     expect(sent.status).to.equal(307);
     expect(sent.headers.location).to.equal(`http://${leader.id}.example:80${url}`);
-    const lost = await new Web(cluster).ask(other!, 'DELETE', url);
+    const lost = await new Web(cluster).request(other!, 'DELETE', url);
     expect([lost.status, lost.headers['retry-after']]).to.deep.equal([503, '1']);
     expect(lost.json).to.deep.include({ code: 'NOT_LEADER', outcome: 'not_applied', retryable: true });
     expect(lost.json.leader.id).to.equal(leader.id);
@@ -181,18 +189,18 @@ describe('lock service over HTTP', () => {
   it('authorizes the caller for the role that the method requires', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
-    const asked: MethodRole[] = [];
+    const checkedRoles: MethodRole[] = [];
     const web = new Web(cluster, {
       authorize: (role) => {
-        asked.push(role);
+        checkedRoles.push(role);
         if (role !== 'read') throw new RaftError('PERMISSION_DENIED', 'not for you');
       },
     });
-    expect((await web.ask(leader, 'GET', '/v1/namespaces/default')).status).to.equal(200);
-    const denied = await web.ask(leader, 'POST', '/v1/namespaces/default/sessions', { ttl: 1_000 });
+    expect((await web.request(leader, 'GET', '/v1/namespaces/default')).status).to.equal(200);
+    const denied = await web.request(leader, 'POST', '/v1/namespaces/default/sessions', { ttl: 1_000 });
     expect([denied.status, denied.json.code]).to.deep.equal([403, 'PERMISSION_DENIED']);
-    await web.ask(leader, 'POST', '/v1/namespaces/default/locks/a/break', { token: 1 });
-    expect(asked).to.deep.equal(['read', 'write', 'admin']);
+    await web.request(leader, 'POST', '/v1/namespaces/default/locks/a/break', { token: 1 });
+    expect(checkedRoles).to.deep.equal(['read', 'write', 'admin']);
     expect(leader.service.status().sessions).to.equal(0);
   });
 
@@ -200,7 +208,7 @@ describe('lock service over HTTP', () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();
     const web = new Web(cluster);
-    await web.ask(leader, 'POST', '/v1/namespaces/default/sessions', { session: sid(1), ttl: 600_000 });
+    await web.request(leader, 'POST', '/v1/namespaces/default/sessions', { session: sid(1), ttl: 600_000 });
     const before = leader.group.consensusState.log.lastIndex;
     const sessions = '/v1/namespaces/default/sessions';
     const lock = `/v1/sessions/${sid(1)}/locks/a`;
@@ -243,10 +251,10 @@ describe('lock service over HTTP', () => {
       ['PUT', '/v1/namespaces/default/quotas', { sessions: 2_000_000 }],
     ];
     for (const [method, url, body] of wrong) {
-      const answer = await web.ask(leader, method, url, body);
+      const response = await web.request(leader, method, url, body);
       const what = `${method} ${url} ${JSON.stringify(body)}`;
-      expect(answer.status, what).to.equal(400);
-      expect(answer.json, what).to.include({ code: 'INVALID_ARGUMENT', outcome: 'not_applied', retryable: false });
+      expect(response.status, what).to.equal(400);
+      expect(response.json, what).to.include({ code: 'INVALID_ARGUMENT', outcome: 'not_applied', retryable: false });
     }
     expect(leader.group.consensusState.log.lastIndex).to.equal(before);
   });

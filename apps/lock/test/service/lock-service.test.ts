@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Cluster, contextOf, type Node, sessionOf, sid } from './support/cluster.js';
 
-const said = (error: unknown): string | undefined => lockErrorCode(error);
+const codeOf = (error: unknown): string | undefined => lockErrorCode(error);
 const details = (error: unknown): proto.ErrorDetails => lockErrorDetails(error as AppError)!;
 
 describe('LockService', () => {
@@ -15,9 +15,9 @@ describe('LockService', () => {
     expect((await cluster.open(leader, 1)).ttl).to.equal(10_000);
     expect(leader.app.session(sid(1))).to.include({ namespace: 'default', owner: 'owner 1' });
     const reused = cluster.call(leader, 'OpenSession', { session: sessionOf(1), owner: 'another', ttl: 10_000 });
-    expect(said(await cluster.fails(reused))).to.equal('REUSED');
-    await cluster.ask(leader, 'CloseSession', { session: sessionOf(1) });
-    await cluster.ask(leader, 'CloseSession', { session: sessionOf(1) });
+    expect(codeOf(await cluster.fails(reused))).to.equal('REUSED');
+    await cluster.request(leader, 'CloseSession', { session: sessionOf(1) });
+    await cluster.request(leader, 'CloseSession', { session: sessionOf(1) });
     expect(leader.app.session(sid(1))).to.equal(undefined);
     expect(await cluster.keep(leader, 1)).to.deep.equal([0]);
   });
@@ -32,7 +32,7 @@ describe('LockService', () => {
     expect(await cluster.done(cluster.acquire(leader, 1, 1, 'a'))).to.include({ token });
     expect(await cluster.done(cluster.acquire(leader, 2, 1, 'a'))).to.include({ busy: true });
     const check = { name: 'a', token: token! };
-    expect(await cluster.ask(leader, 'Check', check)).to.include({ current: true, newest: token });
+    expect(await cluster.request(leader, 'Check', check)).to.include({ current: true, newest: token });
 
     const other = await cluster.fails(cluster.acquire(leader, 2, 2, 'a', { want: { barrier: { parties: 2 } } }));
     expect(other).to.include({ code: 'APP_ERROR', appCode: 'KIND_MISMATCH', outcome: 'not_applied', retryable: false });
@@ -41,25 +41,25 @@ describe('LockService', () => {
     const size = await cluster.fails(
       cluster.acquire(leader, 2, 4, 's', { want: { semaphore: { permits: 4, weight: 1 } } }),
     );
-    expect([said(size), details(size).size]).to.deep.equal(['SIZE_MISMATCH', 3]);
+    expect([codeOf(size), details(size).size]).to.deep.equal(['SIZE_MISMATCH', 3]);
     await cluster.done(cluster.acquire(leader, 1, 5, 'rw', { want: { rwlock: { mode: proto.Mode.READ } } }));
     const upgrade = cluster.acquire(leader, 1, 6, 'rw', { want: { rwlock: { mode: proto.Mode.WRITE } } });
-    expect(said(await cluster.fails(upgrade))).to.equal('UPGRADE_REFUSED');
-    expect(said(await cluster.fails(cluster.acquire(leader, 1, 1, 'b')))).to.equal('REUSED');
-    expect(said(await cluster.fails(cluster.acquire(leader, 9, 1, 'a')))).to.equal('SESSION_GONE');
+    expect(codeOf(await cluster.fails(upgrade))).to.equal('UPGRADE_REFUSED');
+    expect(codeOf(await cluster.fails(cluster.acquire(leader, 1, 1, 'b')))).to.equal('REUSED');
+    expect(codeOf(await cluster.fails(cluster.acquire(leader, 9, 1, 'a')))).to.equal('SESSION_GONE');
 
-    expect(await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 })).to.include({ left: 0 });
-    expect(await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 })).to.include({ left: 0 });
-    expect(await cluster.ask(leader, 'Check', check)).to.include({ current: false, newest: 0 });
+    expect(await cluster.request(leader, 'Release', { session: sessionOf(1), request: 1 })).to.include({ left: 0 });
+    expect(await cluster.request(leader, 'Release', { session: sessionOf(1), request: 1 })).to.include({ left: 0 });
+    expect(await cluster.request(leader, 'Check', check)).to.include({ current: false, newest: 0 });
     const over = await cluster.fails(cluster.acquire(leader, 1, 1, 'a'));
     expect(over).to.include({ appCode: 'ENDED', outcome: 'unknown' });
     expect(details(over)).to.include({ ending: 'released', token });
     const notHeld = cluster.call(leader, 'Release', { session: sessionOf(1), name: 'a', token: token! });
-    expect(said(await cluster.fails(notHeld))).to.equal('NOT_HELD');
+    expect(codeOf(await cluster.fails(notHeld))).to.equal('NOT_HELD');
     const next = await cluster.done(cluster.acquire(leader, 2, 7, 'a'));
     expect(next.token).to.be.above(token!);
     const byToken = { session: sessionOf(2), name: 'a', token: next.token! };
-    expect(await cluster.ask(leader, 'Release', byToken)).to.include({ left: 0 });
+    expect(await cluster.request(leader, 'Release', byToken)).to.include({ left: 0 });
   });
 
   it('rejects invalid requests before writing', async () => {
@@ -109,15 +109,15 @@ describe('LockService', () => {
     // A retry gets the same response.
     const again = cluster.acquire(leader, 2, 1, 'a', { waitFor: 5_000 });
     expect(await cluster.done(again)).to.include({ busy: true });
-    await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 });
+    await cluster.request(leader, 'Release', { session: sessionOf(1), request: 1 });
     const { token } = await cluster.done(open);
     expect(token).to.be.above(0);
-    await cluster.ask(leader, 'CloseSession', { session: sessionOf(3) });
-    const described = await cluster.ask(leader, 'Describe', { name: 'a' });
+    await cluster.request(leader, 'CloseSession', { session: sessionOf(3) });
+    const described = await cluster.request(leader, 'Describe', { name: 'a' });
     expect(described.holders.map(({ owner }) => owner)).to.deep.equal(['owner 4']);
     // The request was granted while no call was waiting, so a retry gets the grant.
-    const asked = await cluster.done(cluster.acquire(leader, 4, 1, 'a', { waitOpen: true }));
-    expect(asked.token).to.be.above(token!);
+    const response = await cluster.done(cluster.acquire(leader, 4, 1, 'a', { waitOpen: true }));
+    expect(response.token).to.be.above(token!);
     expect(leader.service.tally.waits.count).to.equal(1);
   });
 
@@ -129,9 +129,9 @@ describe('LockService', () => {
     const second = cluster.acquire(leader, 2, 1, 'a', { waitOpen: true });
     const third = cluster.acquire(leader, 3, 1, 'a', { waitOpen: true });
     await cluster.clock.until(() => leader.service.status().waitingRequests === 2, 'both wait');
-    await cluster.ask(leader, 'CloseSession', { session: sessionOf(2) });
-    expect(said(await cluster.fails(second))).to.equal('SESSION_GONE');
-    await cluster.ask(leader, 'Release', { session: sessionOf(3), request: 1 });
+    await cluster.request(leader, 'CloseSession', { session: sessionOf(2) });
+    expect(codeOf(await cluster.fails(second))).to.equal('SESSION_GONE');
+    await cluster.request(leader, 'Release', { session: sessionOf(3), request: 1 });
     const error = await cluster.fails(third);
     expect(error).to.include({ appCode: 'ENDED', outcome: 'not_applied' });
     expect(details(error).ending).to.equal('cancelled');
@@ -159,7 +159,7 @@ describe('LockService', () => {
     expect(leader.service.status()).to.include({ waiters: 3, waitingRequests: 2 });
     await cluster.clock.advance(5_100);
     expect(leader.service.status()).to.include({ waiters: 1, waitingRequests: 0 });
-    await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 });
+    await cluster.request(leader, 'Release', { session: sessionOf(1), request: 1 });
     const { token } = await cluster.done(cluster.acquire(leader, 3, 1, 'a', { waitOpen: true }));
     expect(token).to.be.above(0);
   });
@@ -188,7 +188,7 @@ describe('LockService', () => {
     expect(error).to.include({ code: 'OVERLOADED', outcome: 'not_applied', retryable: true });
     expect(leader.group.consensusState.log.lastIndex).to.equal(before);
     expect(await cluster.done(cluster.acquire(leader, 2, 5, 'b'))).to.have.property('token');
-    await cluster.ask(leader, 'Release', { session: sessionOf(2), request: 3 });
+    await cluster.request(leader, 'Release', { session: sessionOf(2), request: 3 });
     void cluster.acquire(leader, 2, 6, 'a', { waitOpen: true });
     await cluster.clock.until(() => leader.service.status().waitingRequests === 3, 'there is capacity again');
   });
@@ -205,9 +205,9 @@ describe('LockService', () => {
       expect(await cluster.done(cluster.acquire(node, 1, 1, 'a'))).to.include({ token });
       for (const n of [2, 3])
         expect((await cluster.done(cluster.acquire(node, n, 1, 'a', { queue: true }))).position).to.equal(n - 1);
-      expect(said(await cluster.fails(cluster.acquire(node, 2, 1, 'b')))).to.equal('REUSED');
+      expect(codeOf(await cluster.fails(cluster.acquire(node, 2, 1, 'b')))).to.equal('REUSED');
       const reading = { want: { rwlock: { mode: proto.Mode.READ } } };
-      expect(said(await cluster.fails(cluster.acquire(node, 2, 1, 'a', reading)))).to.equal('REUSED');
+      expect(codeOf(await cluster.fails(cluster.acquire(node, 2, 1, 'a', reading)))).to.equal('REUSED');
     };
     await repeat(first);
     expect(end(first)).to.equal(before);
@@ -221,7 +221,7 @@ describe('LockService', () => {
     await cluster.done(handed);
     expect(end(second)).to.equal(begun);
     // A retry also reports later changes to the request.
-    await cluster.ask(second, 'Release', { session: sessionOf(1), request: 1 });
+    await cluster.request(second, 'Release', { session: sessionOf(1), request: 1 });
     expect((await cluster.done(cluster.acquire(second, 2, 1, 'a'))).token).to.be.above(token!);
     expect(details(await cluster.fails(cluster.acquire(second, 1, 1, 'a'))).ending).to.equal('released');
   });
@@ -234,7 +234,7 @@ describe('LockService', () => {
     cluster.isolate(first);
     const repeated = cluster.acquire(first, 1, 1, 'a');
     const second = await cluster.leader(first);
-    await cluster.ask(second, 'Break', { name: 'a', token: token! });
+    await cluster.request(second, 'Break', { name: 'a', token: token! });
     expect((await cluster.fails(repeated, 'the repetition', 60_000)).code).to.be.oneOf([
       'NOT_LEADER',
       'DEADLINE_EXCEEDED',
@@ -259,10 +259,10 @@ describe('LockService', () => {
     const third = cluster.acquire(second, 3, 1, 'a', { waitOpen: true });
     const next = cluster.acquire(second, 2, 1, 'a', { waitFor: 60_000 });
     await cluster.clock.until(() => second.service.status().waitingRequests === 2, 'both wait again');
-    await cluster.ask(second, 'Release', { session: sessionOf(1), request: 1 });
+    await cluster.request(second, 'Release', { session: sessionOf(1), request: 1 });
     const granted = await cluster.done(next);
     expect(granted.token).to.be.above(token!);
-    await cluster.ask(second, 'Release', { session: sessionOf(2), request: 1 });
+    await cluster.request(second, 'Release', { session: sessionOf(2), request: 1 });
     expect((await cluster.done(third)).token).to.be.above(granted.token!);
   });
 
@@ -280,10 +280,10 @@ describe('LockService', () => {
     expect(tokens[0].token).to.equal(tokens[1].token);
     const leaving = cluster.call(leader, 'Leave', { session: sessionOf(1), request: 2, name: 'b' });
     await cluster.clock.until(() => leader.service.status().waitingRequests === 1, 'one waits to leave');
-    await cluster.ask(leader, 'Leave', { session: sessionOf(2), request: 2, name: 'b' });
+    await cluster.request(leader, 'Leave', { session: sessionOf(2), request: 2, name: 'b' });
     await cluster.done(leaving);
     const again = cluster.call(leader, 'Leave', { session: sessionOf(1), request: 3, name: 'b' });
-    expect(said(await cluster.fails(again))).to.equal('NOT_HELD');
+    expect(codeOf(await cluster.fails(again))).to.equal('NOT_HELD');
   });
 
   it('supports elections with values, and administrative calls', async () => {
@@ -293,21 +293,21 @@ describe('LockService', () => {
     const want = (value: string) => ({ election: { value: Buffer.from(value) } });
     const { token } = await cluster.done(cluster.acquire(leader, 1, 1, 'e', { want: want('one') }));
     const next = cluster.acquire(leader, 2, 1, 'e', { want: want('two'), waitOpen: true });
-    await cluster.ask(leader, 'Proclaim', {
+    await cluster.request(leader, 'Proclaim', {
       session: sessionOf(1),
       name: 'e',
       token: token!,
       value: Buffer.from('more'),
     });
-    const described = await cluster.ask(leader, 'Describe', { name: 'e' });
+    const described = await cluster.request(leader, 'Describe', { name: 'e' });
     expect(Buffer.from(described.holders[0]!.value!).toString()).to.equal('more');
     expect(described.object).to.include({ holds: 1, waiters: 1, kind: proto.Kind.ELECTION });
     const wrong = cluster.call(leader, 'Break', { name: 'e', token: token! + 1 });
-    expect(said(await cluster.fails(wrong))).to.equal('NOT_HELD');
-    expect(await cluster.ask(leader, 'Break', { name: 'e', token: token! })).to.include({ holds: 1 });
+    expect(codeOf(await cluster.fails(wrong))).to.equal('NOT_HELD');
+    expect(await cluster.request(leader, 'Break', { name: 'e', token: token! })).to.include({ holds: 1 });
     expect((await cluster.done(next)).token).to.be.above(token!);
     const broken = await cluster.fails(cluster.call(leader, 'Release', { session: sessionOf(1), request: 1 }));
-    expect([said(broken), details(broken).ending]).to.deep.equal(['ENDED', 'broken']);
+    expect([codeOf(broken), details(broken).ending]).to.deep.equal(['ENDED', 'broken']);
   });
 
   it('serves lists, and enforces quotas', async () => {
@@ -316,20 +316,24 @@ describe('LockService', () => {
     const follower = cluster.others(leader)[0]!;
     for (const n of [1, 2, 3]) await cluster.open(leader, n, 600_000);
     for (const name of ['a', 'b', 'c']) await cluster.done(cluster.acquire(leader, 1, name.charCodeAt(0), name));
-    const page = await cluster.ask(follower, 'ListObjects', { limit: 2 });
+    const page = await cluster.request(follower, 'ListObjects', { limit: 2 });
     expect([page.objects.map(({ name }) => name), page.more]).to.deep.equal([['a', 'b'], true]);
-    const rest = await cluster.ask(follower, 'ListObjects', { after: 'b' });
+    const rest = await cluster.request(follower, 'ListObjects', { after: 'b' });
     expect([rest.objects.map(({ name }) => name), rest.more]).to.deep.equal([['c'], false]);
-    const sessions = await cluster.ask(follower, 'ListSessions', { after: sessionOf(1), limit: 1 });
+    const sessions = await cluster.request(follower, 'ListSessions', { after: sessionOf(1), limit: 1 });
     expect(sessions.sessions.map(({ owner }) => owner)).to.deep.equal(['owner 2']);
     expect(sessions.more).to.equal(true);
-    const before = await cluster.ask(follower, 'Namespace', {});
+    const before = await cluster.request(follower, 'Namespace', {});
     expect(before).to.include({ own: false, sessions: 3, objects: 3 });
-    await cluster.ask(leader, 'SetQuotas', { quotas: { ...before.quotas, sessions: 3 } });
-    expect(await cluster.ask(follower, 'Namespace', {})).to.include({ own: true });
+    await cluster.request(leader, 'SetQuotas', { quotas: { ...before.quotas, sessions: 3 } });
+    expect(await cluster.request(follower, 'Namespace', {})).to.include({ own: true });
     const error = await cluster.fails(cluster.call(leader, 'OpenSession', { session: sessionOf(4), ttl: 1_000 }));
-    expect([said(error), details(error).quota, details(error).limit]).to.deep.equal(['QUOTA_EXCEEDED', 'sessions', 3]);
-    await cluster.ask(leader, 'SetQuotas', {});
+    expect([codeOf(error), details(error).quota, details(error).limit]).to.deep.equal([
+      'QUOTA_EXCEEDED',
+      'sessions',
+      3,
+    ]);
+    await cluster.request(leader, 'SetQuotas', {});
     await cluster.open(leader, 4);
   });
 });

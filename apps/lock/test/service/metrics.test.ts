@@ -18,7 +18,7 @@ describe('metrics of the lock service', () => {
     await cluster.clock.until(() => leader.service.status().waitingRequests === 1, 'it waits');
     expect(await registry.metrics()).to.match(/^lol_lock_waiters 1$/m);
     await cluster.clock.advance(40);
-    await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 });
+    await cluster.request(leader, 'Release', { session: sessionOf(1), request: 1 });
     await cluster.done(next);
     await cluster.keep(leader, 1, 2);
     const text = await registry.metrics();

@@ -230,11 +230,11 @@ async function callAsThirdParty(nodes: readonly Running[], addresses: readonly s
   const at = addresses[IDS.findIndex((id) => id === leader.host.id)]!.replace('grpc://', '');
   const definition = loadSync(LOCK_PROTO.file, { includeDirs: [folder], longs: Number });
   const stub = new (loadPackageDefinition(definition) as any).lol.lock.v1.Lock(at, credentials.createInsecure());
-  const answer = await new Promise<any>((resolve, reject) =>
+  const reply = await new Promise<any>((resolve, reject) =>
     stub.Describe({ name: 'a' }, (error: Error | null, response: unknown) =>
       error === null ? resolve(response) : reject(error),
     ),
   );
   stub.close();
-  expect(answer.holders.map(({ owner }: { owner: string }) => owner)).to.deep.equal(['owner 2']);
+  expect(reply.holders.map(({ owner }: { owner: string }) => owner)).to.deep.equal(['owner 2']);
 }

@@ -34,7 +34,7 @@ describe('a restored lock service', () => {
       expect(queued.position).to.equal(1);
       source = await backupOf(old, leader);
       // After the backup, the holder releases the lock and the next waiter gets a newer token.
-      await old.ask(leader, 'Release', { session: sessionOf(1), request: 1 });
+      await old.request(leader, 'Release', { session: sessionOf(1), request: 1 });
       const { token: second } = await old.done(old.acquire(leader, 2, 1, 'a'));
       newest = second ?? 0;
       expect(newest).to.be.above(first ?? Infinity);
@@ -53,7 +53,7 @@ describe('a restored lock service', () => {
     await restored.open(leader, 3);
     const { token } = await restored.done(restored.acquire(leader, 3, 1, 'a'));
     expect(token).to.be.above(newest).and.above(RESTORE_GAP);
-    expect(await restored.ask(leader, 'Check', { name: 'a', token: newest })).to.include({
+    expect(await restored.request(leader, 'Check', { name: 'a', token: newest })).to.include({
       current: false,
       newest: token,
     });

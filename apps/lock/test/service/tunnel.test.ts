@@ -41,7 +41,7 @@ describe('a lock client that reaches only a tunnel to a follower', () => {
     const held = await cluster.done(one.acquire('report'));
     await cluster.clock.advance(1_000);
     expect(cluster.others(leader)[0]?.service.status().watches).to.equal(2);
-    await cluster.ask(leader, 'Break', { name: 'report', token: held.token });
+    await cluster.request(leader, 'Break', { name: 'report', token: held.token });
     await cluster.clock.until(() => held.signal.aborted, 'the holder is notified', { within: 1_000 });
     await cluster.done(Promise.all([one.close(), other.close()]));
   });

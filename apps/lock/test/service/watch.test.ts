@@ -77,7 +77,7 @@ describe('Watch', () => {
     await reader.next();
     void cluster.acquire(leader, 2, 1, 'a', { waitOpen: true });
     await cluster.clock.until(() => leader.service.status().waitingRequests === 1, 'the second one waits');
-    await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 1 });
+    await cluster.request(leader, 'Release', { session: sessionOf(1), request: 1 });
     const released = await reader.next();
     expect(released.released).to.include({ name: 'a', token, cause: proto.Released.Cause.RELEASED });
     const granted = await reader.next();
@@ -86,7 +86,7 @@ describe('Watch', () => {
     expect(granted.granted?.requests).to.deep.equal([1]);
     // Events of other objects are not sent.
     await cluster.done(cluster.acquire(leader, 1, 2, 'b'));
-    await cluster.ask(leader, 'CloseSession', { session: sessionOf(2) });
+    await cluster.request(leader, 'CloseSession', { session: sessionOf(2) });
     expect((await reader.next()).released).to.include({ cause: proto.Released.Cause.SESSION_ENDED });
     await reader.return();
   });
@@ -102,7 +102,7 @@ describe('Watch', () => {
     expect((await reader.next()).granted).to.include({ token });
     const { elected } = await reader.next();
     expect(Buffer.from(elected!.leader!.value!).toString()).to.equal('here');
-    await cluster.ask(leader, 'CloseSession', { session: sessionOf(1) });
+    await cluster.request(leader, 'CloseSession', { session: sessionOf(1) });
     expect((await reader.next()).released).to.include({ token });
     expect((await reader.next()).elected?.leader ?? undefined).to.equal(undefined);
     await reader.return();
@@ -133,12 +133,12 @@ describe('Watch', () => {
     expect(hold(await reader.next())).to.deep.equal([]);
     for (let n = 1; n <= 20; n++) {
       await cluster.done(cluster.acquire(leader, 1, n, 'a'));
-      if (n < 20) await cluster.ask(leader, 'Release', { session: sessionOf(1), request: n });
+      if (n < 20) await cluster.request(leader, 'Release', { session: sessionOf(1), request: n });
     }
     const caughtUp = await reader.next();
     expect(hold(caughtUp)).to.deep.equal(['owner 1']);
     expect(leader.service.tally.skippedStates).to.equal(1);
-    await cluster.ask(leader, 'Release', { session: sessionOf(1), request: 20 });
+    await cluster.request(leader, 'Release', { session: sessionOf(1), request: 20 });
     const next = await reader.next();
     expect(next.released?.requests).to.deep.equal([20]);
     expect(next.index).to.be.above(caughtUp.index);

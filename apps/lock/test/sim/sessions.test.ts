@@ -20,7 +20,7 @@ async function run(
     return await withSeededIds(new SimRandom(seed), async () => {
       const world = new LockWorld(seed, change);
       const seen = await world.run();
-      return { seen, hash: world.cluster.kernel.trace.hash, log: world.log.told };
+      return { seen, hash: world.cluster.kernel.trace.hash, log: world.log.outcomes };
     });
   } catch (error) {
     throw new Error(`seed ${seed} (FIRST=${seed} LOL_LOCK_SEEDS=1 runs it alone): ${String(error)}`, { cause: error });
@@ -31,7 +31,7 @@ describe('the lock service in the simulator', function () {
   this.timeout(3_600_000);
 
   const all = new Map<string, number>();
-  const told = (): string => [...all].map(([what, count]) => `${count} ${what}`).join(', ');
+  const summary = (): string => [...all].map(([what, count]) => `${count} ${what}`).join(', ');
 
   for (let from = FIRST; from < FIRST + SEEDS; from += BLOCK) {
     const to = Math.min(from + BLOCK, FIRST + SEEDS) - 1;
@@ -46,7 +46,7 @@ describe('the lock service in the simulator', function () {
   it('has covered the expected situations', function () {
     // Skip if too few seeds were run, or if the earlier tests failed.
     if (SEEDS < DEFAULT_SEEDS || all.size === 0) this.skip();
-    if (SEEDS > DEFAULT_SEEDS) console.log(`    ${SEEDS} seeds: ${told()}`);
+    if (SEEDS > DEFAULT_SEEDS) console.log(`    ${SEEDS} seeds: ${summary()}`);
     for (const [what, least] of [
       ['grants', 5],
       ['promises', 20],
@@ -54,11 +54,12 @@ describe('the lock service in the simulator', function () {
       ['terms', 2],
       ['operations', 10],
     ] as const)
-      expect(all.get(what), told()).to.be.above(least * SEEDS);
-    for (const what of ['expired', 'spared', 'installs', 'checkpoints']) expect(all.get(what), told()).to.be.above(0);
+      expect(all.get(what), summary()).to.be.above(least * SEEDS);
+    for (const what of ['expired', 'spared', 'installs', 'checkpoints'])
+      expect(all.get(what), summary()).to.be.above(0);
     // Histories that the checker cannot decide within seconds: two of the first 5,000 seeds. All other checks still
     // apply to them.
-    expect(all.get('undecided'), told()).to.be.at.most(SEEDS / 1_000);
+    expect(all.get('undecided'), summary()).to.be.at.most(SEEDS / 1_000);
   });
 
   it('is deterministic for a seed', async () => {

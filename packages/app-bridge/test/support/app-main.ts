@@ -7,7 +7,7 @@ if (how === 'exit') process.exit(3);
 if (how === 'wait') setInterval(() => undefined, 1000);
 else {
   const app = await FakeApp.open(process.env['LOL_APP_ADDRESS'] ?? '');
-  app.answersPings = how !== 'hang';
+  app.respondsToPings = how !== 'hang';
   app.send(FrameType.hello, 0, hello({ token: process.env['LOL_APP_TOKEN'] ?? '' }));
   if (how !== 'serve') {
     process.on('SIGTERM', () => undefined);

@@ -78,7 +78,7 @@ export function payloadsOf({ body }: Frame): string[] {
 export class FakeApp {
   readonly socket: net.Socket;
   readonly frames: Frame[] = [];
-  answersPings = true;
+  respondsToPings = true;
   isClosed = false;
   readonly #reader = new FrameReader(64 * 1024 * 1024);
   readonly #waiting = new Set<() => void>();
@@ -87,7 +87,7 @@ export class FakeApp {
     this.socket = socket;
     socket.on('data', (chunk: Buffer) => {
       for (const each of this.#reader.read(chunk)) {
-        if (each.type === FrameType.ping && this.answersPings) this.send(FrameType.done, each.id);
+        if (each.type === FrameType.ping && this.respondsToPings) this.send(FrameType.done, each.id);
         else this.frames.push(each);
       }
       this.#wake();
@@ -100,8 +100,8 @@ export class FakeApp {
   }
 
   static async open(address: string): Promise<FakeApp> {
-    const [kind, place = '', port] = address.split(':');
-    const socket = kind === 'unix' ? net.connect(place) : net.connect(Number(port), place);
+    const [kind, hostOrPath = '', port] = address.split(':');
+    const socket = kind === 'unix' ? net.connect(hostOrPath) : net.connect(Number(port), hostOrPath);
     await once(socket, 'connect');
     return new FakeApp(socket);
   }

@@ -38,7 +38,7 @@ export function commands(first: number, count: number, term = 1, bytes = 40): En
   return EntryBatch.pack(first, term, first, proposals);
 }
 
-const FOUNDING: SnapshotRecord = {
+const BOOTSTRAP_RECORD: SnapshotRecord = {
   ...{ tag: undefined, index: 0, term: 0, time: 0, configurationIndex: 0, size: 0, checksum: 0, version: 1 },
   configuration: {
     voters: [{ id: IDENTITY.node, address: 'ws://127.0.0.1:7001' }],
@@ -47,7 +47,7 @@ const FOUNDING: SnapshotRecord = {
 };
 
 function snapshotAt(index: number, term: number): SnapshotRecord {
-  return { ...FOUNDING, index, term, time: index, tag: new Uint8Array([1, 2, 3]), size: 9, checksum: 7 };
+  return { ...BOOTSTRAP_RECORD, index, term, time: index, tag: new Uint8Array([1, 2, 3]), size: 9, checksum: 7 };
 }
 
 /**
@@ -59,13 +59,13 @@ export async function fill(storage: RaftStorage): Promise<void> {
   const found = (name: string): GroupId => groupId(name);
   const hardState = { term: 1, votedFor: undefined };
   await storage.write([
-    { group: MAIN, hardState, snapshot: FOUNDING, notes: new Uint8Array([5, 6]) },
-    { group: found('long'), hardState, snapshot: FOUNDING },
-    { group: found('empty'), hardState, snapshot: FOUNDING },
-    { group: found('new'), hardState: { term: 4, votedFor: N2 }, snapshot: FOUNDING },
+    { group: MAIN, hardState, snapshot: BOOTSTRAP_RECORD, notes: new Uint8Array([5, 6]) },
+    { group: found('long'), hardState, snapshot: BOOTSTRAP_RECORD },
+    { group: found('empty'), hardState, snapshot: BOOTSTRAP_RECORD },
+    { group: found('new'), hardState: { term: 4, votedFor: N2 }, snapshot: BOOTSTRAP_RECORD },
     {
       group: found('blank'),
-      snapshot: { ...FOUNDING, configuration: { voters: [], outgoing: [], learners: [], clusterVersion: 1 } },
+      snapshot: { ...BOOTSTRAP_RECORD, configuration: { voters: [], outgoing: [], learners: [], clusterVersion: 1 } },
     },
   ]);
   for (let i = 0; i < 3; i++) await storage.write([{ group: MAIN, entries: [commands(i * 10 + 1, 10)] }]);
@@ -78,7 +78,7 @@ export async function fill(storage: RaftStorage): Promise<void> {
   await storage.write([{ group: found('empty'), entries: [commands(1, 5)] }]);
   await storage.write([{ group: found('empty'), snapshot: snapshotAt(5, 1), compactTo: 5 }]);
   storage.noteCommit?.(MAIN, 30);
-  await storage.write([{ group: found('gone'), hardState, snapshot: FOUNDING }]);
+  await storage.write([{ group: found('gone'), hardState, snapshot: BOOTSTRAP_RECORD }]);
   await storage.removeGroup(found('gone'));
 }
 

@@ -11,14 +11,14 @@ describe('a call of an app over HTTP', () => {
   const leaderUrl: AppCallOptions<AppRequest>['leaderUrl'] = ({ id }) => `http://${id}:80/`;
 
   it('is forwarded to the leader, and returns its response', async () => {
-    const asked: string[] = [];
+    const requests: string[] = [];
     const passOn = (url: string): Promise<JsonResponse> => {
-      asked.push(url);
+      requests.push(url);
       return Promise.resolve(json(200, { from: 'n2' }));
     };
-    const answer = await handleAppCall(REQUEST, 'write', { leaderUrl, passOn }, notHere);
-    expect([answer.status, JSON.parse(answer.body)]).to.deep.equal([200, { from: 'n2' }]);
-    expect(asked).to.deep.equal(['http://n2:80/']);
+    const response = await handleAppCall(REQUEST, 'write', { leaderUrl, passOn }, notHere);
+    expect([response.status, JSON.parse(response.body)]).to.deep.equal([200, { from: 'n2' }]);
+    expect(requests).to.deep.equal(['http://n2:80/']);
   });
 
   it('is redirected if it cannot be forwarded, and is retryable if the leader is unreachable', async () => {

@@ -25,8 +25,8 @@ describe('the HTTP server behind proxies and load balancers', () => {
 
   it('keeps idle connections longer than they do, so that no request races with a close', async () => {
     const url = await start({ method: 'GET', handle: () => ({ status: 200, body: '' }) });
-    const answered = await fetch(url);
-    const [, seconds] = /timeout=(\d+)/.exec(answered.headers.get('keep-alive') ?? '') ?? [];
+    const fetched = await fetch(url);
+    const [, seconds] = /timeout=(\d+)/.exec(fetched.headers.get('keep-alive') ?? '') ?? [];
     expect(Number(seconds)).to.be.above(BALANCERS_KEEP);
   });
 
@@ -37,17 +37,17 @@ describe('the HTTP server behind proxies and load balancers', () => {
       handle: ({ body, headers }) => jsonHttpResponse([Buffer.from(body).toString(), headers.authorization]),
     });
     const added = Array.from({ length: 200 }, (_, i) => [`x-hop-${i}`, 'x'] as const);
-    const answer = await new Promise<string>((resolve, reject) => {
+    const reply = await new Promise<string>((resolve, reject) => {
       const headers = { ...Object.fromEntries(added), 'content-length': 4, authorization: 'Bearer x' };
-      const asked = request(url, { method: 'POST', headers }, (response) => {
+      const outgoing = request(url, { method: 'POST', headers }, (response) => {
         let text = '';
         response.on('data', (piece) => (text += String(piece)));
         response.on('end', () => resolve(text));
       });
-      asked.once('error', reject);
-      asked.end('body');
+      outgoing.once('error', reject);
+      outgoing.end('body');
     });
-    expect(JSON.parse(answer)).to.deep.equal(['body', 'Bearer x']);
+    expect(JSON.parse(reply)).to.deep.equal(['body', 'Bearer x']);
   });
 
   it('does not leak finished requests on long-lived connections', async () => {

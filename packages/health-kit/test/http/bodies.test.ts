@@ -48,8 +48,8 @@ describe('large bodies of the HTTP server', () => {
     };
     server = await HttpServer.start({ listen: '0', routes: [route] });
     const put = async (bytes: number, headers: Record<string, string> = {}): Promise<string> => {
-      const answer = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(bytes), headers });
-      return `${answer.status} ${await answer.text()}`;
+      const reply = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(bytes), headers });
+      return `${reply.status} ${await reply.text()}`;
     };
     // The response does not wait for the body, which was not sent.
     expect(await begin(server.url, MIB).status).to.equal(401);
@@ -72,8 +72,8 @@ describe('large bodies of the HTTP server', () => {
       },
       handle: () => ({ status: 200, body: '' }),
     };
-    const look: Route = { method: 'GET', path: '/', handle: () => ({ status: 200, body: 'ok' }) };
-    server = await HttpServer.start({ listen: '0', routes: [route, look] });
+    const getRoute: Route = { method: 'GET', path: '/', handle: () => ({ status: 200, body: 'ok' }) };
+    server = await HttpServer.start({ listen: '0', routes: [route, getRoute] });
     const first = begin(server.url, 100 * MIB);
     await until('the first is admitted', () => admitted === 1);
     expect(await begin(server.url, MIB).status).to.equal(503);
@@ -82,8 +82,8 @@ describe('large bodies of the HTTP server', () => {
     // The first client disconnects, which frees capacity.
     first.sent.destroy();
     await until('there is capacity', async () => {
-      const answer = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(MIB) });
-      return answer.status === 200;
+      const reply = await fetch(server?.url ?? '', { method: 'PUT', body: new Uint8Array(MIB) });
+      return reply.status === 200;
     });
   });
 });

@@ -24,7 +24,7 @@ describe('connections of HTTP/2', () => {
     server = undefined;
   });
 
-  async function ask(session: ClientHttp2Session): Promise<string> {
+  async function sendRequest(session: ClientHttp2Session): Promise<string> {
     try {
       return await text(session.request({ ':path': '/hello' }));
     } finally {
@@ -35,7 +35,7 @@ describe('connections of HTTP/2', () => {
 
   it('share the port with those of HTTP/1', async () => {
     const url = await start();
-    expect(await ask(connectHttp2(url))).to.equal('hello by HTTP/2');
+    expect(await sendRequest(connectHttp2(url))).to.equal('hello by HTTP/2');
     expect(await (await fetch(`${url}/hello`)).text()).to.equal('hello by HTTP/1');
   });
 
@@ -43,7 +43,7 @@ describe('connections of HTTP/2', () => {
     const authority = new Authority('ours');
     const { cert, key } = authority.issue('node');
     const url = (await start({ cert, key })).replace('127.0.0.1', 'localhost');
-    expect(await ask(connectHttp2(url, { ca: authority.cert }))).to.equal('hello by HTTP/2');
+    expect(await sendRequest(connectHttp2(url, { ca: authority.cert }))).to.equal('hello by HTTP/2');
     const [response] = (await once(
       request(`${url}/hello`, { ca: authority.cert, agent: false }).end(),
       'response',

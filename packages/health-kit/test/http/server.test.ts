@@ -44,13 +44,13 @@ describe('the HTTP server', () => {
   /** Sends raw bytes and returns the raw response. */
   async function raw(url: string, bytes: string): Promise<string> {
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
-    let answer = '';
-    socket.on('data', (piece) => (answer += String(piece)));
+    let reply = '';
+    socket.on('data', (piece) => (reply += String(piece)));
     // Some tests expect the connection to be reset.
     socket.on('error', () => undefined);
     socket.write(bytes);
     await new Promise((resolve) => socket.once('close', resolve));
-    return answer;
+    return reply;
   }
 
   it('serves routes with parameters, query, body and JSON, and HEAD as GET without a body', async () => {
@@ -134,8 +134,12 @@ describe('the HTTP server', () => {
       ],
       { onError: (error) => errors.push(error) },
     );
-    const told = await fetch(`${url}/conflict`);
-    expect([told.status, told.headers.get('retry-after'), await told.text()]).to.deep.equal([409, '1', 'taken\n']);
+    const conflict = await fetch(`${url}/conflict`);
+    expect([conflict.status, conflict.headers.get('retry-after'), await conflict.text()]).to.deep.equal([
+      409,
+      '1',
+      'taken\n',
+    ]);
     const failed = await fetch(`${url}/fault`);
     expect([failed.status, await failed.text()]).to.deep.equal([500, 'internal error\n']);
     expect(errors).to.deep.equal([fault]);
@@ -167,14 +171,14 @@ describe('the HTTP server', () => {
   });
 
   it('ends pending requests and stops listening when it closes', async () => {
-    let isAsked = false;
+    let isRequested = false;
     const url = await start([
       {
         ...hello,
         timeout: 60_000,
         handle: ({ signal }) =>
           new Promise((resolve) => {
-            isAsked = true;
+            isRequested = true;
             signal.addEventListener('abort', () => {
               resolve({ status: 503, body: 'closing' });
             });
@@ -182,11 +186,11 @@ describe('the HTTP server', () => {
       },
     ]);
     const silent = connect(Number(new URL(url).port), '127.0.0.1');
-    const asked = fetch(`${url}/hello`);
-    await until('the request arrives', () => isAsked);
+    const pending = fetch(`${url}/hello`);
+    await until('the request arrives', () => isRequested);
     await server?.close();
     silent.destroy();
-    expect((await asked).status).to.equal(503);
+    expect((await pending).status).to.equal(503);
     await fetch(`${url}/hello`).then(
       () => expect.fail('it responded'),
       (error: unknown) => expect(error).to.be.instanceOf(TypeError),
@@ -241,43 +245,43 @@ describe('the HTTP server', () => {
   describe('over TLS', () => {
     const authority = new Authority('ours');
     const own = authority.issue('server');
-    const ask = (
+    const sendRequest = (
       url: string,
       tls: { readonly cert?: string; readonly key?: string } = {},
       ca = authority.cert,
     ): Promise<string> =>
       new Promise((resolve, reject) => {
-        const asked = httpsRequest(`${url}/hello`, { ca, ...tls, agent: false }, (response) => {
+        const pending = httpsRequest(`${url}/hello`, { ca, ...tls, agent: false }, (response) => {
           let body = '';
           response.on('data', (piece) => (body += String(piece)));
           response.on('end', () => resolve(body));
         });
-        asked.once('error', reject);
-        asked.end();
+        pending.once('error', reject);
+        pending.end();
       });
-    const who: Route = {
+    const whoami: Route = {
       ...hello,
       handle: ({ certificate }) => ({ status: 200, body: String(certificate?.subject.CN) }),
     };
 
     it('serves clients that trust it, and renews its certificate', async () => {
-      const url = await start([who], { tls: own });
+      const url = await start([whoami], { tls: own });
       expect(url).to.match(/^https:/);
-      expect(await ask(url)).to.equal('undefined');
+      expect(await sendRequest(url)).to.equal('undefined');
       const other = new Authority('another');
       server?.renewTls(other.issue('server'));
-      expect(await ask(url, {}, other.cert)).to.equal('undefined');
-      await ask(url).then(
+      expect(await sendRequest(url, {}, other.cert)).to.equal('undefined');
+      await sendRequest(url).then(
         () => expect.fail('the old one is gone'),
         () => undefined,
       );
     });
 
     it('requires client certificates from its CA, and identifies the client', async () => {
-      const url = await start([who], { tls: { ...own, ca: authority.cert, requireCertificate: true } });
-      expect(await ask(url, authority.issue('caller'))).to.equal('caller');
+      const url = await start([whoami], { tls: { ...own, ca: authority.cert, requireCertificate: true } });
+      expect(await sendRequest(url, authority.issue('caller'))).to.equal('caller');
       for (const wrong of [{}, new Authority('another').issue('caller')])
-        await ask(url, wrong).then(
+        await sendRequest(url, wrong).then(
           () => expect.fail('it responded'),
           () => undefined,
         );

@@ -30,7 +30,7 @@ class Model {
     this.#keys = keys;
   }
 
-  answer(query: LeaseRequest | LeasesRequest): Result {
+  query(query: LeaseRequest | LeasesRequest): Result {
     const [within = { from: '', to: '' }] = keysOf(query);
     const keysIn = (id: number): string[] =>
       this.#keys.flatMap(({ key, lease }) => (lease === id && holdsKey(within, key) ? [key] : [])).sort();
@@ -48,12 +48,12 @@ class Model {
     }
     const keys = keysIn(query.id).filter((key) => key > keyOfBytes(query.after));
     const lease = infoOf(query.id);
-    const isAsked = query.limit > 0 && lease !== undefined;
+    const isRequested = query.limit > 0 && lease !== undefined;
     return {
       type: 'lease',
       lease,
-      keys: isAsked ? keys.slice(0, query.limit).map((key) => new Uint8Array(Buffer.from(key))) : [],
-      more: isAsked && keys.length > query.limit,
+      keys: isRequested ? keys.slice(0, query.limit).map((key) => new Uint8Array(Buffer.from(key))) : [],
+      more: isRequested && keys.length > query.limit,
     };
   }
 }
@@ -77,7 +77,7 @@ describe('a lease query over all shards', () => {
         fc.uniqueArray(fc.record({ key, lease: id }), { selector: (one) => one.key }),
         fc.uniqueArray(boundary, { maxLength: 3 }),
         query,
-        async (leases, keys, cuts, asked) => {
+        async (leases, keys, cuts, request) => {
           const model = new Model(leases, keys);
           const starts = ['', ...cuts.sort()];
           const shards = {
@@ -86,14 +86,14 @@ describe('a lease query over all shards', () => {
                 yield await Promise.resolve({
                   value: encodeResponse({
                     revision: 1,
-                    result: model.answer(decodeQuery(queryOf({ from, to: starts[i + 1] })) as LeaseRequest),
+                    result: model.query(decodeQuery(queryOf({ from, to: starts[i + 1] })) as LeaseRequest),
                   }),
                 });
             },
           } as unknown as ShardClient;
-          const { value } = (await gather(shards, asked)) ?? { value: new Uint8Array() };
+          const { value } = (await gather(shards, request)) ?? { value: new Uint8Array() };
           const { result } = decodeResponse(value);
-          expect(result).to.deep.equal(model.answer(asked));
+          expect(result).to.deep.equal(model.query(request));
         },
       ),
       { numRuns: 500 },

@@ -17,18 +17,18 @@ import {
   type Result,
 } from '../../src/index.js';
 
-export interface Asked {
+export interface ReceivedCall {
   readonly request: Command | Query;
   readonly level: ReadLevel | undefined;
   readonly timeout: number | undefined;
 }
 
-type Answer = { readonly revision?: number; readonly index?: number; readonly result: Result | Failure };
+type ScriptedResponse = { readonly revision?: number; readonly index?: number; readonly result: Result | Failure };
 
 /** A fake leader that returns scripted responses, and records the requests. */
 export class ScriptedStore implements ClientTransport {
-  readonly asked: Asked[] = [];
-  answer: (asked: Asked) => Answer = () => {
+  readonly calls: ReceivedCall[] = [];
+  respond: (call: ReceivedCall) => ScriptedResponse = () => {
     throw new Error('no scripted response');
   };
 
@@ -53,13 +53,13 @@ export class ScriptedStore implements ClientTransport {
     }
     if (request.type === 'session') return { type: 'session', session: 1, index: 1, ttl: 60_000, window: 4_096 };
     if (request.type !== 'write' && request.type !== 'query') throw new Error(`unsupported request: ${request.type}`);
-    const asked: Asked = {
+    const call: ReceivedCall = {
       request: request.type === 'write' ? decodeCommand(request.payload) : decodeQuery(request.payload),
       level: request.type === 'query' ? request.level : undefined,
       timeout: options.timeout,
     };
-    this.asked.push(asked);
-    const { revision = 7, index = 70, result } = this.answer(asked);
+    this.calls.push(call);
+    const { revision = 7, index = 70, result } = this.respond(call);
     return { type: request.type, index, value: encodeResponse({ revision, result }) };
   }
 }

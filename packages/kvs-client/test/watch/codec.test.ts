@@ -72,9 +72,9 @@ describe('messages of watches', () => {
       previous: { ...kv, value: large.slice(1) },
     });
     expect(parts).to.have.length(2);
-    const answers = new WatchResponseDecoder();
+    const decoder = new WatchResponseDecoder();
     const [first, second] = parts.map((part, i) =>
-      answers.decode(encodeWatchResponse([{ ids: [1], revision: 3, events: [part], more: i === 0 }], undefined)),
+      decoder.decode(encodeWatchResponse([{ ids: [1], revision: 3, events: [part], more: i === 0 }], undefined)),
     );
     expect(first?.updates[0]?.changes).to.deep.equal([]);
     const [change] = second?.updates[0]?.changes ?? [];

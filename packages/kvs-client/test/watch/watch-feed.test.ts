@@ -6,7 +6,7 @@ import { creditOf } from '../../src/watch/protocol.js';
 import { type FeedOptions, WatchFeed } from '../../src/watch/watch-feed.js';
 
 const WINDOW = 256 * 1024;
-const TERMS: FeedOptions = {
+const OPTIONS: FeedOptions = {
   range: { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) },
   previous: false,
   only: undefined,
@@ -24,7 +24,7 @@ class FakeNode {
   readonly #feed: WatchFeed;
   credit: number;
   #revision: number;
-  #told = 0;
+  #sent = 0;
 
   constructor(truth: readonly RevisionChanges[], feed: WatchFeed) {
     this.#truth = truth;
@@ -34,25 +34,25 @@ class FakeNode {
     this.credit = credit;
   }
 
-  tell(most: number): void {
+  send(most: number): void {
     const next = this.#truth.find(({ revision }) => revision >= this.#revision);
     if (next === undefined) {
       this.notice();
       return;
     }
-    if (next.revision > this.#revision) this.#told = 0;
+    if (next.revision > this.#revision) this.#sent = 0;
     this.#revision = next.revision;
     const changes: Change[] = [];
-    while (this.credit > 0 && changes.length < most && this.#told < next.changes.length) {
-      const one = next.changes[this.#told++]!;
+    while (this.credit > 0 && changes.length < most && this.#sent < next.changes.length) {
+      const one = next.changes[this.#sent++]!;
       this.credit -= creditOf(one);
       changes.push(one);
     }
     if (changes.length === 0) return;
-    const more = this.#told < next.changes.length;
+    const more = this.#sent < next.changes.length;
     if (!more) {
       this.#revision++;
-      this.#told = 0;
+      this.#sent = 0;
     }
     this.#feed.receive({ ids: [1], revision: next.revision, changes, more, end: undefined });
   }
@@ -85,7 +85,7 @@ describe('the feed of a watch', function () {
           changes: each.map((bytes, key) => change(2 + 2 * i, key, bytes)),
         }));
         let node: FakeNode | undefined;
-        const feed = new WatchFeed(TERMS, 2, (credit) => {
+        const feed = new WatchFeed(OPTIONS, 2, (credit) => {
           if (node !== undefined) node.credit += credit;
         });
         node = new FakeNode(truth, feed);
@@ -105,7 +105,7 @@ describe('the feed of a watch', function () {
         for (const one of steps) {
           if ('tell' in one) {
             if (node.credit <= 0) waited++;
-            node.tell(one.tell);
+            node.send(one.tell);
           } else if (one.does === 'notice') node.notice();
           else if (one.does === 'break') {
             // One revision may be larger than the window.
@@ -118,7 +118,7 @@ describe('the feed of a watch', function () {
         }
         for (let i = 0; read.length < truth.length; i++) {
           expect(i, 'it goes on').to.be.below(10_000);
-          node.tell(3);
+          node.send(3);
           reading ??= readOne();
           await Promise.resolve();
           await Promise.resolve();
@@ -135,7 +135,7 @@ describe('the feed of a watch', function () {
   });
 
   it('rejects a repeated or incomplete revision', () => {
-    const feed = new WatchFeed(TERMS, 5, () => undefined);
+    const feed = new WatchFeed(OPTIONS, 5, () => undefined);
     feed.begin();
     const tell =
       (revision: number, more = false) =>
@@ -151,7 +151,7 @@ describe('the feed of a watch', function () {
   });
 
   it('reports progress if the reader wants it', async () => {
-    const feed = new WatchFeed(TERMS, 5, () => undefined);
+    const feed = new WatchFeed(OPTIONS, 5, () => undefined);
     feed.wantsProgress = true;
     feed.begin();
     const next = feed.next();

@@ -38,7 +38,7 @@ interface Waiting {
 }
 
 /** Overrides a call: respond, fail, or stay silent with a pending promise. Undefined selects the default behaviour. */
-export type Script = (asked: ReceivedCall, signal: AbortSignal | undefined) => object | Promise<object> | undefined;
+export type Script = (received: ReceivedCall, signal: AbortSignal | undefined) => object | Promise<object> | undefined;
 
 const ENDED = new AppError('ENDED', 'it is over', { details: encodeMessage(proto.ErrorDetails, { ending: 'broken' }) });
 
@@ -49,7 +49,7 @@ export class ScriptedService implements ClientTransport {
   readonly asked: ReceivedCall[] = [];
   script: Script = () => undefined;
   /** Whether the response to this call is lost. */
-  loses: (asked: ReceivedCall) => boolean = () => false;
+  loses: (received: ReceivedCall) => boolean = () => false;
   leader = 'a';
   /** Nodes that never respond, and nodes that are unreachable. */
   readonly silent = new Set<string>();
@@ -129,15 +129,17 @@ export class ScriptedService implements ClientTransport {
   }
 
   async #call(address: string, request: ServiceRequest, options: CallOptions = {}): Promise<ServiceResponse> {
-    const asked =
+    const received =
       request.type === 'invoke' ? this.#note(address, request.method as LockMethod, request.payload) : undefined;
     if (this.silent.has(address)) return SILENCE;
     if (request.type === 'status') return { type: 'status', status: this.#status(address) };
-    if (asked === undefined) throw new Error(`no ${request.type} here`);
+    if (received === undefined) throw new Error(`no ${request.type} here`);
     if (address !== this.leader) throw new NotLeaderError({ id: this.leader, address: this.leader });
-    const answer = await Promise.resolve(this.script(asked, options.signal) ?? this.#play(asked, options.signal));
-    if (this.loses(asked)) throw new UnavailableError('the response is lost', 'unknown');
-    return { type: 'invoke', value: encodeMessage(messages[`${asked.method}Response`] as AnyMessage, answer) };
+    const response = await Promise.resolve(
+      this.script(received, options.signal) ?? this.#play(received, options.signal),
+    );
+    if (this.loses(received)) throw new UnavailableError('the response is lost', 'unknown');
+    return { type: 'invoke', value: encodeMessage(messages[`${received.method}Response`] as AnyMessage, response) };
   }
 
   #status(address: string): NodeStatus {
@@ -149,9 +151,9 @@ export class ScriptedService implements ClientTransport {
 
   #note(at: string, method: LockMethod, payload: Uint8Array): ReceivedCall {
     const request = decodeMessage('a request', messages[`${method}Request`] as AnyMessage, payload);
-    const asked = { at, method, request, time: this.#now() };
-    this.asked.push(asked);
-    return asked;
+    const received = { at, method, request, time: this.#now() };
+    this.asked.push(received);
+    return received;
   }
 
   #play({ method, request }: ReceivedCall, signal: AbortSignal | undefined): object | Promise<object> {
@@ -254,8 +256,8 @@ export class ScriptedService implements ClientTransport {
     closed: Promise<void>,
   ): AsyncGenerator<StreamItem> {
     if (request.type !== 'invokeStream' || request.service !== LOCK_SERVICE) throw new Error('no such stream');
-    const asked = this.#note(address, 'Watch', request.payload);
-    const { session, name } = asked.request as { session: Uint8Array | null; name: string | null };
+    const received = this.#note(address, 'Watch', request.payload);
+    const { session, name } = received.request as { session: Uint8Array | null; name: string | null };
     const of = session === null ? (name ?? '') : sessionHex(session);
     const items: object[] = [];
     let failure: Error | undefined;
@@ -276,7 +278,7 @@ export class ScriptedService implements ClientTransport {
     signal?.addEventListener('abort', onAbort);
     this.#watchers.add(watcher);
     try {
-      const scripted = await this.script(asked, signal);
+      const scripted = await this.script(received, signal);
       const state = session === null ? {} : this.sessions.has(of) ? { session: { session, owner: '', ttl: 1 } } : {};
       watcher.push(scripted ?? { index: this.#index, state });
       for (;;) {

@@ -22,7 +22,7 @@ interface Member {
   readonly id: string;
   readonly address: string;
   readonly storage: RestartableStorage;
-  readonly place: MemorySnapshotBucket;
+  readonly bucket: MemorySnapshotBucket;
 }
 
 interface Node {
@@ -182,7 +182,7 @@ export class Nodes {
       app: this.#observed(label, instance),
       transport: this.network.transport(member.address),
       storage: member.storage,
-      snapshots: new MemorySnapshots({ place: member.place }),
+      snapshots: new MemorySnapshots({ place: member.bucket }),
       clock: this.clock,
       compaction: { trailingEntries: 0 },
       consensus: { commitNoticeDelay: 0, appendDelay: 0, checkInterval: Infinity },

@@ -119,7 +119,9 @@ describe('a cluster that is restored from a file', function () {
     writeFileSync(wrong, '');
     const alone = { members: 'n1=ws://127.0.0.1:7001', listen: '127.0.0.1:0' };
     for (const [name, overrides] of Object.entries({ alone, three: {} })) {
-      expect(await clusterOf(PLACING, name, { ...overrides, restore: wrong })).to.include(`${wrong} is not a readable backup`);
+      expect(await clusterOf(PLACING, name, { ...overrides, restore: wrong })).to.include(
+        `${wrong} is not a readable backup`,
+      );
       expect(await clusterOf(PLACING, name, { ...overrides, clusterToken: 'other' })).to.match(/^[0-9a-f]{32}$/);
     }
   });
@@ -172,8 +174,8 @@ describe('a cluster that is restored from a file', function () {
   });
 
   it('begins at the configured index, which cannot precede the snapshot', async () => {
-    const told = await write(await start('told', { restore: file, restoreIndex: '5000' }));
-    expect(told.index).to.be.above(5000).and.below(5010);
+    const explicit = await write(await start('told', { restore: file, restoreIndex: '5000' }));
+    expect(explicit.index).to.be.above(5000).and.below(5010);
     const exact = await write(await start('exact', { restore: file, restoreIndex: taken }));
     expect(exact.index)
       .to.be.above(taken)

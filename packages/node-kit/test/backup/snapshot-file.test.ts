@@ -219,8 +219,8 @@ describe('a snapshot file', () => {
     execFileSync('mkfifo', [file]);
     const read = readFileAsync(file);
     await save(good);
-    const whole = Buffer.concat(good.map(({ bytes }) => bytes));
-    expect((await read).equals(whole)).to.equal(true);
+    const complete = Buffer.concat(good.map(({ bytes }) => bytes));
+    expect((await read).equals(complete)).to.equal(true);
     expect(statSync(file).isFIFO()).to.equal(true);
     // Corruption is reported, although the bytes have already been sent.
     const again = readFileAsync(file);

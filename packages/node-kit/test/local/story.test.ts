@@ -55,7 +55,7 @@ describe('the event reporter of a local cluster', () => {
     last.set(id, status);
     if (status !== undefined) reporter.onStatus({ ...cluster.node(id), process: undefined, status }, before);
   };
-  const said = (): string[] => lines.splice(0).map((line) => line.replace(/[\d.]+ m?s after/, '# ms after'));
+  const takeLines = (): string[] => lines.splice(0).map((line) => line.replace(/[\d.]+ m?s after/, '# ms after'));
 
   beforeEach(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'lol-story-'));
@@ -73,11 +73,11 @@ describe('the event reporter of a local cluster', () => {
 
   it('reports the leader of a follower once the follower knows it', () => {
     setStatus('n2', statusOf('n2', 'follower', 1));
-    expect(said()).to.deep.equal(['n2 is a follower, in term 1']);
+    expect(takeLines()).to.deep.equal(['n2 is a follower, in term 1']);
     setStatus('n2', statusOf('n2', 'follower', 2));
-    expect(said()).to.deep.equal([]);
+    expect(takeLines()).to.deep.equal([]);
     setStatus('n2', statusOf('n2', 'follower', 2, 'n1'));
-    expect(said()).to.deep.equal(['n2 is a follower of n1, in term 2']);
+    expect(takeLines()).to.deep.equal(['n2 is a follower of n1, in term 2']);
   });
 
   it('reports that a follower has a new leader, but not that it has none', () => {
@@ -85,18 +85,18 @@ describe('the event reporter of a local cluster', () => {
     setStatus('n2', statusOf('n2', 'follower', 1));
     setStatus('n2', statusOf('n2', 'follower', 2, 'n3'));
     setStatus('n2', statusOf('n2', 'follower', 2, 'n3'));
-    expect(said()).to.deep.equal(['n2 is a follower of n1, in term 1', 'n2 is a follower of n3, in term 2']);
+    expect(takeLines()).to.deep.equal(['n2 is a follower of n1, in term 1', 'n2 is a follower of n3, in term 2']);
   });
 
   it('reports the time without a leader if the exit was seen before the election', () => {
     setStatus('n1', statusOf('n1', 'leader', 1, 'n1'));
-    expect(said()[0]).to.equal('n1 leads, in term 1');
+    expect(takeLines()[0]).to.equal('n1 leads, in term 1');
     reporter.onExit(cluster.node('n1'), 17, { code: null, signal: 'SIGKILL' });
-    expect(said()[0]).to.include('n1 (process 17) is gone: SIGKILL');
+    expect(takeLines()[0]).to.include('n1 (process 17) is gone: SIGKILL');
     setStatus('n2', statusOf('n2', 'preCandidate', 1));
     setStatus('n2', statusOf('n2', 'candidate', 2));
     setStatus('n2', statusOf('n2', 'leader', 2, 'n2'));
-    expect(said()).to.deep.equal([
+    expect(takeLines()).to.deep.equal([
       'n2 is a candidate, in term 1',
       'n2 is a candidate, in term 2',
       'n2 leads, in term 2, # ms after n1 was gone',
@@ -107,9 +107,9 @@ describe('the event reporter of a local cluster', () => {
   it('reports no gap if the exit is seen after the election', () => {
     setStatus('n1', statusOf('n1', 'leader', 1, 'n1'));
     setStatus('n2', statusOf('n2', 'leader', 2, 'n2'));
-    said();
+    takeLines();
     reporter.onExit(cluster.node('n1'), 17, { code: null, signal: 'SIGKILL' });
     setStatus('n2', statusOf('n2', 'leader', 3, 'n2'));
-    expect(said().at(-1)).to.equal('n2 leads, in term 3');
+    expect(takeLines().at(-1)).to.equal('n2 leads, in term 3');
   });
 });

@@ -15,6 +15,6 @@ export const PLAIN: NodeApp<{ readonly colour: string }> = {
   variables: 'PLAIN',
   what: 'an app of these tests',
   settings: [{ key: 'colour', flag: '--colour <name>', description: 'of this app alone' }],
-  check: (given) => ({ colour: text(given, 'colour') ?? 'blue' }),
+  check: (raw) => ({ colour: text(raw, 'colour') ?? 'blue' }),
   compose: () => ({ group: () => ({ app: echo }), barrier: (group, options) => group.read(new Uint8Array(), options) }),
 };

@@ -46,19 +46,19 @@ export async function* firstDrop(state: AsyncIterable<Uint8Array>): AsyncGenerat
 export class PotApp implements RaftApp {
   #drops: readonly Uint8Array[] = [];
 
-  #answer(): Uint8Array {
+  #response(): Uint8Array {
     return Uint8Array.of(this.#drops.length);
   }
 
   apply(commands: readonly AppliedCommand[]): Uint8Array[] {
     return commands.map(({ payload }) => {
       this.#drops = [...this.#drops, payload.slice()];
-      return this.#answer();
+      return this.#response();
     });
   }
 
   query(): Uint8Array {
-    return this.#answer();
+    return this.#response();
   }
 
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {

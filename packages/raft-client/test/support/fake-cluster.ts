@@ -148,7 +148,7 @@ export class FakeNode {
     };
   }
 
-  async answer(request: ServiceRequest, options: CallOptions): Promise<ServiceResponse> {
+  async respond(request: ServiceRequest, options: CallOptions): Promise<ServiceResponse> {
     if (request.type === 'status') this.statusRequests++;
     else this.requests.push(request);
     while (this.paused) await this.cluster.changed();
@@ -224,7 +224,7 @@ export class FakeConnection implements ClientConnection {
       const fail = () => reject(new UnavailableError('the connection broke', outcome));
       this.#open.add(fail);
       this.#node
-        .answer(request, options)
+        .respond(request, options)
         .finally(() => this.#open.delete(fail))
         .then(resolve, reject);
     });
@@ -370,9 +370,9 @@ export class FakeCluster implements ClientTransport {
       window: isWrite ? request.window : 0,
       payload: isWrite ? request.payload : sessionPayload(request.operation),
     };
-    const verdict = this.sessions.judge(entry);
-    if (verdict.type === 'apply') this.applied.push(text(entry.payload));
-    const applied = this.sessions.settle(entry, verdict, payload(`${address} answers ${text(entry.payload)}`));
+    const decision = this.sessions.judge(entry);
+    if (decision.type === 'apply') this.applied.push(text(entry.payload));
+    const applied = this.sessions.settle(entry, decision, payload(`${address} answers ${text(entry.payload)}`));
     if (applied instanceof RaftError) throw applied;
     if (applied === undefined) throw new Error('the entry has no result');
     if (request.type === 'session') {

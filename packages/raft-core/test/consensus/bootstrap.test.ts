@@ -25,7 +25,7 @@ function lose(net: Net, ...ids: string[]): void {
   for (const id of ids) net.restart(id);
 }
 
-function tell(net: Net, to: string, from: string, message: ConsensusMessage, generation = 0): void {
+function inject(net: Net, to: string, from: string, message: ConsensusMessage, generation = 0): void {
   const store = storeOf(from, generation);
   net.step(to, { type: 'message', now: net.now, from: nodeId(from), store, message });
 }
@@ -216,7 +216,7 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
   it('never bootstraps once it has followed a leader of the older cluster, even without an entry of it', () => {
     const net = new Net(['a']);
     net.step('a', { type: 'listening', now: 0, until: 1_000 });
-    tell(net, 'a', 'b', { type: 'heartbeat', term: 2, commit: 0, round: 1, seat: 'none' });
+    inject(net, 'a', 'b', { type: 'heartbeat', term: 2, commit: 0, round: 1, seat: 'none' });
     net.advance(LONG);
     expect(net.leaders()).to.have.length(0);
   });
@@ -225,21 +225,21 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
     const net = new Net(['a']);
     net.step('a', { type: 'listening', now: 0, until: 1_000 });
     const entries = EntryBatch.pack(1, 1, 0, [command('x')]);
-    tell(net, 'a', 'b', { type: 'append', term: 2, prevIndex: 0, prevTerm: 0, commit: 0, entries, seat: 'none' });
+    inject(net, 'a', 'b', { type: 'append', term: 2, prevIndex: 0, prevTerm: 0, commit: 0, entries, seat: 'none' });
     net.advance(LONG);
     expect([net.node('a').log, net.leaders().length]).to.deep.equal(['x', 0]);
   });
 
   it('stops a copy from before the growth, although that does not know the node that refuses it', () => {
     const net = cluster('a');
-    tell(net, 'a', 'b', { type: 'storeRefused', term: 3, outdated: true });
+    inject(net, 'a', 'b', { type: 'storeRefused', term: 3, outdated: true });
     net.settle();
     expect(net.node('a').of('stop')[0]?.error).to.include({ isOldCopy: true });
   });
 
   it('does not stop the older cluster because of an unknown node', () => {
     const net = grown();
-    tell(net, 'b', 'x', { type: 'storeRefused', term: 50 });
+    inject(net, 'b', 'x', { type: 'storeRefused', term: 50 });
     net.settle();
     expect(codesOf(net, 'b')).to.deep.equal([]);
   });
@@ -307,7 +307,7 @@ describe('a second cluster that has changed its members (rules 21 and 22)', () =
   it('is not suspected if a new member has yet to commit the renewal of this node', () => {
     const net = cluster('a', 'b', 'c');
     const request = { type: 'preVoteRequest', term: 2, lastIndex: 9, lastTerm: 1 } as const;
-    tell(net, 'b', 'x', { ...request, seat: 'offered', standing: 'taken', bindsOtherStore: true });
+    inject(net, 'b', 'x', { ...request, seat: 'offered', standing: 'taken', bindsOtherStore: true });
     net.settle();
     expect(codesOf(net, 'b')).to.deep.equal([]);
   });
@@ -316,7 +316,7 @@ describe('a second cluster that has changed its members (rules 21 and 22)', () =
     const net = cluster('a', 'b', 'c');
     change(net, { type: 'remove', id: nodeId('c') });
     const request = { type: 'preVoteRequest', term: 2, lastIndex: 1, lastTerm: 1 } as const;
-    tell(net, 'b', 'c', { ...request, seat: 'none', standing: 'taken', bindsOtherStore: true });
+    inject(net, 'b', 'c', { ...request, seat: 'none', standing: 'taken', bindsOtherStore: true });
     net.settle();
     expect(codesOf(net, 'b')).to.deep.equal([]);
   });
@@ -439,7 +439,7 @@ describe('the automatic bootstrap (rule 21)', () => {
   it('votes for an empty candidate that proposes no stores, as those of older builds', () => {
     const net = new Net(['a', 'b', 'c']);
     const empty = { lastIndex: 0, lastTerm: 0, seat: 'none', standing: 'none' } as const;
-    tell(net, 'b', 'a', { type: 'voteRequest', term: 1, transfer: false, ...empty });
+    inject(net, 'b', 'a', { type: 'voteRequest', term: 1, transfer: false, ...empty });
     net.sync('b');
     expect(net.node('b').hardState).to.deep.equal({ term: 1, votedFor: 'a' });
   });
@@ -581,7 +581,7 @@ describe('the automatic bootstrap (rule 21)', () => {
     });
     const { term } = net.node('a').state;
     const mine = { term, accepted: false, prevIndex: 3, hintIndex: 50, hintTerm: 1, committed: true } as const;
-    tell(net, 'a', 'd', { type: 'appendReply', ...mine });
+    inject(net, 'a', 'd', { type: 'appendReply', ...mine });
     expect(net.node('a').of('stop')).to.have.length(0);
     expect(net.node('a').of('peerFault').at(-1)?.why).to.include('separately bootstrapped');
   });
@@ -605,7 +605,7 @@ describe('a store with a seat', () => {
         standing: 'none',
       },
     ];
-    for (const message of strangers) tell(net, 'b', 'c', message, 9);
+    for (const message of strangers) inject(net, 'b', 'c', message, 9);
     net.settle();
     expect(net.node('b').state).to.include({ term, leader });
     expect(net.node('b').log).to.equal(log);
@@ -613,10 +613,10 @@ describe('a store with a seat', () => {
 
   it('is not stopped by the refusal of another cluster that has a node of the same name', () => {
     const net = cluster('a', 'b', 'c');
-    tell(net, 'b', 'c', { type: 'storeRefused', term: 50 }, 9);
-    tell(net, 'b', 'c', { type: 'memberRemoved', term: 50 }, 9);
+    inject(net, 'b', 'c', { type: 'storeRefused', term: 50 }, 9);
+    inject(net, 'b', 'c', { type: 'memberRemoved', term: 50 }, 9);
     expect(net.node('b').of('stop')).to.have.length(0);
-    tell(net, 'b', 'c', { type: 'storeRefused', term: 50 });
+    inject(net, 'b', 'c', { type: 'storeRefused', term: 50 });
     expect(net.node('b').of('stop')).to.have.length(1);
   });
 
@@ -625,7 +625,7 @@ describe('a store with a seat', () => {
     net.crash('a');
     net.now += 10_000;
     const { commitIndex, term } = net.node('b').state;
-    tell(net, 'b', 'c', { type: 'preVoteRequest', term: term + 9, lastIndex: commitIndex - 1, lastTerm: term + 5 });
+    inject(net, 'b', 'c', { type: 'preVoteRequest', term: term + 9, lastIndex: commitIndex - 1, lastTerm: term + 5 });
     net.settle();
     expect(net.messages('preVoteReply', 'b').at(-1)?.message.granted).to.equal(false);
   });
@@ -638,7 +638,7 @@ describe('detected data loss (rule 22)', () => {
     net.elect('a');
     const { term } = net.node('a').state;
     const seated = { accepted: false, prevIndex: 0, hintIndex: 4, hintTerm: term + 1, committed: true } as const;
-    tell(net, 'a', 'c', { type: 'appendReply', term: term + 1, ...seated });
+    inject(net, 'a', 'c', { type: 'appendReply', term: term + 1, ...seated });
     expect(codesOf(net, 'a')).to.deep.equal([]);
     expect(net.node('a').state).to.include({ role: 'follower', term: term + 1 });
   });
@@ -813,7 +813,7 @@ describe('an old copy of a store', () => {
     connect(net, 'b', 'c', start(4, 1));
     connect(net, 'b', 'c', start(2, 1));
     const { term } = net.node('b').state;
-    tell(net, 'b', 'c', { type: 'voteRequest', term: term + 3, lastIndex: 99, lastTerm: 99, transfer: true });
+    inject(net, 'b', 'c', { type: 'voteRequest', term: term + 3, lastIndex: 99, lastTerm: 99, transfer: true });
     expect(net.node('b').state.term).to.equal(term);
   });
 });

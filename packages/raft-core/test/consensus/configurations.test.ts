@@ -22,9 +22,9 @@ describe('configurations', () => {
   });
 
   it('are unaffected if the caller mutates its input', () => {
-    const given = of('a', 'b');
-    const { current } = new Configurations(0, given);
-    (given.voters as unknown[]).pop();
+    const input = of('a', 'b');
+    const { current } = new Configurations(0, input);
+    (input.voters as unknown[]).pop();
     expect(current.configuration).to.deep.equal(of('a', 'b'));
   });
 

@@ -470,15 +470,15 @@ describe('election', () => {
   });
 
   it('J3: a leader that was blocked continues if it gets responses, and otherwise steps down in time', () => {
-    for (const answered of [true, false]) {
+    for (const responded of [true, false]) {
       const net = new Net(['a', 'b', 'c']);
       net.elect('a');
       net.advance(1_000);
       net.now += 1_500;
-      if (!answered) for (const id of ['b', 'c']) net.crash(id);
+      if (!responded) for (const id of ['b', 'c']) net.crash(id);
       net.step('a', { type: 'tick', now: net.now });
       net.advance(300, ['a']);
-      expect(net.node('a').state.role).to.equal(answered ? 'leader' : 'follower');
+      expect(net.node('a').state.role).to.equal(responded ? 'leader' : 'follower');
     }
   });
 

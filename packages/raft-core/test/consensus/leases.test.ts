@@ -43,7 +43,7 @@ function read(net: Net, id: string, number: number): void {
   net.step(id, { type: 'read', now: net.now, id: number, lease: true });
 }
 
-function answered(net: Net, id: string): number[] {
+function servedReads(net: Net, id: string): number[] {
   return net
     .node(id)
     .of('readReady')
@@ -69,17 +69,17 @@ describe('leases', () => {
   it('serve only lease reads, while a round confirms all others', () => {
     const net = leased();
     net.step('a', { type: 'read', now: net.now, id: 1 });
-    expect(answered(net, 'a')).to.deep.equal([]);
+    expect(servedReads(net, 'a')).to.deep.equal([]);
     net.settle();
-    expect(answered(net, 'a')).to.deep.equal([1]);
+    expect(servedReads(net, 'a')).to.deep.equal([1]);
   });
 
   it('are off by default: such a read is confirmed like any other', () => {
     const net = leased(['a', 'b', 'c'], {}, {});
     read(net, 'a', 1);
-    expect(answered(net, 'a')).to.deep.equal([]);
+    expect(servedReads(net, 'a')).to.deep.equal([]);
     net.settle();
-    expect(answered(net, 'a')).to.deep.equal([1]);
+    expect(servedReads(net, 'a')).to.deep.equal([1]);
   });
 
   it('R5: run from the start of a round, not from its responses, and are shortened by the drift', () => {
@@ -125,7 +125,7 @@ describe('leases', () => {
     expect(holds(net), 'one of four has responded').to.equal(false);
     read(net, 'a', 1);
     net.settle();
-    expect(answered(net, 'a')).to.deep.equal([]);
+    expect(servedReads(net, 'a')).to.deep.equal([]);
   });
 
   it('are not renewed by a learner', () => {
@@ -166,10 +166,10 @@ describe('leases', () => {
     expect(net.node('b').state.role).to.equal('leader');
     read(net, 'b', 1);
     net.advance(150);
-    expect([holds(net, 'b'), answered(net, 'b')]).to.deep.equal([false, []]);
+    expect([holds(net, 'b'), servedReads(net, 'b')]).to.deep.equal([false, []]);
     net.holds = [];
     net.settle();
-    expect([holds(net, 'b'), answered(net, 'b')]).to.deep.equal([true, [1]]);
+    expect([holds(net, 'b'), servedReads(net, 'b')]).to.deep.equal([true, [1]]);
   });
 
   it('R1: a leader holds none while its own disk delays the first commit, though a majority has responded', () => {
@@ -196,18 +196,18 @@ describe('leases', () => {
     expect(net.node('a').state.role).to.equal('leader');
     expect(holds(net)).to.equal(false);
     read(net, 'a', 1);
-    expect(answered(net, 'a')).to.deep.equal([]);
+    expect(servedReads(net, 'a')).to.deep.equal([]);
     net.settle();
-    expect(answered(net, 'a'), 'a round confirms it').to.deep.equal([1]);
+    expect(servedReads(net, 'a'), 'a round confirms it').to.deep.equal([1]);
   });
 
   it('J3: a leader that was paused for three timeouts serves no read from its lease', () => {
     const net = leased();
     net.now += 3 * MIN;
     read(net, 'a', 1);
-    expect(answered(net, 'a')).to.deep.equal([]);
+    expect(servedReads(net, 'a')).to.deep.equal([]);
     net.settle();
-    expect(answered(net, 'a'), 'it is still the leader, as a round confirms').to.deep.equal([1]);
+    expect(servedReads(net, 'a'), 'it is still the leader, as a round confirms').to.deep.equal([1]);
   });
 
   it('a leader whose own vote does not count holds none', () => {
@@ -238,7 +238,7 @@ describe('leases', () => {
     const net = leased(['a']);
     net.now += 10 * MIN;
     read(net, 'a', 1);
-    expect(answered(net, 'a')).to.deep.equal([1]);
+    expect(servedReads(net, 'a')).to.deep.equal([1]);
   });
 
   describe('count only voters that are known to keep their promise', () => {
@@ -350,20 +350,20 @@ describe('leases', () => {
             net.restart('b');
             net.advance(MIN / 4);
           }
-          const heard = net.node('b').state.leaderContact ?? NaN;
+          const contactAt = net.node('b').state.leaderContact ?? NaN;
           net.cut(['a'], ['b', 'c']);
           net.down('b', 'a');
           net.down('c', 'a');
           const deadline = net.node('b').core.deadline;
-          if (on) expect(deadline).to.be.at.least(heard + MIN);
-          else expect(deadline).to.be.below(heard + MIN);
+          if (on) expect(deadline).to.be.at.least(contactAt + MIN);
+          else expect(deadline).to.be.below(contactAt + MIN);
           // Another node sends an otherwise valid request during b's promise.
-          const asks = { type: 'preVoteRequest', term: 2, lastIndex: 99, lastTerm: 1 } as const;
-          net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
+          const request = { type: 'preVoteRequest', term: 2, lastIndex: 99, lastTerm: 1 } as const;
+          net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: request });
           net.deliverOne({
             from: nodeId('c'),
             to: nodeId('b'),
-            message: { ...asks, type: 'voteRequest', transfer: false },
+            message: { ...request, type: 'voteRequest', transfer: false },
           });
           expect(net.messages('preVoteReply', 'b').at(-1)?.message.granted).to.equal(!on);
           expect(net.node('b').state.votedFor === 'c').to.equal(!on);
@@ -376,12 +376,12 @@ describe('leases', () => {
         const late = { type: 'preVoteReply', term: 5, granted: false } as const;
         net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: late });
         expect(net.node('b').state.term).to.equal(5);
-        const asks = { type: 'voteRequest', term: 5, lastIndex: 99, lastTerm: 1, transfer: false } as const;
-        net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
+        const request = { type: 'voteRequest', term: 5, lastIndex: 99, lastTerm: 1, transfer: false } as const;
+        net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: request });
         expect(net.node('b').state.votedFor).to.equal(on ? undefined : 'c');
         // The promise expires.
         net.now += MIN;
-        net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
+        net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: request });
         expect(net.node('b').state.votedFor).to.equal('c');
       });
 
@@ -389,8 +389,8 @@ describe('leases', () => {
         const net = leased(['a', 'b', 'c'], {}, { leases: on });
         net.crash('b');
         net.restart('b');
-        const asks = { type: 'preVoteRequest', term: 2, lastIndex: 99, lastTerm: 1 } as const;
-        net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
+        const request = { type: 'preVoteRequest', term: 2, lastIndex: 99, lastTerm: 1 } as const;
+        net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: request });
         expect(net.messages('preVoteReply', 'b').at(-1)?.message.granted).to.equal(!on);
         expect(net.node('b').core.deadline < net.now + MIN, 'nor does it stand itself').to.equal(!on);
       });
@@ -403,12 +403,12 @@ describe('leases', () => {
       net.sync('b');
       net.crash('b');
       net.restart('b');
-      const asks = { type: 'voteRequest', term: 5, lastIndex: 99, lastTerm: 1, transfer: false } as const;
+      const request = { type: 'voteRequest', term: 5, lastIndex: 99, lastTerm: 1, transfer: false } as const;
       net.now += MIN - 1;
-      net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
+      net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: request });
       expect(net.node('b').state.votedFor).to.equal(undefined);
       net.now += 1;
-      net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: asks });
+      net.deliverOne({ from: nodeId('c'), to: nodeId('b'), message: request });
       expect(net.node('b').state.votedFor).to.equal('c');
     });
   });
@@ -423,7 +423,7 @@ describe('leases', () => {
       read(net, 'b', 1);
       read(net, 'd', 2);
       net.settle();
-      expect([answered(net, 'b'), answered(net, 'd')]).to.deep.equal([[1], [2]]);
+      expect([servedReads(net, 'b'), servedReads(net, 'd')]).to.deep.equal([[1], [2]]);
       expect(net.messages('heartbeat', 'a').length).to.equal(rounds);
       expect(net.node('b').of('readReady')[0]?.index).to.equal(net.node('a').committed);
     });
@@ -441,16 +441,16 @@ describe('leases', () => {
       net.step('a', { type: 'tick', now: net.now });
       net.settle();
       expect(net.messages('readIndexRequest', 'b').map(({ message }) => message.lease)).to.deep.equal([true, true]);
-      expect(answered(net, 'b')).to.deep.equal([]);
+      expect(servedReads(net, 'b')).to.deep.equal([]);
       net.holds = [];
       net.settle();
-      expect(answered(net, 'b')).to.deep.equal([1]);
+      expect(servedReads(net, 'b')).to.deep.equal([1]);
     });
   });
 
   describe('require the same electionTimeoutMin', () => {
     const ids = ['a', 'b', 'c'];
-    const founded = (own: Readonly<Record<string, { electionTimeoutMin: number }>>): Net => {
+    const bootstrapped = (own: Readonly<Record<string, { electionTimeoutMin: number }>>): Net => {
       const net = new Net(ids, { configuration: { ...voters(...ids), settings: ON }, own });
       net.elect('a');
       net.advance(200);
@@ -459,10 +459,10 @@ describe('leases', () => {
 
     it('and there is none while a responding voter has a different value', () => {
       for (const electionTimeoutMin of [MIN / 2, 2 * MIN]) {
-        expect(holds(founded({ a: { electionTimeoutMin } })), `a has ${electionTimeoutMin}`).to.equal(false);
-        expect(holds(founded({ c: { electionTimeoutMin } })), `c has ${electionTimeoutMin}`).to.equal(false);
+        expect(holds(bootstrapped({ a: { electionTimeoutMin } })), `a has ${electionTimeoutMin}`).to.equal(false);
+        expect(holds(bootstrapped({ c: { electionTimeoutMin } })), `c has ${electionTimeoutMin}`).to.equal(false);
       }
-      expect(holds(founded({})), 'all have the same').to.equal(true);
+      expect(holds(bootstrapped({})), 'all have the same').to.equal(true);
     });
 
     it('and there is none while a voter reports no value, like older builds', () => {
@@ -480,7 +480,7 @@ describe('leases', () => {
     });
 
     it('but ignore the value of a voter that is down', () => {
-      const net = founded({ c: { electionTimeoutMin: 2 * MIN } });
+      const net = bootstrapped({ c: { electionTimeoutMin: 2 * MIN } });
       net.crash('c');
       net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
       net.advance(200);

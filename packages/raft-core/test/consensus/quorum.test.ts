@@ -52,11 +52,11 @@ describe('quorums', () => {
       fc.property(
         configurations,
         fc.array(fc.constantFrom(true, false, undefined), { minLength: 7, maxLength: 7 }),
-        (configuration, answers) => {
+        (configuration, responses) => {
           const votes = new Map<NodeId, boolean>();
           IDS.forEach((id, i) => {
-            const answer = answers[i];
-            if (answer !== undefined) votes.set(id, answer);
+            const response = responses[i];
+            if (response !== undefined) votes.set(id, response);
           });
           const won = isQuorum(configuration, (id) => votes.get(id) === true);
           const possible = isQuorum(configuration, (id) => votes.get(id) !== false);

@@ -109,24 +109,24 @@ describe('linearizable reads', () => {
     net.step('a', { type: 'read', now: net.now, id: 1 });
     net.settle();
     expect(net.node('a').of('readReady')).to.have.length(1);
-    const asked = net.sent.slice(from).filter((w) => w.message.type === 'heartbeat');
-    expect(asked.map(({ to }) => to)).to.have.members(['c', 'e']);
+    const requested = net.sent.slice(from).filter((w) => w.message.type === 'heartbeat');
+    expect(requested.map(({ to }) => to)).to.have.members(['c', 'e']);
   });
 
   it('fall back to other voters if a fast one stops, and no longer prefer that one', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
-    const answersOf = (id: string) => (w: Wire) => w.message.type === 'heartbeatReply' && w.from === id;
+    const repliesOf = (id: string) => (w: Wire) => w.message.type === 'heartbeatReply' && w.from === id;
     /** Lets c respond after a delay. */
     const wait = (milliseconds: number): void => {
       const { holds } = net;
-      net.holds = [...holds, answersOf('c')];
+      net.holds = [...holds, repliesOf('c')];
       net.advance(milliseconds);
       net.holds = holds;
       net.settle();
     };
     wait(102);
-    net.hold(answersOf('b'));
+    net.hold(repliesOf('b'));
     net.step('a', { type: 'read', now: net.now, id: 1 });
     net.settle();
     expect(net.node('a').of('readReady')).to.deep.equal([]);
@@ -264,14 +264,14 @@ describe('linearizable reads', () => {
           .map(({ id }) => id),
       ).to.deep.equal([1]);
       net.join('e');
-      const asked = {
+      const requested = {
         type: 'readIndexRequest',
         term: net.node('a').state.term,
         asker: 1,
         id: 1,
         lease: false,
       } as const;
-      net.deliverOne({ from: nodeId('e'), to: nodeId('a'), message: asked });
+      net.deliverOne({ from: nodeId('e'), to: nodeId('a'), message: requested });
       net.settle();
       expect(net.sent.filter((w) => w.to === 'e' && w.message.type === 'readIndexReply')).to.deep.equal([]);
     });

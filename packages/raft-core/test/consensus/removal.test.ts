@@ -218,17 +218,16 @@ describe('a node that joins (rule 19)', () => {
     const net = new Net(['a', 'b', 'c']);
     net.join('d');
     net.now += 5_000;
-    const ask = (type: 'preVoteRequest' | 'voteRequest'): boolean => {
-      const question = { term: 5, lastIndex: 9, lastTerm: 4 };
-      const message =
-        type === 'voteRequest' ? { type, ...question, transfer: false } : ({ type, ...question } as const);
+    const sendRequest = (type: 'preVoteRequest' | 'voteRequest'): boolean => {
+      const request = { term: 5, lastIndex: 9, lastTerm: 4 };
+      const message = type === 'voteRequest' ? { type, ...request, transfer: false } : ({ type, ...request } as const);
       net.step('d', { type: 'message', now: net.now, from: nodeId('b'), store: storeOf('b'), message });
       net.sync('d');
       const replies = net.queue.filter(({ from, to }) => from === 'd' && to === 'b');
       return replies.some(({ message: reply }) => 'granted' in reply && reply.granted);
     };
-    expect(ask('preVoteRequest')).to.equal(false);
-    expect(ask('voteRequest')).to.equal(false);
+    expect(sendRequest('preVoteRequest')).to.equal(false);
+    expect(sendRequest('voteRequest')).to.equal(false);
     expect(net.messages('voteReply', 'd')).to.have.length(1);
   });
 
@@ -370,15 +369,15 @@ describe('a change of membership (rule 7)', () => {
     net.hold(({ from, to }) => from === 'd' || to === 'd');
     change(net, 'a', { type: 'add', id: nodeId('d'), address: 'mem:d', role: 'voter' });
     net.settle();
-    const say = (message: ConsensusMessage): void => {
+    const inject = (message: ConsensusMessage): void => {
       net.step('a', { type: 'message', now: net.now, from: nodeId('d'), store: storeOf('d'), message });
     };
     const { prevIndex } = net.messages('append', 'a').filter(({ to }) => to === 'd')[0]?.message ?? { prevIndex: 0 };
-    say({ type: 'appendReply', term: 1, accepted: false, prevIndex, hintIndex: 0, hintTerm: 0 });
+    inject({ type: 'appendReply', term: 1, accepted: false, prevIndex, hintIndex: 0, hintTerm: 0 });
     const { index } = net.node('a').state.snapshot;
     // More bytes arrive every two seconds.
     for (let received = 1; received <= 5; received++) {
-      say({ type: 'snapshotReply', term: 1, index, status: 'fetching', received });
+      inject({ type: 'snapshotReply', term: 1, index, status: 'fetching', received });
       net.advance(2_000);
     }
     expect(net.node('a').of('membershipRefused')).to.have.length(0);

@@ -26,7 +26,7 @@ function append(
   };
 }
 
-function tell(net: Net, to: string, from: string, message: ConsensusMessage): void {
+function inject(net: Net, to: string, from: string, message: ConsensusMessage): void {
   net.step(to, { type: 'message', now: net.now, from: nodeId(from), store: net.node(from).store, message });
 }
 
@@ -86,7 +86,7 @@ describe('replication', () => {
     net.settle();
     // The follower's entries may have been replaced since, so the old acknowledgement proves nothing.
     const { lastIndex } = net.node('a').state.log;
-    tell(net, 'a', 'b', { type: 'appendReply', term, accepted: true, matchIndex: lastIndex });
+    inject(net, 'a', 'b', { type: 'appendReply', term, accepted: true, matchIndex: lastIndex });
     expect(net.node('a').state.leadership?.peers.get(nodeId('b'))?.matchIndex).to.be.below(lastIndex);
     expect(net.node('a').committedLog).to.not.include('x');
     expect(net.node('a').committed).to.be.above(committed);
@@ -108,14 +108,14 @@ describe('replication', () => {
 
   it('rule 3, L5: a higher term is durable before, or with, the first entry accepted under it', () => {
     const net = new Net(['a', 'b', 'c']);
-    tell(net, 'b', 'a', append(5, 0, 0, 0, [[5, 'x']]));
+    inject(net, 'b', 'a', append(5, 0, 0, 0, [[5, 'x']]));
     const { writes } = net.node('b');
     const term = writes.findIndex((w) => w.hardState?.term === 5);
     const entry = writes.findIndex((w) => w.entries !== undefined);
     expect(term).to.be.at.least(0).and.at.most(entry);
     expect(net.messages('appendReply', 'b')).to.have.length(0);
     net.sync('b');
-    tell(net, 'b', 'c', append(1, 0, 0, 1, [[1, 'o']]));
+    inject(net, 'b', 'c', append(1, 0, 0, 1, [[1, 'o']]));
     net.sync('b');
     expect(net.node('b').log).to.equal('x');
     expect(net.messages('appendReply', 'b').at(-1)?.message).to.include({ accepted: false, term: 5 });
@@ -123,8 +123,8 @@ describe('replication', () => {
 
   it('rule 18: messages held for a hanging disk are bounded, and the oldest are dropped first', () => {
     const net = new Net(['a', 'b', 'c']);
-    tell(net, 'b', 'a', append(5, 0, 0, 0, []));
-    for (let round = 1; round <= 2000; round++) tell(net, 'b', 'a', { type: 'heartbeat', term: 5, commit: 0, round });
+    inject(net, 'b', 'a', append(5, 0, 0, 0, []));
+    for (let round = 1; round <= 2000; round++) inject(net, 'b', 'a', { type: 'heartbeat', term: 5, commit: 0, round });
     expect(net.node('b').state.held).to.have.length(1024);
     net.sync('b');
     expect(net.messages('heartbeatReply', 'b').map(({ message }) => message.round)).to.deep.equal(
@@ -140,7 +140,7 @@ describe('replication', () => {
     const { term, leadership } = net.node('a').state;
     const progress = leadership?.peers.get(nodeId('b'));
     expect(progress).to.include({ state: 'replicate' });
-    tell(net, 'a', 'b', { type: 'appendReply', term, accepted: false, prevIndex: 1, hintIndex: 0, hintTerm: 0 });
+    inject(net, 'a', 'b', { type: 'appendReply', term, accepted: false, prevIndex: 1, hintIndex: 0, hintTerm: 0 });
     expect(progress).to.include({ state: 'replicate' });
   });
 
@@ -178,7 +178,7 @@ describe('replication', () => {
 
   it('a completed write counts only for entries that were not truncated', () => {
     const net = new Net(['a', 'b', 'c']);
-    tell(
+    inject(
       net,
       'b',
       'a',
@@ -187,7 +187,7 @@ describe('replication', () => {
         [1, 'y'],
       ]),
     );
-    tell(net, 'b', 'c', append(2, 1, 1, 0, [[2, 'z']]));
+    inject(net, 'b', 'c', append(2, 1, 1, 0, [[2, 'z']]));
     const node = net.node('b');
     // The writes of term 1 complete. Entry 2 was replaced, and must not be acknowledged to the old leader.
     const firstEntries = node.writes.findIndex((w) => w.entries !== undefined);
@@ -212,17 +212,17 @@ describe('replication', () => {
       [1, 'y'],
       [1, 'z'],
     ]);
-    tell(net, 'b', 'a', { type: 'heartbeat', term: 2, commit: 3, round: 1 });
+    inject(net, 'b', 'a', { type: 'heartbeat', term: 2, commit: 3, round: 1 });
     expect(node.committed).to.equal(0);
-    tell(net, 'b', 'a', append(2, 1, 1, 3, []));
+    inject(net, 'b', 'a', append(2, 1, 1, 3, []));
     expect(node.committed, 'verified up to 1').to.equal(1);
-    tell(net, 'b', 'a', { type: 'heartbeat', term: 2, commit: 3, round: 2 });
+    inject(net, 'b', 'a', { type: 'heartbeat', term: 2, commit: 3, round: 2 });
     expect(node.committed).to.equal(1);
   });
 
   it('L1, rule 5: entries verified against one leader are not verified against the next', () => {
     const net = new Net(['a', 'b', 'c']);
-    tell(
+    inject(
       net,
       'b',
       'a',
@@ -233,7 +233,7 @@ describe('replication', () => {
       ]),
     );
     net.sync('b');
-    tell(net, 'b', 'c', { type: 'heartbeat', term: 2, commit: 3, round: 1 });
+    inject(net, 'b', 'c', { type: 'heartbeat', term: 2, commit: 3, round: 1 });
     expect(net.node('b').committed).to.equal(0);
   });
 
@@ -279,7 +279,7 @@ describe('replication', () => {
     net.step('a', { type: 'tick', now: net.now });
     net.settle();
     expect(a.state).to.include({ role: 'leader', term: 4 });
-    tell(net, 'a', 'b', { type: 'appendReply', term: 4, accepted: true, matchIndex: 2 });
+    inject(net, 'a', 'b', { type: 'appendReply', term: 4, accepted: true, matchIndex: 2 });
     expect(a.committed, 'entry 2 is on a majority, but of term 2').to.equal(0);
     net.holds = [];
     net.advance(1_000);
@@ -295,18 +295,18 @@ describe('replication', () => {
       [1, 'y'],
       [1, 'z'],
     ];
-    tell(net, 'b', 'a', append(1, 0, 0, 0, five));
+    inject(net, 'b', 'a', append(1, 0, 0, 0, five));
     net.sync('b');
-    tell(net, 'b', 'a', append(1, 0, 0, 0, five.slice(0, 2)));
-    tell(net, 'b', 'a', append(1, 2, 1, 0, []));
+    inject(net, 'b', 'a', append(1, 0, 0, 0, five.slice(0, 2)));
+    inject(net, 'b', 'a', append(1, 2, 1, 0, []));
     net.sync('b');
     expect(net.node('b').log).to.equal('vwxyz');
-    tell(net, 'b', 'a', append(1, 2, 1, 0, [...five.slice(2), [1, '!']]));
+    inject(net, 'b', 'a', append(1, 2, 1, 0, [...five.slice(2), [1, '!']]));
     const [write] = net.node('b').writes;
     expect(write?.truncateFrom, 'nothing of it is written again').to.equal(undefined);
     expect(write?.entries).to.include({ firstIndex: 6, count: 1 });
     net.sync('b');
-    tell(
+    inject(
       net,
       'b',
       'c',
@@ -321,7 +321,7 @@ describe('replication', () => {
 
   it('rule 6: a follower rejects a leader that contradicts a committed entry', () => {
     const net = new Net(['a', 'b', 'c']);
-    tell(
+    inject(
       net,
       'b',
       'a',
@@ -332,7 +332,7 @@ describe('replication', () => {
     );
     net.sync('b');
     expect(net.node('b').committed).to.equal(2);
-    tell(
+    inject(
       net,
       'b',
       'c',
@@ -440,7 +440,7 @@ describe('replication', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     const { committed } = net.node('a');
-    tell(net, 'a', 'b', { type: 'appendReply', term: net.node('a').state.term, accepted: true, matchIndex: 10_000 });
+    inject(net, 'a', 'b', { type: 'appendReply', term: net.node('a').state.term, accepted: true, matchIndex: 10_000 });
     expect(net.node('a').committed).to.equal(committed);
     expect(net.node('a').of('peerFault')).to.have.length(1);
   });

@@ -8,8 +8,8 @@ import { Net, voters, type NetOptions, type Wire } from '../support/net.js';
 const IDS = ['a', 'b', 'c'];
 
 /** A group that `a` leads, and that has had time to rest. */
-function resting(given: NetOptions = {}, ids = IDS): Net {
-  const net = new Net(ids, { rests: true, ...given });
+function resting(input: NetOptions = {}, ids = IDS): Net {
+  const net = new Net(ids, { rests: true, ...input });
   net.elect('a');
   net.advance(1_000);
   return net;
@@ -119,12 +119,12 @@ describe('a group at rest', () => {
     net.elect('a');
     const { term } = net.node('a').state;
     net.advance(1_800);
-    const asked = net.messages('heartbeat', 'a').length;
-    expect(asked, 'of each of the two').to.be.at.most(2 * 4);
+    const heartbeats = net.messages('heartbeat', 'a').length;
+    expect(heartbeats, 'of each of the two').to.be.at.most(2 * 4);
     net.holds = [];
     net.advance(200);
     expect(isAtRest(net)).to.equal(true);
-    expect(net.messages('heartbeat', 'a').length - asked).to.be.at.most(2);
+    expect(net.messages('heartbeat', 'a').length - heartbeats).to.be.at.most(2);
     expect(net.node('a').state).to.include({ role: 'leader', term });
   });
 

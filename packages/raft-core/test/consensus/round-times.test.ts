@@ -12,10 +12,10 @@ describe('the times of rounds', () => {
       const at = round * 0.7 + (round % 7 === 0 ? 0.5 : 0);
       begun[round] = at;
       times.began(round, at, options);
-      for (const asked of [round, Math.max(1, round - 1), Math.max(1, round - 40)]) {
-        const known = times.of(asked);
-        expect(known).to.be.at.most(begun[asked] ?? NaN);
-        expect(known).to.be.at.least((begun[asked] ?? NaN) - options.heartbeatInterval / 16 - 1);
+      for (const queried of [round, Math.max(1, round - 1), Math.max(1, round - 40)]) {
+        const known = times.of(queried);
+        expect(known).to.be.at.most(begun[queried] ?? NaN);
+        expect(known).to.be.at.least((begun[queried] ?? NaN) - options.heartbeatInterval / 16 - 1);
       }
     }
   });

@@ -22,12 +22,12 @@ const offer: ConsensusMessage = { type: 'snapshotOffer', term: 1, record, realm:
 /** Entries 1 to 3, all committed, which is more than the snapshot has. */
 function appendAll(net: Net): void {
   const entries = EntryBatch.pack(1, 1, 0, ['x', 'y', 'z'].map(command));
-  tell(net, { type: 'append', term: 1, prevIndex: 0, prevTerm: 0, commit: 3, entries });
+  inject(net, { type: 'append', term: 1, prevIndex: 0, prevTerm: 0, commit: 3, entries });
   net.sync('b');
   expect(net.node('b').committed).to.equal(3);
 }
 
-function tell(net: Net, message: ConsensusMessage): void {
+function inject(net: Net, message: ConsensusMessage): void {
   net.step('b', { type: 'message', now: net.now, from: nodeId('a'), store: net.node('a').store, message });
 }
 
@@ -35,7 +35,7 @@ describe('a snapshot older than the commit index (rule 14)', () => {
   it('is not fetched', () => {
     const net = new Net(['a', 'b', 'c']);
     appendAll(net);
-    tell(net, offer);
+    inject(net, offer);
     expect(net.node('b').of('fetchSnapshot')).to.have.length(0);
     expect(net.messages('appendReply', 'b').at(-1)?.message, 'the leader learns what the log has').to.include({
       accepted: true,
@@ -45,7 +45,7 @@ describe('a snapshot older than the commit index (rule 14)', () => {
 
   it('is discarded if the commit index passed it during the fetch', () => {
     const net = new Net(['a', 'b', 'c']);
-    tell(net, offer);
+    inject(net, offer);
     expect(net.node('b').of('fetchSnapshot')).to.have.length(1);
     appendAll(net);
     net.step('b', { type: 'snapshotFetched', now: net.now, record });

@@ -4,7 +4,7 @@ import { nodeId, storeId } from '../../src/model/ids.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
 import { Net, storeOf, voters } from '../support/net.js';
 
-function say(net: Net, from: string, to: string, message: ConsensusMessage, store = storeOf(from)): void {
+function inject(net: Net, from: string, to: string, message: ConsensusMessage, store = storeOf(from)): void {
   net.step(to, { type: 'message', now: net.now, from: nodeId(from), store, message });
 }
 
@@ -19,22 +19,22 @@ function led(...ids: string[]): Net {
 describe('transfer of leadership (rule 12)', () => {
   it('accepts TimeoutNow only from the leader of the term, and reports any other sender', () => {
     const net = led('a', 'b', 'c');
-    say(net, 'b', 'c', { type: 'timeoutNow', term: 1 });
+    inject(net, 'b', 'c', { type: 'timeoutNow', term: 1 });
     expect(net.node('c').state).to.include({ role: 'follower', term: 1, leader: 'a' });
     expect(net.node('c').of('peerFault')).to.have.length(1);
   });
 
   it('ignores the TimeoutNow of a term that is over, also when it knows no leader', () => {
     const net = led('a', 'b', 'c');
-    say(net, 'b', 'c', { type: 'heartbeatReply', term: 7, round: 0 });
+    inject(net, 'b', 'c', { type: 'heartbeatReply', term: 7, round: 0 });
     expect(net.node('c').state).to.include({ term: 7, leader: undefined });
-    say(net, 'a', 'c', { type: 'timeoutNow', term: 1 });
+    inject(net, 'a', 'c', { type: 'timeoutNow', term: 1 });
     expect(net.node('c').state).to.include({ role: 'follower', term: 7 });
   });
 
   it('adopts the later term of a TimeoutNow first', () => {
     const net = led('a', 'b', 'c');
-    say(net, 'b', 'c', { type: 'timeoutNow', term: 4 });
+    inject(net, 'b', 'c', { type: 'timeoutNow', term: 4 });
     expect(net.node('c').state).to.include({ role: 'candidate', term: 5 });
   });
 
@@ -47,7 +47,7 @@ describe('transfer of leadership (rule 12)', () => {
     net.join('d');
     net.step('c', { type: 'snapshotUnreadable', now: net.now });
     for (const id of ['l', 'c', 'd']) {
-      say(net, 'a', id, { type: 'timeoutNow', term: 1 });
+      inject(net, 'a', id, { type: 'timeoutNow', term: 1 });
       expect(net.node(id).state.role, id).to.equal('follower');
     }
   });
@@ -72,19 +72,21 @@ describe('transfer of leadership (rule 12)', () => {
     net.settle();
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
     // b has the entry, but a does not know yet. One response from b both commits it and shows that b is up to date.
-    const [answer] = net.queue.filter(({ from, message }) => from === 'b' && message.type === 'appendReply').slice(-1);
-    if (answer === undefined) throw new Error('b has responded');
-    net.deliverOne(answer);
+    const [response] = net.queue
+      .filter(({ from, message }) => from === 'b' && message.type === 'appendReply')
+      .slice(-1);
+    if (response === undefined) throw new Error('b has responded');
+    net.deliverOne(response);
     expect(net.node('a').state.commitIndex).to.equal(3);
-    const told = (): number => net.messages('timeoutNow').length;
-    expect(told(), 'it is committed and not yet applied').to.equal(0);
+    const timeoutNowCount = (): number => net.messages('timeoutNow').length;
+    expect(timeoutNowCount(), 'it is committed and not yet applied').to.equal(0);
     net.now += 249;
     net.step('a', { type: 'tick', now: net.now });
-    expect(told()).to.equal(0);
+    expect(timeoutNowCount()).to.equal(0);
     expect(net.node('a').core.deadline).to.be.at.most(net.now + 1);
     net.now += 1;
     net.step('a', { type: 'tick', now: net.now });
-    expect(told()).to.equal(1);
+    expect(timeoutNowCount()).to.equal(1);
   });
 
   it('marks the term as abdicated once TimeoutNow is sent, even if the transfer fails', () => {
@@ -122,15 +124,15 @@ describe('transfer of leadership (rule 12)', () => {
     expect(net.messages('voteRequest').every(({ message }) => !message.transfer)).to.equal(true);
     net.step('a', { type: 'transfer', now: net.now, id: 1, target: nodeId('b') });
     net.settle();
-    const asked = net.messages('voteRequest', 'b');
-    expect(asked).to.have.length(2);
-    expect(asked.every(({ message }) => message.transfer)).to.equal(true);
+    const requests = net.messages('voteRequest', 'b');
+    expect(requests).to.have.length(2);
+    expect(requests.every(({ message }) => message.transfer)).to.equal(true);
     expect(net.node('b').state.role).to.equal('leader');
   });
 
   it('a foreign store cannot end a promise with the transfer flag', () => {
     const net = led('a', 'b', 'c');
-    say(
+    inject(
       net,
       'c',
       'a',

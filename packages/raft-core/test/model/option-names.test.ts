@@ -8,7 +8,7 @@ interface Options {
   readonly id?: string;
 }
 const NAMES = { listen: true, electionTimeoutMin: true, id: true };
-const check = (given: object, only = false) => checkOptionNames<Options>('a node', given, NAMES, { only });
+const check = (input: object, only = false) => checkOptionNames<Options>('a node', input, NAMES, { only });
 
 describe('the names of options', () => {
   it('are rejected with a suggestion if misspelled', () => {
@@ -35,8 +35,8 @@ describe('the names of options', () => {
 
   it('are reported if required and missing, after any typo', () => {
     const needed = { listen: REQUIRED, id: REQUIRED, electionTimeoutMin: true } as const;
-    const checkNeeded = (given?: object) =>
-      checkOptionNames<Required<Pick<Options, 'listen' | 'id'>> & Options>('a node', given as never, needed);
+    const checkNeeded = (input?: object) =>
+      checkOptionNames<Required<Pick<Options, 'listen' | 'id'>> & Options>('a node', input as never, needed);
     expect(() => checkNeeded({ electionTimeoutMin: 1 })).to.throw('a node needs listen, id');
     expect(() => checkNeeded()).to.throw('a node needs listen, id');
     expect(() => checkNeeded({ id: undefined, listen: '1' })).to.throw('a node needs id');

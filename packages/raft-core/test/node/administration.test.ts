@@ -454,10 +454,10 @@ describe('shutdown', () => {
     const down = watch(leader.host?.shutdown() ?? Promise.reject(new Error('no host')));
     await cluster.clock.settle();
     expect(down.ending).to.equal('open');
-    const asked = leader.group.consensusState.leadership?.transfer?.target;
-    const next = others.find(({ id }) => id !== asked);
+    const firstTarget = leader.group.consensusState.leadership?.transfer?.target;
+    const next = others.find(({ id }) => id !== firstTarget);
     cluster.lose = () => false;
-    await cluster.stop(asked ?? '');
+    await cluster.stop(firstTarget ?? '');
     await cluster.clock.settle();
     expect(down.ending).to.equal(undefined);
     expect(next?.group.status().role).to.equal('leader');
@@ -515,9 +515,7 @@ describe('joining', () => {
     await cluster.write(leader, 'x', 'y');
     const d = await cluster.join('d');
     expect(d.group.status()).to.include({ role: 'follower', term: 0 });
-    expect(d.group.status().membership.members, 'it does not bootstrap, despite initial members').to.deep.equal(
-      [],
-    );
+    expect(d.group.status().membership.members, 'it does not bootstrap, despite initial members').to.deep.equal([]);
     const call = watch(
       leader.group.changeMembership([{ type: 'add', id: nodeId('d'), address: 'mem:d', role: 'voter' }]),
     );
@@ -559,14 +557,14 @@ describe('joining', () => {
   it('S8: takes no snapshot before it knows a configuration', async () => {
     const cluster = new SnapshotCluster(ids);
     const d = await cluster.join('d');
-    const hear = async (index: number, kind: EntryKind, bytes: Uint8Array): Promise<void> => {
+    const receive = async (index: number, kind: EntryKind, bytes: Uint8Array): Promise<void> => {
       const entries = EntryBatch.pack(index, 1, 0, [{ kind, session: 0, sequence: 0, payload: bytes }]);
       const prev = { prevIndex: index - 1, prevTerm: index === 1 ? 0 : 1 };
       const message: PeerMessage = { type: 'append', term: 1, ...prev, commit: index, entries };
       d.handlers?.onMessages(peerIdentity('b'), [{ group: d.group.id, message }]);
       await cluster.clock.settle();
     };
-    await hear(1, EntryKind.Command, payload);
+    await receive(1, EntryKind.Command, payload);
     expect(d.app.state).to.deep.equal(['1:x']);
     // The change that added the node may be lost, so the call fails instead of waiting.
     const early = watch(d.group.takeSnapshot());
@@ -574,7 +572,7 @@ describe('joining', () => {
     expect(early.ending).to.equal('UNAVAILABLE not_applied');
     expect(d.group.consensusState.snapshot.index).to.equal(0);
     const configuration = bootstrapConfiguration(ids.map((id) => ({ id, address: `mem:${id}` })));
-    await hear(2, EntryKind.Configuration, encodeConfiguration(configuration));
+    await receive(2, EntryKind.Configuration, encodeConfiguration(configuration));
     const taken = watch(d.group.takeSnapshot());
     await cluster.until('it is taken', () => taken.ending !== 'open');
     expect(taken.ending).to.include({ index: 2 });

@@ -131,12 +131,12 @@ describe('a build that does not know the version of its cluster', () => {
     ...{ index: 100, term: 9, time: 5, configuration: newer, configurationIndex: 99 },
     ...{ size: 10, checksum: 7, version: 1 },
   };
-  const told = {
+  const messages = {
     'an entry that raises it': { type: 'append', term: 9, prevIndex: 0, prevTerm: 0, commit: 0, entries },
     'a snapshot after the raise': { type: 'snapshotOffer', term: 9, record, realm: undefined },
     'something that it cannot read': { type: 'notUnderstood', term: 9, why: 'kind 77: run a newer build' },
   } as const;
-  for (const [what, message] of Object.entries(told))
+  for (const [what, message] of Object.entries(messages))
     it(`stops at ${what}`, async () => {
       const cluster = new SnapshotCluster(['a', 'b', 'c']);
       const node = await cluster.start('a');
@@ -213,10 +213,10 @@ describe('the status of a node', () => {
 describe('a command that older builds do not know', () => {
   /** The first letter of a command says whether it needs the next version. */
   class NextApp extends ListApp {
-    readonly asked: number[] = [];
+    readonly versions: number[] = [];
 
     validate(payload: Uint8Array, { clusterVersion }: ValidationInfo): void {
-      this.asked.push(clusterVersion);
+      this.versions.push(clusterVersion);
       if (payload[0] === 'N'.charCodeAt(0)) requireClusterVersion(2, clusterVersion, 'a new command');
     }
   }
@@ -234,7 +234,7 @@ describe('a command that older builds do not know', () => {
     expect(await ending(cluster, leader.group.write(command('old')))).to.have.property('index');
     await ending(cluster, leader.group.raiseClusterVersion(2));
     expect(await ending(cluster, leader.group.write(command('New')))).to.have.property('index');
-    expect(apps.get(leader.id)?.asked).to.deep.equal([1, 1, 2]);
+    expect(apps.get(leader.id)?.versions).to.deep.equal([1, 1, 2]);
     await cluster.clock.advance(300);
     for (const [id, { state }] of apps)
       expect(

@@ -93,15 +93,15 @@ describe('the log that an app is fed from', () => {
     const bytes = new Uint8Array(batch.bytes);
     const changed = EntryBatch.decode(5, bytes);
     bytes.set([2], bytes.length - 1);
-    let asked = 0;
+    let callCount = 0;
     const failure = await failureOf(
       () => {
-        asked++;
+        callCount++;
         return [payload, payload];
       },
       () => changed,
     );
     expect(failure).to.include({ code: 'CORRUPTION' });
-    expect(asked).to.equal(0);
+    expect(callCount).to.equal(0);
   });
 });

@@ -25,11 +25,11 @@ describe('J1: a buffer that the caller reuses as soon as its call has returned',
   });
 
   it('a queued read and a slow query see the original payload', async () => {
-    let answer: (() => void) | undefined;
+    let respond: (() => void) | undefined;
     const app = Object.assign(new ListApp(), {
-      query: async (question: Uint8Array) => {
-        await new Promise<void>((resolve) => (answer = resolve));
-        return Buffer.from(text(question));
+      query: async (request: Uint8Array) => {
+        await new Promise<void>((resolve) => (respond = resolve));
+        return Buffer.from(text(request));
       },
     });
     const { cluster: only, node, write } = await alone({}, { app });
@@ -39,9 +39,9 @@ describe('J1: a buffer that the caller reuses as soon as its call has returned',
       const read = node.group.read(buffer, { level });
       buffer.write('carol');
       if (ahead > 0) await write('x');
-      await only.until('the app is called', () => answer !== undefined);
-      answer?.();
-      answer = undefined;
+      await only.until('the app is called', () => respond !== undefined);
+      respond?.();
+      respond = undefined;
       expect(text((await read).value)).to.equal('alice');
     }
   });

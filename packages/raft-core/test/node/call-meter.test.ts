@@ -8,24 +8,24 @@ import { ManualClock } from '../support/manual-clock.js';
 
 function setUp() {
   const clock = new ManualClock();
-  const told: string[] = [];
+  const reported: string[] = [];
   const state = { watched: true };
   const meter = new CallMeter(() => clock.now(), {
     isWatched: () => state.watched,
-    onDone: (milliseconds) => told.push(`done ${milliseconds.join(' ')}`),
-    onFailed: ({ code }) => told.push(code),
+    onDone: (milliseconds) => reported.push(`done ${milliseconds.join(' ')}`),
+    onFailed: ({ code }) => reported.push(code),
   });
   const ends: string[] = [];
   const settle = {
     resolve: (value: string) => void ends.push(value),
     reject: ({ code }: RaftError) => void ends.push(code),
   };
-  return { clock, told, state, meter, ends, settle };
+  return { clock, told: reported, state, meter, ends, settle };
 }
 
 describe('a meter of calls', () => {
   it('reports the latencies of successful calls in batches, and failures at once', async () => {
-    const { clock, told, meter, ends, settle } = setUp();
+    const { clock, told: reported, meter, ends, settle } = setUp();
     const first = meter.begin(settle);
     await clock.advance(5);
     const second = meter.begin(settle);
@@ -34,28 +34,28 @@ describe('a meter of calls', () => {
     first.resolve('1');
     second.resolve('2');
     third.reject(new OverloadedError('full'));
-    expect(told).to.deep.equal(['OVERLOADED']);
+    expect(reported).to.deep.equal(['OVERLOADED']);
     meter.flush();
     meter.flush();
-    expect(told).to.deep.equal(['OVERLOADED', 'done 7 2']);
+    expect(reported).to.deep.equal(['OVERLOADED', 'done 7 2']);
     expect(ends).to.deep.equal(['1', '2', 'OVERLOADED']);
     meter.failed(new OverloadedError('full'));
-    expect(told.at(-1)).to.equal('OVERLOADED');
+    expect(reported.at(-1)).to.equal('OVERLOADED');
   });
 
   it('does not measure calls that start without a listener', () => {
-    const { told, state, meter, ends, settle } = setUp();
+    const { told: reported, state, meter, ends, settle } = setUp();
     state.watched = false;
     const call = meter.begin(settle);
     state.watched = true;
     call.resolve('1');
     meter.flush();
-    expect(told).to.deep.equal([]);
+    expect(reported).to.deep.equal([]);
     expect(ends).to.deep.equal(['1']);
   });
 
   it('counts a call once if it times out before it completes', async () => {
-    const { clock, told, meter, ends, settle } = setUp();
+    const { clock, told: reported, meter, ends, settle } = setUp();
     const late = bounded(clock, { timeout: 10 }, 'unknown', meter.begin(settle));
     const inTime = bounded(clock, { timeout: 10 }, 'unknown', meter.begin(settle));
     inTime.resolve('1');
@@ -64,7 +64,7 @@ describe('a meter of calls', () => {
     late.reject(new OverloadedError('full'));
     meter.flush();
     expect(ends).to.deep.equal(['1', 'DEADLINE_EXCEEDED']);
-    expect(told).to.deep.equal(['DEADLINE_EXCEEDED', 'done 11']);
+    expect(reported).to.deep.equal(['DEADLINE_EXCEEDED', 'done 11']);
   });
 });
 

@@ -38,7 +38,7 @@ describe('hosts that connect', () => {
     const { identity } = leader;
     const { handlers } = all.node(leader.id === 'c' ? 'b' : 'c');
     if (identity === undefined || handlers === undefined) expect.fail('both run');
-    const answers = async (round: number, meanwhile: () => void): Promise<boolean> => {
+    const responds = async (round: number, meanwhile: () => void): Promise<boolean> => {
       const message = { type: 'heartbeat', term: leader.group.status().term, commit: 0, round } as const;
       handlers.onMessages(identity, [{ group: DEFAULT_GROUP, message }]);
       meanwhile();
@@ -49,6 +49,6 @@ describe('hosts that connect', () => {
       handlers.onPeerDown(identity, 'reset');
       handlers.onPeerUp(identity);
     };
-    expect([await answers(1_000, () => undefined), await answers(1_001, reconnect)]).to.deep.equal([true, false]);
+    expect([await responds(1_000, () => undefined), await responds(1_001, reconnect)]).to.deep.equal([true, false]);
   });
 });

@@ -40,21 +40,21 @@ describe('deadlines', () => {
 
   it('that are postponed cost nothing until they reach the top', () => {
     const deadlines = new LazyDeadlineHeap<{ readonly deadline: number }>();
-    let looks = 0;
+    let checks = 0;
     const at = Array.from({ length: 10_000 }, (_, i) => 1000 + i);
     const members = at.map((_, i) => ({
       get deadline() {
-        looks++;
+        checks++;
         return at[i] ?? 0;
       },
     }));
     for (const member of members) deadlines.add(member);
-    looks = 0;
+    checks = 0;
     for (let turn = 0; turn < 1000; turn++) {
       at[turn] = 1_000_000;
       deadlines.update(members[turn] ?? { deadline: 0 });
       expect(deadlines.next).to.equal(1001 + turn);
     }
-    expect(looks).to.be.below(10_000);
+    expect(checks).to.be.below(10_000);
   });
 });

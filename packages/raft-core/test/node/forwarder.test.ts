@@ -17,20 +17,20 @@ const WRITE: WriteRequest = {
   window: 1,
   payload: new Uint8Array([1, 2]),
 };
-const ANSWER: ServiceResponse = { type: 'write', index: 5, value: new Uint8Array([9]) };
+const RESPONSE: ServiceResponse = { type: 'write', index: 5, value: new Uint8Array([9]) };
 const elsewhere = (id = 'b'): NotLeaderError => new NotLeaderError({ id, address: `mem:${id}` });
 
-interface Asked {
+interface SentRequest {
   readonly address: string;
   readonly request: ServiceRequest;
   readonly options: CallOptions;
-  readonly answer: (response: ServiceResponse) => void;
+  readonly respond: (response: ServiceResponse) => void;
   readonly fail: (error: Error) => void;
 }
 
 /** A transport whose connections the test controls. */
 class ScriptedTransport implements ClientTransport {
-  readonly asked: Asked[] = [];
+  readonly requests: SentRequest[] = [];
   readonly dials: string[] = [];
   readonly closed: string[] = [];
   /** What a dial waits for, or fails with. */
@@ -45,7 +45,7 @@ class ScriptedTransport implements ClientTransport {
     this.end = end;
     return {
       call: (request, options = {}) =>
-        new Promise((answer, fail) => this.asked.push({ address, request, options, answer, fail })),
+        new Promise((reply, fail) => this.requests.push({ address, request, options, respond: reply, fail })),
       stream: () => {
         throw new Error('unexpected stream');
       },
@@ -57,8 +57,8 @@ class ScriptedTransport implements ClientTransport {
     };
   }
 
-  get last(): Asked {
-    const last = this.asked.at(-1);
+  get last(): SentRequest {
+    const last = this.requests.at(-1);
     if (last === undefined) throw new Error('no request was sent');
     return last;
   }
@@ -91,15 +91,15 @@ describe('forwarded calls', () => {
     const [one, two] = [pass(), pass()];
     await clock.settle();
     expect(transport.dials).to.deep.equal(['mem:b']);
-    expect(transport.asked.map(({ request, options }) => [request, options.forwarded])).to.deep.equal([
+    expect(transport.requests.map(({ request, options }) => [request, options.forwarded])).to.deep.equal([
       [WRITE, true],
       [WRITE, true],
     ]);
-    transport.asked[0]?.answer(ANSWER);
+    transport.requests[0]?.respond(RESPONSE);
     const lost = new LeadershipLostError();
-    transport.asked[1]?.fail(lost);
+    transport.requests[1]?.fail(lost);
     await clock.settle();
-    expect(one.value).to.deep.equal(ANSWER);
+    expect(one.value).to.deep.equal(RESPONSE);
     expect(two.error, 'the outcome is preserved').to.equal(lost);
     expect(forwarder.count).to.equal(0);
   });
@@ -140,7 +140,7 @@ describe('forwarded calls', () => {
     void forwarder.target(elsewhere(), undefined)?.(WRITE, { credential: 'secret' });
     await clock.settle();
     expect(transport.last.options.credential).to.equal('secret');
-    transport.last.answer(ANSWER);
+    transport.last.respond(RESPONSE);
   });
 
   it('are not forwarded twice, without a known leader, or after other errors', () => {
@@ -159,47 +159,47 @@ describe('forwarded calls', () => {
     await clock.settle();
     expect(refused.error).to.include({ code: 'UNAVAILABLE', outcome: 'not_applied' });
     transport.dial = new Promise(() => undefined);
-    const [patient, hasty] = [pass(), pass({ timeout: 100 })];
+    const [longTimeout, shortTimeout] = [pass(), pass({ timeout: 100 })];
     await clock.settle();
     await clock.advance(100);
     await clock.settle();
-    expect(hasty.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
+    expect(shortTimeout.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
     await clock.advance(1_900);
     await clock.settle();
-    expect(patient.error).to.include({ code: 'UNAVAILABLE', outcome: 'not_applied', retryable: true });
+    expect(longTimeout.error).to.include({ code: 'UNAVAILABLE', outcome: 'not_applied', retryable: true });
     transport.dial = Promise.resolve();
     const again = pass();
     await clock.settle();
-    transport.last.answer(ANSWER);
+    transport.last.respond(RESPONSE);
     await clock.settle();
-    expect(again.value, 'the next one dials anew').to.deep.equal(ANSWER);
+    expect(again.value, 'the next one dials anew').to.deep.equal(RESPONSE);
   });
 
   it('time out with an unknown outcome once sent', async () => {
     const { clock, transport, pass } = setup();
     const end = pass({ timeout: 100 });
     await clock.settle();
-    expect(transport.asked).to.have.length(1);
+    expect(transport.requests).to.have.length(1);
     await clock.advance(100);
     await clock.settle();
     expect(end.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'unknown' });
     const late = pass({ timeout: 0 });
     await clock.settle();
     expect(late.error).to.include({ code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
-    expect(transport.asked).to.have.length(1);
+    expect(transport.requests).to.have.length(1);
   });
 
   it('fail after a grace period if their target has lost leadership', async () => {
     const { clock, transport, forwarder, pass } = setup();
-    const [answered, lost] = [pass(), pass()];
+    const [responded, lost] = [pass(), pass()];
     await clock.settle();
     forwarder.leaderChanged(groupId('other'), undefined, 1_000);
     forwarder.leaderChanged(group, undefined, 1_000);
     await clock.advance(900);
     forwarder.leaderChanged(group, nodeId('c'), 1_000);
-    transport.asked[0]?.answer(ANSWER);
+    transport.requests[0]?.respond(RESPONSE);
     await clock.settle();
-    expect(answered.value).to.deep.equal(ANSWER);
+    expect(responded.value).to.deep.equal(RESPONSE);
     expect(lost).to.deep.equal({});
     await clock.advance(100);
     await clock.settle();
@@ -218,25 +218,25 @@ describe('forwarded calls', () => {
       await clock.advance(900);
     }
     expect(end, 'it is not given up').to.deep.equal({});
-    transport.last.answer(ANSWER);
+    transport.last.respond(RESPONSE);
     await clock.settle();
-    expect(end.value).to.deep.equal(ANSWER);
+    expect(end.value).to.deep.equal(RESPONSE);
   });
 
   it('retire a connection that has gone silent', async () => {
     const { clock, transport, pass } = setup();
-    const [hasty, patient] = [pass({ timeout: 100 }), pass()];
+    const [shortTimeout, longTimeout] = [pass({ timeout: 100 }), pass()];
     await clock.settle();
     await clock.advance(100);
     await clock.settle();
-    expect(hasty.error).to.include({ code: 'DEADLINE_EXCEEDED' });
+    expect(shortTimeout.error).to.include({ code: 'DEADLINE_EXCEEDED' });
     pass({ timeout: 100 });
     await clock.settle();
     expect(transport.dials, 'the next call is not sent into the void').to.deep.equal(['mem:b', 'mem:b']);
     expect(transport.closed).to.deep.equal([]);
-    transport.asked[1]?.answer(ANSWER);
+    transport.requests[1]?.respond(RESPONSE);
     await clock.settle();
-    expect(patient.value, 'what is out is waited for').to.deep.equal(ANSWER);
+    expect(longTimeout.value, 'what is out is waited for').to.deep.equal(RESPONSE);
     expect(transport.closed).to.deep.equal(['mem:b']);
   });
 
@@ -246,13 +246,13 @@ describe('forwarded calls', () => {
       const [one, , three] = [pass(), pass(), pass()];
       await clock.settle();
       expect(three.error).to.include({ code: 'OVERLOADED', outcome: 'not_applied' });
-      transport.asked[0]?.answer(ANSWER);
+      transport.requests[0]?.respond(RESPONSE);
       await clock.settle();
-      expect(one.value).to.deep.equal(ANSWER);
+      expect(one.value).to.deep.equal(RESPONSE);
       const four = pass();
       await clock.settle();
       expect(four).to.deep.equal({});
-      expect(transport.asked).to.have.length(3);
+      expect(transport.requests).to.have.length(3);
     }
   });
 
@@ -287,7 +287,7 @@ describe('forwarded calls', () => {
     forwarder.keep(new Set(['mem:c']));
     await clock.settle();
     expect(transport.closed, 'a response may still arrive').to.deep.equal([]);
-    transport.last.answer(ANSWER);
+    transport.last.respond(RESPONSE);
     await clock.settle();
     expect(transport.closed).to.deep.equal(['mem:b']);
   });
@@ -296,7 +296,7 @@ describe('forwarded calls', () => {
     const { clock, transport, pass } = setup();
     const end = pass();
     await clock.settle();
-    transport.last.answer({ type: 'takeSnapshot', index: 1, size: 1 });
+    transport.last.respond({ type: 'takeSnapshot', index: 1, size: 1 });
     await clock.settle();
     expect(end.error).to.include({ code: 'INTERNAL', outcome: 'unknown' });
   });

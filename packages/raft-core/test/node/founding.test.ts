@@ -65,7 +65,7 @@ describe('the identity of a store', () => {
   /** @returns the cluster, and what the store was bound to. */
   async function establish(
     identity: StoreIdentity | undefined,
-    given: Partial<IdentityOptions> = {},
+    input: Partial<IdentityOptions> = {},
   ): Promise<[ClusterId, StoreIdentity[]]> {
     const bound: StoreIdentity[] = [];
     const storage = {
@@ -74,7 +74,7 @@ describe('the identity of a store', () => {
       },
     } as unknown as RaftStorage;
     const stored = { store: storeId('a'.repeat(32)), identity, groups: [] };
-    return [await establishIdentity(storage, stored, { ...options, ...given }), bound];
+    return [await establishIdentity(storage, stored, { ...options, ...input }), bound];
   }
 
   async function refused(...of: Parameters<typeof establish>): Promise<string> {

@@ -57,11 +57,11 @@ class Counter implements RaftApp {
 
   apply(commands: readonly AppliedCommand[]): Uint8Array[] | Promise<Uint8Array[]> {
     this.calls.push({ commands: commands.length, blocks: new Set(commands.map((each) => each.payload.buffer)).size });
-    const answers = commands.map(({ index }) => {
+    const responses = commands.map(({ index }) => {
       this.applied.push(index);
       return new Uint8Array(0);
     });
-    return this.busy === undefined ? answers : this.busy.then(() => answers);
+    return this.busy === undefined ? responses : this.busy.then(() => responses);
   }
   query(): Uint8Array {
     return new Uint8Array([this.applied.length]);
@@ -105,22 +105,22 @@ async function alone(limits: Partial<HostLimits> = {}) {
 async function leader() {
   const started = await start(['a', 'b', 'c']);
   const { clock, transport, group } = started;
-  const say = (message: PeerMessage): void => {
+  const inject = (message: PeerMessage): void => {
     transport.handlers?.onMessages(peerIdentity('b'), [{ group: group.id, message }]);
   };
   /** Makes `b` accept all requests that it has received. */
   const agree = async (): Promise<void> => {
-    for (let asked = transport.sent.splice(0); asked.length > 0; asked = transport.sent.splice(0)) {
-      for (const { to, message } of asked) {
+    for (let requested = transport.sent.splice(0); requested.length > 0; requested = transport.sent.splice(0)) {
+      for (const { to, message } of requested) {
         if (to !== 'b') continue;
         if (isTransfer(message) || message.type === 'hostBeat') continue;
         const { term } = message;
-        if (message.type === 'preVoteRequest') say({ type: 'preVoteReply', term, granted: true });
-        else if (message.type === 'voteRequest') say({ type: 'voteReply', term, granted: true });
-        else if (message.type === 'heartbeat') say({ type: 'heartbeatReply', term, round: message.round });
+        if (message.type === 'preVoteRequest') inject({ type: 'preVoteReply', term, granted: true });
+        else if (message.type === 'voteRequest') inject({ type: 'voteReply', term, granted: true });
+        else if (message.type === 'heartbeat') inject({ type: 'heartbeatReply', term, round: message.round });
         else if (message.type === 'append') {
           const matchIndex = message.entries?.lastIndex ?? message.prevIndex;
-          say({ type: 'appendReply', term, accepted: true, matchIndex });
+          inject({ type: 'appendReply', term, accepted: true, matchIndex });
         }
       }
       await clock.settle();
@@ -133,7 +133,7 @@ async function leader() {
     await agree();
   }
   expect(group.status()).to.include({ role: 'leader' });
-  return { ...started, say, agree };
+  return { ...started, say: inject, agree };
 }
 
 /** Tracks a call's result. */
@@ -193,18 +193,18 @@ describe('a group', () => {
 
   it('reports call results in batches, and counts pending calls', async () => {
     const { clock, disk, host, group } = await alone({ maxPendingWrites: 3 });
-    const told: unknown[] = [];
-    host.events.on('writesProposed', ({ writes }) => told.push({ proposed: writes }));
-    host.events.on('writesDone', ({ milliseconds }) => told.push({ written: milliseconds }));
-    host.events.on('writeFailed', ({ code, outcome }) => told.push({ failed: `${code} ${outcome}` }));
-    host.events.on('readsDone', ({ level, milliseconds }) => told.push({ [level]: milliseconds }));
-    host.events.on('readFailed', ({ level, code }) => told.push({ [level]: code }));
-    host.events.on('batchApplied', ({ entries, commands }) => told.push({ entries, commands }));
-    const heard = (): unknown[] => told.splice(0);
+    const reported: unknown[] = [];
+    host.events.on('writesProposed', ({ writes }) => reported.push({ proposed: writes }));
+    host.events.on('writesDone', ({ milliseconds }) => reported.push({ written: milliseconds }));
+    host.events.on('writeFailed', ({ code, outcome }) => reported.push({ failed: `${code} ${outcome}` }));
+    host.events.on('readsDone', ({ level, milliseconds }) => reported.push({ [level]: milliseconds }));
+    host.events.on('readFailed', ({ level, code }) => reported.push({ [level]: code }));
+    host.events.on('batchApplied', ({ entries, commands }) => reported.push({ entries, commands }));
+    const takeReported = (): unknown[] => reported.splice(0);
     disk.held = true;
     const writes = [1, 2, 3, 4].map(() => watch(group.write(payload)));
     await clock.settle();
-    expect(heard()).to.deep.equal([{ failed: 'OVERLOADED not_applied' }, { proposed: 3 }]);
+    expect(takeReported()).to.deep.equal([{ failed: 'OVERLOADED not_applied' }, { proposed: 3 }]);
     expect(group.pending).to.include({ writes: 3, reads: 0, readBytes: 0 });
     expect(group.pending.writeBytes).to.be.at.least(3);
     const { lastIndex } = group.status();
@@ -215,15 +215,15 @@ describe('a group', () => {
     ];
     // Reads that complete synchronously are reported together, before their callers resume.
     await group.read(payload, { level: 'local' });
-    expect(heard()).to.deep.equal([{ local: [0, 0] }]);
+    expect(takeReported()).to.deep.equal([{ local: [0, 0] }]);
     expect(group.pending).to.include({ reads: 2, readBytes: 2 });
     await clock.advance(5);
     disk.held = false;
     disk.end?.();
     await clock.settle();
-    expect(heard()).to.deep.equal([{ written: [5, 5, 5] }, { entries: 3, commands: 3 }, { local: [5] }]);
+    expect(takeReported()).to.deep.equal([{ written: [5, 5, 5] }, { entries: 3, commands: 3 }, { local: [5] }]);
     await clock.advance(5);
-    expect(heard()).to.deep.equal([{ local: 'DEADLINE_EXCEEDED' }]);
+    expect(takeReported()).to.deep.equal([{ local: 'DEADLINE_EXCEEDED' }]);
     expect(group.pending).to.deep.equal({ writes: 0, writeBytes: 0, reads: 0, readBytes: 0 });
     expect([...writes, ...reads].map(({ ending }) => ending)).to.not.include('open');
     await host.close();
@@ -349,7 +349,7 @@ describe('a group', () => {
   });
 
   it('resolves writes that were committed before it lost leadership, and fails the others as unknown', async () => {
-    const { clock, app, host, group, say, agree } = await leader();
+    const { clock, app, host, group, say: inject, agree } = await leader();
     let go = (): void => undefined;
     app.busy = new Promise((resolve) => {
       go = resolve;
@@ -359,7 +359,7 @@ describe('a group', () => {
     await agree();
     const appended = watch(group.write(payload));
     await clock.settle();
-    say({ type: 'heartbeatReply', term: group.consensusState.term + 1, round: 0 });
+    inject({ type: 'heartbeatReply', term: group.consensusState.term + 1, round: 0 });
     await clock.settle();
     expect(group.status()).to.include({ role: 'follower' });
     expect([committed.ending, appended.ending]).to.deep.equal(['open', 'LEADERSHIP_LOST unknown']);

@@ -53,24 +53,24 @@ class Hosts extends SnapshotCluster {
     return leader.host.group(X);
   }
 
-  async say(ids: string, text: string): Promise<void> {
+  async writeText(ids: string, text: string): Promise<void> {
     expect(await this.end((await this.x(ids)).write(encoder.encode(text))), text).to.have.property('index');
   }
 
-  async heard(ids: string): Promise<string[]> {
-    const answers: string[] = [];
+  async readTexts(ids: string): Promise<string[]> {
+    const responses: string[] = [];
     for (const id of ids) {
       for (;;) {
         const read = await this.end(this.host(id).group(X).read(new Uint8Array(0)));
         // After a start, a leader must be elected first.
         if ('code' in read && read.code === 'NOT_LEADER') await this.clock.advance(100);
         else {
-          answers.push('value' in read ? Buffer.from(read.value).toString().replace(/\d+:/g, '') : read.code);
+          responses.push('value' in read ? Buffer.from(read.value).toString().replace(/\d+:/g, '') : read.code);
           break;
         }
       }
     }
-    return answers;
+    return responses;
   }
 
   missing(id: string): string[] {
@@ -101,8 +101,8 @@ describe('groups that are managed at run time', () => {
     const cluster = await hosts('abcd');
     const missing = cluster.missing('a');
     await cluster.create('bcd');
-    await cluster.say('bcd', 'hello');
-    expect(await cluster.heard('bcd')).to.deep.equal(['hello', 'hello', 'hello']);
+    await cluster.writeText('bcd', 'hello');
+    expect(await cluster.readTexts('bcd')).to.deep.equal(['hello', 'hello', 'hello']);
     expect(() => cluster.host('a').group(X)).to.throw(/runs no group "x"/);
     expect(missing, 'no peer contacts it').to.deep.equal([]);
     await cluster.write(await cluster.leader(), 'and main goes on');
@@ -112,7 +112,7 @@ describe('groups that are managed at run time', () => {
   it('are joined by an added host, which gets groupMissing until it has the group', async () => {
     const cluster = await hosts('ab');
     await cluster.create('a');
-    await cluster.say('a', 'early');
+    await cluster.writeText('a', 'early');
     const missing = cluster.missing('b');
     const added = (await cluster.x('a')).changeMembership([
       { type: 'add', id: nodeId('b'), address: 'mem:b', role: 'voter' },
@@ -123,14 +123,14 @@ describe('groups that are managed at run time', () => {
     expect(missing, 'once, however many messages come').to.deep.equal(['x of a: undefined']);
     expect(await cluster.end(cluster.host('b').createGroup(X, joining()))).to.have.property('id', 'x');
     expect(await cluster.end(added)).to.have.property('index');
-    expect(await cluster.heard('ab')).to.deep.equal(['early', 'early']);
+    expect(await cluster.readTexts('ab')).to.deep.equal(['early', 'early']);
     await cluster.close();
   });
 
   it('keep their data when stopped and resume from it, while the other members continue', async () => {
     const cluster = await hosts('abc');
     await cluster.create('abc');
-    await cluster.say('abc', 'one');
+    await cluster.writeText('abc', 'one');
     const former = cluster.leaderOf('abc')?.id ?? '';
     const others = 'abc'.replace(former, '');
     const handle = cluster.host(former).group(X);
@@ -138,7 +138,7 @@ describe('groups that are managed at run time', () => {
     expect(states(cluster, former)).to.deep.equal({ main: 'running', x: 'stopped' });
     expect(handle.failure).to.include({ code: 'CLOSED' });
     expect(await cluster.end(cluster.host(former).stopGroup(X)), 'once more').to.equal(undefined);
-    await cluster.say(others, 'two');
+    await cluster.writeText(others, 'two');
     expect(await cluster.end(cluster.host(former).createGroup(X, bootstrapOptions('abc')))).to.include({
       code: 'GROUP_EXISTS',
     });
@@ -148,7 +148,7 @@ describe('groups that are managed at run time', () => {
     expect(await cluster.end(cluster.host(former).startGroup(X, { app: new ListApp() }))).to.include({
       code: 'GROUP_EXISTS',
     });
-    expect(await cluster.heard(former)).to.deep.equal(['one two']);
+    expect(await cluster.readTexts(former)).to.deep.equal(['one two']);
     await cluster.close();
   });
 
@@ -157,27 +157,27 @@ describe('groups that are managed at run time', () => {
     const app = new ListApp();
     await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a', app)));
     await cluster.end(cluster.host('a').createGroup('y', bootstrapOptions('a')));
-    await cluster.say('a', 'one');
+    await cluster.writeText('a', 'one');
     app.beforeApply = () => {
       throw new Error('no more');
     };
     expect(await cluster.end((await cluster.x('a')).write(encoder.encode('two')))).to.include({ code: 'APP_FAILED' });
     expect(states(cluster, 'a')).to.deep.equal({ main: 'running', y: 'running', x: 'failed' });
     await cluster.end(cluster.host('a').startGroup(X, { app: new ListApp() }));
-    expect(await cluster.heard('a')).to.deep.equal(['one two']);
+    expect(await cluster.readTexts('a')).to.deep.equal(['one two']);
 
     await cluster.stop('a');
-    const asked: string[] = [];
+    const requests: string[] = [];
     await cluster.start('a', {
       storedGroups: (group) => {
-        asked.push(group);
+        requests.push(group);
         return group === X ? { app: new ListApp() } : undefined;
       },
     });
-    expect(asked.sort()).to.deep.equal(['x', 'y']);
+    expect(requests.sort()).to.deep.equal(['x', 'y']);
     expect(states(cluster, 'a')).to.deep.equal({ main: 'running', x: 'running', y: 'stopped' });
-    await cluster.say('a', 'three');
-    expect(await cluster.heard('a')).to.deep.equal(['one two three']);
+    await cluster.writeText('a', 'three');
+    expect(await cluster.readTexts('a')).to.deep.equal(['one two three']);
     await cluster.close();
   });
 
@@ -185,7 +185,7 @@ describe('groups that are managed at run time', () => {
     // Without check entries, only the node that was away has a message for a removed group.
     const cluster = await hosts('abc', { checkInterval: Infinity });
     await cluster.create('abc');
-    await cluster.say('abc', 'secret');
+    await cluster.writeText('abc', 'secret');
     for (const id of 'abc') await cluster.end(cluster.host(id).group(X).takeSnapshot());
     // One replica is stopped during the removal. It keeps its data, and requests votes forever.
     await cluster.end(cluster.host('c').stopGroup(X));
@@ -250,7 +250,7 @@ describe('groups that are managed at run time', () => {
       const cluster = await hosts('a');
       await cluster.end(cluster.host('a').createGroup(X, { ...bootstrapOptions('a'), compaction: { keep: 2 } }));
       for (const text of ['one', 'two']) {
-        await cluster.say('a', text);
+        await cluster.writeText('a', text);
         await cluster.end(cluster.host('a').group(X).takeSnapshot());
       }
       const node = cluster.node('a');
@@ -263,12 +263,12 @@ describe('groups that are managed at run time', () => {
       expect([...node.storage.groups.keys()], 'what is left is not forgotten').to.include('x');
 
       await cluster.stop('a');
-      const asked: string[] = [];
+      const requests: string[] = [];
       // At first, the fault that blocks the removal is still present.
-      await cluster.start('a', { storedGroups: (group) => void asked.push(group) });
+      await cluster.start('a', { storedGroups: (group) => void requests.push(group) });
       await cluster.clock.advance(100);
       expect(states(cluster, 'a')).to.deep.equal({ main: 'running', x: 'removing' });
-      expect(asked, 'it is not for the program to start').to.deep.equal([]);
+      expect(requests, 'it is not for the program to start').to.deep.equal([]);
       await cluster.stop('a');
       heal();
       await cluster.start('a');
@@ -283,7 +283,7 @@ describe('groups that are managed at run time', () => {
   it('rule 21: are not bootstrapped again by hosts that lost them, while a host that has them responds', async () => {
     const cluster = await hosts('abc');
     await cluster.create('abc');
-    await cluster.say('abc', 'precious');
+    await cluster.writeText('abc', 'precious');
     const late: string[] = [];
     for (const id of 'bc') {
       await cluster.stop(id);
@@ -299,7 +299,7 @@ describe('groups that are managed at run time', () => {
     // They learn that the group exists from a member, or from the leader, which knows their former directories.
     for (const id of 'bc')
       expect(
-        late.some((said) => said.startsWith(`x on ${id}`)),
+        late.some((line) => line.startsWith(`x on ${id}`)),
         `${id} is notified`,
       ).to.equal(true);
     expect(cluster.leaderOf('abc'), 'a majority has lost its votes').to.equal(undefined);
@@ -346,7 +346,7 @@ describe('groups that are managed at run time', () => {
       for (let turns = 0; turns < 6; turns++) {
         const cluster = await hosts('a');
         await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a')));
-        await cluster.say('a', 'kept');
+        await cluster.writeText('a', 'kept');
         const watched = watch(act(cluster));
         for (let i = 0; i < turns; i++) await Promise.resolve();
         await cluster.stop('a');
@@ -354,7 +354,7 @@ describe('groups that are managed at run time', () => {
         expect(cluster.node('a').violations).to.deep.equal([]);
         await cluster.start('a', { storedGroups: () => ({ app: new ListApp() }) });
         const { x } = states(cluster, 'a');
-        if (x === 'running') expect(await cluster.heard('a')).to.deep.equal(['kept']);
+        if (x === 'running') expect(await cluster.readTexts('a')).to.deep.equal(['kept']);
         await cluster.close();
       }
   });
@@ -363,7 +363,7 @@ describe('groups that are managed at run time', () => {
     const cluster = await hosts('a');
     const app = new ListApp();
     await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a', app)));
-    await cluster.say('a', 'one');
+    await cluster.writeText('a', 'one');
     app.beforeApply = () => new Promise(() => undefined);
     const write = watch((await cluster.x('a')).write(encoder.encode('two')));
     await cluster.clock.settle();
@@ -373,14 +373,14 @@ describe('groups that are managed at run time', () => {
     expect(write.ending, 'an open call is settled').to.equal('CLOSED');
     expect(await cluster.end(cluster.host('a').startGroup(X, { app }))).to.include({ code: 'INVALID_ARGUMENT' });
     await cluster.end(cluster.host('a').startGroup(X, { app: new ListApp() }));
-    expect(await cluster.heard('a')).to.deep.equal(['one two']);
+    expect(await cluster.readTexts('a')).to.deep.equal(['one two']);
     await cluster.close();
   });
 
   it('finish stopping only after their disk I/O has ended', async () => {
     const cluster = await hosts('a');
     await cluster.end(cluster.host('a').createGroup(X, bootstrapOptions('a')));
-    await cluster.say('a', 'one');
+    await cluster.writeText('a', 'one');
     const { storage } = cluster.node('a');
     let write: (() => void) | undefined;
     storage.before = (what, writes) =>
@@ -399,9 +399,7 @@ describe('groups that are managed at run time', () => {
     await cluster.clock.settle();
     expect(stopping.ending).to.equal('done');
     await cluster.end(cluster.host('a').startGroup(X, { app: new ListApp() }));
-    expect(await cluster.heard('a'), 'the write was in flight, and was never refused').to.deep.equal([
-      'one two',
-    ]);
+    expect(await cluster.readTexts('a'), 'the write was in flight, and was never refused').to.deep.equal(['one two']);
     await cluster.close();
   });
 

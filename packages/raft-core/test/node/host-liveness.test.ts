@@ -8,7 +8,7 @@ import type { PeerIdentity } from '../../src/ports/transport.js';
 import { peerIdentity } from '../support/test-transport.js';
 
 const options = consensusOptions({ heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 2_000 });
-const ASK: GroupMessage = { type: 'heartbeat', term: 1, commit: 1, round: 1, rest: 0 };
+const HEARTBEAT: GroupMessage = { type: 'heartbeat', term: 1, commit: 1, round: 1, rest: 0 };
 
 let now = 0;
 
@@ -38,11 +38,11 @@ class Host {
   }
 
   /** Sends a message that lets a group of the other host rest. Returns whether that host accepts it. */
-  lets(other: Host, message = this.liveness.stamp(other.identity.node, ASK)): boolean {
+  lets(other: Host, message = this.liveness.stamp(other.identity.node, HEARTBEAT)): boolean {
     return 'rest' in other.liveness.admit(this.identity, message);
   }
 
-  hears(from: Host, beats = from.beats.splice(0)): void {
+  receive(from: Host, beats = from.beats.splice(0)): void {
     for (const beat of beats) {
       this.liveness.recordActivity(from.identity);
       this.liveness.received(from.identity, beat);
@@ -59,8 +59,8 @@ function pass(milliseconds: number, talk = true): void {
     now += 100;
     for (const host of [a, b]) if (host.liveness.deadline <= now) host.liveness.tick();
     if (!talk) continue;
-    a.hears(b);
-    b.hears(a);
+    a.receive(b);
+    b.receive(a);
   }
 }
 
@@ -82,7 +82,7 @@ describe('hosts that vouch for their groups', () => {
   it('send one beat per interval, however many groups there are', () => {
     pass(300, false);
     expect(a.beats).to.deep.equal(Array(3).fill({ type: 'hostBeat', term: 0, named: 0, awake: [] }));
-    b.hears(a);
+    b.receive(a);
     pass(60_000);
     expect([...a.ended, ...b.ended]).to.deep.equal([]);
   });
@@ -126,7 +126,7 @@ describe('hosts that vouch for their groups', () => {
     a.liveness.set(a.group('g2'), []);
     pass(100, false);
     const twice = a.beats.splice(0);
-    for (const beats of [twice, late, twice]) b.hears(a, beats);
+    for (const beats of [twice, late, twice]) b.receive(a, beats);
     expect(b.ended).to.deep.equal(['g2']);
   });
 
@@ -136,12 +136,12 @@ describe('hosts that vouch for their groups', () => {
     for (const group of many) a.liveness.set(group, []);
     pass(100, false);
     expect(a.beats).to.deep.equal([{ type: 'hostBeat', term: 0, named: 1_001, awake: [] }]);
-    b.hears(a);
+    b.receive(a);
     expect(b.ended).to.deep.equal(names);
   });
 
   it('let no group rest on a message from before an announcement', () => {
-    const old = a.liveness.stamp(b.identity.node, ASK);
+    const old = a.liveness.stamp(b.identity.node, HEARTBEAT);
     a.liveness.set(a.group('g2'), []);
     pass(100);
     expect(a.lets(b, old)).to.equal(false);
@@ -149,7 +149,7 @@ describe('hosts that vouch for their groups', () => {
   });
 
   it('let no group rest on a message from an earlier incarnation or connection', () => {
-    const old = a.liveness.stamp(b.identity.node, ASK);
+    const old = a.liveness.stamp(b.identity.node, HEARTBEAT);
     const { identity } = a;
     a.liveness.peerDown(b.identity.node);
     b.liveness.peerDown(identity.node);
@@ -157,7 +157,7 @@ describe('hosts that vouch for their groups', () => {
     const next = { ...identity, incarnation: identity.incarnation + 1 };
     b.liveness.peerUp(next);
     expect('rest' in b.liveness.admit(identity, old)).to.equal(false);
-    expect('rest' in b.liveness.admit(next, { ...ASK, rest: 0 })).to.equal(true);
+    expect('rest' in b.liveness.admit(next, { ...HEARTBEAT, rest: 0 })).to.equal(true);
   });
 
   it('time out after an election timeout, and recover with the next message', () => {
@@ -175,7 +175,7 @@ describe('hosts that vouch for their groups', () => {
     now += 5_000;
     b.liveness.tick();
     expect(b.ended).to.deep.equal([]);
-    b.hears(a, [{ type: 'hostBeat', term: 0, named: 0, awake: [] }]);
+    b.receive(a, [{ type: 'hostBeat', term: 0, named: 0, awake: [] }]);
     pass(300);
     expect(b.ended).to.deep.equal([]);
     now += 5_000;

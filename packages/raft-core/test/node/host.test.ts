@@ -51,16 +51,16 @@ async function follower(transport = new TestTransport()) {
   const host = await RaftHost.start(options(transport, clock));
   const group = host.group('main');
   transport.handlers?.onPeerUp(leader);
-  const hear = (): void => {
+  const receive = (): void => {
     const heartbeat: PeerMessage = { type: 'heartbeat', term: 1, commit: 0, round: 1 };
     transport.handlers?.onMessages(leader, [{ group: group.id, message: heartbeat }]);
   };
-  hear();
+  receive();
   await clock.settle();
   expect(group.status()).to.include({ role: 'follower', leader: 'b' });
-  const asked = (): string[] =>
+  const requested = (): string[] =>
     transport.sent.filter(({ message }) => message.type === 'preVoteRequest').map(({ to }) => to);
-  return { clock, transport, host, group, hear, asked };
+  return { clock, transport, host, group, hear: receive, asked: requested };
 }
 
 describe('the role that a request needs', () => {
@@ -74,15 +74,15 @@ describe('the role that a request needs', () => {
       },
     };
     const host = await RaftHost.start(options(transport, new ManualClock(), { groups: { main: { app } } }));
-    const asked = (group: string, ...payload: number[]): string | undefined =>
+    const requested = (group: string, ...payload: number[]): string | undefined =>
       transport.handlers?.roleOf?.({
         ...{ type: 'write', session: 0, sequence: 0, window: 0 },
         ...{ group: groupId(group), payload: Uint8Array.from(payload) },
       });
-    expect([0, 1, 2].map((first) => asked('main', first))).to.deep.equal(['write', 'write', 'admin']);
+    expect([0, 1, 2].map((first) => requested('main', first))).to.deep.equal(['write', 'write', 'admin']);
     // The call itself says that there is no such group.
-    expect(asked('other', 2)).to.equal('write');
-    expect(() => asked('main'))
+    expect(requested('other', 2)).to.equal('write');
+    expect(() => requested('main'))
       .to.throw(RaftError, 'it is empty')
       .that.includes({ code: 'INVALID_ARGUMENT' });
     expect(transport.handlers?.roleOf?.({ type: 'takeSnapshot', group: groupId('main') })).to.equal('admin');
@@ -92,11 +92,11 @@ describe('the role that a request needs', () => {
 
 describe('a host', () => {
   it('resets its timer when the connection to the leader closes, without any other input', async () => {
-    const { clock, transport, host, asked } = await follower();
+    const { clock, transport, host, asked: requested } = await follower();
     transport.handlers?.onPeerDown(leader, 'the connection broke');
     await clock.settle();
     await clock.advance(DEFAULT_CONSENSUS_OPTIONS.closedConnectionSpread);
-    expect(asked()).to.deep.equal(['b', 'c']);
+    expect(requested()).to.deep.equal(['b', 'c']);
     await host.close();
     expect(clock.timers, 'a closed host waits for nothing').to.equal(0);
   });
@@ -121,15 +121,15 @@ describe('a host', () => {
   });
 
   it('J3: processes received messages before it checks a timeout', async () => {
-    const { clock, host, group, hear, asked } = await follower();
+    const { clock, host, group, hear: receive, asked: requested } = await follower();
     const { deadline } = group;
     // The message is pending when the timer fires, and is processed in the same turn.
-    setImmediate(hear);
+    setImmediate(receive);
     await clock.advance(deadline - clock.now());
     expect(clock.now()).to.equal(deadline);
-    expect(asked()).to.deep.equal([]);
+    expect(requested()).to.deep.equal([]);
     await clock.advance(group.deadline - clock.now());
-    expect(asked(), 'the next silence is one').to.deep.equal(['b', 'c']);
+    expect(requested(), 'the next silence is one').to.deep.equal(['b', 'c']);
     await host.close();
   });
 

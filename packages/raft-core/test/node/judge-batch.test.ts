@@ -43,9 +43,9 @@ describe('classifying a batch', () => {
     expect(table.settings).to.deep.equal(DEFAULT_GROUP_SETTINGS);
 
     const short = [open, configuration({ sessionTtl: 100 })];
-    const judged = new SessionTable(DEFAULT_GROUP_SETTINGS);
-    classifyBatch(judged, EntryBatch.pack(1, 1, 0, short));
-    const late = classifyBatch(judged, EntryBatch.pack(3, 1, 101, [command(1, 1)]));
+    const classified = new SessionTable(DEFAULT_GROUP_SETTINGS);
+    classifyBatch(classified, EntryBatch.pack(1, 1, 0, short));
+    const late = classifyBatch(classified, EntryBatch.pack(3, 1, 101, [command(1, 1)]));
     expect(late.decisions).to.have.nested.property('[0].error.code', 'SESSION_EXPIRED');
     expect(late.commands).to.deep.equal([]);
   });

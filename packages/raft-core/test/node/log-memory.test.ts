@@ -13,7 +13,7 @@ const ENTRY_BYTES = 1_000;
 /** A group with a simulated cache size, of which `kept` bytes cannot be evicted. */
 class Owner implements LogOwner {
   cachedLogBytes = 0;
-  asked = 0;
+  callCount = 0;
   readonly #kept: number;
 
   constructor(kept = 0) {
@@ -21,7 +21,7 @@ class Owner implements LogOwner {
   }
 
   uncacheLog(): void {
-    this.asked++;
+    this.callCount++;
     this.cachedLogBytes = Math.min(this.cachedLogBytes, this.#kept);
   }
 }
@@ -68,7 +68,7 @@ describe('the log cache', () => {
     memory.delete(ended);
     last.cachedLogBytes = 50;
     memory.changed(last);
-    expect([ended, other].map(({ asked }) => asked)).to.deep.equal([0, 0]);
+    expect([ended, other].map(({ callCount }) => callCount)).to.deep.equal([0, 0]);
   });
 
   it('has a constant cost per write, however many groups cannot evict', () => {
@@ -78,8 +78,8 @@ describe('the log cache', () => {
       owner.cachedLogBytes = 10;
       memory.changed(owner);
     }
-    const asked = owners.reduce((sum, owner) => sum + owner.asked, 0);
-    expect(asked).to.be.within(1, 2 * owners.length);
+    const callCount = owners.reduce((sum, owner) => sum + owner.callCount, 0);
+    expect(callCount).to.be.within(1, 2 * owners.length);
   });
 
   it('holds nothing of a resting group, which still works', async () => {

@@ -55,10 +55,10 @@ async function rejection(promise: Promise<unknown>): Promise<unknown> {
 
 /** A method that ends only when its signal aborts. */
 function waiting(contexts: MethodContext[]): MountedMethod {
-  return unary((_request, given) => {
-    contexts.push(given);
+  return unary((_request, input) => {
+    contexts.push(input);
     return new Promise((_, reject) => {
-      const { signal } = given;
+      const { signal } = input;
       const onAbort = (): void => reject(new AppError('GIVEN_UP', String(signal.reason), { outcome: 'unknown' }));
       if (signal.aborted) onAbort();
       else signal.addEventListener('abort', onAbort, { once: true });
@@ -66,15 +66,15 @@ function waiting(contexts: MethodContext[]): MountedMethod {
   });
 }
 
-function iterate(mounts: Mounts, method: string, given = context()): AsyncIterator<InvokeItem> {
-  return mounts.stream(watch(method), given)[Symbol.asyncIterator]();
+function iterate(mounts: Mounts, method: string, input = context()): AsyncIterator<InvokeItem> {
+  return mounts.stream(watch(method), input)[Symbol.asyncIterator]();
 }
 
 describe('services of the app', () => {
   it('are called by name, with the call context of the transport', async () => {
     let seen: MethodContext | undefined;
-    const echo = unary(async (request, given) => {
-      seen = given;
+    const echo = unary(async (request, input) => {
+      seen = input;
       return request.slice().reverse();
     });
     const mounts = new Mounts([service({ Echo: echo })]);
@@ -89,14 +89,14 @@ describe('services of the app', () => {
   });
 
   it('are forwarded to the leader if both the method and the host allow it', async () => {
-    const asked: unknown[] = [];
+    const requests: unknown[] = [];
     const refuse = unary(async () => {
       throw new NotLeaderError({ id: 'n2', address: 'there' });
     });
     const target = (error: unknown, origin: CallContext | undefined) => {
       if (!(error instanceof NotLeaderError) || origin?.forwarded === true) return undefined;
       return async (request: unknown) => {
-        asked.push(request);
+        requests.push(request);
         return { type: 'invoke', value: Uint8Array.of(7) } as never;
       };
     };
@@ -105,12 +105,12 @@ describe('services of the app', () => {
     });
     const own = { ...context(), forwarded: false };
     expect(await mounts.call(invoke('Keep'), own)).to.deep.equal({ type: 'invoke', value: Uint8Array.of(7) });
-    expect(asked).to.deep.equal([invoke('Keep')]);
+    expect(requests).to.deep.equal([invoke('Keep')]);
     expect(await rejection(mounts.call(invoke('Keep'), context())), 'not passed on twice').to.be.instanceOf(
       NotLeaderError,
     );
     expect(await rejection(mounts.call(invoke('Stay'), own))).to.be.instanceOf(NotLeaderError);
-    expect(asked).to.have.length(1);
+    expect(requests).to.have.length(1);
   });
 
   it('are forwarded up to a limit per method, and redirected beyond it', async () => {
@@ -219,12 +219,12 @@ describe('services of the app', () => {
 
   it('abort their calls when the node closes, and accept no more', async () => {
     const contexts: MethodContext[] = [];
-    let putAway = 0;
+    let isClosed = 0;
     const hanging = stream(() => ({
       [Symbol.asyncIterator]: () => ({
         next: () => new Promise(() => undefined),
         return: async () => {
-          putAway++;
+          isClosed++;
           return { done: true, value: undefined };
         },
       }),
@@ -235,7 +235,7 @@ describe('services of the app', () => {
     void source.next();
     // Its `return` does not wait for an item that never comes.
     await source.return?.();
-    expect(putAway).to.equal(1);
+    expect(isClosed).to.equal(1);
     expect(mounts.close()).to.equal(true);
     expect(new Mounts([]).close()).to.equal(false);
     expect(await call).to.include({ appCode: 'GIVEN_UP', message: 'ClosedError: the node is closed' });
@@ -268,12 +268,12 @@ describe('services of the app', () => {
     beforeEach(() => ends.splice(0));
 
     it('deliver all messages of the caller', async () => {
-      const answers: InvokeItem[] = [];
-      const given = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
+      const responses: InvokeItem[] = [];
+      const input = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
         for (const byte of [1, 2, 3]) yield Uint8Array.of(byte);
       };
-      for await (const answer of talking().duplex(talk, given(), context())) answers.push(answer);
-      expect(answers).to.deep.equal([1, 2, 3].map((byte) => ({ type: 'invokeItem', bytes: Uint8Array.of(byte) })));
+      for await (const response of talking().duplex(talk, input(), context())) responses.push(response);
+      expect(responses).to.deep.equal([1, 2, 3].map((byte) => ({ type: 'invokeItem', bytes: Uint8Array.of(byte) })));
       expect(ends).to.deep.equal(['the end']);
     });
 

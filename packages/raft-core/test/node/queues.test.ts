@@ -31,13 +31,13 @@ function append(proposals: Proposals, firstIndex: number): void {
 }
 
 /** Resolves the writes up to `index`, and returns their indexes. */
-function answer(proposals: Proposals, index: number): number[] {
-  const answered: number[] = [];
+function respond(proposals: Proposals, index: number): number[] {
+  const responded: number[] = [];
   proposals.takeUpTo(index, (caller, at) => {
-    answered.push(at);
+    responded.push(at);
     caller.resolve({ index: at, value: new Uint8Array(0) });
   });
-  return answered;
+  return responded;
 }
 
 function read(deadline: number): { readonly it: PendingRead; ending: Ending } {
@@ -67,7 +67,7 @@ describe('pending proposals', () => {
     append(proposals, 5);
     proposals.committed(5);
     expect([lost.ending, later.ending]).to.deep.equal(['LEADERSHIP_LOST', 'open']);
-    expect(answer(proposals, 5)).to.deep.equal([5]);
+    expect(respond(proposals, 5)).to.deep.equal([5]);
     expect(later.ending).to.equal('done');
   });
 
@@ -78,9 +78,9 @@ describe('pending proposals', () => {
     expect([proposals.count, proposals.bytes]).to.deep.equal([2, 2 * 52 + 3]);
     append(proposals, 10);
     expect(proposals.count).to.equal(2);
-    expect(answer(proposals, 10)).to.deep.equal([10]);
+    expect(respond(proposals, 10)).to.deep.equal([10]);
     expect(a.ending).to.equal('done');
-    expect(answer(proposals, 10)).to.deep.equal([]);
+    expect(respond(proposals, 10)).to.deep.equal([]);
     expect(proposals.count).to.equal(1);
     proposals.failAppendedAbove(0, () => new LeadershipLostError());
     expect(b.ending).to.equal('LEADERSHIP_LOST');
@@ -101,7 +101,7 @@ describe('pending proposals', () => {
     // The node leads again, and appends at the indexes of the lost writes.
     const next = queue(proposals, 'd');
     append(proposals, 6);
-    expect(answer(proposals, 6)).to.deep.equal([5, 6]);
+    expect(respond(proposals, 6)).to.deep.equal([5, 6]);
     expect([committed.ending, next.ending]).to.deep.equal(['done', 'done']);
   });
 });
@@ -116,7 +116,7 @@ describe('writes that are acknowledged on commit', () => {
     expect(all.map((one) => one.ending)).to.deep.equal(['open', 'open', 'open', 'open']);
     proposals.committed(7);
     expect(all.map((one) => one.ending)).to.deep.equal(['done', 'open', 'done', 'open']);
-    expect(answer(proposals, 6)).to.deep.equal([6]);
+    expect(respond(proposals, 6)).to.deep.equal([6]);
     expect(proposals.count).to.equal(1);
   });
 
@@ -132,7 +132,7 @@ describe('writes that are acknowledged on commit', () => {
     append(proposals, 5);
     proposals.committed(5);
     expect(other.ending).to.equal('open');
-    expect(answer(proposals, 5)).to.deep.equal([5]);
+    expect(respond(proposals, 5)).to.deep.equal([5]);
     const next = queue(proposals, 'b', 'commit');
     append(proposals, 6);
     proposals.committed(6);
@@ -170,12 +170,12 @@ describe('pending reads', () => {
 
   it('expire in every stage, and only at their deadline', () => {
     const reads = new ReadQueue();
-    const [queued, confirming, waiting, patient] = [read(10), read(10), read(10), read(99)];
+    const [queued, confirming, waiting, longTimeout] = [read(10), read(10), read(10), read(99)];
     reads.queue(confirming.it, 'linearizable');
     const round = reads.startRounds()[0]?.id ?? NaN;
     reads.queue(queued.it, 'lease');
     reads.wait(waiting.it, 5);
-    reads.wait(patient.it, 5);
+    reads.wait(longTimeout.it, 5);
     expect(reads.deadline).to.equal(10);
     reads.expire(9);
     expect(reads.count).to.equal(4);
@@ -183,7 +183,7 @@ describe('pending reads', () => {
     expect([queued, confirming, waiting].map((r) => r.ending)).to.deep.equal(Array(3).fill('DEADLINE_EXCEEDED'));
     expect(reads.deadline).to.equal(99);
     reads.confirmed(round, 5);
-    expect(reads.takeReady(5)).to.deep.equal([patient.it]);
+    expect(reads.takeReady(5)).to.deep.equal([longTimeout.it]);
     expect(reads.deadline).to.equal(Infinity);
   });
 

@@ -87,7 +87,7 @@ class Hosts extends SnapshotCluster {
   }
 
   /** Writes, and waits until these hosts have applied it. */
-  async say(text: string, on = 'abc'): Promise<void> {
+  async writeText(text: string, on = 'abc'): Promise<void> {
     await this.end((await this.leaderOfX()).write(encoder.encode(text)));
     for (const name of on)
       await this.until(`${name} has ${text}`, () => this.apps.get(name)?.state.at(-1)?.endsWith(text) === true);
@@ -114,7 +114,7 @@ async function hosts(settings: NodeSettings & { version?: number; isShared?: boo
   const members = Array.from('abc', (name) => ({ id: name, address: `mem:${name}` }));
   for (const name of 'abc')
     await cluster.end(cluster.host(name).createGroup(X, { initial: 'new', members, app: cluster.newApp(name) }));
-  await cluster.say('first');
+  await cluster.writeText('first');
   await cluster.end((await cluster.leaderOfX()).raiseClusterVersion(settings.version ?? 5));
   await cluster.lead('a');
   return cluster;
@@ -182,10 +182,10 @@ describe('a group that returns to a host', () => {
       const cluster = await hosts({ isShared, compaction: { trailingEntries: 0 } });
       await cluster.comeBack('b', 17);
       await cluster.lead('b');
-      await cluster.say('second');
+      await cluster.writeText('second');
       await cluster.end(cluster.x('b').takeSnapshot());
       await cluster.comeBack('c', 2);
-      await cluster.say('third');
+      await cluster.writeText('third');
       expect(cluster.apps.get('c')?.installs.at(-1)).to.be.above(0);
       expect(cluster.apps.get('c')?.state).to.deep.equal(cluster.apps.get('a')?.state);
       expect(membersOfX(cluster, 'c')).to.deep.equal(['a', 'b.17', 'c.2']);
@@ -197,7 +197,7 @@ describe('a group that returns to a host', () => {
           .peers.map(({ connected }) => connected),
       ).to.deep.equal([true, true]);
       await cluster.restart('c');
-      await cluster.say('fourth');
+      await cluster.writeText('fourth');
       await cluster.end(cluster.host('c').removeGroup(X));
       expect(cluster.node('c').snapshots.paths.filter((path) => path.includes('/x/c'))).to.deep.equal([]);
       await cluster.close();
@@ -223,14 +223,14 @@ describe('a group that returns to a host', () => {
     await cluster.comeBack('c', 1);
     for (const isSilent of [false, true]) {
       await cluster.lead('b');
-      await cluster.say('busy');
+      await cluster.writeText('busy');
       await cluster.until('x rests', () => ['a', 'c'].every((name) => cluster.x(name).consensusState.atRest));
       if (isSilent) cluster.cut('b');
       else await cluster.stop('b');
       await cluster.until('another leads', () => ['a', 'c'].some((name) => cluster.x(name).status().role === 'leader'));
       cluster.heal();
       await cluster.restart('b');
-      await cluster.say('again');
+      await cluster.writeText('again');
     }
     await cluster.close();
   });
@@ -241,7 +241,7 @@ describe('a group that returns to a host', () => {
     await cluster.comeBack('c', 2);
     await cluster.lead('b');
     cluster.sent.length = 0;
-    await cluster.say('compared');
+    await cluster.writeText('compared');
     const responds = (): boolean =>
       cluster.sent.some(
         ({ group, message }) => group === 'x.2.1' && message.type === 'peerResponse' && message.payload !== undefined,
@@ -253,7 +253,7 @@ describe('a group that returns to a host', () => {
   it('ignores messages from or to a former replica', async () => {
     const cluster = await hosts();
     await cluster.comeBack('c', 2);
-    await cluster.say('second');
+    await cluster.writeText('second');
     const { term, lastIndex } = cluster.x('a').status();
     cluster.sent.length = 0;
     for (const group of ['x', 'x.0.1', 'x.0.3']) {
@@ -282,7 +282,7 @@ describe('a group that returns to a host', () => {
     const cluster = await hosts();
     await cluster.comeBack('c', 2);
     expect(await cluster.change({ type: 'demote', id: id('c') })).to.equal('done');
-    await cluster.say('second');
+    await cluster.writeText('second');
     await cluster.stop('c');
     expect(await cluster.change({ type: 'remove', id: id('c') })).to.equal('done');
     await cluster.lead('b');
@@ -299,7 +299,7 @@ describe('a group that returns to a host', () => {
     expect(await cluster.end(twice).catch(String)).to.match(/c\.2 and c would both be on c/);
     const by = { id: id('c.2'), address: 'mem:c' };
     expect(await cluster.change({ type: 'replace', id: id('c'), by })).to.equal('done');
-    await cluster.say('second');
+    await cluster.writeText('second');
     expect(await cluster.change(add('c', 'learner')), 'add means the exact id').to.equal('INVALID_ARGUMENT');
     expect(membersOfX(cluster, 'a')).to.deep.equal(['a', 'b', 'c.2']);
     await cluster.close();
@@ -311,7 +311,7 @@ describe('a group that returns to a host', () => {
     await cluster.end(cluster.x('a').raiseClusterVersion(5));
     await cluster.join('d', { build: { min: 1, max: 4 } });
     expect(await cluster.change(add('d.1', 'learner'))).to.equal('done');
-    await cluster.say('second');
+    await cluster.writeText('second');
     expect(cluster.sent.filter(({ group }) => group.includes('.'))).to.deep.equal([]);
     await cluster.close();
   });

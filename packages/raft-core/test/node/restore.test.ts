@@ -24,7 +24,7 @@ const OWNER = {
   node: nodeId('n1'),
   store: storeId('e'.repeat(32)),
 };
-const FOUNDED = voters('n1', 'n2');
+const INITIAL = voters('n1', 'n2');
 
 describe('a snapshot to bootstrap a group from', () => {
   let snapshots: TestSnapshots;
@@ -55,7 +55,7 @@ describe('a snapshot to bootstrap a group from', () => {
   }
 
   const bring = (damaged = false): Promise<SnapshotRecord> =>
-    importSnapshot(snapshots.open(), new ManualClock(), OWNER, FOUNDED, () => source(damaged));
+    importSnapshot(snapshots.open(), new ManualClock(), OWNER, INITIAL, () => source(damaged));
 
   async function failing(call: StoreCall): Promise<unknown> {
     const error = new SnapshotStoreError(`no ${call}`, { retryable: true });
@@ -66,15 +66,15 @@ describe('a snapshot to bootstrap a group from', () => {
 
   it('is imported into the local store with the initial configuration', async () => {
     const record = await bring();
-    expect(record).to.deep.include({ index: 7, term: 3, time: 1234, configurationIndex: 0, configuration: FOUNDED });
-    expect([...snapshots.whole.values()].map(({ length }) => length)).to.deep.equal([record.size]);
+    expect(record).to.deep.include({ index: 7, term: 3, time: 1234, configurationIndex: 0, configuration: INITIAL });
+    expect([...snapshots.committed.values()].map(({ length }) => length)).to.deep.equal([record.size]);
   });
 
   it('C2: includes the sessions', async () => {
-    await importSnapshot(snapshots.open(), new ManualClock(), OWNER, FOUNDED, () =>
+    await importSnapshot(snapshots.open(), new ManualClock(), OWNER, INITIAL, () =>
       encodeResource(HEADER, [Uint8Array.of(1, 2), Uint8Array.of(3)], [Uint8Array.of(9)]),
     );
-    const [bytes] = snapshots.whole.values();
+    const [bytes] = snapshots.committed.values();
     const source = (async function* () {
       yield bytes ?? new Uint8Array(0);
     })();
@@ -86,13 +86,13 @@ describe('a snapshot to bootstrap a group from', () => {
   for (const call of ['create', 'write', 'commit'] as const) {
     it(`is closed if ${call} of the store fails`, async () => {
       expect(await failing(call)).to.equal(true);
-      expect([...snapshots.whole.keys(), ...snapshots.partial.keys()]).to.have.lengthOf(call === 'commit' ? 1 : 0);
+      expect([...snapshots.committed.keys(), ...snapshots.partial.keys()]).to.have.lengthOf(call === 'commit' ? 1 : 0);
     });
   }
 
   it('is closed, and leaves nothing behind, if it is damaged', async () => {
     expect(await bring(true).catch((thrown: unknown) => thrown)).to.be.instanceOf(CorruptionError);
-    expect([...snapshots.whole.keys(), ...snapshots.partial.keys()]).to.deep.equal([]);
+    expect([...snapshots.committed.keys(), ...snapshots.partial.keys()]).to.deep.equal([]);
   });
 
   it('can be rewritten with another index and state', async () => {

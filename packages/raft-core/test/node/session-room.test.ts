@@ -13,7 +13,7 @@ import { alone, endAll } from '../support/snapshot-trial.js';
 
 const settings = { ...DEFAULT_GROUP_SETTINGS, maxSessionSequences: 10 };
 
-function room(first: Partial<SessionUsage>) {
+function capacityWith(first: Partial<SessionUsage>) {
   const use = { settings, sessions: 1, sequences: 0, coming: 0, ...first };
   const clock = new ManualClock();
   return { use, clock, room: new SessionCapacity(clock, () => use) };
@@ -43,7 +43,7 @@ class Client {
     return { sequence, window: sequence - this.#floor };
   }
 
-  answered(sequence: number): void {
+  onResponse(sequence: number): void {
     this.#open.delete(sequence);
   }
 }
@@ -59,7 +59,7 @@ describe('the capacity for session commands', () => {
   afterEach(endAll);
 
   it('always admits the oldest command of a session, and others while one slot per session remains', () => {
-    const { use, room: made } = room({ sessions: 3, sequences: 5, coming: 1 });
+    const { use, room: made } = capacityWith({ sessions: 3, sequences: 5, coming: 1 });
     expect(made.refuseCommand(2)).to.equal(undefined);
     expect(made.refuseSession()).to.equal(undefined);
     use.coming = 2;
@@ -87,9 +87,9 @@ describe('the capacity for session commands', () => {
           const payload = sessionPayload('open');
           const entry = { index: ++index, time: 0, kind, session, sequence, window, payload };
           log.push(() => {
-            const verdict = table.judge(entry);
-            expect(verdict.type, `${sequence}/${window} of ${session}`).to.not.equal('refused');
-            table.settle(entry, verdict, verdict.type === 'apply' ? payload : undefined);
+            const decision = table.judge(entry);
+            expect(decision.type, `${sequence}/${window} of ${session}`).to.not.equal('refused');
+            table.settle(entry, decision, decision.type === 'apply' ? payload : undefined);
             if (!loses) done();
           });
         };
@@ -104,7 +104,7 @@ describe('the capacity for session commands', () => {
             if (client === undefined || command === undefined) continue;
             const { sequence, window } = command;
             if (made.refuseCommand(window) !== undefined) continue;
-            append(EntryKind.Command, client.session, sequence, window, () => client.answered(sequence));
+            append(EntryKind.Command, client.session, sequence, window, () => client.onResponse(sequence));
           } else if (one.type === 'apply') {
             ({ loses } = one);
             for (const apply of log.splice(0)) apply();
@@ -124,7 +124,7 @@ describe('the capacity for session commands', () => {
   });
 
   it('lowers the limit once the usage fits, and enforces the lower limit meanwhile', async () => {
-    const { use, clock, room: made } = room({ sequences: 6 });
+    const { use, clock, room: made } = capacityWith({ sequences: 6 });
     let changed: number | undefined;
     const change = async ({ timeout }: { readonly timeout?: number | undefined }): Promise<string> => {
       expect(made.refuseCommand(2), 'nothing comes between').to.be.instanceOf(OverloadedError);
@@ -147,7 +147,7 @@ describe('the capacity for session commands', () => {
   });
 
   it('ends the wait for a lower limit on timeout, abort or loss of leadership, or if it is unattainable', async () => {
-    const { use, clock, room: made } = room({ sequences: 6 });
+    const { use, clock, room: made } = capacityWith({ sequences: 6 });
     const never = (): Promise<never> => expect.fail('it was changed');
     const late = watch(made.lower(4, { timeout: 100 }, never));
     const abort = new AbortController();

@@ -264,7 +264,7 @@ describe('a session', () => {
   it('C3: applies no command twice after a crash at any point', async () => {
     const { cluster: all, node } = await alone({}, { app: counting(new ListApp()) });
     const session = await open(all, node);
-    const answers: Ending[] = [];
+    const responses: Ending[] = [];
     for (let sequence = 1; sequence <= 20; sequence++) {
       // The process dies during `apply`. The command is in the log, and the client retries.
       node.app.beforeApply = () => new Promise(() => undefined);
@@ -274,11 +274,13 @@ describe('a session', () => {
       await all.stop('a');
       await all.start('a', { app: counting(new ListApp()) });
       await all.leader();
-      answers.push(await write(all, node, String(sequence), { session, sequence }));
+      responses.push(await write(all, node, String(sequence), { session, sequence }));
       if (sequence % 7 === 0) await watchDone(all.clock, node.group.takeSnapshot());
     }
     expect(texts(node)).to.deep.equal(Array.from({ length: 20 }, (_, i) => String(i + 1)));
-    expect(answers.map((answer) => ('value' in answer ? answer.value : answer.code))).to.deep.equal(texts(node));
+    expect(responses.map((response) => ('value' in response ? response.value : response.code))).to.deep.equal(
+      texts(node),
+    );
   });
 
   it('acknowledges the close of a client on append, so that successive closes share a disk write', async () => {

@@ -145,8 +145,8 @@ describe('settings', () => {
     expect(['compaction.keep', 'consensus.heartbeatInterval', 'limits.maxFetches'].map(valueOf)).to.deep.equal([
       5, 50, 4,
     ]);
-    const told = group.status().settings.map(({ name }) => name);
-    expect(told).to.include.members(['compaction.keep', 'consensus.heartbeatInterval', 'limits.maxFetches']);
+    const reported = group.status().settings.map(({ name }) => name);
+    expect(reported).to.include.members(['compaction.keep', 'consensus.heartbeatInterval', 'limits.maxFetches']);
     expect(group.consensusState.options.heartbeatInterval).to.equal(50);
     expect(group.deadline - cluster.clock.now()).to.be.at.most(100);
     await cluster.clock.advance(200);

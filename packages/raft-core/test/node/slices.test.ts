@@ -136,21 +136,21 @@ describe('time-sliced reads', () => {
   });
 
   it('query the app only once there is no backpressure', async () => {
-    let makeRoom: (() => void) | undefined;
-    let asked = 0;
-    const reads = readsOf({ query: () => (asked++, payload) });
-    const full = new Promise<void>((resolve) => (makeRoom = resolve));
+    let drain: (() => void) | undefined;
+    let callCount = 0;
+    const reads = readsOf({ query: () => (callCount++, payload) });
+    const full = new Promise<void>((resolve) => (drain = resolve));
     let isFull = true;
     const ended = startReads(reads, ['one'], { room: () => (isFull ? full : undefined) });
     applier.applied = 1;
     await turn(reads);
-    expect([asked, reads.count]).to.deep.equal([0, 1]);
+    expect([callCount, reads.count]).to.deep.equal([0, 1]);
     isFull = false;
-    makeRoom?.();
+    drain?.();
     await new Promise((resolve) => setImmediate(resolve));
     expect(awake).to.equal(true);
     await turn(reads);
-    expect([asked, reads.count, ...ended]).to.deep.equal([1, 0, 'one']);
+    expect([callCount, reads.count, ...ended]).to.deep.equal([1, 0, 'one']);
   });
 });
 
@@ -159,7 +159,7 @@ describe('time-sliced applying', () => {
   const batch = EntryBatch.pack(5, 1, 0, [command, command]);
 
   function applierOf(applyInSteps: NonNullable<RaftApp['applyInSteps']>) {
-    const told: { again: boolean; batches: number; failure: RaftError | undefined } = {
+    const reported: { again: boolean; batches: number; failure: RaftError | undefined } = {
       again: false,
       batches: 0,
       failure: undefined,
@@ -174,44 +174,46 @@ describe('time-sliced applying', () => {
         maxApplyBytes: 1000,
         entries: () => batch,
         onApplied: () => undefined,
-        onBatch: () => told.batches++,
-        again: () => (told.again = true),
-        onFailed: (error) => (told.failure = error),
+        onBatch: () => reported.batches++,
+        again: () => (reported.again = true),
+        onFailed: (error) => (reported.failure = error),
       },
       4,
       0,
       new SessionTable(DEFAULT_GROUP_SETTINGS),
     );
     applier.committed(6);
-    return { applier, told };
+    return { applier, told: reported };
   }
 
   it('keeps the app busy until the last step of a long batch', async () => {
-    const { applier, told } = applierOf(() => work(35, [payload, payload]));
-    let isAtRest = false;
+    const { applier, told: reported } = applierOf(() => work(35, [payload, payload]));
+    let isIdle = false;
     for (let turn = 1; turn <= 4; turn++) {
       const begun = now;
-      told.again = false;
+      reported.again = false;
       applier.run();
       expect(now - begun).to.be.at.most(SLICE);
-      expect([applier.busy, told.batches, told.again]).to.deep.equal(turn < 4 ? [true, 0, true] : [false, 1, false]);
-      if (turn === 1) void applier.hold().then(() => (isAtRest = true));
+      expect([applier.busy, reported.batches, reported.again]).to.deep.equal(
+        turn < 4 ? [true, 0, true] : [false, 1, false],
+      );
+      if (turn === 1) void applier.hold().then(() => (isIdle = true));
       await Promise.resolve();
-      expect(isAtRest).to.equal(turn === 4);
+      expect(isIdle).to.equal(turn === 4);
     }
     expect([applier.applied, steps]).to.deep.equal([6, 35]);
   });
 
   it('stops the group with the first command of the batch if a step fails', () => {
-    const { applier, told } = applierOf(function* () {
+    const { applier, told: reported } = applierOf(function* () {
       yield* work(15, undefined);
       throw new Error('broken');
     });
     applier.run();
-    expect(told.failure).to.equal(undefined);
+    expect(reported.failure).to.equal(undefined);
     applier.run();
-    expect(told.failure).to.be.instanceOf(AppFailedError).and.include({ index: 5 });
+    expect(reported.failure).to.be.instanceOf(AppFailedError).and.include({ index: 5 });
     applier.run();
-    expect([applier.applied, told.batches]).to.deep.equal([4, 0]);
+    expect([applier.applied, reported.batches]).to.deep.equal([4, 0]);
   });
 });

@@ -93,8 +93,8 @@ describe('typed apps', () => {
         jsonCodec(),
       );
       const { query, answer: read } = silent.codec;
-      const said = await silent.query(query.encode(undefined));
-      expect([said.length, read.decode(said)]).to.deep.equal([0, undefined]);
+      const queryResult = await silent.query(query.encode(undefined));
+      expect([queryResult.length, read.decode(queryResult)]).to.deep.equal([0, undefined]);
     });
 
     it('return an error to the caller if a response cannot be encoded, and continue', async () => {
@@ -121,8 +121,8 @@ describe('typed apps', () => {
     });
 
     it('are refused at startup if a method is missing or wrongly async', () => {
-      const whole = { apply: () => 0, query: () => 0, install: () => undefined };
-      const start = (change: object) => () => typedApp({ ...whole, ...change }, jsonCodec());
+      const complete = { apply: () => 0, query: () => 0, install: () => undefined };
+      const start = (change: object) => () => typedApp({ ...complete, ...change }, jsonCodec());
       expect(start({ apply: undefined })).to.throw('the app has no method apply');
       expect(start({ install: 1 })).to.throw('the app has no method install');
       expect(start({ apply: async () => 0 })).to.throw('apply of the app is an AsyncFunction');

@@ -13,18 +13,18 @@ const ERROR = new OverloadedError('full');
 describe('a handler of calls without promises', () => {
   const onCall = callHandler((_request, _context, end) => end.resolve(RESPONSE));
 
-  function asker(handlers: Pick<TransportHandlers, 'onCall'>): () => unknown[] {
-    const answer = responderOf(handlers);
+  function caller(handlers: Pick<TransportHandlers, 'onCall'>): () => unknown[] {
+    const respond = responderOf(handlers);
     return () => {
       const ends: unknown[] = [];
       const note = (end: unknown): void => void ends.push(end);
-      answer(REQUEST, CONTEXT, { resolve: note, reject: (error) => note({ error }) });
+      respond(REQUEST, CONTEXT, { resolve: note, reject: (error) => note({ error }) });
       return ends;
     };
   }
 
   it('responds synchronously in callback form, and otherwise by a promise', async () => {
-    expect(asker({ onCall })()).to.deep.equal([RESPONSE]);
+    expect(caller({ onCall })()).to.deep.equal([RESPONSE]);
     expect(await onCall(REQUEST, CONTEXT)).to.equal(RESPONSE);
     const refusing = callHandler((_request, _context, end) => end.reject(ERROR));
     expect(await refusing(REQUEST, CONTEXT).catch((error: unknown) => ({ error }))).to.deep.equal({ error: ERROR });
@@ -39,7 +39,7 @@ describe('a handler of calls without promises', () => {
       },
     });
     const handlers = { onCall };
-    const [before, later] = [asker({ onCall: traced }), asker(handlers)];
+    const [before, later] = [caller({ onCall: traced }), caller(handlers)];
     handlers.onCall = traced;
     const ends = [before(), later()];
     await Promise.resolve();
@@ -50,7 +50,7 @@ describe('a handler of calls without promises', () => {
     const throwing = (): never => {
       throw ERROR;
     };
-    const ends = [asker({ onCall: () => Promise.reject(ERROR) })(), asker({ onCall: throwing })()];
+    const ends = [caller({ onCall: () => Promise.reject(ERROR) })(), caller({ onCall: throwing })()];
     await Promise.resolve();
     expect(ends).to.deep.equal([[{ error: ERROR }], [{ error: ERROR }]]);
   });

@@ -74,10 +74,7 @@ describe('planning a storage write', () => {
     ['rule 6: truncation beyond the end', { truncateFrom: 22 }],
     ['rule 14: a snapshot of an older index', { snapshot: { ...snapshot, index: 9, term: 2 } }],
     ['rule 14: a snapshot of an older term', { snapshot: { ...snapshot, index: 12, term: 1 } }],
-    [
-      'rule 14: a snapshot above the stored term',
-      { snapshot: { ...snapshot, index: 30, term: 6 }, compactTo: 30 },
-    ],
+    ['rule 14: a snapshot above the stored term', { snapshot: { ...snapshot, index: 30, term: 6 }, compactTo: 30 }],
     ['rule 14: compaction of what no snapshot covers', { compactTo: 11 }],
     [
       'rule 14: a snapshot beyond the log, and the log left below it',
@@ -94,12 +91,12 @@ describe('planning a storage write', () => {
 
   it('a new group begins with its initial record', () => {
     expect(() => planGroupWrite(undefined, { group: GROUP, entries: [batch(1, 1)] })).to.throw(InvalidArgumentError);
-    const founding = initialSnapshotRecord(voters('a'));
+    const initial = initialSnapshotRecord(voters('a'));
     const hardState = { term: 0, votedFor: undefined };
-    expect(planGroupWrite(undefined, { group: GROUP, hardState, snapshot: founding })).to.deep.equal({
+    expect(planGroupWrite(undefined, { group: GROUP, hardState, snapshot: initial })).to.deep.equal({
       group: GROUP,
       hardState,
-      snapshot: founding,
+      snapshot: initial,
       firstIndex: 1,
       lastIndex: 0,
     });

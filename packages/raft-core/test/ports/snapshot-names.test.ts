@@ -33,9 +33,9 @@ describe('the names of snapshots', () => {
   it('a tag round-trips', () => {
     const id = fc.stringMatching(/^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/);
     const hex = fc.stringMatching(/^[0-9a-f]{32}$/);
-    const whole = fc.oneof(fc.maxSafeNat(), fc.constant(Number.MAX_SAFE_INTEGER), fc.constant(0));
+    const integer = fc.oneof(fc.maxSafeNat(), fc.constant(Number.MAX_SAFE_INTEGER), fc.constant(0));
     fc.assert(
-      fc.property(hex, id, id, hex, whole, whole, hex, (cluster, group, node, store, index, term, nonce) => {
+      fc.property(hex, id, id, hex, integer, integer, hex, (cluster, group, node, store, index, term, nonce) => {
         const named = {
           owner: { cluster: clusterId(cluster), group: groupId(group), node: nodeId(node), store: storeId(store) },
           name: { index, term, nonce },

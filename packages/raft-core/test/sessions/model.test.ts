@@ -171,9 +171,9 @@ describe('a session table', () => {
         const applied = new Set<string>();
         for (const step of logOf(all)) {
           if (step.settings !== undefined) continue;
-          const [told = ''] = replay(table, [step]);
+          const [reported = ''] = replay(table, [step]);
           const name = `${step.session}/${step.sequence}`;
-          if (step.session !== 0 && told.startsWith('apply')) {
+          if (step.session !== 0 && reported.startsWith('apply')) {
             expect(applied.has(name), name).to.equal(false);
             applied.add(name);
           }

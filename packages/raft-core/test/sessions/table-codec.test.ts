@@ -41,13 +41,13 @@ describe('a session table as bytes', () => {
 
   it('decodes the same in any chunking', () => {
     const bytes = bytesOf(table());
-    const whole = [...decodeSessions([bytes])];
-    expect(whole).to.have.lengthOf(2);
+    const complete = [...decodeSessions([bytes])];
+    expect(complete).to.have.lengthOf(2);
     for (const size of [1, 2, 7, 30]) {
       const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) =>
         bytes.subarray(i * size, (i + 1) * size),
       );
-      expect([...decodeSessions(pieces)]).to.deep.equal(whole);
+      expect([...decodeSessions(pieces)]).to.deep.equal(complete);
     }
   });
 

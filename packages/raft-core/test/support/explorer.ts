@@ -32,7 +32,7 @@ export class Explorer {
   /** Committed entries by index, as `term:text`, once any node has committed them. */
   readonly #committed: string[] = [];
   readonly #votes = new Map<string, string>();
-  readonly #asked = new Map<number, number>();
+  readonly #commitAtRead = new Map<number, number>();
   readonly #snapshots: boolean;
   readonly #membership: boolean;
   /** Each node's configuration at the last check. An entry may have been committed by a majority of it. */
@@ -255,7 +255,7 @@ export class Explorer {
     const id = ++this.#calls;
     const force = this.#chance(0.1);
     this.#forced ||= force;
-    this.#membershipWalk.asked(leader, id);
+    this.#membershipWalk.requested(leader, id);
     net.step(leader.id, {
       type: 'changeMembership',
       now: net.now,
@@ -315,7 +315,7 @@ export class Explorer {
     const leader = this.#pick(this.net.leaders());
     if (leader === undefined) return;
     const id = ++this.#reads;
-    this.#asked.set(id, this.#committed.length);
+    this.#commitAtRead.set(id, this.#committed.length);
     this.net.step(leader.id, { type: 'read', now: this.net.now, id, lease: this.#chance(0.5) });
   }
 
@@ -364,8 +364,8 @@ export class Explorer {
   }
 
   #checkWire({ from, to, message }: Wire, node: NetNode): void {
-    const question = message.type === 'preVoteRequest' || (message.type === 'preVoteReply' && message.granted);
-    if (!question && message.term > node.hardState.term) {
+    const request = message.type === 'preVoteRequest' || (message.type === 'preVoteReply' && message.granted);
+    if (!request && message.term > node.hardState.term) {
       fail(
         'rule 1',
         `${from} sent ${message.type} of term ${String(message.term)} with term ${String(node.hardState.term)} on disk`,
@@ -463,11 +463,11 @@ export class Explorer {
     this.#configurations.set(node.id, state.configuration);
     for (const effect of node.effects) {
       if (effect.type !== 'readReady') continue;
-      const asked = this.#asked.get(effect.id) ?? 0;
-      if (effect.index < asked)
+      const commitAtRead = this.#commitAtRead.get(effect.id) ?? 0;
+      if (effect.index < commitAtRead)
         fail(
           'linearizable reads',
-          `read ${String(effect.id)} is served at ${String(effect.index)}, and ${String(asked)} was committed before it began`,
+          `read ${String(effect.id)} is served at ${String(effect.index)}, and ${String(commitAtRead)} was committed before it began`,
         );
     }
   }

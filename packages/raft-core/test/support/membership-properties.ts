@@ -28,11 +28,11 @@ export class MembershipProperties {
   readonly #changes = new Map<number, NetNode>();
   readonly #transfers = new Map<number, { readonly node: NetNode; readonly term: number }>();
 
-  constructor(founding: Configuration) {
-    this.#last = { index: 0, configuration: founding };
+  constructor(initial: Configuration) {
+    this.#last = { index: 0, configuration: initial };
   }
 
-  asked(node: NetNode, id: number): void {
+  requested(node: NetNode, id: number): void {
     this.#changes.set(id, node);
   }
 

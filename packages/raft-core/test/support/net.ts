@@ -154,7 +154,7 @@ export class Net {
   #cuts = new Set<string>();
   readonly #options: ConsensusOptions;
   readonly #own: NonNullable<NetOptions['own']>;
-  readonly #founding: Configuration;
+  readonly #initialConfiguration: Configuration;
   readonly #commandAfterRestore: RaftApp['commandAfterRestore'];
   readonly #initialMembers: NodeId[] | undefined;
   #seed: number;
@@ -163,19 +163,19 @@ export class Net {
   /** Sees every effect as it happens. */
   trace: ((node: NetNode, effect: Effect) => void) | undefined;
 
-  constructor(ids: readonly string[], given: NetOptions = {}) {
-    this.#options = consensusOptions({ ...BASE, rest: given.rests === true, ...given.options });
-    this.#commandAfterRestore = given.commandAfterRestore;
-    this.#own = given.own ?? {};
-    this.#seed = given.seed ?? 1;
-    this.#initialMembers = given.knowsInitialMembers === true ? ids.map(nodeId) : undefined;
-    const configuration = given.configuration ?? voters(...ids);
-    this.#founding = configuration;
+  constructor(ids: readonly string[], input: NetOptions = {}) {
+    this.#options = consensusOptions({ ...BASE, rest: input.rests === true, ...input.options });
+    this.#commandAfterRestore = input.commandAfterRestore;
+    this.#own = input.own ?? {};
+    this.#seed = input.seed ?? 1;
+    this.#initialMembers = input.knowsInitialMembers === true ? ids.map(nodeId) : undefined;
+    const configuration = input.configuration ?? voters(...ids);
+    this.#initialConfiguration = configuration;
     for (const name of ids) {
       const id = nodeId(name);
       const snapshot = initialSnapshotRecord(configuration);
       const node = new NetNode(id, this.#make(id, storeOf(name), { term: 0, votedFor: undefined }, snapshot), snapshot);
-      if (given.rests === true) node.build = { ...BUILD_VERSIONS, rests: true };
+      if (input.rests === true) node.build = { ...BUILD_VERSIONS, rests: true };
       this.nodes.set(name, node);
     }
     for (const node of this.nodes.values()) this.perform(node, node.core.start());
@@ -544,7 +544,7 @@ export class Net {
     node.disk = [];
     node.noted = 0;
     node.notes = undefined;
-    node.snapshot = initialSnapshotRecord(begins === 'founds' ? this.#founding : BLANK_CONFIGURATION);
+    node.snapshot = initialSnapshotRecord(begins === 'founds' ? this.#initialConfiguration : BLANK_CONFIGURATION);
   }
 
   leaders(): NetNode[] {

@@ -198,13 +198,13 @@ function parseChange(word: string): ConfigurationChange {
     const [name = '', text = ''] = rest.split('=');
     return { type: 'settings', settings: checkGroupSettings({ [name]: JSON.parse(text) as unknown }) };
   }
-  const [who = '', value = ''] = rest.split('=');
-  const id = nodeId(who);
+  const [member = '', value = ''] = rest.split('=');
+  const id = nodeId(member);
   switch (type) {
     case 'add':
-      return { type: 'add', id, address: `mem:${who}`, role: 'voter' };
+      return { type: 'add', id, address: `mem:${member}`, role: 'voter' };
     case 'learn':
-      return { type: 'add', id, address: `mem:${who}`, role: 'learner' };
+      return { type: 'add', id, address: `mem:${member}`, role: 'learner' };
     case 'remove':
     case 'promote':
     case 'demote':
@@ -261,7 +261,7 @@ export class ScriptRunner {
     return this.#out.join('\n');
   }
 
-  #found(words: readonly string[]): void {
+  #bootstrap(words: readonly string[]): void {
     const options: Record<string, number> = {};
     const ids: string[] = [];
     const learners: string[] = [];
@@ -290,7 +290,7 @@ export class ScriptRunner {
     const [a = '', b = '', c = ''] = args;
     switch (verb) {
       case 'cluster':
-        this.#found(args);
+        this.#bootstrap(args);
         return;
       case 'quiet': {
         const kept = this.#out;

@@ -67,7 +67,7 @@ export class LogMaker {
 export const responseOf = ({ index, answer }: Step): Uint8Array => new Uint8Array(answer).fill(index % 251);
 
 /** The result of an entry as comparable text. */
-export function describeResult(verdict: EntryDecision, applied: Applied | undefined): string {
+export function describeResult(decision: EntryDecision, applied: Applied | undefined): string {
   const end =
     applied === undefined
       ? 'nothing'
@@ -76,7 +76,7 @@ export function describeResult(verdict: EntryDecision, applied: Applied | undefi
         : applied instanceof Uint8Array
           ? `fresh ${[...applied].join(',')}`
           : `former ${applied.index} ${[...applied.value].join(',')}`;
-  return `${verdict.type}: ${end}`;
+  return `${decision.type}: ${end}`;
 }
 
 /** Runs entries through a table in batches, cycling through `sizes`. Returns the result of each entry. */
@@ -84,15 +84,18 @@ export function replay(table: SessionTable, steps: readonly Step[], sizes: reado
   const all: string[] = [];
   for (let at = 0, turn = 0; at < steps.length; turn++) {
     const batch = steps.slice(at, at + (sizes[turn % sizes.length] ?? 1));
-    const verdicts = batch.map((step) => {
-      const verdict = table.judge(step);
+    const decisions = batch.map((step) => {
+      const decision = table.judge(step);
       if (step.settings !== undefined) table.configure(step.index, step.settings);
-      return verdict;
+      return decision;
     });
     batch.forEach((step, i) => {
-      const verdict = verdicts[i] as EntryDecision;
+      const decision = decisions[i] as EntryDecision;
       all.push(
-        describeResult(verdict, table.settle(step, verdict, verdict.type === 'apply' ? responseOf(step) : undefined)),
+        describeResult(
+          decision,
+          table.settle(step, decision, decision.type === 'apply' ? responseOf(step) : undefined),
+        ),
       );
     });
     at += batch.length;

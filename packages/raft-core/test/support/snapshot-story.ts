@@ -52,7 +52,7 @@ export const isOfLate = ({ late }: Story, path: string): boolean => path.include
 
 /** Damages the resource that a node has recorded. */
 export function damage(node: SnapshotNode, store: TestSnapshots = node.snapshots): void {
-  for (const [path, bytes] of store.whole)
+  for (const [path, bytes] of store.committed)
     if (path.includes(`/${node.id}/`)) bytes[300_000] = (bytes[300_000] ?? 0) ^ 1;
 }
 
@@ -62,17 +62,17 @@ export function holdOwn(
   call: StoreCall,
   shared?: TestSnapshots,
 ): { readonly waiting: number; release: () => void } {
-  const place = shared ?? node.snapshots;
+  const bucket = shared ?? node.snapshots;
   if (shared === undefined) return hold(node, call);
   const ends: (() => void)[] = [];
-  place.before = (each, path) =>
+  bucket.before = (each, path) =>
     each === call && path.includes(`/${node.id}/`) ? new Promise((resolve) => ends.push(resolve)) : undefined;
   return {
     get waiting() {
       return ends.length;
     },
     release: () => {
-      place.before = () => undefined;
+      bucket.before = () => undefined;
       for (const end of ends) end();
     },
   };

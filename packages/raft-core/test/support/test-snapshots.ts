@@ -35,7 +35,7 @@ export const pathOf = (tag: SnapshotTag): string => new TextDecoder().decode(tag
  * counts unfinished operations.
  */
 export class TestSnapshots {
-  readonly whole = new Map<string, Uint8Array>();
+  readonly committed = new Map<string, Uint8Array>();
   readonly partial = new Map<string, Uint8Array>();
   readonly making = new Set<string>();
   readonly violations: string[] = [];
@@ -52,28 +52,28 @@ export class TestSnapshots {
   }
 
   get paths(): string[] {
-    return [...this.whole.keys()];
+    return [...this.committed.keys()];
   }
 }
 
 class OpenSnapshots implements SnapshotStore {
-  readonly #place: TestSnapshots;
+  readonly #bucket: TestSnapshots;
   readonly #writers = new Set<TestWriter>();
   readonly #closing = new AbortController();
 
-  constructor(place: TestSnapshots) {
-    this.#place = place;
+  constructor(bucket: TestSnapshots) {
+    this.#bucket = bucket;
   }
 
   get realm(): string | undefined {
-    return this.#place.realm;
+    return this.#bucket.realm;
   }
 
   /** Waits for the hook, but no longer than until the signal fires or the store is closed. */
   async step(call: StoreCall, path: string, signal?: AbortSignal): Promise<void> {
-    this.#place.calls.push(`${call} ${path}`);
+    this.#bucket.calls.push(`${call} ${path}`);
     this.check(signal);
-    const waiting = this.#place.before(call, path);
+    const waiting = this.#bucket.before(call, path);
     if (waiting === undefined) {
       await Promise.resolve();
     } else {
@@ -102,14 +102,15 @@ class OpenSnapshots implements SnapshotStore {
   }
 
   #refuseTaken(path: string): void {
-    if (this.#place.whole.has(path) || this.#place.making.has(path)) throw new SnapshotExistsError(`${path} is there`);
+    if (this.#bucket.committed.has(path) || this.#bucket.making.has(path))
+      throw new SnapshotExistsError(`${path} is there`);
   }
 
   async create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
     const tag = snapshotTag(owner, name);
     await this.step('create', pathOf(tag), signal);
     this.#refuseTaken(pathOf(tag));
-    const writer = new TestWriter(this, this.#place, tag, signal);
+    const writer = new TestWriter(this, this.#bucket, tag, signal);
     this.#writers.add(writer);
     return writer;
   }
@@ -119,19 +120,19 @@ class OpenSnapshots implements SnapshotStore {
     { from = 0, length, signal }: { from?: number; length?: number; signal?: AbortSignal } = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const path = pathOf(tag);
-    this.#place.reading++;
+    this.#bucket.reading++;
     try {
       await this.step('open', path, signal);
-      const bytes = this.#place.whole.get(path);
+      const bytes = this.#bucket.committed.get(path);
       if (bytes === undefined) throw new SnapshotNotFoundError(`there is no ${path}`);
       if (from > bytes.length) throw new InvalidArgumentError(`${String(from)} is beyond the end`);
       const end = Math.min(bytes.length, from + (length ?? bytes.length));
-      for (let at = from; at < end; at += this.#place.pieceBytes) {
+      for (let at = from; at < end; at += this.#bucket.pieceBytes) {
         await this.step('read', path, signal);
-        yield bytes.slice(at, Math.min(end, at + this.#place.pieceBytes));
+        yield bytes.slice(at, Math.min(end, at + this.#bucket.pieceBytes));
       }
     } finally {
-      this.#place.reading--;
+      this.#bucket.reading--;
     }
   }
 
@@ -143,10 +144,10 @@ class OpenSnapshots implements SnapshotStore {
   ): Promise<SnapshotTag> {
     const tag = snapshotTag(owner, name);
     await this.step('adopt', pathOf(tag), signal);
-    const bytes = this.#place.whole.get(pathOf(source));
+    const bytes = this.#bucket.committed.get(pathOf(source));
     if (bytes === undefined) throw new SnapshotNotFoundError(`there is no ${pathOf(source)}`);
     this.#refuseTaken(pathOf(tag));
-    this.#place.whole.set(pathOf(tag), bytes.slice());
+    this.#bucket.committed.set(pathOf(tag), bytes.slice());
     return tag;
   }
 
@@ -154,22 +155,22 @@ class OpenSnapshots implements SnapshotStore {
     const path = pathOf(tag);
     await this.step('delete', path);
     if (!path.startsWith(`${snapshotOwnerPath(owner)}/`)) {
-      this.#place.violations.push(`${path} is deleted by another owner`);
+      this.#bucket.violations.push(`${path} is deleted by another owner`);
       throw new InvalidArgumentError(`${path} has another owner`);
     }
-    if (this.#place.making.has(path)) {
-      this.#place.violations.push(`${path} is deleted while it is written`);
+    if (this.#bucket.making.has(path)) {
+      this.#bucket.violations.push(`${path} is deleted while it is written`);
       throw new InvalidArgumentError(`${path} is being written`);
     }
-    this.#place.whole.delete(path);
-    this.#place.partial.delete(path);
+    this.#bucket.committed.delete(path);
+    this.#bucket.partial.delete(path);
   }
 
   async *list(owner: SnapshotOwner): AsyncGenerator<ListedSnapshot, void, undefined> {
     await this.step('list', snapshotOwnerPath(owner));
-    const { whole, partial } = this.#place;
+    const { committed, partial } = this.#bucket;
     const all = [
-      ...[...whole].map((each) => [...each, false] as const),
+      ...[...committed].map((each) => [...each, false] as const),
       ...[...partial].map((each) => [...each, true] as const),
     ];
     for (const [path, { length }, isPartial] of all) {
@@ -187,21 +188,21 @@ class OpenSnapshots implements SnapshotStore {
 
 class TestWriter implements SnapshotWriter {
   readonly #store: OpenSnapshots;
-  readonly #place: TestSnapshots;
+  readonly #bucket: TestSnapshots;
   readonly #tag: SnapshotTag;
   readonly #signal: AbortSignal | undefined;
   #bytes: Uint8Array;
   #busy = false;
   #state: 'open' | 'failed' | 'doubtful' | 'committed' | 'ended' = 'open';
 
-  constructor(store: OpenSnapshots, place: TestSnapshots, tag: SnapshotTag, signal: AbortSignal | undefined) {
+  constructor(store: OpenSnapshots, bucket: TestSnapshots, tag: SnapshotTag, signal: AbortSignal | undefined) {
     this.#store = store;
-    this.#place = place;
+    this.#bucket = bucket;
     this.#tag = tag;
     this.#signal = signal;
-    this.#bytes = place.partial.get(this.#path) ?? new Uint8Array(0);
-    place.partial.set(this.#path, this.#bytes);
-    place.making.add(this.#path);
+    this.#bytes = bucket.partial.get(this.#path) ?? new Uint8Array(0);
+    bucket.partial.set(this.#path, this.#bytes);
+    bucket.making.add(this.#path);
   }
 
   get #path(): string {
@@ -213,9 +214,9 @@ class TestWriter implements SnapshotWriter {
   }
 
   async #call<T>(call: StoreCall, effect: () => T): Promise<T> {
-    if (this.#busy) this.#place.violations.push(`${call} while another call is under way`);
+    if (this.#busy) this.#bucket.violations.push(`${call} while another call is under way`);
     if (this.#state !== 'open') {
-      this.#place.violations.push(`${call} of a writer that is ${this.#state}`);
+      this.#bucket.violations.push(`${call} of a writer that is ${this.#state}`);
       throw new InvalidArgumentError(`a writer that is ${this.#state}`);
     }
     this.#busy = true;
@@ -236,36 +237,36 @@ class TestWriter implements SnapshotWriter {
       bytes.set(this.#bytes);
       bytes.set(chunk, this.#bytes.length);
       this.#bytes = bytes;
-      this.#place.partial.set(this.#path, bytes);
+      this.#bucket.partial.set(this.#path, bytes);
     });
   }
 
   commit(): ReturnType<SnapshotWriter['commit']> {
     return this.#call('commit', () => {
       this.#state = 'committed';
-      this.#place.making.delete(this.#path);
-      this.#place.partial.delete(this.#path);
-      this.#place.whole.set(this.#path, this.#bytes);
+      this.#bucket.making.delete(this.#path);
+      this.#bucket.partial.delete(this.#path);
+      this.#bucket.committed.set(this.#path, this.#bytes);
       return { tag: this.#tag, size: this.#bytes.length, checksum: crc32c(this.#bytes) };
     });
   }
 
   async #end(call: 'suspend' | 'abort'): Promise<void> {
     if (this.#state === 'committed' || this.#state === 'ended') return;
-    if (this.#busy) this.#place.violations.push(`${call} while another call is under way`);
-    if (call === 'abort' && this.#state === 'doubtful') this.#place.violations.push('abort after a failed commit');
-    this.#place.calls.push(`${call} ${this.#path}`);
+    if (this.#busy) this.#bucket.violations.push(`${call} while another call is under way`);
+    if (call === 'abort' && this.#state === 'doubtful') this.#bucket.violations.push('abort after a failed commit');
+    this.#bucket.calls.push(`${call} ${this.#path}`);
     this.#state = 'ended';
-    await this.#place.before(call, this.#path);
-    this.#place.making.delete(this.#path);
-    if (call === 'abort') this.#place.partial.delete(this.#path);
+    await this.#bucket.before(call, this.#path);
+    this.#bucket.making.delete(this.#path);
+    if (call === 'abort') this.#bucket.partial.delete(this.#path);
   }
 
   /** The store is closed. */
   leave(): void {
     if (this.#state === 'committed') return;
     this.#state = 'ended';
-    this.#place.making.delete(this.#path);
+    this.#bucket.making.delete(this.#path);
   }
 
   suspend(): Promise<void> {

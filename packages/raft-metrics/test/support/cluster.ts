@@ -52,10 +52,10 @@ export class Node {
   readonly storage: FaultyStorage;
   readonly place: MemorySnapshotBucket;
 
-  constructor(host: RaftHost, storage: FaultyStorage, place: MemorySnapshotBucket) {
+  constructor(host: RaftHost, storage: FaultyStorage, bucket: MemorySnapshotBucket) {
     this.host = host;
     this.storage = storage;
-    this.place = place;
+    this.place = bucket;
   }
 
   group(id: string = DEFAULT_GROUP): RaftGroup {
@@ -96,7 +96,7 @@ export class Cluster implements AsyncDisposable {
     const nodes = await Promise.all(
       ends.map(async (end, at) => {
         const disk = new FaultyStorage(storage?.() ?? new MemoryStorage());
-        const place = new MemorySnapshotBucket();
+        const bucket = new MemorySnapshotBucket();
         const host = await RaftHost.start({
           id: `n${at + 1}`,
           cluster: { name: 'metrics', token: '' },
@@ -105,11 +105,11 @@ export class Cluster implements AsyncDisposable {
           groups: { [DEFAULT_GROUP]: { app: new CountingApp() } },
           transport: end.transport,
           storage: disk,
-          snapshots: new MemorySnapshots({ place }),
+          snapshots: new MemorySnapshots({ place: bucket }),
           consensus: CONSENSUS,
           ...options,
         });
-        return new Node(host, disk, place);
+        return new Node(host, disk, bucket);
       }),
     );
     return new Cluster(

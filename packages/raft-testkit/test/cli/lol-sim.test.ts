@@ -60,9 +60,9 @@ describe('lol-sim', function () {
 
   it('prints the trace of a seed, and replays a run from a file', async () => {
     const { hash } = await runSeed(7);
-    const story = await lolSim('--seed', '7', '--trace');
-    expect(story.out.length).to.be.above(100);
-    expect(story.out).to.include(`seed 7 passed, trace ${hash}`);
+    const report = await lolSim('--seed', '7', '--trace');
+    expect(report.out.length).to.be.above(100);
+    expect(report.out).to.include(`seed 7 passed, trace ${hash}`);
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-sim-'));
     try {
       const file = path.join(folder, 'run.json');

@@ -61,9 +61,9 @@ describe('the linearizability checker', () => {
         const { explained, returns } = explainedReturns(model, operations);
         const type = explained === returns ? 'linearizable' : 'violation';
         seen[type]++;
-        const verdict = checkLinearizability(model, operations);
+        const checkResult = checkLinearizability(model, operations);
         const expected = type === 'linearizable' ? { type } : { type, stuck: explained };
-        expect(verdict, `run ${run} of seed ${SEED}: ${JSON.stringify(operations)}`).to.include(expected);
+        expect(checkResult, `run ${run} of seed ${SEED}: ${JSON.stringify(operations)}`).to.include(expected);
       }
       expect(seen.linearizable).to.be.greaterThan(runs / 10);
       expect(seen.violation).to.be.greaterThan(runs / 10);
@@ -87,15 +87,15 @@ describe('the window of a violation', () => {
         if (window === undefined) return;
         windows++;
         const itemsBut = (relaxed: number, done: readonly number[]): Item<any, any>[] =>
-          window.operations.flatMap(({ index, needed }, place) =>
-            done.includes(place) ? [] : [{ operation: operations[index]!, open: !needed || place === relaxed }],
+          window.operations.flatMap(({ index, needed }, position) =>
+            done.includes(position) ? [] : [{ operation: operations[index]!, open: !needed || position === relaxed }],
           );
         const isExplained = (relaxed: number): boolean =>
           window.starts.some(({ state, done }) => someOrderExplains(model, itemsBut(relaxed, done), Number(state)));
         expect(window.starts).to.not.be.empty;
         expect(isExplained(-1)).to.equal(false);
-        window.operations.forEach(({ needed }, place) => {
-          if (needed) expect(isExplained(place)).to.equal(true);
+        window.operations.forEach(({ needed }, position) => {
+          if (needed) expect(isExplained(position)).to.equal(true);
         });
         const needed = window.operations.filter((operation) => operation.needed).length;
         sizes.set(needed, (sizes.get(needed) ?? 0) + 1);

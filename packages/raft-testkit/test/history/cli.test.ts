@@ -46,9 +46,9 @@ describe('lol-history', () => {
     const lost = '{"called":0,"input":{"type":"put","key":"x","value":"b"}}';
     const { status, stdout } = run([PUT, get('"c"'), lost], '--json');
     expect(status).to.equal(1);
-    const said = JSON.parse(stdout);
-    expect(said).to.include({ type: 'violation', key: 'x', operations: 3 });
-    expect(said.window.operations.map(({ index }: { index: number }) => index)).to.deep.equal([1]);
+    const printed = JSON.parse(stdout);
+    expect(printed).to.include({ type: 'violation', key: 'x', operations: 3 });
+    expect(printed.window.operations.map(({ index }: { index: number }) => index)).to.deep.equal([1]);
   });
 
   it('supports the lock model', () => {

@@ -78,17 +78,17 @@ describe('the linearizability checker, under load', () => {
   it('decides valid and invalid histories with thousands of writes of unknown outcome to one key', () => {
     const operations = correctHistory(servedRegister, new SimRandom(3), 6000, CLIENTS, 0.5);
     expect(operations.filter(({ output }) => output === undefined).length).to.be.greaterThan(2500);
-    const judge = (history: readonly RegisterOp[], type: string): void => {
-      const verdict = checkLinearizability(registerModel(), history);
-      expect(verdict.type).to.equal(type);
-      expect(verdict.steps).to.be.lessThan(STEPS * history.length);
+    const expectResult = (history: readonly RegisterOp[], type: string): void => {
+      const checkResult = checkLinearizability(registerModel(), history);
+      expect(checkResult.type).to.equal(type);
+      expect(checkResult.steps).to.be.lessThan(STEPS * history.length);
     };
-    judge(operations, 'linearizable');
+    expectResult(operations, 'linearizable');
     const reads = operations.filter(({ input, output }) => input.type === 'get' && output !== undefined);
     const last = reads.at(-1);
     const old = reads[reads.length >> 1]?.output;
     for (const output of [{ value: -7 }, old])
-      judge(
+      expectResult(
         operations.map((operation) => (operation === last ? { ...operation, output } : operation)),
         'violation',
       );
@@ -102,20 +102,20 @@ describe('the linearizability checker, under load', () => {
       get('b', value, [4 * i + 2, 4 * i + 3]),
       cas('b', [value, -1], false, [4 * i + 4, 4 * i + 5]),
     ]);
-    const verdict = (more: readonly RegisterOp[]): string =>
+    const checkResult = (more: readonly RegisterOp[]): string =>
       checkLinearizability(registerModel(), [...unknown, ...more]).type;
 
     it('accepts them', () => {
-      expect(verdict(seen.slice(0, -1))).to.equal('linearizable');
+      expect(checkResult(seen.slice(0, -1))).to.equal('linearizable');
     }).timeout(60_000);
 
     it('rejects one that shows up twice', () => {
       const end = 4 * COUNT + 2;
-      expect(verdict([...seen.slice(0, -1), get('b', 8, [end, end + 1])])).to.equal('violation');
+      expect(checkResult([...seen.slice(0, -1), get('b', 8, [end, end + 1])])).to.equal('violation');
     }).timeout(60_000);
 
     it('rejects a failed cas that no remaining write can explain', () => {
-      expect(verdict(seen)).to.equal('violation');
+      expect(checkResult(seen)).to.equal('violation');
     }).timeout(60_000);
   });
 });

@@ -15,14 +15,14 @@ describe('the check of simulated histories', () => {
       ended: began + 1,
       end: { type: 'ok', index: 1, response: undefined, value },
     });
-    const told: string[] = [];
+    const violations: string[] = [];
     const cluster = {
       calls: { history: [read(0, 0), read(8, 2)] },
-      kernel: { violate: (rule: string, what: string) => told.push(`${rule}: ${what}`) },
+      kernel: { violate: (rule: string, what: string) => violations.push(`${rule}: ${what}`) },
     };
     expect(checkHistories(cluster as unknown as SimCluster)).to.equal(0);
-    expect(told).to.have.length(1);
-    expect(told[0]).to.match(/^linearizability: the 2 operations on main k3 cannot be ordered/);
-    expect(told[0]).to.match(/┣━+ get → 8 ━+┫/);
+    expect(violations).to.have.length(1);
+    expect(violations[0]).to.match(/^linearizability: the 2 operations on main k3 cannot be ordered/);
+    expect(violations[0]).to.match(/┣━+ get → 8 ━+┫/);
   });
 });

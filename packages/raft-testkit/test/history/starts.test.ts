@@ -68,11 +68,13 @@ describe('a search that has failed', () => {
         );
         for (let position = 0; position <= search.passed; position++) {
           const time = operations[search.returns[position]!]!.returned;
-          const past = bits(search.returns.slice(0, position));
+          const returnedBefore = bits(search.returns.slice(0, position));
           const possible = [...reachableFrom(operations, time, [{ state: 0, done: 0 }]).values()].filter(
-            ({ done }) => (done & past) === past,
+            ({ done }) => (done & returnedBefore) === returnedBefore,
           );
-          const starts = search.startsAt(position).map(({ state, done }) => ({ state, done: past | bits(done) }));
+          const starts = search
+            .startsAt(position)
+            .map(({ state, done }) => ({ state, done: returnedBefore | bits(done) }));
           const known = reachableFrom(operations, time, starts);
           for (const configuration of known.values()) expect(possible).to.deep.include(configuration);
           for (const { state, done: all } of possible) {

@@ -13,10 +13,14 @@ import { cas, get, lock, lost, owner, put, type LockOp, type RegisterOp } from '
 
 type MapOp = Operation<MapInput, MapOutput>;
 
-function cases<Op>(verdict: string, of: (operations: Op[]) => { type: string }, histories: Record<string, Op[]>): void {
+function cases<Op>(
+  expected: string,
+  of: (operations: Op[]) => { type: string },
+  histories: Record<string, Op[]>,
+): void {
   for (const [name, operations] of Object.entries(histories)) {
-    it(`${verdict === 'violation' ? 'rejects' : 'accepts'} ${name}`, () => {
-      expect(of(operations).type).to.equal(verdict);
+    it(`${expected === 'violation' ? 'rejects' : 'accepts'} ${name}`, () => {
+      expect(of(operations).type).to.equal(expected);
     });
   }
 }

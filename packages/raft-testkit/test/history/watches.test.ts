@@ -31,10 +31,10 @@ describe('the checker of watches', () => {
 
   it('finds every lost, repeated, reordered or altered change', () => {
     const other = watch('other', TRUTH);
-    const place = fc.nat(TRUTH.length - 1);
+    const position = fc.nat(TRUTH.length - 1);
     const fault = fc.constantFrom('lost', 'repeated', 'moved', 'changed');
     fc.assert(
-      fc.property(place, place, fault, fc.boolean(), (at, to, what, isKnownFromWrites) => {
+      fc.property(position, position, fault, fc.boolean(), (at, to, what, isKnownFromWrites) => {
         const changes = [...TRUTH];
         const [one] = changes.splice(at, 1);
         if (what === 'repeated') changes.splice(at, 0, one!, one!);

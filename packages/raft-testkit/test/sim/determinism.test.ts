@@ -49,13 +49,13 @@ describe('the simulator', () => {
   }
 
   it('prints the same trace for the same seed, byte for byte', async () => {
-    const tell = async (): Promise<{ lines: string; hash: string }> => {
+    const runTraced = async (): Promise<{ lines: string; hash: string }> => {
       const lines: string[] = [];
       const { hash } = await runSeed(8, { onLine: (line) => lines.push(line) });
       return { lines: lines.join('\n'), hash };
     };
-    const first = await tell();
-    const second = await tell();
+    const first = await runTraced();
+    const second = await runTraced();
     expect(first.lines).to.not.equal('');
     expect(second).to.deep.equal(first);
   });

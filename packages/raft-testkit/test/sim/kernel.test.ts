@@ -12,31 +12,31 @@ async function chain(length: number): Promise<void> {
 describe('simulated time', () => {
   it('finishes all microtasks of a step before its inspection and the next step', async () => {
     const kernel = new Kernel(1);
-    const told: string[] = [];
-    const looker = { inspect: () => told.push(`look ${kernel.now}`) };
+    const recorded: string[] = [];
+    const inspector = { inspect: () => recorded.push(`look ${kernel.now}`) };
     for (const at of [1, 2])
       kernel.quietly(at, () => {
-        kernel.touch(looker);
-        void chain(LONG).then(() => told.push(`end ${kernel.now}`));
+        kernel.touch(inspector);
+        void chain(LONG).then(() => recorded.push(`end ${kernel.now}`));
       });
     expect(await kernel.run(() => false, 10)).to.equal(false);
-    expect(told).to.deep.equal(['end 1', 'look 1', 'end 2', 'look 2']);
+    expect(recorded).to.deep.equal(['end 1', 'look 1', 'end 2', 'look 2']);
     expect(kernel.now).to.equal(10);
   });
 
   it('waits for the microtasks of an event that touches no process, unless it was scheduled quietly', async () => {
     const kernel = new Kernel(1);
-    const told: number[] = [];
+    const recorded: number[] = [];
     kernel.after(1, () => {
-      void chain(LONG).then(() => told.push(kernel.now));
+      void chain(LONG).then(() => recorded.push(kernel.now));
     });
     kernel.quietly(2, () => {
       kernel.stir();
-      void chain(LONG).then(() => told.push(kernel.now));
+      void chain(LONG).then(() => recorded.push(kernel.now));
     });
     kernel.after(3, () => undefined);
     await kernel.run(() => false, 10);
-    expect(told).to.deep.equal([1, 2]);
+    expect(recorded).to.deep.equal([1, 2]);
   });
 
   it('evaluates the end condition after every step, including quiet ones', async () => {

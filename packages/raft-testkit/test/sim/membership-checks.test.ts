@@ -49,7 +49,7 @@ class Trial {
   /**
    * The violation, if any, when `a` (leader of term 1, with 5 entries) sends this to `to`, which has `held` entries.
    */
-  says(message: ConsensusMessage, to: NodeId, held = 5): string | undefined {
+  violationOnSend(message: ConsensusMessage, to: NodeId, held = 5): string | undefined {
     const log = { lastIndex: 5, lastTerm: 1 };
     const state = { term: 1, log, configuration: configurationOf([a, b]) } as unknown as ConsensusState;
     const sender = { id: a, options: {}, image: imageTo(5), state } as unknown as Sender;
@@ -60,26 +60,32 @@ class Trial {
 
 describe('the checks of membership', () => {
   it('allow a transfer to a voter with the complete log', () => {
-    expect(new Trial().says({ type: 'timeoutNow', term: 1 }, b)).to.equal(undefined);
+    expect(new Trial().violationOnSend({ type: 'timeoutNow', term: 1 }, b)).to.equal(undefined);
   });
 
   it('detect a transfer to an ineligible target', () => {
-    expect(new Trial().says({ type: 'timeoutNow', term: 1 }, c), 'no voter').to.equal('transfer');
-    expect(new Trial().says({ type: 'timeoutNow', term: 1 }, b, 4), 'without the last entry').to.equal('transfer');
+    expect(new Trial().violationOnSend({ type: 'timeoutNow', term: 1 }, c), 'no voter').to.equal('transfer');
+    expect(new Trial().violationOnSend({ type: 'timeoutNow', term: 1 }, b, 4), 'without the last entry').to.equal(
+      'transfer',
+    );
     const late = new Trial();
     late.ledger.leads(b, 1);
-    expect(late.says({ type: 'timeoutNow', term: 1 }, b), 'by another than the leader').to.equal('election safety');
+    expect(late.violationOnSend({ type: 'timeoutNow', term: 1 }, b), 'by another than the leader').to.equal(
+      'election safety',
+    );
   });
 
   it('allow a removal notice only to a member whose removal is committed', () => {
     const removed = configurationOf([a], [b]);
-    expect(new Trial().commit(configurationOf([a, b]), removed).says({ type: 'memberRemoved', term: 1 }, b)).to.equal(
-      undefined,
-    );
-    expect(new Trial().commit(configurationOf([a, b])).says({ type: 'memberRemoved', term: 1 }, b)).to.equal(
+    expect(
+      new Trial().commit(configurationOf([a, b]), removed).violationOnSend({ type: 'memberRemoved', term: 1 }, b),
+    ).to.equal(undefined);
+    expect(new Trial().commit(configurationOf([a, b])).violationOnSend({ type: 'memberRemoved', term: 1 }, b)).to.equal(
       'removed for ever',
     );
-    expect(new Trial().commit(removed).says({ type: 'memberRemoved', term: 1 }, c)).to.equal('removed for ever');
+    expect(new Trial().commit(removed).violationOnSend({ type: 'memberRemoved', term: 1 }, c)).to.equal(
+      'removed for ever',
+    );
   });
 
   it('detect an unrecorded removal, and a removed id that returns', () => {

@@ -17,8 +17,8 @@ const FOUND = [95, 650, 702, 957, 1_796_024_979, 1_796_028_962, 1_796_029_023, 1
 /** Runs a seed and expects no violation. */
 async function pass(seed: number): Promise<number> {
   const { violation, committed } = await runSeed(seed);
-  const story = `seed ${seed}: ${violation?.rule}: ${violation?.what}; lol-sim --seed ${seed} --trace shows all events`;
-  expect(violation, story).to.equal(undefined);
+  const report = `seed ${seed}: ${violation?.rule}: ${violation?.what}; lol-sim --seed ${seed} --trace shows all events`;
+  expect(violation, report).to.equal(undefined);
   return committed;
 }
 

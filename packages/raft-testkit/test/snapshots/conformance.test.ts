@@ -4,9 +4,9 @@ import { MemorySnapshotBucket, MemorySnapshots, snapshotConformance, type Snapsh
 function factory(realm?: string): SnapshotFactory {
   return {
     create: async () => {
-      const place = new MemorySnapshotBucket();
+      const bucket = new MemorySnapshotBucket();
       return {
-        open: async () => new MemorySnapshots({ place, ...(realm === undefined ? {} : { realm }) }),
+        open: async () => new MemorySnapshots({ place: bucket, ...(realm === undefined ? {} : { realm }) }),
         crash: async (store) => {
           if (!(store instanceof MemorySnapshots)) throw new Error('not ours');
           store.crash((_path, written) => Math.floor(written / 2));

@@ -15,10 +15,10 @@ import { MemorySnapshotBucket, MemorySnapshots, snapshotConformance, type Snapsh
 /** A correct store, as the base for stores with one bug each. */
 class Wrapped implements SnapshotStore {
   readonly inner: MemorySnapshots;
-  readonly place: MemorySnapshotBucket;
-  constructor(place: MemorySnapshotBucket, before: SnapshotHook = () => undefined) {
-    this.place = place;
-    this.inner = new MemorySnapshots({ place, realm: 'shared', before });
+  readonly bucket: MemorySnapshotBucket;
+  constructor(bucket: MemorySnapshotBucket, before: SnapshotHook = () => undefined) {
+    this.bucket = bucket;
+    this.inner = new MemorySnapshots({ place: bucket, realm: 'shared', before });
   }
   get realm(): string | undefined {
     return this.inner.realm;
@@ -46,41 +46,41 @@ class Wrapped implements SnapshotStore {
   }
 }
 
-type Fault = (place: MemorySnapshotBucket) => Wrapped;
+type Fault = (bucket: MemorySnapshotBucket) => Wrapped;
 
 const text = (tag: Uint8Array): string => Buffer.from(tag).toString('latin1');
 const bytes = (path: string): Uint8Array => Buffer.from(path, 'latin1');
 
 /** Changes what its writers do. */
-function writing(change: (inner: SnapshotWriter, place: MemorySnapshotBucket, path: string) => object): Fault {
-  return (place) =>
+function writing(change: (inner: SnapshotWriter, bucket: MemorySnapshotBucket, path: string) => object): Fault {
+  return (bucket) =>
     new (class extends Wrapped {
       override async create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
-        const before = new Set(place.paths);
+        const before = new Set(bucket.paths);
         const inner = await super.create(owner, name, signal);
-        const path = place.paths.find((each) => !before.has(each)) ?? '';
+        const path = bucket.paths.find((each) => !before.has(each)) ?? '';
         return {
           offset: inner.offset,
           write: (chunk) => inner.write(chunk),
           commit: () => inner.commit(),
           suspend: () => inner.suspend(),
           abort: () => inner.abort(),
-          ...change(inner, place, path),
+          ...change(inner, bucket, path),
         };
       }
-    })(place);
+    })(bucket);
 }
 
 /** Changes what its readers get. */
 function reading(
   change: (chunks: AsyncIterable<Uint8Array>, options: OpenOptions) => AsyncIterable<Uint8Array>,
 ): Fault {
-  return (place) =>
+  return (bucket) =>
     new (class extends Wrapped {
       override open(tag: SnapshotTag, options: OpenOptions = {}): AsyncIterable<Uint8Array> {
         return change(super.open(tag, options), options);
       }
-    })(place);
+    })(bucket);
 }
 
 function committing(change: (saved: SavedSnapshot) => object): Fault {
@@ -94,36 +94,36 @@ function committing(change: (saved: SavedSnapshot) => object): Fault {
 
 /** Changes what is listed. */
 function listing(
-  change: (listed: ListedSnapshot, owner: SnapshotOwner, place: MemorySnapshotBucket) => readonly ListedSnapshot[],
+  change: (listed: ListedSnapshot, owner: SnapshotOwner, bucket: MemorySnapshotBucket) => readonly ListedSnapshot[],
 ): Fault {
-  return (place) =>
+  return (bucket) =>
     new (class extends Wrapped {
       override async *list(owner: SnapshotOwner): AsyncGenerator<ListedSnapshot> {
-        for await (const each of super.list(owner)) yield* change(each, owner, place);
+        for await (const each of super.list(owner)) yield* change(each, owner, bucket);
       }
-    })(place);
+    })(bucket);
 }
 
 /** Lists and deletes snapshots of other owners. */
 function owning(isOwn: (path: string, owner: SnapshotOwner) => boolean): Fault {
-  return (place) =>
+  return (bucket) =>
     new (class extends Wrapped {
       override async *list(owner: SnapshotOwner): AsyncGenerator<ListedSnapshot> {
         yield* super.list(owner);
         const own = new Set<string>();
         for await (const { tag } of super.list(owner)) own.add(text(tag));
-        for (const [path, { length }] of place.whole)
+        for (const [path, { length }] of bucket.whole)
           if (!own.has(path) && isOwn(path, owner)) yield { tag: bytes(path), size: length, partial: false };
       }
-    })(place);
+    })(bucket);
 }
 
 const FAULTS: Readonly<Record<string, Fault>> = {
-  'loses the last byte': writing((inner, place) => ({
+  'loses the last byte': writing((inner, bucket) => ({
     commit: async () => {
       const saved = await inner.commit();
       const path = text(saved.tag);
-      place.whole.set(path, (place.whole.get(path) ?? new Uint8Array(0)).slice(0, -1));
+      bucket.whole.set(path, (bucket.whole.get(path) ?? new Uint8Array(0)).slice(0, -1));
       return saved;
     },
   })),
@@ -157,16 +157,16 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       if (chunk.length !== 1) await inner.write(chunk);
     },
   })),
-  'exposes its internal buffers': (place) =>
+  'exposes its internal buffers': (bucket) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
         for await (const _ of super.open(tag, options)) break;
-        const whole = place.whole.get(text(tag)) ?? new Uint8Array(0);
+        const stored = bucket.whole.get(text(tag)) ?? new Uint8Array(0);
         const from = options.from ?? 0;
-        const end = Math.min(whole.length, from + (options.length ?? whole.length));
-        for (let at = from; at < end; at += 65_536) yield whole.subarray(at, Math.min(end, at + 65_536));
+        const end = Math.min(stored.length, from + (options.length ?? stored.length));
+        for (let at = from; at < end; at += 65_536) yield stored.subarray(at, Math.min(end, at + 65_536));
       }
-    })(place),
+    })(bucket),
   'reads into one buffer over and over': reading(async function* (chunks) {
     const buffer = new Uint8Array(65_536);
     for await (const chunk of chunks) {
@@ -198,39 +198,39 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     }
     if (held !== undefined) yield held;
   }),
-  'reads one byte beyond a range': (place) =>
+  'reads one byte beyond a range': (bucket) =>
     new (class extends Wrapped {
       override open(tag: SnapshotTag, { length, ...options }: OpenOptions = {}): AsyncIterable<Uint8Array> {
         return super.open(tag, { ...options, ...(length === undefined ? {} : { length: length + 1 }) });
       }
-    })(place),
-  'ignores where a range begins': (place) =>
+    })(bucket),
+  'ignores where a range begins': (bucket) =>
     new (class extends Wrapped {
       override open(tag: SnapshotTag, { from: _, ...options }: OpenOptions = {}): AsyncIterable<Uint8Array> {
         return super.open(tag, options);
       }
-    })(place),
-  'treats a range beyond the end as empty': (place) =>
+    })(bucket),
+  'treats a range beyond the end as empty': (bucket) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
-        const size = place.whole.get(text(tag))?.length ?? 0;
+        const size = bucket.whole.get(text(tag))?.length ?? 0;
         if ((options.from ?? 0) <= size) yield* this.inner.open(tag, options);
       }
-    })(place),
-  'reads an empty resource where there is none': (place) =>
+    })(bucket),
+  'reads an empty resource where there is none': (bucket) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
-        if (place.whole.has(text(tag))) yield* this.inner.open(tag, options);
+        if (bucket.whole.has(text(tag))) yield* this.inner.open(tag, options);
       }
-    })(place),
-  'reads what is not committed': (place) =>
+    })(bucket),
+  'reads what is not committed': (bucket) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
-        const partial = place.partial.get(text(tag));
+        const partial = bucket.partial.get(text(tag));
         if (partial === undefined) yield* this.inner.open(tag, options);
         else yield partial;
       }
-    })(place),
+    })(bucket),
   'lists uncommitted snapshots as complete': listing((each) => [{ ...each, partial: false }]),
   'commits on suspend': writing((inner) => ({
     suspend: async () => {
@@ -238,7 +238,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     },
   })),
   'leaves what is aborted': writing((inner) => ({ abort: () => inner.suspend() })),
-  'deletes what is committed, on abort': writing((inner, place) => {
+  'deletes what is committed, on abort': writing((inner, bucket) => {
     let tag: Uint8Array | undefined;
     return {
       commit: async () => {
@@ -247,7 +247,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         return saved;
       },
       abort: async () => {
-        if (tag !== undefined) place.lose(tag);
+        if (tag !== undefined) bucket.lose(tag);
         await inner.abort();
       },
     };
@@ -265,72 +265,74 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     };
   }),
   'reports a wrong offset on resume': writing((inner) => ({ offset: Math.max(0, inner.offset - 1) })),
-  'resumes an aborted write': writing((inner, place, path) => ({
+  'resumes an aborted write': writing((inner, bucket, path) => ({
     abort: async () => {
       await inner.abort();
-      place.partial.set(path, new Uint8Array(5));
+      bucket.partial.set(path, new Uint8Array(5));
     },
   })),
-  'writes over a committed resource': (place) =>
+  'writes over a committed resource': (bucket) =>
     new (class extends Wrapped {
       override async create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
         const path = `${owner.cluster}/${owner.group}/${owner.node}/${owner.store}/${name.index}-${name.term}-${name.nonce}`;
-        place.whole.delete(path);
+        bucket.whole.delete(path);
         return super.create(owner, name, signal);
       }
-    })(place),
-  'lets two writers make one name': (place) =>
+    })(bucket),
+  'lets two writers make one name': (bucket) =>
     new (class extends Wrapped {
       override async create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
         return super
           .create(owner, name, signal)
           .catch((error: unknown) =>
-            place.whole.size > 0 ? Promise.reject(error as Error) : new MemorySnapshots({ place }).create(owner, name),
+            bucket.whole.size > 0
+              ? Promise.reject(error as Error)
+              : new MemorySnapshots({ place: bucket }).create(owner, name),
           );
       }
-    })(place),
-  'deletes what is being written': (place) =>
+    })(bucket),
+  'deletes what is being written': (bucket) =>
     new (class extends Wrapped {
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
         await super.delete(owner, tag).catch((error: unknown) => {
-          if (!place.partial.has(text(tag))) throw error;
+          if (!bucket.partial.has(text(tag))) throw error;
         });
       }
-    })(place),
-  'ignores the signal of create': (place) =>
+    })(bucket),
+  'ignores the signal of create': (bucket) =>
     new (class extends Wrapped {
       override create(owner: SnapshotOwner, name: SnapshotName): Promise<SnapshotWriter> {
         return super.create(owner, name);
       }
-    })(place),
-  'ignores the signal of open': (place) =>
+    })(bucket),
+  'ignores the signal of open': (bucket) =>
     new (class extends Wrapped {
       override open(tag: SnapshotTag, { signal: _, ...options }: OpenOptions = {}): AsyncIterable<Uint8Array> {
         return super.open(tag, options);
       }
-    })(place),
-  'ignores the signal of adopt': (place) =>
+    })(bucket),
+  'ignores the signal of adopt': (bucket) =>
     new (class extends Wrapped {
       override adopt(owner: SnapshotOwner, name: SnapshotName, source: SnapshotTag): Promise<SnapshotTag> {
         return super.adopt(owner, name, source);
       }
-    })(place),
+    })(bucket),
   'forgets to list one': listing((each) => (text(each.tag).includes('/0-') ? [] : [each])),
   'lists one twice': listing((each) => [each, each]),
   'lists a wrong size': listing((each) => [{ ...each, size: (each.size ?? 0) + 1 }]),
-  'does not list what is partial, and keeps it': (place) =>
+  'does not list what is partial, and keeps it': (bucket) =>
     new (class extends Wrapped {
       override async *list(owner: SnapshotOwner): AsyncGenerator<ListedSnapshot> {
         for await (const each of super.list(owner)) if (!each.partial) yield each;
       }
-    })(place),
-  'lists at most 10': (place) =>
+    })(bucket),
+  'lists at most 10': (bucket) =>
     new (class extends Wrapped {
       override async *list(owner: SnapshotOwner): AsyncGenerator<ListedSnapshot> {
         let count = 0;
         for await (const each of super.list(owner)) if (count++ < 10) yield each;
       }
-    })(place),
+    })(bucket),
   'lists nodes whose names begin as the owner’s': owning((path, { cluster, group, node }) =>
     path.startsWith(`${cluster}/${group}/${node}`),
   ),
@@ -344,23 +346,23 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     path.startsWith(`${cluster}/${group}/${node}/`),
   ),
   'lists other clusters': owning((path, { group, node, store }) => path.includes(`/${group}/${node}/${store}/`)),
-  'deletes another owner’s snapshot': (place) =>
+  'deletes another owner’s snapshot': (bucket) =>
     new (class extends Wrapped {
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
         await super.delete(owner, tag).catch(() => {
-          place.whole.delete(text(tag));
+          bucket.whole.delete(text(tag));
         });
       }
-    })(place),
-  'never refuses a delete': (place) =>
+    })(bucket),
+  'never refuses a delete': (bucket) =>
     new (class extends Wrapped {
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
         await super.delete(owner, tag).catch((error: unknown) => {
-          if (place.whole.has(text(tag))) throw error;
+          if (bucket.whole.has(text(tag))) throw error;
         });
       }
-    })(place),
-  'deletes only once': (place) =>
+    })(bucket),
+  'deletes only once': (bucket) =>
     new (class extends Wrapped {
       readonly #gone = new Set<string>();
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
@@ -368,27 +370,27 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         await super.delete(owner, tag);
         this.#gone.add(text(tag));
       }
-    })(place),
-  'deletes nothing': (place) =>
+    })(bucket),
+  'deletes nothing': (bucket) =>
     new (class extends Wrapped {
       override async delete(): Promise<void> {
         // Nothing.
       }
-    })(place),
-  'does not delete what is partial': (place) =>
+    })(bucket),
+  'does not delete what is partial': (bucket) =>
     new (class extends Wrapped {
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
-        if (!place.partial.has(text(tag))) await super.delete(owner, tag);
+        if (!bucket.partial.has(text(tag))) await super.delete(owner, tag);
       }
-    })(place),
-  'adopts by reference': (place) =>
+    })(bucket),
+  'adopts by reference': (bucket) =>
     new (class extends Wrapped {
       override async adopt(...args: Parameters<SnapshotStore['adopt']>): Promise<SnapshotTag> {
         await super.adopt(...args);
         return args[2];
       }
-    })(place),
-  'adopts a link that dies with its source': (place) =>
+    })(bucket),
+  'adopts a link that dies with its source': (bucket) =>
     new (class extends Wrapped {
       readonly #links = new Map<string, string>();
       override async adopt(...args: Parameters<SnapshotStore['adopt']>): Promise<SnapshotTag> {
@@ -398,46 +400,46 @@ const FAULTS: Readonly<Record<string, Fault>> = {
       }
       override async delete(owner: SnapshotOwner, tag: SnapshotTag): Promise<void> {
         await super.delete(owner, tag);
-        place.whole.delete(this.#links.get(text(tag)) ?? '');
+        bucket.whole.delete(this.#links.get(text(tag)) ?? '');
       }
-    })(place),
-  'moves instead of copying': (place) =>
+    })(bucket),
+  'moves instead of copying': (bucket) =>
     new (class extends Wrapped {
       override async adopt(...args: Parameters<SnapshotStore['adopt']>): Promise<SnapshotTag> {
         const tag = await super.adopt(...args);
-        place.lose(args[2]);
+        bucket.lose(args[2]);
         return tag;
       }
-    })(place),
-  'adopts what is partial': (place) =>
+    })(bucket),
+  'adopts what is partial': (bucket) =>
     new (class extends Wrapped {
       override async adopt(...args: Parameters<SnapshotStore['adopt']>): Promise<SnapshotTag> {
-        if (place.partial.has(text(args[2]))) return args[2];
+        if (bucket.partial.has(text(args[2]))) return args[2];
         return super.adopt(...args);
       }
-    })(place),
-  'overwrites a snapshot on adopt': (place) =>
+    })(bucket),
+  'overwrites a snapshot on adopt': (bucket) =>
     new (class extends Wrapped {
       override async adopt(...args: Parameters<SnapshotStore['adopt']>): Promise<SnapshotTag> {
         const [{ cluster, group, node, store }, { index, term, nonce }] = args;
-        place.whole.delete(`${cluster}/${group}/${node}/${store}/${index}-${term}-${nonce}`);
+        bucket.whole.delete(`${cluster}/${group}/${node}/${store}/${index}-${term}-${nonce}`);
         return super.adopt(...args);
       }
-    })(place),
-  'has a different realm each time': (place) =>
+    })(bucket),
+  'has a different realm each time': (bucket) =>
     new (class extends Wrapped {
       readonly #realm = String(++realms);
       override get realm(): string {
         return this.#realm;
       }
-    })(place),
-  'keeps working after close': (place) =>
+    })(bucket),
+  'keeps working after close': (bucket) =>
     new (class extends Wrapped {
       override async close(): Promise<void> {
         // Stays open.
       }
-    })(place),
-  'commits open writers on close': (place) =>
+    })(bucket),
+  'commits open writers on close': (bucket) =>
     new (class extends Wrapped {
       readonly #writers: SnapshotWriter[] = [];
       override async create(owner: SnapshotOwner, name: SnapshotName, signal?: AbortSignal): Promise<SnapshotWriter> {
@@ -449,44 +451,44 @@ const FAULTS: Readonly<Record<string, Fault>> = {
         for (const writer of this.#writers) await writer.commit().catch(() => undefined);
         await super.close();
       }
-    })(place),
-  'lets a reader continue after close': (place) =>
+    })(bucket),
+  'lets a reader continue after close': (bucket) =>
     new (class extends Wrapped {
       override async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
         const all: Uint8Array[] = [];
         for await (const chunk of super.open(tag, options)) all.push(chunk);
         yield* all;
       }
-    })(place),
-  'forgets everything when it closes': (place) =>
+    })(bucket),
+  'forgets everything when it closes': (bucket) =>
     new (class extends Wrapped {
       override async close(): Promise<void> {
         await super.close();
-        place.whole.clear();
+        bucket.whole.clear();
       }
-    })(place),
-  'loses what was committed last, in a crash': (place) =>
+    })(bucket),
+  'loses what was committed last, in a crash': (bucket) =>
     new (class extends Wrapped {
       override crash(): void {
         super.crash();
-        place.whole.delete([...place.whole.keys()].at(-1) ?? '');
+        bucket.whole.delete([...bucket.whole.keys()].at(-1) ?? '');
       }
-    })(place),
-  'commits open writers in a crash': (place) =>
+    })(bucket),
+  'commits open writers in a crash': (bucket) =>
     new (class extends Wrapped {
       override crash(): void {
         super.crash();
-        for (const [path, partial] of place.partial) place.whole.set(path, partial);
+        for (const [path, partial] of bucket.partial) bucket.whole.set(path, partial);
       }
-    })(place),
-  'resumes with bytes that a crash has torn': (place) =>
+    })(bucket),
+  'resumes with bytes that a crash has torn': (bucket) =>
     new (class extends Wrapped {
       override crash(): void {
         super.crash();
-        for (const [path, partial] of place.partial)
-          if (partial.length > 0) partial.fill(0, -1000) && place.partial.set(path, partial);
+        for (const [path, partial] of bucket.partial)
+          if (partial.length > 0) partial.fill(0, -1000) && bucket.partial.set(path, partial);
       }
-    })(place),
+    })(bucket),
 };
 
 let realms = 0;
@@ -494,9 +496,9 @@ let realms = 0;
 const suite = (open: Fault) =>
   snapshotConformance({
     create: async () => {
-      const place = new MemorySnapshotBucket();
+      const bucket = new MemorySnapshotBucket();
       return {
-        open: async () => open(place),
+        open: async () => open(bucket),
         crash: async (store) => {
           if (store instanceof Wrapped) store.crash();
         },
@@ -511,8 +513,8 @@ describe('the snapshot conformance suite', () => {
 
   it('passes a correct store', async () => {
     let moved = 0;
-    const weighed: Fault = (place) =>
-      new Wrapped(place, ({ bytes }) => {
+    const weighed: Fault = (bucket) =>
+      new Wrapped(bucket, ({ bytes }) => {
         moved += bytes;
       });
     for (const { run } of suite(weighed)) {

@@ -94,8 +94,7 @@ describe('frame limits', () => {
       { maxQueuedBytes: NaN },
       { maxQueuedBytes: '5' as never },
     ];
-    for (const limits of bad)
-      expect(() => frameLimits(limits)).to.throw(InvalidArgumentError, /expected an integer/);
+    for (const limits of bad) expect(() => frameLimits(limits)).to.throw(InvalidArgumentError, /expected an integer/);
   });
 
   it('let a value of 32 MiB through by default', () => {

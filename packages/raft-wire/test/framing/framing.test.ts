@@ -120,11 +120,11 @@ describe('frames', function () {
 
   it('give background one frame in seventeen under constant bulk, and never delay control', () => {
     const writer = new FrameWriter({ maxFrameBytes: 1024 });
-    const whole = 1024 - FRAME_HEADER_BYTES;
+    const full = 1024 - FRAME_HEADER_BYTES;
     const next = (): FrameClass | undefined => headersOf(writer.nextFrame()!)[0]?.class;
-    for (let i = 0; i < 100; i++) writer.offer('peer', 'bulk', message(whole));
+    for (let i = 0; i < 100; i++) writer.offer('peer', 'bulk', message(full));
     for (let i = 0; i < 20; i++) expect(next(), 'while nothing else waits').to.equal('bulk');
-    for (let i = 0; i < 5; i++) writer.offer('peer', 'background', message(whole));
+    for (let i = 0; i < 5; i++) writer.offer('peer', 'background', message(full));
     const order = Array.from({ length: 34 }, next);
     expect(order.flatMap((cls, i) => (cls === 'background' ? [i] : []))).to.deep.equal([16, 33]);
     for (let i = 0; i < 16; i++) expect(next()).to.equal('bulk');
@@ -134,11 +134,11 @@ describe('frames', function () {
 
   it('of background that were sent while no bulk waited are counted too', () => {
     const writer = new FrameWriter({ maxFrameBytes: 1024 });
-    const whole = 1024 - FRAME_HEADER_BYTES;
+    const full = 1024 - FRAME_HEADER_BYTES;
     const next = (): FrameClass | undefined => headersOf(writer.nextFrame()!)[0]?.class;
-    for (let i = 0; i < 3; i++) writer.offer('peer', 'background', message(whole));
+    for (let i = 0; i < 3; i++) writer.offer('peer', 'background', message(full));
     const bulk = (count: number): void => {
-      for (let i = 0; i < count; i++) writer.offer('peer', 'bulk', message(whole));
+      for (let i = 0; i < count; i++) writer.offer('peer', 'bulk', message(full));
       for (let i = 0; i < count; i++) expect(next()).to.equal('bulk');
     };
     bulk(10);
@@ -348,8 +348,8 @@ describe('FrameReader', () => {
   });
 
   it('returns an unsplit message as a view of its frame, and a split one as a copy', () => {
-    const whole = frameOf({});
-    expect(new FrameReader(['peer']).read(whole)[0]?.bytes.buffer).to.equal(whole.buffer);
+    const full = frameOf({});
+    expect(new FrameReader(['peer']).read(full)[0]?.bytes.buffer).to.equal(full.buffer);
 
     const reader = new FrameReader(['peer']);
     const frames = [frameOf(start), frameOf(middle), frameOf(end)];

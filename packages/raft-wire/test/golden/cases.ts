@@ -331,7 +331,7 @@ const snapshotCalls: ClientMessage[] = [
   { ...call, id: 2, request: { type: 'readSnapshot', group } },
 ];
 
-const snapshotAnswers: ServerMessage[] = [
+const snapshotResponses: ServerMessage[] = [
   { type: 'reply', id: 1, response: { type: 'takeSnapshot', index: 300, size: 4_294_967_297 } },
   {
     type: 'item',
@@ -390,7 +390,7 @@ const levelCalls: ClientMessage[] = [
   },
 ];
 
-const levelAnswers: ServerMessage[] = [
+const levelResponses: ServerMessage[] = [
   { type: 'reply', id: 2, response: { type: 'write', index: 302, value: undefined } },
   { type: 'reply', id: 3, response: { type: 'write', index: 303, value: text('') } },
 ];
@@ -423,7 +423,7 @@ const sessionCalls: ClientMessage[] = [
   { ...call, id: 4, request: { type: 'write', group, session: 300, sequence: 9, window: 3, payload: text('put k v') } },
 ];
 
-const sessionAnswers: ServerMessage[] = [
+const sessionResponses: ServerMessage[] = [
   { type: 'reply', id: 1, response: { type: 'session', session: 300, index: 300, ttl: 60_000, window: 4_096 } },
   { type: 'failure', id: 2, error: new SessionExpiredError(300, 'not_applied') },
   { type: 'failure', id: 4, error: new AppliedResponseEvictedError(301) },
@@ -443,7 +443,7 @@ const invokeCalls: ClientMessage[] = [
   { ...call, id: 2, request: { type: 'invokeStream', service: 'L', method: 'Watch', payload: text('') } },
 ];
 
-const invokeAnswers: ServerMessage[] = [
+const invokeResponses: ServerMessage[] = [
   { type: 'reply', id: 1, response: { type: 'invoke', value: text('token 7') } },
   { type: 'item', id: 2, item: { type: 'invokeItem', bytes: text('held') } },
   { type: 'end', id: 2, error: new AppError('SESSION_GONE', 'session 5 is gone', { details: text('5') }) },
@@ -458,13 +458,13 @@ const duplexCalls: ClientMessage[] = [
   { type: 'input', id: 1, bytes: undefined },
 ];
 
-const duplexAnswers: ServerMessage[] = [
+const duplexResponses: ServerMessage[] = [
   { type: 'window', id: 1, bytes: 131_072 },
   { type: 'item', id: 1, item: { type: 'invokeItem', bytes: text('hello, too') } },
   { type: 'end', id: 1, error: undefined },
 ];
 
-const tuningAnswers: ServerMessage[] = [
+const tuningResponses: ServerMessage[] = [
   {
     type: 'reply',
     id: 1,
@@ -519,7 +519,7 @@ const tuningAnswers: ServerMessage[] = [
   },
 ];
 
-const administrationAnswers: ServerMessage[] = [
+const administrationResponses: ServerMessage[] = [
   { type: 'reply', id: 1, response: { type: 'changeMembership', index: 4_294_967_297 } },
   { type: 'reply', id: 3, response: { type: 'transferLeadership', leader: n2, term: 4 } },
   {
@@ -668,13 +668,13 @@ export const cases: Readonly<Record<string, GoldenCase>> = {
   ...of(
     {
       'server-frame': serverMessages,
-      'server-frame-snapshots': snapshotAnswers,
-      'server-frame-administration': administrationAnswers,
-      'server-frame-levels': levelAnswers,
-      'server-frame-sessions': sessionAnswers,
-      'server-frame-tuning': tuningAnswers,
-      'server-frame-invoke': invokeAnswers,
-      'server-frame-duplex': duplexAnswers,
+      'server-frame-snapshots': snapshotResponses,
+      'server-frame-administration': administrationResponses,
+      'server-frame-levels': levelResponses,
+      'server-frame-sessions': sessionResponses,
+      'server-frame-tuning': tuningResponses,
+      'server-frame-invoke': invokeResponses,
+      'server-frame-duplex': duplexResponses,
     },
     encodeServerFrame,
     decodeServerFrame,

@@ -167,8 +167,8 @@ describe('messages of snapshots', () => {
     }
 
     it('a truncated, overlong or out-of-range record, as corrupt', () => {
-      const whole = bytesOf({});
-      for (const bytes of [whole.slice(0, 20), whole.slice(0, -1), [...whole, 0x7d]])
+      const complete = bytesOf({});
+      for (const bytes of [complete.slice(0, 20), complete.slice(0, -1), [...complete, 0x7d]])
         expect(() => decode(offering(bytes))).to.throw(CorruptionError);
       expect(() => decode(offering(bytesOf({ configurationIndex: 301 })))).to.throw(CorruptionError);
     });

@@ -16,9 +16,9 @@ describe('cutText', () => {
         const bytes = new TextEncoder().encode(cut);
         expect(bytes.length).to.be.at.most(max);
         expect(new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)).to.equal(cut);
-        const whole = new TextDecoder('utf-8', { ignoreBOM: true }).decode(new TextEncoder().encode(text));
-        if (new TextEncoder().encode(text).length <= max) expect(cut).to.equal(whole);
-        else expect(whole.startsWith(cut)).to.equal(true);
+        const complete = new TextDecoder('utf-8', { ignoreBOM: true }).decode(new TextEncoder().encode(text));
+        if (new TextEncoder().encode(text).length <= max) expect(cut).to.equal(complete);
+        else expect(complete.startsWith(cut)).to.equal(true);
       }),
       { numRuns: 300 },
     );

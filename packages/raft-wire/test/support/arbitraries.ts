@@ -646,8 +646,8 @@ const serverMessage: fc.Arbitrary<ServerMessage> = fc.oneof(
       fc.record({ type: fc.constant('invokeItem' as const), bytes: payload }),
       fc
         .record({ index: uint53, offset: uint53, rest: uint53, bytes: payload })
-        .map(({ index, offset: given, rest, bytes }) => {
-          const offset = Math.min(given, Number.MAX_SAFE_INTEGER - bytes.length);
+        .map(({ index, offset: input, rest, bytes }) => {
+          const offset = Math.min(input, Number.MAX_SAFE_INTEGER - bytes.length);
           const size = Math.min(offset + bytes.length + rest, Number.MAX_SAFE_INTEGER);
           return { type: 'snapshotPart' as const, index, size, offset, bytes };
         }),

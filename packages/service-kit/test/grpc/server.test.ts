@@ -48,7 +48,7 @@ describe('the gRPC server', () => {
   let drained = 0;
   let hasEnded = false;
   /** Finishes the calls of `/test/Wait`. */
-  let finish: (answer: Uint8Array) => void;
+  let finish: (response: Uint8Array) => void;
 
   beforeEach(async () => {
     faults = [];
@@ -125,11 +125,11 @@ describe('the gRPC server', () => {
       expect(await call('/test/Echo', message)).to.deep.equal({ status: 0, message: '', body: message });
     }
     const stream = begin('/test/Echo');
-    const answered = responseOf(stream);
+    const pendingResponse = responseOf(stream);
     const message = withPrefix(Buffer.from('by letter'));
     for (const byte of message) await new Promise((resolve) => stream.write(Buffer.of(byte), resolve));
     stream.end();
-    expect((await answered).body).to.deep.equal(message);
+    expect((await pendingResponse).body).to.deep.equal(message);
   });
 
   it('fails a stream whose last message is truncated', async () => {
@@ -211,10 +211,10 @@ describe('the gRPC server', () => {
     while (reader?.send(part) === true) sent++;
     expect(sent).to.be.below(100);
     expect(drained).to.equal(0);
-    const answered = responseOf(stream);
+    const pendingResponse = responseOf(stream);
     await until(() => drained > 0, 'the backpressure has ended');
     stream.end(withPrefix(part));
-    expect((await answered).body.length).to.equal((sent + 1) * (part.length + 5));
+    expect((await pendingResponse).body.length).to.equal((sent + 1) * (part.length + 5));
   });
 
   it('notices when a client cancels', async () => {
@@ -226,13 +226,13 @@ describe('the gRPC server', () => {
 
   it('finishes open calls when it closes, and accepts no new ones', async () => {
     const waiting = call('/test/Wait', withPrefix(Buffer.from('?')));
-    const talking = begin('/test/Talk');
-    await once(talking, 'response');
-    const told = responseOf(talking);
+    const streaming = begin('/test/Talk');
+    await once(streaming, 'response');
+    const streamResponse = responseOf(streaming);
     const closed = once(client, 'close');
     grpc.close(60_000);
     await once(client, 'goaway');
-    expect(await told).to.include({ status: GrpcStatus.UNAVAILABLE, message: 'stopped' });
+    expect(await streamResponse).to.include({ status: GrpcStatus.UNAVAILABLE, message: 'stopped' });
     finish(Buffer.from('done'));
     expect((await waiting).body).to.deep.equal(withPrefix(Buffer.from('done')));
     await closed;

@@ -64,14 +64,14 @@ describe('health', () => {
   it('is not ready until a linearizable read succeeds, and retries the read', async () => {
     await using cluster = await Cluster.start(1);
     let isOpen = false;
-    let asked = 0;
+    let calls = 0;
     const [health] = watched(cluster, async (...args) => {
-      asked++;
+      calls++;
       if (!isOpen) throw new UnavailableError('not yet', 'not_applied');
       return barrier(...args);
     }) as [Health];
     await until('there is a leader', () => cluster.leader !== undefined);
-    await until('it was tried again', () => asked > 2);
+    await until('it was tried again', () => calls > 2);
     expect(failed(health.ready())).to.deep.equal(['group/main/applied']);
     isOpen = true;
     await until('it is ready', () => isReady(health));
@@ -161,8 +161,8 @@ describe('health', () => {
     await using http = await HttpServer.start({ listen: '0', routes: [...healthRoutes(health), metrics.route] });
     await until('it is ready', () => isReady(health));
     const get = async (path: string): Promise<[number, string]> => {
-      const answer = await fetch(`${http.url}${path}`);
-      return [answer.status, await answer.text()];
+      const response = await fetch(`${http.url}${path}`);
+      return [response.status, await response.text()];
     };
     expect(await get('/livez')).to.deep.equal([200, 'ok']);
     expect(await get('/readyz')).to.deep.equal([200, 'ok']);
@@ -173,8 +173,8 @@ describe('health', () => {
     expect(text).to.match(
       /^\[-\]shutdown failed: the server is shutting down\n\[\+\]started ok\n[^]*readyz check failed\n$/,
     );
-    const asked = await probeHealth({ url: http.url, endpoint: 'readyz', timeout: 10_000 });
-    expect(asked).to.deep.equal({ isPassed: false, report: text });
+    const calls = await probeHealth({ url: http.url, endpoint: 'readyz', timeout: 10_000 });
+    expect(calls).to.deep.equal({ isPassed: false, report: text });
 
     expect((await get('/metrics'))[1]).to.match(/^process_cpu_seconds_total /m);
     metrics.attach((cluster.nodes[0] as Cluster['nodes'][number]).host);

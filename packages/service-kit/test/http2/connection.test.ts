@@ -16,7 +16,7 @@ const bytesOf = (...frames: readonly (readonly [type: number, flags: number, pay
 };
 
 /** A connection over a socket without backpressure. */
-function connect(answer: (stream: Http2Stream) => void = () => undefined) {
+function connect(respond: (stream: Http2Stream) => void = () => undefined) {
   const written: Buffer[] = [];
   const stream = new Duplex({
     read: () => undefined,
@@ -31,13 +31,13 @@ function connect(answer: (stream: Http2Stream) => void = () => undefined) {
     // The client does not read the remaining output.
     destroySoon: () => undefined,
   }) as unknown as Socket;
-  const heard: string[] = [];
+  const received: string[] = [];
   new Http2Connection(socket, {
     open: (opened) => ({
-      data: (bytes) => heard.push(bytes.toString()),
+      data: (bytes) => received.push(bytes.toString()),
       inputEnded: () => {
-        heard.push('all');
-        answer(opened);
+        received.push('all');
+        respond(opened);
       },
       drained: () => undefined,
       closed: () => undefined,
@@ -46,7 +46,7 @@ function connect(answer: (stream: Http2Stream) => void = () => undefined) {
     closed: () => undefined,
     onFault: (error) => expect.fail(String(error)),
   });
-  return { socket, heard, written };
+  return { socket, heard: received, written };
 }
 
 /** The frame types in one write. */
@@ -60,12 +60,12 @@ const REQUEST = headerBlock([[':path', '/']]);
 
 describe('an HTTP/2 connection', () => {
   it('ignores input after a protocol error, although the socket is still open', () => {
-    const { socket, heard } = connect();
+    const { socket, heard: received } = connect();
     socket.emit('data', Buffer.concat([PREFACE, bytesOf([FrameType.Headers, Flag.EndHeaders, REQUEST])]));
     socket.emit('data', bytesOf([FrameType.Data, 0, Buffer.from('before')]));
     socket.emit('data', bytesOf([FrameType.PushPromise, 0, Buffer.alloc(4)]));
     socket.emit('data', bytesOf([FrameType.Data, Flag.EndStream, Buffer.from('behind')]));
-    expect(heard).to.deep.equal(['before']);
+    expect(received).to.deep.equal(['before']);
   });
 
   it('acknowledges a ping with its next write, or after a short delay', async () => {
@@ -86,8 +86,8 @@ describe('an HTTP/2 connection', () => {
     }
     await until(() => frames().length === pings, 'all responses');
     expect(written.length, 'writes').to.be.below(pings / 2);
-    const answer = bytesOf([FrameType.Ping, Flag.Ack, Buffer.from('12345678')]);
-    expect(written[0]?.subarray(0, 5)).to.deep.equal(answer.subarray(0, 5));
-    expect(written[0]?.subarray(9, 17)).to.deep.equal(answer.subarray(9));
+    const respond = bytesOf([FrameType.Ping, Flag.Ack, Buffer.from('12345678')]);
+    expect(written[0]?.subarray(0, 5)).to.deep.equal(respond.subarray(0, 5));
+    expect(written[0]?.subarray(9, 17)).to.deep.equal(respond.subarray(9));
   });
 });

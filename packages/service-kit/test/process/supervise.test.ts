@@ -9,13 +9,14 @@ const PROGRAM = fileURLToPath(new URL('../support/supervised.js', import.meta.ur
 
 describe('the shutdown of a process', () => {
   let child: ChildProcess | undefined;
-  let said = '';
+  let output = '';
   const start = (what: string): void => {
-    said = '';
+    output = '';
     child = spawn(process.execPath, [PROGRAM, what], { stdio: ['ignore', 'pipe', 'inherit'] });
-    child.stdout?.on('data', (piece) => (said += String(piece)));
+    child.stdout?.on('data', (piece) => (output += String(piece)));
   };
-  const says = (text: string): Promise<void> => until(`it logs ${text}`, () => said.includes(`"msg":"${text}"`));
+  const waitForLog = (text: string): Promise<void> =>
+    until(`it logs ${text}`, () => output.includes(`"msg":"${text}"`));
   const ended = async (): Promise<number | string | null> => {
     if (child?.exitCode !== null) return child?.exitCode ?? null;
     const [code, signal] = (await once(child, 'exit')) as [number | null, string | null];
@@ -28,42 +29,42 @@ describe('the shutdown of a process', () => {
   it('is graceful after SIGTERM or SIGINT', async () => {
     for (const signal of ['SIGTERM', 'SIGINT'] as const) {
       start('ends');
-      await says('ready');
+      await waitForLog('ready');
       child?.kill(signal);
       expect(await ended()).to.equal(0);
-      expect(said).to.contain(`"signal":"${signal}","msg":"closing"`).and.contain('"end":"signal"');
+      expect(output).to.contain(`"signal":"${signal}","msg":"closing"`).and.contain('"end":"signal"');
     }
   });
 
   it('is graceful if the service fails', async () => {
     start('fails');
     expect(await ended()).to.equal(1);
-    expect(said).to.contain('"msg":"closing it"').and.contain('"end":"failure"');
+    expect(output).to.contain('"msg":"closing it"').and.contain('"end":"failure"');
   });
 
   it('is graceful if the signal arrives during the start, and readiness is never reported', async () => {
     start('starting');
-    await says('starting');
+    await waitForLog('starting');
     child?.kill('SIGTERM');
     expect(await ended()).to.equal(0);
-    expect(said).to.contain('"msg":"closing it"').and.not.contain('"msg":"ready"');
+    expect(output).to.contain('"msg":"closing it"').and.not.contain('"msg":"ready"');
   });
 
   it('is immediate on a second signal', async () => {
     start('hangs');
-    await says('ready');
+    await waitForLog('ready');
     child?.kill('SIGTERM');
-    await says('closing it');
+    await waitForLog('closing it');
     child?.kill('SIGINT');
     expect(await ended()).to.equal(4);
-    expect(said).to.contain('a second signal, SIGINT');
+    expect(output).to.contain('a second signal, SIGINT');
   });
 
   it('is forced after the timeout', async () => {
     start('late');
-    await says('ready');
+    await waitForLog('ready');
     child?.kill('SIGTERM');
     expect(await ended()).to.equal(4);
-    expect(said).to.contain('the shutdown took longer than 50 ms');
+    expect(output).to.contain('the shutdown took longer than 50 ms');
   });
 });

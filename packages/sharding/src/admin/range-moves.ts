@@ -44,10 +44,7 @@ export class RangeMoves {
     const bytes = Math.ceil(view.bytes(shardsOf(map, { from: at })[0]?.group ?? '') / 2);
     const hosts = placeNewWith(map, conditionsOf(view), bytes);
     if (hosts.length > 0) return hosts;
-    throw new AppError(
-      REFUSED,
-      `too few hosts are up and have enough free quota for a copy of about ${bytes} bytes`,
-    );
+    throw new AppError(REFUSED, `too few hosts are up and have enough free quota for a copy of about ${bytes} bytes`);
   }
 
   async merge(at: Key, options: AdminCallOptions = {}): Promise<ShardMap> {

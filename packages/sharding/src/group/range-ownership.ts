@@ -77,7 +77,7 @@ export class RangeOwnership {
   #touched: KeySet;
   #coming: IncomingMove | undefined;
   #unswept: KeyRange | undefined;
-  #stays: readonly OwnershipPeriod[];
+  #periods: readonly OwnershipPeriod[];
   #isHalted: boolean;
   #isForced: boolean;
   #recovery: RecoveryRecord | undefined;
@@ -92,7 +92,7 @@ export class RangeOwnership {
     this.#touched = new KeySet(leaving?.touched, TOUCHED_LIMITS);
     this.#coming = coming;
     this.#unswept = unswept;
-    this.#stays = stays;
+    this.#periods = stays;
   }
 
   freeze(): StoredOwnership {
@@ -102,7 +102,7 @@ export class RangeOwnership {
       leaving: this.#leaving === undefined ? undefined : { ...this.#leaving, touched: this.#touched.ranges },
       coming: this.#coming,
       unswept: this.#unswept,
-      ...(this.#stays.length === 0 ? undefined : { stays: this.#stays }),
+      ...(this.#periods.length === 0 ? undefined : { stays: this.#periods }),
       ...(this.#isHalted && { isHalted: true }),
       ...(this.#isForced && { isForced: true }),
       ...(this.#recovery && { recovery: this.#recovery }),
@@ -112,7 +112,7 @@ export class RangeOwnership {
   serving(): Serving {
     return {
       held: this.#isForced ? [] : this.#held.ranges,
-      stays: this.#stays,
+      stays: this.#periods,
       settled: this.#coming === undefined ? this.#last : this.#last - 1,
     };
   }
@@ -240,13 +240,14 @@ export class RangeOwnership {
     const marks = isLast ? app.marks?.() : undefined;
     // Orders from older builds lack `to`, so watches cannot be redirected.
     if (marks !== undefined)
-      this.#stays = withDeparture(this.#stays, leaving.range, { at: marks.now, move, group: to ?? '' });
+      this.#periods = withDeparture(this.#periods, leaving.range, { at: marks.now, move, group: to ?? '' });
   }
 
   #take(range: KeyRange, move: number, app: KeyTransfer): void {
     this.#held.add(range);
     const marks = app.marks?.();
-    if (marks !== undefined) this.#stays = withArrival(withoutOld(this.#stays, marks.oldest), range, move, marks.now);
+    if (marks !== undefined)
+      this.#periods = withArrival(withoutOld(this.#periods, marks.oldest), range, move, marks.now);
   }
 
   /** Concurrent coordinators are safe: of two pieces that begin at the same key, the second has no effect. */

@@ -268,8 +268,8 @@ export class ShardRuntime implements AsyncDisposable {
     compareMaps({ host, note, agent, directory, caller, interval, warn, signal: end.signal }).catch((error: unknown) =>
       onTrouble?.('the comparison of maps with other hosts', error),
     );
-    const standings = (): MoveStatus[] => [...this.#apps.values()].map(({ holdings }) => holdings.standing());
-    settleFork({ host, directory, standings, caller, interval, onTrouble, signal: end.signal }).catch(
+    const moveStatuses = (): MoveStatus[] => [...this.#apps.values()].map(({ holdings }) => holdings.standing());
+    settleFork({ host, directory, standings: moveStatuses, caller, interval, onTrouble, signal: end.signal }).catch(
       (error: unknown) => onTrouble?.('the recovery of the shards', error),
     );
     return directory;

@@ -16,7 +16,7 @@ class Move {
   readonly to = mapApp();
   readonly source = new RangeOwnership({ held: [ALL_KEYS], last: 0 });
   target = new RangeOwnership({ held: [], last: 0 });
-  readonly given: (readonly [Order, Uint8Array])[] = [];
+  readonly sentOrders: (readonly [Order, Uint8Array])[] = [];
   refusals = 0;
   readonly #orders: Pick<GroupOrders, 'give' | 'copy'>;
 
@@ -34,7 +34,7 @@ class Move {
           this.refusals++;
           throw new EntryTooLargeError(length, limit);
         }
-        this.given.push([order, bytes]);
+        this.sentOrders.push([order, bytes]);
         this.give(order, bytes);
         return this.target.standing();
       },
@@ -58,7 +58,7 @@ class Move {
   }
 
   get hasFragments(): boolean {
-    return this.given.some(([{ type }]) => type === 'fragment');
+    return this.sentOrders.some(([{ type }]) => type === 'fragment');
   }
 }
 
@@ -88,11 +88,11 @@ describe('a piece of a move', function () {
   });
 
   it('is never made of repeated fragments, or of those of two senders', async () => {
-    const sent = async (value: string): Promise<Move['given']> => {
+    const sent = async (value: string): Promise<Move['sentOrders']> => {
       const moving = new Move(1_000);
       moving.put('n', value.repeat(3_000));
       await moving.copyRound(0);
-      return moving.given;
+      return moving.sentOrders;
     };
     const [first, second] = [await sent('a'), await sent('b')];
     const moving = new Move(1_000);
@@ -114,7 +114,7 @@ describe('a piece of a move', function () {
       { begins: 'with nothing' },
     );
     const payloads = [{ type: 'come', move, range } as const].map((order) => encodeOrder(order));
-    payloads.push(...moving.given.map(([order, bytes]) => encodeOrder(order, bytes)));
+    payloads.push(...moving.sentOrders.map(([order, bytes]) => encodeOrder(order, bytes)));
     const last = payloads.pop() ?? new Uint8Array();
     expect(() => app.validate(last, { clusterVersion: 4 })).to.throw('cluster version 5');
     expect(() => app.prepareEntry?.(last)).to.throw('earlier fragments');

@@ -101,11 +101,13 @@ describe('the route of a client to the shards', function () {
     await hosts.start(['h1']);
     const map = await hosts.untilMap('has the store', (each) => each.hosts['h1']?.store !== undefined);
     await knows(hosts, 'h1', map);
-    const given: ShardMap[] = [];
-    const maps = new HostMaps({ transport: hosts.network.client(), endpoints: ['mem:gone'] }, (one) => given.push(one));
+    const received: ShardMap[] = [];
+    const maps = new HostMaps({ transport: hosts.network.client(), endpoints: ['mem:gone'] }, (one) =>
+      received.push(one),
+    );
     await maps.poll({ ...map, hosts: { h1: { address: 'mem:h1', store: 'another' } } });
-    expect(given).to.have.length(0);
+    expect(received).to.have.length(0);
     await maps.poll(map);
-    expect(given).to.have.length(1);
+    expect(received).to.have.length(1);
   });
 });

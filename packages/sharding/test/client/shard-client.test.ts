@@ -21,7 +21,7 @@ import { MapService } from '../support/service.js';
 class Tap implements ClientTransport {
   dials = 0;
   closed = 0;
-  losesAnswers = false;
+  losesResponses = false;
   readonly #inner: ClientTransport;
 
   constructor(inner: ClientTransport) {
@@ -33,12 +33,12 @@ class Tap implements ClientTransport {
     const connection = await this.#inner.connect(address, options);
     return {
       closed: connection.closed,
-      call: async (request: ServiceRequest, given?: CallOptions): Promise<ServiceResponse> => {
-        const answer = await connection.call(request, given);
-        if (this.losesAnswers && request.type === 'write') throw new UnavailableError('response lost', 'unknown');
-        return answer;
+      call: async (request: ServiceRequest, options?: CallOptions): Promise<ServiceResponse> => {
+        const response = await connection.call(request, options);
+        if (this.losesResponses && request.type === 'write') throw new UnavailableError('response lost', 'unknown');
+        return response;
       },
-      stream: (request, given) => connection.stream(request, given),
+      stream: (request, options) => connection.stream(request, options),
       close: () => {
         this.closed++;
         return connection.close();
@@ -57,7 +57,7 @@ describe('a client of shards', function () {
     const tap = new Tap(service.network.client());
     await using client = new ShardClient({ transport: tap, endpoints: ['mem:h1'], session: false });
     await service.write({ op: 'append', key: 'a', value: 'x' });
-    tap.losesAnswers = true;
+    tap.losesResponses = true;
     const error = await client.write('a', append).catch((thrown: unknown) => thrown);
     expect(error).to.include({ code: 'UNAVAILABLE', outcome: 'unknown' });
     expect(await service.get('a')).to.equal('xx');
@@ -67,11 +67,11 @@ describe('a client of shards', function () {
     await using service = await new MapService(['h1']).start();
     const tap = new Tap(service.network.client());
     await using client = new RaftClient({ transport: tap, endpoints: ['mem:h1'] });
-    tap.losesAnswers = true;
+    tap.losesResponses = true;
     const written = client.write(append);
     await until('the command is applied', async () => (await service.get('a')) === 'x');
     client.withdraw(new UnavailableError('withdrawn', 'not_applied'), () => true);
-    tap.losesAnswers = false;
+    tap.losesResponses = false;
     await written;
     expect(await service.get('a')).to.equal('x');
   });

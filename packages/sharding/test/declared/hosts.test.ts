@@ -243,13 +243,13 @@ describe('a declared app on shards', function () {
     expect(await client.queries.cents('melon')).to.equal(300);
     expect(await client.status()).to.include({ version: 1 });
 
-    const hasTrouble = (text: string) => () => service.troubles.some((line) => line.includes(text));
+    const hasError = (text: string) => () => service.errors.some((line) => line.includes(text));
     const toNewGroup = admin.move({ from: 'p' }, ['h3', 'h4']);
-    await until(hasTrouble('runs that code on h3'), 'the new group waits for h3');
+    await until(hasError('runs that code on h3'), 'the new group waits for h3');
     await cluster.deploy(sharded2, ['h3']);
     await toNewGroup;
     const toOldGroup = admin.merge('m');
-    await until(hasTrouble('wait until all members'), 'the old group waits for its members');
+    await until(hasError('wait until all members'), 'the old group waits for its members');
     expect(await client.commands.deposit({ owner: 'melon', amount: 1 })).to.equal(4);
     expect(cluster.failures()).to.deep.equal([]);
 

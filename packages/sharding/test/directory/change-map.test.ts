@@ -3,10 +3,10 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { changeMap, EMPTY_MAP, isRetired, type MapChange, type ShardMap, shardsOf } from '../../src/index.js';
 
-const places = ['h1', 'h2', 'h3', 'h4'].map((id) => ({ id, address: `mem:${id}` }));
+const hostList = ['h1', 'h2', 'h3', 'h4'].map((id) => ({ id, address: `mem:${id}` }));
 
 function made(...changes: MapChange[]): ShardMap {
-  let map = changeMap(EMPTY_MAP, { type: 'found', group: 'main', hosts: places.slice(0, 3), replicas: 3 }).map;
+  let map = changeMap(EMPTY_MAP, { type: 'found', group: 'main', hosts: hostList.slice(0, 3), replicas: 3 }).map;
   for (const change of changes) map = changeMap(map, change).map;
   return map;
 }
@@ -31,8 +31,8 @@ describe('the map of shards', () => {
   it('gives a new group a record only if the stores of all its hosts are known', () => {
     const register = (i: number): MapChange => ({
       type: 'withStores',
-      change: { type: 'host', ...places[i]! },
-      stores: { [places[i]!.id]: String(i).repeat(32) },
+      change: { type: 'host', ...hostList[i]! },
+      stores: { [hostList[i]!.id]: String(i).repeat(32) },
     });
     const storesOf = ({ groups, moves }: ShardMap) =>
       groups[moves[0]!.target]!.founders.map(({ initialStore }) => initialStore);
@@ -41,7 +41,7 @@ describe('the map of shards', () => {
       ['0', '1', '2'].map((digit) => digit.repeat(32)),
     );
     expect(made(register(0), register(0)).epoch).to.equal(2);
-    const change = { type: 'host', ...places[0]! } as const;
+    const change = { type: 'host', ...hostList[0]! } as const;
     for (const stores of [{ h1: 'no store' }, { h9: '9'.repeat(32) }])
       expect(codeOf(made(), { type: 'withStores', change, stores })).to.equal('SHARD_CHANGE_REFUSED');
   });
@@ -80,23 +80,23 @@ describe('the map of shards', () => {
     const apart = made(split, step(2, 'switch'), step(2, 'clean'), step(2, 'done'));
     const back: MapChange = { type: 'move', range: { from: 'm' }, to: 'main' };
     const { map, result } = changeMap(apart, back);
-    const whole = changeMap(map, step(result.move!, 'switch')).map;
-    expect(whole.shards).to.deep.equal([{ from: '', group: 'main' }]);
+    const full = changeMap(map, step(result.move!, 'switch')).map;
+    expect(full.shards).to.deep.equal([{ from: '', group: 'main' }]);
   });
 
   it('removes a group only once it has neither keys nor a move, and knows that it was there', () => {
     const moving = made(split);
     expect(changeMap(moving, { type: 'remove', group: 'shard-2' }).map).to.equal(moving);
-    const givenUp = made(split, step(2, 'cancel'), step(2, 'done'), { type: 'remove', group: 'shard-2' });
-    expect(Object.keys(givenUp.groups)).to.deep.equal(['main']);
-    expect(isRetired(givenUp, 'shard-2')).to.equal(true);
-    expect(isRetired(givenUp, 'main')).to.equal(false);
-    expect(isRetired(givenUp, 'shard-99'), 'one that is newer than this map').to.equal(false);
+    const cancelled = made(split, step(2, 'cancel'), step(2, 'done'), { type: 'remove', group: 'shard-2' });
+    expect(Object.keys(cancelled.groups)).to.deep.equal(['main']);
+    expect(isRetired(cancelled, 'shard-2')).to.equal(true);
+    expect(isRetired(cancelled, 'main')).to.equal(false);
+    expect(isRetired(cancelled, 'shard-99'), 'one that is newer than this map').to.equal(false);
     expect(isRetired(EMPTY_MAP, 'main')).to.equal(false);
   });
 
   it('never takes a group back to a host that it has left', () => {
-    const host: MapChange = { type: 'host', ...places[3]! };
+    const host: MapChange = { type: 'host', ...hostList[3]! };
     const away: MapChange = { type: 'place', group: 'main', hosts: ['h1', 'h2', 'h4'] };
     const placed: MapChange = { type: 'placed', group: 'main', hosts: ['h1', 'h2', 'h4'] };
     const map = made(host, away, placed);
@@ -132,15 +132,15 @@ describe('the map of shards', () => {
 
   it('stays the same if a change is already in effect', () => {
     const map = made();
-    const wishes: MapChange[] = [
-      { type: 'found', group: 'other', hosts: places, replicas: 1 },
-      { type: 'host', ...places[0]! },
+    const requests: MapChange[] = [
+      { type: 'found', group: 'other', hosts: hostList, replicas: 1 },
+      { type: 'host', ...hostList[0]! },
       { type: 'drain', id: 'h1', isLeaving: false },
       { type: 'forget', id: 'h9' },
       { type: 'place', group: 'main', hosts: ['h3', 'h2', 'h1'] },
       { type: 'move', range: { from: 'a' }, to: 'main' },
     ];
-    for (const wish of wishes) expect(changeMap(map, wish).map, wish.type).to.equal(map);
+    for (const layout of requests) expect(changeMap(map, layout).map, layout.type).to.equal(map);
   });
 
   it('refuses a range over several shards, and names them', () => {

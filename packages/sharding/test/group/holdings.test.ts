@@ -6,29 +6,29 @@ import { mapApp, mapCodec, type MapApp } from '../support/map-app.js';
 /** A group without a log: its app, and what it serves. */
 class Group {
   readonly app: MapApp = mapApp();
-  holdings: RangeOwnership;
+  ownership: RangeOwnership;
   #index = 0;
 
   constructor(isFirst: boolean) {
-    this.holdings = new RangeOwnership({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
+    this.ownership = new RangeOwnership({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
   }
 
   put(key: string, value: string): boolean {
-    if (!this.holdings.serves(key)) return false;
-    this.holdings.touch(key);
+    if (!this.ownership.serves(key)) return false;
+    this.ownership.touch(key);
     const payload = mapCodec.command.encode({ op: 'put', key, value });
     void this.app.apply([{ index: ++this.#index, term: 1, time: 0, payload }]);
     return true;
   }
 
   give(order: Order, bytes = new Uint8Array()) {
-    this.holdings.obey(order, bytes, this.app, { index: ++this.#index, time: 0 });
-    return this.holdings.standing();
+    this.ownership.obey(order, bytes, this.app, { index: ++this.#index, time: 0 });
+    return this.ownership.standing();
   }
 
   /** Restarts from the stored state. */
   restart(): void {
-    this.holdings = new RangeOwnership(JSON.parse(JSON.stringify(this.holdings.freeze())));
+    this.ownership = new RangeOwnership(JSON.parse(JSON.stringify(this.ownership.freeze())));
   }
 }
 
@@ -37,7 +37,7 @@ const range = { from: 'm' };
 
 /** Copies a piece of a round. @returns a function that sends it to the target again. */
 function copy(from: Group, to: Group, round: number, first = range.from, maxBytes = 1_000) {
-  const copied = from.holdings.copy({ move, round, from: first, maxBytes }, from.app, 0)!;
+  const copied = from.ownership.copy({ move, round, from: first, maxBytes }, from.app, 0)!;
   const again = (): void => {
     to.give({ type: 'put', move, round, from: first, ...copied.piece }, Buffer.concat(copied.bytes));
   };
@@ -74,7 +74,7 @@ describe('a range that a group serves', () => {
       ['n', 'old n'],
       ['z', 'new z'],
     ]);
-    expect([target.holdings.serves('z'), source.holdings.serves('z'), source.holdings.serves('a')]).to.deep.equal([
+    expect([target.ownership.serves('z'), source.ownership.serves('z'), source.ownership.serves('a')]).to.deep.equal([
       ...[true, false, true],
     ]);
     expect(source.give({ type: 'sweep', move }).isUnswept).to.equal(false);
@@ -123,11 +123,11 @@ describe('a range that a group serves', () => {
   it('is not served by the target before the last round is complete', () => {
     const [source, target] = begin();
     target.give({ type: 'take', move, round: 0 });
-    expect(target.holdings.serves('z')).to.equal(false);
+    expect(target.ownership.serves('z')).to.equal(false);
     copy(source, target, 0);
     source.give({ type: 'round', move, round: 1, isLast: true });
     target.give({ type: 'take', move, round: 1 });
-    expect(target.holdings.serves('z'), 'the target has round 0 alone').to.equal(false);
+    expect(target.ownership.serves('z'), 'the target has round 0 alone').to.equal(false);
   });
 
   it('begins a round only after the one before, so that none is forgotten', () => {
@@ -136,9 +136,9 @@ describe('a range that a group serves', () => {
     source.give({ type: 'round', move, round: 1, isLast: false });
     // A delayed order from a coordinator that saw the target complete round 0.
     source.give({ type: 'round', move, round: 1, isLast: true });
-    expect(source.holdings.standing().leaving).to.deep.equal({ round: 1, isReleased: false, touched: 0 });
+    expect(source.ownership.standing().leaving).to.deep.equal({ round: 1, isReleased: false, touched: 0 });
     expect(
-      source.holdings.copy({ move, round: 1, from: '', maxBytes: 100 }, source.app, 0)!.piece.ranges[0]!.from,
+      source.ownership.copy({ move, round: 1, from: '', maxBytes: 100 }, source.app, 0)!.piece.ranges[0]!.from,
     ).to.equal('n');
   });
 
@@ -173,7 +173,7 @@ describe('a range that a group serves', () => {
     ] as const)
       target.give(order);
     expect(source.put('z', 'still here')).to.equal(true);
-    expect(target.holdings.standing()).to.deep.include({ coming: undefined, held: [], last: move });
+    expect(target.ownership.standing()).to.deep.include({ coming: undefined, held: [], last: move });
   });
 
   it('ignores orders of an ended move that the group never began', () => {
@@ -181,18 +181,18 @@ describe('a range that a group serves', () => {
     group.give({ type: 'keep', move });
     group.give({ type: 'leave', move, range });
     group.give({ type: 'leave', move: move - 1, range });
-    expect(group.holdings.standing().leaving).to.equal(undefined);
+    expect(group.ownership.standing().leaving).to.equal(undefined);
     group.give({ type: 'leave', move: move + 1, range });
-    expect(group.holdings.standing().leaving).to.not.equal(undefined);
+    expect(group.ownership.standing().leaving).to.not.equal(undefined);
     group.give({ type: 'leave', move: move + 2, range: { from: 'a' } });
-    expect(group.holdings.standing().last, 'one move at a time').to.equal(move + 1);
+    expect(group.ownership.standing().last, 'one move at a time').to.equal(move + 1);
   });
 
   it('is exported once more after the last command, even if nothing was written', () => {
     const [source, target] = begin();
     copy(source, target, 0);
     source.give({ type: 'round', move, round: 1, isLast: true });
-    const last = source.holdings.copy({ move, round: 1, from: '', maxBytes: 100 }, source.app, 0)!;
+    const last = source.ownership.copy({ move, round: 1, from: '', maxBytes: 100 }, source.app, 0)!;
     expect(last.piece.ranges).to.have.length(1);
   });
 
@@ -204,7 +204,7 @@ describe('a range that a group serves', () => {
   it('moves completely, also with range writes', () => {
     const [source, target] = begin();
     copy(source, target, 0);
-    source.holdings.touch({ from: 'a', to: 'n' });
+    source.ownership.touch({ from: 'a', to: 'n' });
     void source.app.apply([
       {
         index: 100,
@@ -216,6 +216,6 @@ describe('a range that a group serves', () => {
     source.give({ type: 'round', move, round: 1, isLast: true });
     copy(source, target, 1);
     expect([...target.app.state.keys()].sort()).to.deep.equal(['n', 'z']);
-    expect(source.holdings.serves(rangeOf('a'))).to.equal(true);
+    expect(source.ownership.serves(rangeOf('a'))).to.equal(true);
   });
 });

@@ -22,9 +22,9 @@ import { mapApp, mapCodec } from '../support/map-app.js';
 const put = (key: string, value = key): Uint8Array => mapCodec.command.encode({ op: 'put', key, value });
 const entries = (...payloads: Uint8Array[]): AppliedCommand[] =>
   payloads.map((payload, i) => ({ index: i + 1, term: 1, time: i, payload }));
-const codeOf = (answer: Uint8Array): string => {
+const codeOf = (response: Uint8Array): string => {
   try {
-    unwrapResponse(answer);
+    unwrapResponse(response);
     return 'none';
   } catch (error) {
     return error instanceof AppError ? error.appCode : String(error);
@@ -50,10 +50,10 @@ async function stored(source: SnapshotSource, pieceBytes = 7): Promise<StoredSna
 describe('the app of a shard', () => {
   it('decides in the order of the log, also within a batch', () => {
     const app = new ShardApp(mapApp(), { begins: 'with everything' });
-    const answers = app.apply(entries(put('z'), LEAVE, put('z'), LAST_ROUND, put('z'), put('a'))) as Uint8Array[];
-    expect([0, 2, 4, 5].map((i) => codeOf(answers[i]!))).to.deep.equal(['none', 'none', NOT_HERE, 'none']);
-    expect(mapCodec.response.decode(answers[2]!)).to.equal('z');
-    expect(decodeShardResponse<MoveStatus>(answers[3]!).value.leaving).to.deep.equal({
+    const responses = app.apply(entries(put('z'), LEAVE, put('z'), LAST_ROUND, put('z'), put('a'))) as Uint8Array[];
+    expect([0, 2, 4, 5].map((i) => codeOf(responses[i]!))).to.deep.equal(['none', 'none', NOT_HERE, 'none']);
+    expect(mapCodec.response.decode(responses[2]!)).to.equal('z');
+    expect(decodeShardResponse<MoveStatus>(responses[3]!).value.leaving).to.deep.equal({
       round: 1,
       isReleased: true,
       touched: 0,
@@ -70,12 +70,12 @@ describe('the app of a shard', () => {
     const stepwise: ShardableApp = {
       ...other,
       applyInSteps: function* (commands) {
-        const answers: Uint8Array[] = [];
+        const responses: Uint8Array[] = [];
         for (const command of commands) {
           yield undefined;
-          answers.push(...(other.apply([command]) as Uint8Array[]));
+          responses.push(...(other.apply([command]) as Uint8Array[]));
         }
-        return answers;
+        return responses;
       },
     };
     const steps = new ShardApp(stepwise, { begins: 'with everything' }).applyInSteps!(log());
@@ -108,13 +108,16 @@ describe('the app of a shard', () => {
   it('serves no key between a forced recovery and its end, also after a snapshot', async () => {
     const forced = new ShardApp(mapApp(), { begins: 'with everything' });
     await forced.apply(entries(put('a'), encodeOrder({ type: 'halt', move: 9, drop: [], isForced: true })));
-    const told: unknown[] = [];
-    const app = new ShardApp({ ...mapApp(), onServing: ({ held }) => told.push(held) }, { begins: 'with everything' });
+    const received: unknown[] = [];
+    const app = new ShardApp(
+      { ...mapApp(), onServing: ({ held }) => received.push(held) },
+      { begins: 'with everything' },
+    );
     await app.install(await stored(forced.snapshot!()));
     const held = [{ from: '', to: 'm' }];
-    const answers = await app.apply(entries(put('b'), encodeOrder({ type: 'settle', move: 9, held }), put('b')));
-    expect(answers.map(codeOf)).to.deep.equal([NOT_HERE, 'none', 'none']);
-    expect(told).to.deep.equal([[], held]);
+    const responses = await app.apply(entries(put('b'), encodeOrder({ type: 'settle', move: 9, held }), put('b')));
+    expect(responses.map(codeOf)).to.deep.equal([NOT_HERE, 'none', 'none']);
+    expect(received).to.deep.equal([[], held]);
   });
 
   it('restores the state of an app that was not sharded', async () => {
@@ -130,11 +133,11 @@ describe('the app of a shard', () => {
   it('refuses orders that it does not know before they are in the log', () => {
     const app = new ShardApp(mapApp(), { begins: 'with everything' });
     const unknown = encodeOrder({ type: 'fly', move: 1 } as never);
-    const terms = { clusterVersion: 1 };
-    expect(() => app.validate(unknown, terms)).to.throw(ProtocolError);
-    expect(() => app.validate(LEAVE.subarray(0, 20), terms)).to.throw(ProtocolError);
+    const info = { clusterVersion: 1 };
+    expect(() => app.validate(unknown, info)).to.throw(ProtocolError);
+    expect(() => app.validate(LEAVE.subarray(0, 20), info)).to.throw(ProtocolError);
     expect(() => app.query(encodeShardQuery({ type: 'why' } as never))).to.throw(ProtocolError);
-    app.validate(LEAVE, terms);
-    app.validate(put('a'), terms);
+    app.validate(LEAVE, info);
+    app.validate(put('a'), info);
   });
 });

@@ -21,10 +21,10 @@ describe('the compared state of a shard', () => {
   it('is the same on a replica that was restored between two moves', async () => {
     const arrived = withArrival([], { from: 'a', to: undefined }, 1, 5);
     const restored = JSON.parse(JSON.stringify(arrived)) as typeof arrived;
-    const moved = (stays: typeof arrived): StoredOwnership => ({
+    const moved = (periods: typeof arrived): StoredOwnership => ({
       held: [],
       last: 2,
-      stays: withDeparture(stays, { from: 'a', to: 'c' }, { at: 9, move: 2, group: 'g' }),
+      stays: withDeparture(periods, { from: 'a', to: 'c' }, { at: 9, move: 2, group: 'g' }),
     });
     const [one, other] = [moved(arrived), moved(restored)];
     expect(JSON.stringify(one), 'the order of fields differs').to.not.equal(JSON.stringify(other));

@@ -12,7 +12,7 @@ import {
 
 /** A group whose app only counts and records its changes. */
 class Group {
-  holdings: RangeOwnership;
+  ownership: RangeOwnership;
   now = 0;
   oldest = 0;
   /** Key and mark of each change. */
@@ -20,11 +20,11 @@ class Group {
   #index = 0;
 
   constructor(isFirst: boolean) {
-    this.holdings = new RangeOwnership({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
+    this.ownership = new RangeOwnership({ held: isFirst ? [ALL_KEYS] : [], last: 0 });
   }
 
   change(key: string): boolean {
-    if (!this.holdings.serves(key)) return false;
+    if (!this.ownership.serves(key)) return false;
     this.changes.push([key, ++this.now]);
     return true;
   }
@@ -35,12 +35,12 @@ class Group {
       importKeys: () => undefined,
       marks: () => ({ now: this.now, oldest: this.oldest }),
     };
-    this.holdings.obey(order, new Uint8Array(), parts, { index: ++this.#index, time: 0 });
-    this.holdings = new RangeOwnership(JSON.parse(JSON.stringify(this.holdings.freeze())));
+    this.ownership.obey(order, new Uint8Array(), parts, { index: ++this.#index, time: 0 });
+    this.ownership = new RangeOwnership(JSON.parse(JSON.stringify(this.ownership.freeze())));
   }
 
-  sight(keys: KeyRange, position: Position) {
-    return watchCoverageOf(this.holdings.serving(), keys, position, this.now);
+  coverage(keys: KeyRange, position: Position) {
+    return watchCoverageOf(this.ownership.serving(), keys, position, this.now);
   }
 }
 
@@ -59,19 +59,19 @@ function move(id: number, range: KeyRange, groups: ReadonlyMap<string, Group>, f
 /** All changes that a watcher receives if it follows the keys from a position. */
 function follow(groups: ReadonlyMap<string, Group>, keys: KeyRange, at: string, position: Position): string[] {
   const group = groups.get(at)!;
-  const sight = group.sight(keys, position);
-  if (sight.type !== 'here') throw new Error(`${at} has lost ${JSON.stringify([keys, position])}`);
-  const { after, gone } = sight;
-  const told = group.changes.flatMap(([key, mark]) =>
+  const coverage = group.coverage(keys, position);
+  if (coverage.type !== 'here') throw new Error(`${at} has lost ${JSON.stringify([keys, position])}`);
+  const { after, gone } = coverage;
+  const received = group.changes.flatMap(([key, mark]) =>
     mark > after && mark <= (gone?.at ?? Infinity) && key >= keys.from && (keys.to === undefined || key < keys.to)
       ? [`${key} ${at} ${mark}`]
       : [],
   );
-  if (gone === undefined) return told;
+  if (gone === undefined) return received;
   const rest: KeyRange[] = [{ from: keys.from, to: gone.from }];
   if (gone.to !== undefined) rest.push({ from: gone.to, to: keys.to });
   return [
-    ...told,
+    ...received,
     ...rest.flatMap((part) =>
       part.to !== undefined && part.to <= part.from ? [] : follow(groups, part, at, { mark: gone.at }),
     ),
@@ -101,7 +101,7 @@ describe('a watcher that follows keys from group to group', () => {
             made.length = 0;
             from = [];
             for (const [id, group] of groups)
-              for (const held of group.holdings.serving().held) {
+              for (const held of group.ownership.serving().held) {
                 const first = held.from > keys.from ? held.from : keys.from;
                 const ends = [held.to, keys.to].filter((to) => to !== undefined).sort();
                 if (ends[0] === undefined || first < ends[0]) from.push([{ from: first, to: ends[0] }, id, group.now]);
@@ -113,13 +113,13 @@ describe('a watcher that follows keys from group to group', () => {
                 made.push(`${each.key} ${id} ${group.now}`);
             continue;
           }
-          const source = [...groups].find(([, { holdings }]) => holdings.serves(each.range));
+          const source = [...groups].find(([, { ownership }]) => ownership.serves(each.range));
           if (source !== undefined && source[0] !== each.to) move(i + 1, each.range, groups, source[0], each.to);
         }
-        const told = from.flatMap(([part, at, mark]) => follow(groups, part, at, { mark }));
+        const received = from.flatMap(([part, at, mark]) => follow(groups, part, at, { mark }));
         for (const key of KEYS) {
           const ofKey = (line: string): boolean => line.startsWith(key);
-          expect(told.filter(ofKey)).to.deep.equal(made.filter(ofKey));
+          expect(received.filter(ofKey)).to.deep.equal(made.filter(ofKey));
         }
       }),
       { numRuns: 2_000 },
@@ -133,16 +133,16 @@ describe('a watcher that follows keys from group to group', () => {
     ]);
     const [one, two] = [groups.get('one')!, groups.get('two')!];
     one.change('a');
-    expect(two.sight({ from: 'a' }, { move: 7 })).to.deep.equal({ type: 'later' });
-    expect(two.sight({ from: 'a' }, { mark: 1 })).to.deep.equal({ type: 'later' });
+    expect(two.coverage({ from: 'a' }, { move: 7 })).to.deep.equal({ type: 'later' });
+    expect(two.coverage({ from: 'a' }, { mark: 1 })).to.deep.equal({ type: 'later' });
     move(7, { from: 'm' }, groups, 'one', 'two');
-    expect(two.sight({ from: 'z' }, { move: 7 })).to.deep.equal({ type: 'here', after: 1, gone: undefined });
-    expect(two.sight({ from: 'a' }, { move: 7 }), 'keys that were never here').to.deep.equal({ type: 'lost' });
+    expect(two.coverage({ from: 'z' }, { move: 7 })).to.deep.equal({ type: 'here', after: 1, gone: undefined });
+    expect(two.coverage({ from: 'a' }, { move: 7 }), 'keys that were never here').to.deep.equal({ type: 'lost' });
     for (let i = 0; i < 5; i++) two.change('z');
-    expect(two.sight({ from: 'z' }, { mark: 0 }), 'before they came').to.deep.equal({ type: 'lost' });
+    expect(two.coverage({ from: 'z' }, { mark: 0 }), 'before they came').to.deep.equal({ type: 'lost' });
     two.oldest = 3;
     move(9, { from: 'b', to: 'c' }, groups, 'one', 'two');
-    expect(two.sight({ from: 'z' }, { move: 7 }), 'forgotten').to.deep.equal({ type: 'lost' });
-    expect(two.sight({ from: 'z' }, { mark: 4 })).to.deep.equal({ type: 'here', after: 4, gone: undefined });
+    expect(two.coverage({ from: 'z' }, { move: 7 }), 'forgotten').to.deep.equal({ type: 'lost' });
+    expect(two.coverage({ from: 'z' }, { mark: 4 })).to.deep.equal({ type: 'here', after: 4, gone: undefined });
   });
 });

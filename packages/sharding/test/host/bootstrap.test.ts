@@ -200,11 +200,11 @@ describe('the explicit bootstrap of a sharded service', function () {
 
   it('succeeds if its members were first started to join, while one of them was about to bootstrap', async () => {
     await using hosts = new Hosts(['h1', 'h2']);
-    const asked = new Set<string>();
-    const prepare = (host: RaftHost): void => void host.events.on('groupMissing', ({ group }) => asked.add(group));
+    const requested = new Set<string>();
+    const prepare = (host: RaftHost): void => void host.events.on('groupMissing', ({ group }) => requested.add(group));
     await hosts.start(['h2'], { initial: 'existing', prepare });
     await hosts.start(['h1'], { initial: 'new' });
-    await until('h1 has asked for both groups', () => asked.size === 2);
+    await until('h1 has asked for both groups', () => requested.size === 2);
     await hosts.stop('h2');
     await hosts.start(['h2'], { initial: 'new' });
     await hosts.put('a', 'new');

@@ -30,7 +30,7 @@ interface Leaders {
 /** The actions of host h1 with these replicas, if the leaders of all groups respond like this. */
 async function done(map: ShardMap, present: Record<string, Replica>, leaders: Leaders = {}): Promise<string[]> {
   const { last = 0, held = [], members = [] } = leaders;
-  const told: string[] = [];
+  const actions: string[] = [];
   const entries = Object.entries(present);
   const groups = entries.map(([id, { lastIndex = 9, snapshotIndex = 0, hasRecord = true, failure, loading }]) => [
     id,
@@ -48,9 +48,9 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
     ...{ id: 'h1', storeId: STORE, groups: new Map(groups as never) },
     listGroups: () => entries.map(([id, { replica }]) => ({ id, state: 'running', replica })),
     createGroup: async (id: string, { initial, replica }: NewGroupOptions) =>
-      told.push(`create ${id} ${initial}${replica ? ` ${replica}` : ''}`),
-    startGroup: async (id: string) => told.push(`start ${id}`),
-    removeGroup: async (id: string) => told.push(`remove ${id}`),
+      actions.push(`create ${id} ${initial}${replica ? ` ${replica}` : ''}`),
+    startGroup: async (id: string) => actions.push(`start ${id}`),
+    removeGroup: async (id: string) => actions.push(`remove ${id}`),
   };
   const replicas = new LocalReplicas({
     ...{ host: host as never, groupOptions: () => ({ app: mapApp() }) },
@@ -58,11 +58,11 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
     standing: async () => ({ last, held, isUnswept: false }),
     members: async () => members as never,
     recentMembers: async () => members as never,
-    onTrouble: (what, error) => told.push(`${what}: ${String(error)}`),
+    onTrouble: (what, error) => actions.push(`${what}: ${String(error)}`),
   });
   replicas.follow(map);
   await replicas.close();
-  return told.sort();
+  return actions.sort();
 }
 
 const map: ShardMap = {

@@ -227,14 +227,14 @@ describe('a host without a snapshot store', () => {
     const network = new MemoryNetwork();
     const lines: string[] = [];
     const first = { initial: 'new', members: [{ id: 'h1', address: 'mem:h1' }] } as const;
-    const duties = new ShardRuntime({ ...first, app: () => replica().app, log: (line) => lines.push(line) });
+    const runtime = new ShardRuntime({ ...first, app: () => replica().app, log: (line) => lines.push(line) });
     await using host = await RaftHost.start({
       ...{ ...first, id: 'h1', cluster: { name: 'bare', token: '' } },
       ...{ transport: network.transport('mem:h1'), storage: new MemoryStorage() },
-      ...{ groups: {}, storedGroups: duties.storedGroups, services: duties.services },
+      ...{ groups: {}, storedGroups: runtime.storedGroups, services: runtime.services },
     });
-    await duties.begin(host, { clients: network.client() });
-    await duties.close();
+    await runtime.begin(host, { clients: network.client() });
+    await runtime.close();
     expect(lines).to.have.length(1);
     expect(lines[0]).to.include('h1 has no snapshot store');
   });

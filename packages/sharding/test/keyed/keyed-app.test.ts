@@ -39,8 +39,8 @@ const items = fc.array(fc.string({ unit: character, maxLength: 4 }), { maxLength
 describe('a keyed app', () => {
   it('restores a snapshot from pieces of any size, without later writes', async () => {
     await fc.assert(
-      fc.asyncProperty(items, fc.integer({ min: 1, max: 50 }), async (given, size) => {
-        const app = filled(given);
+      fc.asyncProperty(items, fc.integer({ min: 1, max: 50 }), async (input, size) => {
+        const app = filled(input);
         const before = all(app);
         const view = app.snapshot!();
         void app.apply([{ index: 99, term: 1, time: 0, payload: codec.command.encode({ item: 'later', add: 1 }) }]);
@@ -61,8 +61,8 @@ describe('a keyed app', () => {
         items,
         fc.string({ unit: character, maxLength: 3 }),
         fc.integer({ min: 0, max: 40 }),
-        (given, cut, size) => {
-          const [from, to] = [filled(given), filled(['old', cut])];
+        (input, cut, size) => {
+          const [from, to] = [filled(input), filled(['old', cut])];
           const context = { index: 1, time: 0, exportTime: 0 };
           for (let next: string | undefined = cut; next !== undefined; ) {
             const range: KeyRange = { from: next };

@@ -26,7 +26,7 @@ function made(changes: readonly { isAdded: boolean; range: KeyRange }[], set = n
 describe('a set of keys', () => {
   it('has what was added and not deleted, as ranges in order that do not touch', () => {
     fc.assert(
-      fc.property(fc.array(change), range, (changes, asked) => {
+      fc.property(fc.array(change), range, (changes, queried) => {
         const set = made(changes);
         const held = model(changes);
         for (const key of KEYS) expect(set.covers(rangeOf(key)), key).to.equal(held.has(key));
@@ -35,8 +35,8 @@ describe('a set of keys', () => {
           const next = ranges[i + 1];
           if (next !== undefined) expect(each.to! < next.from).to.equal(true);
         });
-        const within = KEYS.filter((key) => set.within(asked).some((part) => holdsKey(part, key)));
-        expect(within).to.deep.equal(KEYS.filter((key) => held.has(key) && holdsKey(asked, key)));
+        const within = KEYS.filter((key) => set.within(queried).some((part) => holdsKey(part, key)));
+        expect(within).to.deep.equal(KEYS.filter((key) => held.has(key) && holdsKey(queried, key)));
         expect(new KeySet(ranges).ranges).to.deep.equal(ranges);
       }),
     );

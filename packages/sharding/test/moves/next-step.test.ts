@@ -3,14 +3,14 @@ import { describe, it } from 'mocha';
 import { type MovePhase, nextStep, type MoveStatus } from '../../src/index.js';
 
 const id = 5;
-const standing = (change: Partial<MoveStatus> = {}): MoveStatus => ({
+const status = (change: Partial<MoveStatus> = {}): MoveStatus => ({
   last: id,
   isUnswept: false,
   held: [],
   ...change,
 });
 const step = (phase: MovePhase, source: Partial<MoveStatus>, target: Partial<MoveStatus>) =>
-  nextStep({ id, range: { from: 'm' }, phase }, standing(source), standing(target));
+  nextStep({ id, range: { from: 'm' }, phase }, status(source), status(target));
 
 describe('the next step of a move', () => {
   it('is to begin at both groups, and then to copy', () => {

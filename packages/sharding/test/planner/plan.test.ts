@@ -10,15 +10,17 @@ interface Wish {
 }
 
 function mapOf({ hosts, groups, replicas }: Wish): ShardMap {
-  const ids = (places: readonly number[]): string[] => [...new Set(places.map((place) => `h${place % hosts.length}`))];
+  const ids = (indexes: readonly number[]): string[] => [
+    ...new Set(indexes.map((index) => `h${index % hosts.length}`)),
+  ];
   return {
     ...EMPTY_MAP,
     epoch: 1_000,
     replicas,
     hosts: Object.fromEntries(hosts.map((host, i) => [`h${i}`, { address: `a${i}`, ...host }])),
     groups: Object.fromEntries(
-      groups.map(({ places, left }, i) => {
-        const on = ids(places);
+      groups.map(({ places: indexes, left }, i) => {
+        const on = ids(indexes);
         return [`shard-${i + 1}`, { founders: [], hosts: on, left: ids(left).filter((id) => !on.includes(id)) }];
       }),
     ),
@@ -26,7 +28,7 @@ function mapOf({ hosts, groups, replicas }: Wish): ShardMap {
 }
 
 const place = fc.nat({ max: 6 });
-const wish: fc.Arbitrary<Wish> = fc.record({
+const layout: fc.Arbitrary<Wish> = fc.record({
   hosts: fc.array(
     fc.record({
       zone: fc.option(fc.constantFrom('x', 'y', 'z'), { nil: undefined }),
@@ -56,8 +58,8 @@ function applied(map: ShardMap, changes: ReturnType<typeof plan>): ShardMap {
 describe('a plan of replicas', () => {
   it('has at most one replica of a group per host, none on a forbidden host, and never fewer than before', () => {
     fc.assert(
-      fc.property(wish, (given) => {
-        const map = mapOf(given);
+      fc.property(layout, (input) => {
+        const map = mapOf(input);
         const now = new Map(Object.entries(map.groups).map(([id, group]) => [id, group.hosts]));
         const left = new Map(Object.entries(map.groups).map(([id, group]) => [id, new Set(group.left)]));
         for (const { group, hosts, from, to } of plan(map)) {
@@ -80,8 +82,8 @@ describe('a plan of replicas', () => {
 
   it('is complete: after it is applied, the next plan is empty', () => {
     fc.assert(
-      fc.property(wish, (given) => {
-        const map = mapOf(given);
+      fc.property(layout, (input) => {
+        const map = mapOf(input);
         expect(plan(applied(map, plan(map)))).to.deep.equal([]);
       }),
     );
@@ -96,8 +98,8 @@ describe('a plan of replicas', () => {
       replicas: fc.constant(3),
     });
     fc.assert(
-      fc.property(even, (given) => {
-        const map = mapOf(given);
+      fc.property(even, (input) => {
+        const map = mapOf(input);
         fc.pre(Object.values(map.groups).every(({ hosts }) => hosts.length === 3));
         const before = loads(map);
         const changes = plan(map);

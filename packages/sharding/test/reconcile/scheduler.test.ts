@@ -119,9 +119,9 @@ describe('the scheduler', () => {
     const { epoch: expected } = manual;
     const map = finished(changed(manual, { type: 'split', range: { from: 't' }, to: ['h1', 'h2', 'h3'], expected }));
     const [, before = '', last = ''] = map.shards.map(({ group }) => group);
-    const mergesAt = (times: readonly number[], bytes: number, given = map) => {
+    const mergesAt = (times: readonly number[], bytes: number, input = map) => {
       const scheduler = new Scheduler();
-      return times.flatMap((time) => scheduler.schedule(viewOf(given, { bytes: { [last]: bytes } }), time).changes);
+      return times.flatMap((time) => scheduler.schedule(viewOf(input, { bytes: { [last]: bytes } }), time).changes);
     };
     const withoutSplits = changed(map, { type: 'configure', policy: { splitBytes: 0, splitRate: 0 } });
     expect(mergesAt([0, 1, mergeAfter + 1], splitBytes, withoutSplits)).to.deep.equal([]);

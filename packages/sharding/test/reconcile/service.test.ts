@@ -191,10 +191,10 @@ describe('a host', function () {
       'the second map is past the shard',
       async () => `shard-${(await admin.map()).epoch}`.localeCompare(shard, 'en', { numeric: true }) > 0,
     );
-    const troubles: unknown[] = [];
-    await hosts.start(['h4'], { onTrouble: (_, error) => troubles.push(String(error)) });
-    await until('h4 has read the map twice', () => troubles.length > 1);
-    expect(troubles[0]).to.include('belongs to another map');
+    const errors: unknown[] = [];
+    await hosts.start(['h4'], { onTrouble: (_, error) => errors.push(String(error)) });
+    await until('h4 has read the map twice', () => errors.length > 1);
+    expect(errors[0]).to.include('belongs to another map');
     expect(hosts.replica('h4', shard)?.consensusState.log.lastIndex).to.be.above(0);
     expect((await admin.map()).hosts).not.to.have.property('h4');
   });

@@ -22,11 +22,11 @@ const keysOf = (hosts: Hosts): Promise<unknown[]> => Promise.all([hosts.get('a')
 
 describe('assignRanges', () => {
   it('gives a range that two recovered groups claim to the one with the later move', () => {
-    const standings = new Map([
+    const statuses = new Map([
       ['main', { last: 0, held: [{ from: '' }], isUnswept: false, halted: {} }],
       ['shard-4', { last: 4, held: [{ from: 'm' }], isUnswept: false, halted: {} }],
     ]);
-    expect(assignRanges(EMPTY_MAP, standings, false).shards.map(({ group }) => group)).to.deep.equal([
+    expect(assignRanges(EMPTY_MAP, statuses, false).shards.map(({ group }) => group)).to.deep.equal([
       'main',
       'shard-4',
     ]);

@@ -17,7 +17,7 @@ import {
   type ShardRuntimeOptions,
   type ShardMap,
 } from '../../src/index.js';
-import { type MapAnswer, mapApp, mapCodec } from './map-app.js';
+import { type MapResponse, mapApp, mapCodec } from './map-app.js';
 
 /** The cluster versions of the released builds: their maps have no stores. */
 export const RELEASED: VersionRange = { min: 1, max: 3 };
@@ -48,7 +48,7 @@ export class Hosts implements AsyncDisposable {
   readonly network = new MemoryNetwork();
   readonly warnings: string[] = [];
   readonly admin: ShardAdmin;
-  readonly #troubles: string[] = [];
+  readonly #errors: string[] = [];
   readonly #client: ShardClient;
   readonly #members: readonly MemberOption[];
   readonly #endpoints = ['h1', 'h2', 'h3', 'h4', 'h5'].map((id) => `mem:${id}`);
@@ -73,10 +73,10 @@ export class Hosts implements AsyncDisposable {
   async #start(id: string, { build = BUILD_VERSIONS, redialTime, prepare, ...options }: StartOptions): Promise<void> {
     const { withoutShards = false, withoutRecovery = false, maxEntryBytes, id: hostId = id, ...given } = options;
     const { members = this.#members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
-    const duties = new ShardRuntime({
+    const runtime = new ShardRuntime({
       ...{ initial, members, app: mapApp, times: { interval: 10, removeAfter: 50, spreadLeaders: Infinity } },
       ...(initial === 'existing' && { endpoints: this.#endpoints }),
-      onTrouble: (what, error) => this.#troubles.push(`${id}: ${what}: ${String(error)}`),
+      onTrouble: (what, error) => this.#errors.push(`${id}: ${what}: ${String(error)}`),
       log: (line) => this.warnings.push(line),
       ...given,
     });
@@ -88,20 +88,20 @@ export class Hosts implements AsyncDisposable {
         storage: this.#storageOf(id),
         snapshots: new MemorySnapshots({ place: this.#snapshots }),
         consensus: { heartbeatInterval: 30, electionTimeoutMin: 150, electionTimeoutMax: 300 },
-        storedGroups: duties.storedGroups,
+        storedGroups: runtime.storedGroups,
         ...(maxEntryBytes !== undefined && { limits: { maxEntryBytes } }),
         services: withoutShards
           ? []
-          : duties.services.filter(({ name }) => !withoutRecovery || !name.endsWith('Recovery')),
-        ...(withoutShards && { groups: { main: duties.storedGroups('main') } }),
+          : runtime.services.filter(({ name }) => !withoutRecovery || !name.endsWith('Recovery')),
+        ...(withoutShards && { groups: { main: runtime.storedGroups('main') } }),
       },
       build,
     );
-    this.#running.set(id, { host, duties });
+    this.#running.set(id, { host, duties: runtime });
     // Released builds keep no note.
     if (build === RELEASED) host.writeNote = () => Promise.resolve();
     prepare?.(host);
-    if (!withoutShards) await duties.begin(host, { clients: this.network.client() });
+    if (!withoutShards) await runtime.begin(host, { clients: this.network.client() });
   }
 
   #storageOf(id: string): MemoryStorage {
@@ -146,7 +146,7 @@ export class Hosts implements AsyncDisposable {
     await this.#client.write(key, mapCodec.command.encode({ op: 'put', key, value }));
   }
 
-  async get(key: string): Promise<MapAnswer> {
+  async get(key: string): Promise<MapResponse> {
     return mapCodec.answer.decode((await this.#client.read(key, mapCodec.query.encode({ key }))).value);
   }
 
@@ -171,11 +171,11 @@ export class Hosts implements AsyncDisposable {
       const health = await this.admin.health().catch((error: unknown) => void (last = String(error)));
       last = health ?? last;
       const isAtRest = health?.moves.length === 0 && Object.values(health.map.groups).every(({ wanted }) => !wanted);
-      const isWhole = health?.groups.every(({ state, live }) => state === 'healthy' && live.length === replicas);
-      return isAtRest && isWhole === true && health.map.policy !== undefined && holds(health) && health;
+      const isHealthy = health?.groups.every(({ state, live }) => state === 'healthy' && live.length === replicas);
+      return isAtRest && isHealthy === true && health.map.policy !== undefined && holds(health) && health;
     });
     return healthy.catch((error: unknown) => {
-      throw new Error(`${String(error)}: ${JSON.stringify(last)}; ${this.#troubles.slice(-6).join('; ')}`);
+      throw new Error(`${String(error)}: ${JSON.stringify(last)}; ${this.#errors.slice(-6).join('; ')}`);
     });
   }
 

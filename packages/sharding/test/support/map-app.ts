@@ -8,9 +8,9 @@ export type MapCommand =
   | { readonly op: 'append'; readonly key: string; readonly value: string }
   | { readonly op: 'clear'; readonly range: KeyRange };
 export type MapQuery = { readonly key: string } | { readonly range: KeyRange };
-export type MapAnswer = string | null | boolean | number | readonly (readonly [string, string])[];
+export type MapResponse = string | null | boolean | number | readonly (readonly [string, string])[];
 
-export const mapCodec = jsonCodec<MapCommand, MapAnswer, MapQuery, MapAnswer>();
+export const mapCodec = jsonCodec<MapCommand, MapResponse, MapQuery, MapResponse>();
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
 const decode = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes));
@@ -26,7 +26,7 @@ export function mapApp(): MapApp {
     [...state].filter(([key]) => holdsKey(range, key)).sort(([a], [b]) => (a < b ? -1 : 1));
   const app = partedApp(
     {
-      apply: (command: MapCommand): MapAnswer => {
+      apply: (command: MapCommand): MapResponse => {
         if (command.op === 'clear') {
           const keys = within(command.range).map(([key]) => key);
           for (const key of keys) state.delete(key);
@@ -39,7 +39,7 @@ export function mapApp(): MapApp {
         else state.set(key, command.op === 'append' ? `${old ?? ''}${value}` : value);
         return command.op === 'cas' ? true : old;
       },
-      query: (query: MapQuery): MapAnswer => ('key' in query ? (state.get(query.key) ?? null) : within(query.range)),
+      query: (query: MapQuery): MapResponse => ('key' in query ? (state.get(query.key) ?? null) : within(query.range)),
       install: async (snapshot: StoredSnapshot | undefined) => {
         const pieces: Uint8Array[] = [];
         if (snapshot !== undefined) for await (const piece of snapshot.read()) pieces.push(piece);

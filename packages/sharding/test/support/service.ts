@@ -2,7 +2,7 @@ import { type Answer } from '@lolraft/raft-client';
 import { MemoryNetwork, MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { ShardClient, ShardHost, type ShardHostOptions, type ShardMap } from '../../src/index.js';
-import { type MapAnswer, mapApp, mapCodec, type MapCommand } from './map-app.js';
+import { type MapResponse, mapApp, mapCodec, type MapCommand } from './map-app.js';
 
 /** Can be used again after its host has closed it. */
 class KeptStorage extends MemoryStorage {
@@ -15,17 +15,17 @@ class KeptStorage extends MemoryStorage {
 export class MapService implements AsyncDisposable {
   readonly network = new MemoryNetwork();
   readonly hosts = new Map<string, ShardHost>();
-  readonly troubles: string[] = [];
+  readonly errors: string[] = [];
   readonly client: ShardClient;
   readonly #initialMembers: readonly string[];
   readonly #storages = new Map<string, MemoryStorage>();
   readonly #snapshots = new MemorySnapshotBucket();
 
-  constructor(founders: readonly string[] = ['h1', 'h2', 'h3']) {
-    this.#initialMembers = founders;
+  constructor(initialMembers: readonly string[] = ['h1', 'h2', 'h3']) {
+    this.#initialMembers = initialMembers;
     this.client = new ShardClient({
       transport: this.network.client(),
-      endpoints: founders.map((id) => `mem:${id}`),
+      endpoints: initialMembers.map((id) => `mem:${id}`),
       timeout: 60_000,
     });
   }
@@ -48,7 +48,7 @@ export class MapService implements AsyncDisposable {
       clients: this.network.client(),
       app: mapApp,
       times: { interval: 20, removeAfter: 100 },
-      onTrouble: (what, error) => this.troubles.push(`${id}: ${what}: ${String(error)}`),
+      onTrouble: (what, error) => this.errors.push(`${id}: ${what}: ${String(error)}`),
       ...change,
     });
     this.hosts.set(id, host);
@@ -66,14 +66,14 @@ export class MapService implements AsyncDisposable {
     this.hosts.delete(id);
   }
 
-  async write(command: MapCommand): Promise<MapAnswer> {
+  async write(command: MapCommand): Promise<MapResponse> {
     const keys = command.op === 'clear' ? command.range : command.key;
     return mapCodec.response.decode((await this.client.write(keys, mapCodec.command.encode(command))).value);
   }
 
-  async get(key: string): Promise<MapAnswer> {
-    const answer: Answer = await this.client.read(key, mapCodec.query.encode({ key }));
-    return mapCodec.answer.decode(answer.value);
+  async get(key: string): Promise<MapResponse> {
+    const response: Answer = await this.client.read(key, mapCodec.query.encode({ key }));
+    return mapCodec.answer.decode(response.value);
   }
 
   /** Waits until the shard map satisfies `holds`. */
@@ -83,7 +83,7 @@ export class MapService implements AsyncDisposable {
       const map = await this.client.map();
       if (holds(map)) return map;
       if (performance.now() > deadline)
-        throw new Error(`${what}: not within a minute; ${JSON.stringify(map)}; ${this.troubles.slice(-5).join('; ')}`);
+        throw new Error(`${what}: not within a minute; ${JSON.stringify(map)}; ${this.errors.slice(-5).join('; ')}`);
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
   }

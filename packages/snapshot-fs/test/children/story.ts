@@ -10,5 +10,5 @@ const fs = watched(nodeFileSystem, () => {
   if (++calls === Number(killBefore)) process.kill(process.pid, 'SIGKILL');
 });
 const store = storeOf(folder, fs);
-await runScenario(store, (said) => void writeSync(1, `${said}\n`));
+await runScenario(store, (milestone) => void writeSync(1, `${milestone}\n`));
 await store.close();

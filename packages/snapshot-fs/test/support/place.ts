@@ -5,14 +5,14 @@ import { FsSnapshots } from '../../src/fs-snapshots.js';
 import { crashable } from './faults.js';
 import { temporaryFolder } from './folder.js';
 
-interface PlaceOptions {
+interface FixtureOptions {
   readonly shared?: string;
   /** False: hard links are refused. */
   readonly links?: boolean;
 }
 
 /** A folder with stores on it. A crashed store loses disk access at once, even within an operation. */
-export async function fsPlace({ shared, links = true }: PlaceOptions = {}): Promise<SnapshotFixture> {
+export async function fsFixture({ shared, links = true }: FixtureOptions = {}): Promise<SnapshotFixture> {
   const folder = await temporaryFolder();
   const base: FileSystem = links
     ? nodeFileSystem

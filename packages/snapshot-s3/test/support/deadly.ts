@@ -6,16 +6,16 @@ export function crashableHandler(): { readonly handler: NodeHttpHandler; readonl
   const check = (): void => {
     if (isDead) throw new Error('this process has ended');
   };
-  class Deadly extends NodeHttpHandler {
+  class CrashableHandler extends NodeHttpHandler {
     override async handle(...args: Parameters<NodeHttpHandler['handle']>): ReturnType<NodeHttpHandler['handle']> {
       check();
-      const answer = await super.handle(...args);
+      const response = await super.handle(...args);
       check();
-      return answer;
+      return response;
     }
   }
   return {
-    handler: new Deadly(),
+    handler: new CrashableHandler(),
     die: () => {
       isDead = true;
     },

@@ -92,7 +92,7 @@ export class FaultProxy {
       return;
     }
     if (fault?.kind === 'answer') {
-      answer(outgoing, seen, fault.status, fault.code);
+      respondWithError(outgoing, seen, fault.status, fault.code);
       return;
     }
     if (fault?.kind === 'corruptRequest') body[body.length >> 1] = (body[body.length >> 1] ?? 0) ^ 1;
@@ -144,7 +144,7 @@ export class FaultProxy {
   }
 }
 
-function answer(outgoing: ServerResponse, { action }: Seen, status: number, code: string): void {
+function respondWithError(outgoing: ServerResponse, { action }: Seen, status: number, code: string): void {
   outgoing.writeHead(status, { 'content-type': 'application/xml', 'x-amz-request-id': 'request-4711' });
   const xml = `<?xml version="1.0" encoding="UTF-8"?><Error><Code>${code}</Code><Message>injected</Message><RequestId>request-4711</RequestId></Error>`;
   outgoing.end(action.startsWith('Head') ? undefined : xml);

@@ -16,7 +16,7 @@ const MIB = 1024 * 1024;
 export const PART_BYTES = 5 * MIB;
 
 /** A bucket with stores on it. A crashed store stops sending requests at once, even within an operation. */
-export async function s3Place(server: TestServer): Promise<SnapshotFixture> {
+export async function s3Fixture(server: TestServer): Promise<SnapshotFixture> {
   const { bucket, client } = await newBucket(server);
   const ends = new Map<SnapshotStore, () => void>();
   return {

@@ -3,19 +3,19 @@ import { writeSync } from 'node:fs';
 import { Workload } from '@lolraft/tool-storage-testkit';
 import { RocksStorage } from '../../src/index.js';
 
-const say = (line: object): void => void writeSync(1, `${JSON.stringify(line)}\n`);
+const report = (line: object): void => void writeSync(1, `${JSON.stringify(line)}\n`);
 
-say({ opening: true });
+report({ opening: true });
 const storage = await RocksStorage.open(process.argv[2] ?? '', {
   reserveBytes: 0,
   writeBufferBytes: 1024 * 1024,
   boundIntervalMs: 5,
 });
 const workload = await Workload.of(storage);
-say({ state: workload.describe() });
+report({ state: workload.describe() });
 for (;;) {
   const { writes, remove } = workload.step();
-  say({ next: workload.describe() });
+  report({ next: workload.describe() });
   await (remove === undefined ? storage.write(writes) : storage.removeGroup(remove));
-  say({ acknowledged: true });
+  report({ acknowledged: true });
 }

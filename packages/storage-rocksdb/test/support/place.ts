@@ -7,7 +7,7 @@ import { copyFolder } from './folder.js';
 /** Bounds are raised constantly, so that they race with every kind of write. */
 const OPTIONS: RocksStorageOptions = { reserveBytes: 0, writeBufferBytes: 1024 * 1024, boundIntervalMs: 1 };
 
-export async function rocksPlace(options: RocksStorageOptions = OPTIONS): Promise<StorageFixture> {
+export async function rocksFixture(options: RocksStorageOptions = OPTIONS): Promise<StorageFixture> {
   const folder = await temporaryFolder();
   let life = 0;
   let open: RocksStorage | undefined;

@@ -115,7 +115,7 @@ class Replay {
       if (!header.endsWrite) continue;
       if (start === 0) this.#folder.checkPreamble(segment, bytes, false);
       if (start === 0) this.#headBytes = at;
-      for (const { change, extent: place } of changes) this.#apply(file, change, place);
+      for (const { change, extent: changeExtent } of changes) this.#apply(file, change, changeExtent);
       changes = [];
       this.#checkMark(file, write, checksum);
       lastWrite = bytes.subarray(start === 0 ? PREAMBLE_BYTES : start, at);

@@ -7,7 +7,7 @@ import { copyStore } from './folder.js';
 /** Short segments and frequent marks, so that both coincide with every kind of write. */
 const OPTIONS: WalStorageOptions = { reserveBytes: 0, segmentBytes: 64 * 1024, markIntervalMs: 1 };
 
-export async function walPlace(options: WalStorageOptions = OPTIONS): Promise<StorageFixture> {
+export async function walFixture(options: WalStorageOptions = OPTIONS): Promise<StorageFixture> {
   const folder = await temporaryFolder();
   let life = 0;
   let open: WalStorage | undefined;

@@ -97,20 +97,20 @@ describe('admission', () => {
 describe('the refusal log', () => {
   it('reports a burst individually, and then only counts', () => {
     let now = 0;
-    const told: string[] = [];
+    const logged: string[] = [];
     const log = new RefusalLog(
-      (reason) => told.push(reason),
+      (reason) => logged.push(reason),
       () => now,
     );
     for (let i = 0; i < 1000; i++) log.add('no', 'x');
-    expect(told).to.have.length(200);
+    expect(logged).to.have.length(200);
     now += 50;
     log.add('no', 'x');
     log.add('no', 'x');
-    expect(told).to.have.length(201);
-    expect(told[200]).to.equal('no (and 800 earlier refusals that were not logged)');
+    expect(logged).to.have.length(201);
+    expect(logged[200]).to.equal('no (and 800 earlier refusals that were not logged)');
     now += 1_000_000;
     for (let i = 0; i < 1000; i++) log.add('no', 'x');
-    expect(told).to.have.length(401);
+    expect(logged).to.have.length(401);
   });
 });

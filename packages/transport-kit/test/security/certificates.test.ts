@@ -37,11 +37,11 @@ describe('the names of a certificate', () => {
   });
 
   it('count only during its validity period', () => {
-    const given = certificate('');
-    expect(isOutOfDate(given, Date.UTC(2025, 11, 31))).to.equal(true);
-    expect(isOutOfDate(given, Date.UTC(2026, 5, 1))).to.equal(false);
-    expect(isOutOfDate(given, Date.UTC(2027, 0, 2))).to.equal(true);
-    expect(isOutOfDate({ ...given, valid_to: 'never' }, Date.UTC(2026, 5, 1))).to.equal(true);
+    const input = certificate('');
+    expect(isOutOfDate(input, Date.UTC(2025, 11, 31))).to.equal(true);
+    expect(isOutOfDate(input, Date.UTC(2026, 5, 1))).to.equal(false);
+    expect(isOutOfDate(input, Date.UTC(2027, 0, 2))).to.equal(true);
+    expect(isOutOfDate({ ...input, valid_to: 'never' }, Date.UTC(2026, 5, 1))).to.equal(true);
   });
 });
 

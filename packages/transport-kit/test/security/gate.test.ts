@@ -65,9 +65,9 @@ function shown(names: string, { authorized = true, days = 1 } = {}): ChannelSecu
 
 const EMPTY: AccessPolicy = { tokens: [], certificates: [], anonymous: undefined };
 
-function codeOf(visitor: ConnectionGuard, type: string, given: CallContext): string {
+function codeOf(connectionGuard: ConnectionGuard, type: string, input: CallContext): string {
   try {
-    visitor.check(request(type), given);
+    connectionGuard.check(request(type), input);
     return 'ok';
   } catch (error) {
     expect((error as RaftError).outcome).to.equal('not_applied');
@@ -124,13 +124,13 @@ describe('a gate', () => {
       certificates: [{ name: 'URI:app://x', role: 'admin' as const }],
       anonymous: 'admin' as const,
     };
-    const visitor = visit(policy, shown('URI:app://x'));
-    expect(codeOf(visitor, 'query', context())).to.equal('ok');
-    expect(codeOf(visitor, 'query', context(good.token))).to.equal('ok');
-    expect(codeOf(visitor, 'write', context(good.token))).to.equal('PERMISSION_DENIED');
-    expect(codeOf(visitor, 'query', context(old.token))).to.equal('UNAUTHENTICATED');
-    expect(codeOf(visitor, 'query', context(`${good.token}x`))).to.equal('UNAUTHENTICATED');
-    expect(codeOf(visitor, 'query', context(''))).to.equal('UNAUTHENTICATED');
+    const connectionGuard = visit(policy, shown('URI:app://x'));
+    expect(codeOf(connectionGuard, 'query', context())).to.equal('ok');
+    expect(codeOf(connectionGuard, 'query', context(good.token))).to.equal('ok');
+    expect(codeOf(connectionGuard, 'write', context(good.token))).to.equal('PERMISSION_DENIED');
+    expect(codeOf(connectionGuard, 'query', context(old.token))).to.equal('UNAUTHENTICATED');
+    expect(codeOf(connectionGuard, 'query', context(`${good.token}x`))).to.equal('UNAUTHENTICATED');
+    expect(codeOf(connectionGuard, 'query', context(''))).to.equal('UNAUTHENTICATED');
   });
 
   it('checks the expiry of a token on every call', () => {
@@ -139,12 +139,12 @@ describe('a gate', () => {
       let time = now();
       Date.now = () => time;
       const { token, record } = createToken('t', 'read', time + 1000);
-      const visitor = visit({ ...EMPTY, tokens: [record] });
-      expect(codeOf(visitor, 'query', context(token))).to.equal('ok');
+      const connectionGuard = visit({ ...EMPTY, tokens: [record] });
+      expect(codeOf(connectionGuard, 'query', context(token))).to.equal('ok');
       time += 999;
-      expect(codeOf(visitor, 'query', context(token))).to.equal('ok');
+      expect(codeOf(connectionGuard, 'query', context(token))).to.equal('ok');
       time += 1;
-      expect(codeOf(visitor, 'query', context(token))).to.equal('UNAUTHENTICATED');
+      expect(codeOf(connectionGuard, 'query', context(token))).to.equal('UNAUTHENTICATED');
       const certificates = [{ name: 'URI:app://x', role: 'read' as const }];
       const named = visit({ ...EMPTY, certificates }, shown('URI:app://x'));
       expect(codeOf(named, 'query', context())).to.equal('ok');
@@ -171,11 +171,11 @@ describe('a gate', () => {
     // Even if the policy gives the node a role by mistake.
     const policy = { ...EMPTY, certificates: [{ name: 'URI:lol://node/n2', role: 'admin' as const }] };
     const node = visit(policy, shown('URI:lol://node/n2'));
-    const passedOn = new Set(['write', 'session', 'changeMembership', 'transferLeadership']);
+    const forwardable = new Set(['write', 'session', 'changeMembership', 'transferLeadership']);
     for (const type of TYPES) {
-      const looks = NEEDED[type] === 'read';
-      expect(codeOf(node, type, context()), type).to.equal(looks ? 'ok' : 'PERMISSION_DENIED');
-      const ok = looks || passedOn.has(type);
+      const isReadOnly = NEEDED[type] === 'read';
+      expect(codeOf(node, type, context()), type).to.equal(isReadOnly ? 'ok' : 'PERMISSION_DENIED');
+      const ok = isReadOnly || forwardable.has(type);
       expect(codeOf(node, type, context(undefined, true)), type).to.equal(ok ? 'ok' : 'PERMISSION_DENIED');
     }
     const { token, record } = createToken('t', 'read', Infinity);
@@ -186,14 +186,14 @@ describe('a gate', () => {
   it('applies a new policy from the next call on', () => {
     const { token, record } = createToken('t', 'write', Infinity);
     const gate = new Gate({ ...EMPTY, tokens: [record] }, NODES);
-    const visitor = new ConnectionGuard(gate, { security: undefined }, () => undefined);
-    expect(codeOf(visitor, 'write', context(token))).to.equal('ok');
+    const connectionGuard = new ConnectionGuard(gate, { security: undefined }, () => undefined);
+    expect(codeOf(connectionGuard, 'write', context(token))).to.equal('ok');
     gate.prepare({ ...EMPTY, tokens: [{ ...record, role: 'read' }] })();
-    expect(codeOf(visitor, 'write', context(token))).to.equal('PERMISSION_DENIED');
+    expect(codeOf(connectionGuard, 'write', context(token))).to.equal('PERMISSION_DENIED');
     expect(() => gate.prepare({ ...EMPTY, tokens: [{ ...record, hash: '' }] })).to.throw('is not valid');
-    expect(codeOf(visitor, 'query', context(token))).to.equal('ok');
+    expect(codeOf(connectionGuard, 'query', context(token))).to.equal('ok');
     gate.prepare(EMPTY)();
-    expect(codeOf(visitor, 'query', context(token))).to.equal('UNAUTHENTICATED');
+    expect(codeOf(connectionGuard, 'query', context(token))).to.equal('UNAUTHENTICATED');
   });
 
   it('requires the declared role for an app method, and admin for an unknown one', () => {
@@ -205,16 +205,16 @@ describe('a gate', () => {
     const duplex = { Talk: { role: 'read' }, Change: { role: 'write' } } as const;
     const services = [{ name: 'app.v1.App', methods, duplex }];
     const { token, record } = createToken('t', 'read', Infinity);
-    const visitor = visit({ ...EMPTY, tokens: [record] });
+    const connectionGuard = visit({ ...EMPTY, tokens: [record] });
     const call =
       (type: 'invoke' | 'invokeStream', method: string, service = 'app.v1.App') =>
       () =>
-        visitor.check({ type, service, method, payload: new Uint8Array() }, context(token), services);
+        connectionGuard.check({ type, service, method, payload: new Uint8Array() }, context(token), services);
     expect(call('invoke', 'Look')).not.to.throw();
     expect(call('invokeStream', 'Watch')).not.to.throw();
     expect(call('invoke', 'Take')).to.throw('needs the role write');
     const talk = (method: string) => () =>
-      visitor.check({ type: 'invokeDuplex', service: 'app.v1.App', method }, context(token), services);
+      connectionGuard.check({ type: 'invokeDuplex', service: 'app.v1.App', method }, context(token), services);
     expect(talk('Talk')).not.to.throw();
     expect(talk('Change')).to.throw('needs the role write');
     for (const unknown of [talk('Look'), talk('toString'), call('invoke', 'Talk')])
@@ -249,10 +249,10 @@ describe('a gate', () => {
   it('ends both directions of a stream once access is revoked', async () => {
     const { token, record } = createToken('t', 'write', Infinity);
     const gate = new Gate({ ...EMPTY, tokens: [record] }, NODES);
-    const visitor = new ConnectionGuard(gate, { security: undefined }, () => undefined);
+    const connectionGuard = new ConnectionGuard(gate, { security: undefined }, () => undefined);
     const refused: string[] = [];
     const left: string[] = [];
-    const heard: unknown[] = [];
+    const received: unknown[] = [];
     async function* endless<T>(name: string, item: T): AsyncGenerator<T> {
       try {
         for (;;) yield item;
@@ -269,17 +269,17 @@ describe('a gate', () => {
         async *onDuplex(_request, messages) {
           try {
             for await (const message of messages) {
-              heard.push(message);
+              received.push(message);
               yield item;
             }
           } catch (error) {
-            heard.push(error);
+            received.push(error);
             yield* endless('answers', item);
           }
         },
         onRefused: (reason) => refused.push(reason),
       },
-      visitor,
+      connectionGuard,
       'somewhere',
     );
     const codeOfNext = (items: AsyncIterator<unknown>): Promise<unknown> =>
@@ -290,13 +290,13 @@ describe('a gate', () => {
     const watched = { type: 'watchStatus', group: DEFAULT_GROUP, interval: 1 } as const;
     const stream = handlers.onStream(watched, context(token))[Symbol.asyncIterator]();
     const talk = { type: 'invokeDuplex', service: 'app.v1.App', method: 'Change' } as const;
-    const answers = handlers.onDuplex?.(talk, endless('messages', new Uint8Array()), context(token));
-    const duplex = answers?.[Symbol.asyncIterator]() ?? expect.fail('there are no such calls');
+    const responses = handlers.onDuplex?.(talk, endless('messages', new Uint8Array()), context(token));
+    const duplex = responses?.[Symbol.asyncIterator]() ?? expect.fail('there are no such calls');
     expect([await codeOfNext(stream), await codeOfNext(duplex)]).to.deep.equal(['ok', 'ok']);
     gate.prepare({ ...EMPTY, tokens: [{ ...record, role: 'read' }] })();
     expect([await codeOfNext(stream), await codeOfNext(duplex)]).to.deep.equal(['ok', 'PERMISSION_DENIED']);
-    expect(heard).to.have.length(2);
-    expect(heard[1]).to.include({ code: 'PERMISSION_DENIED' });
+    expect(received).to.have.length(2);
+    expect(received[1]).to.include({ code: 'PERMISSION_DENIED' });
     gate.prepare(EMPTY)();
     expect(await codeOfNext(stream)).to.equal('UNAUTHENTICATED');
     expect(left.toSorted()).to.deep.equal(['answers', 'messages', 'stream']);
@@ -305,9 +305,9 @@ describe('a gate', () => {
 
   it('lets the read role read settings', () => {
     const { token, record } = createToken('t', 'read', Infinity);
-    const visitor = visit({ ...EMPTY, tokens: [record] });
+    const connectionGuard = visit({ ...EMPTY, tokens: [record] });
     const tune = { type: 'tune', group: DEFAULT_GROUP, settings: new Map() } as const;
-    expect(() => visitor.check(tune, context(token))).not.to.throw();
+    expect(() => connectionGuard.check(tune, context(token))).not.to.throw();
   });
 
   it('admits a connection once, when it first authenticates', () => {
@@ -315,12 +315,12 @@ describe('a gate', () => {
     const policy = { ...EMPTY, tokens: [record], certificates: [{ name: 'URI:app://x', role: 'read' as const }] };
     const admitted: string[] = [];
     const come = (name: string, gate: Gate, security?: ChannelSecurity): ConnectionGuard => {
-      const visitor = new ConnectionGuard(gate, { security }, () => {
+      const connectionGuard = new ConnectionGuard(gate, { security }, () => {
         admitted.push(name);
         return undefined;
       });
-      visitor.enter();
-      return visitor;
+      connectionGuard.enter();
+      return connectionGuard;
     };
     const gate = new Gate(policy, NODES);
     const byToken = come('token', gate);
@@ -340,10 +340,10 @@ describe('a gate', () => {
 
   it('shows no token in an error', () => {
     const { token, record } = createToken('t', 'read', Date.now() - 1);
-    const visitor = visit({ ...EMPTY, tokens: [record] });
+    const connectionGuard = visit({ ...EMPTY, tokens: [record] });
     for (const credential of [token, `${token}x`, 'hunter2'])
       try {
-        visitor.check(request('query'), context(credential));
+        connectionGuard.check(request('query'), context(credential));
         expect.fail('it was let in');
       } catch (error) {
         const { message, stack } = error as Error;

@@ -16,13 +16,13 @@ class EchoServer {
       this.requests.push(headers);
       // Ignore errors of streams that this server resets. Only the client's reaction matters.
       stream.on('error', () => undefined);
-      this.#answer(stream, headers[':path'] ?? '');
+      this.#respond(stream, headers[':path'] ?? '');
     });
     await new Promise<void>((resolve) => this.#server.listen(0, '127.0.0.1', resolve));
     return `127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  #answer(stream: ServerHttp2Stream, path: string): void {
+  #respond(stream: ServerHttp2Stream, path: string): void {
     if (path === '/refuse') {
       stream.respond({ 'content-type': 'application/grpc', 'grpc-status': '8' }, { endStream: true });
       return;
@@ -90,7 +90,7 @@ describe('GrpcConnection', () => {
 
   it('carries many calls at once, of every size, through small windows', async () => {
     const sizes = [0, 1, 5, 999, 1000, 1001, 16_383, 16_384, 65_535, 65_536, 300_000];
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       sizes.map(async (size, i) => {
         const value = new Uint8Array(size).fill(i);
         const request = message(value);
@@ -99,7 +99,7 @@ describe('GrpcConnection', () => {
         return Buffer.from(await connection.unary('/echo', request)).equals(bytes);
       }),
     );
-    expect(answers).to.deep.equal(sizes.map(() => true));
+    expect(responses).to.deep.equal(sizes.map(() => true));
   });
 
   it('fails a call that the server refuses, and goes on', async () => {

@@ -23,7 +23,7 @@ class FakeClient implements BenchClient {
   most = 0;
   fail = false;
 
-  async #answer(): Promise<void> {
+  async #respond(): Promise<void> {
     this.most = Math.max(this.most, ++this.outstanding);
     await new Promise((resolve) => setImmediate(resolve));
     this.outstanding--;
@@ -31,13 +31,13 @@ class FakeClient implements BenchClient {
   }
 
   async put(key: Uint8Array, value: Uint8Array): Promise<void> {
-    await this.#answer();
+    await this.#respond();
     this.puts++;
     this.written.set(Buffer.from(key).toString(), value.length);
   }
 
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
-    await this.#answer();
+    await this.#respond();
     this.gets++;
     if (!this.written.has(Buffer.from(key).toString())) this.missing++;
     return key;

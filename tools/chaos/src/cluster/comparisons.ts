@@ -72,14 +72,14 @@ async function removeCompared(
   const applied = new Map<ShardLocation, number>();
   // An entry that was applied before the log is read is committed, so every node has applied that same entry.
   for (const shard of open.keys()) applied.set(shard, Math.min(...(await appliedIndexes(cluster, shard))));
-  for (const [place, baseline] of open) {
-    const last = applied.get(place) ?? 0;
-    const id = place.nodes.at(-1);
+  for (const [location, baseline] of open) {
+    const last = applied.get(location) ?? 0;
+    const id = location.nodes.at(-1);
     if (id === undefined || last <= baseline) continue;
     const reports = logs.get(id) ?? (await cluster.readReports(id));
     logs.set(id, reports);
-    const later = reports.filter((each) => each.group === place.group && each.mark > baseline && each.index <= last);
-    if (later.some(counts)) open.delete(place);
+    const later = reports.filter((each) => each.group === location.group && each.mark > baseline && each.index <= last);
+    if (later.some(counts)) open.delete(location);
   }
   cluster.checkNoDivergence();
   return open.size === 0;

@@ -84,9 +84,9 @@ export class FlowCluster {
   /** @param collected Whether to run a garbage collection first, which is slow. */
   async report(id: string, collected = false): Promise<FlowReport> {
     const process = this.#process(id);
-    const answer = once(process, 'message');
+    const response = once(process, 'message');
     process.send({ type: 'report', collected } satisfies FlowReportRequest);
-    const [report] = (await ends(answer, `${id} reports`, 60_000)) as [FlowReport];
+    const [report] = (await ends(response, `${id} reports`, 60_000)) as [FlowReport];
     return report;
   }
 

@@ -26,7 +26,7 @@ export type AccountEvent =
   | { readonly type: 'after'; readonly isHeld: boolean };
 
 const settings = JSON.parse(process.argv[2] ?? '{}') as AccountSettings;
-const say = (said: AccountEvent): void => void writeSync(1, `${JSON.stringify(said)}\n`);
+const emit = (event: AccountEvent): void => void writeSync(1, `${JSON.stringify(event)}\n`);
 
 /** Blocks until a line arrives on stdin. */
 function blockUntilInput(): void {
@@ -51,7 +51,7 @@ let hasHeardOfLoss = false;
 lock.signal.addEventListener('abort', () => (hasHeardOfLoss = true));
 const balance = Number(new TextDecoder().decode((await store.get(settings.key))?.value));
 const { isHeld, token } = lock;
-say({ type: 'looked', isHeld, token, balance });
+emit({ type: 'looked', isHeld, token, balance });
 
 // The worst moment for a pause: between the check and the write. It blocks the process like a long GC pause.
 blockUntilInput();
@@ -59,12 +59,12 @@ blockUntilInput();
 const written = store.put(settings.key, String(balance + settings.add), {
   ...(settings.isGuarded ? { guard: { name: settings.lock, token } } : {}),
 });
-say({ type: 'sent', hasHeardOfLoss });
+emit({ type: 'sent', hasHeardOfLoss });
 try {
   await written;
-  say({ type: 'written' });
+  emit({ type: 'written' });
 } catch (error) {
   if (!(error instanceof StaleTokenError)) throw error;
-  say({ type: 'refused', code: error.code, token: error.token, newest: error.newest });
+  emit({ type: 'refused', code: error.code, token: error.token, newest: error.newest });
 }
-say({ type: 'after', isHeld: lock.isHeld });
+emit({ type: 'after', isHeld: lock.isHeld });

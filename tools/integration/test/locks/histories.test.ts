@@ -8,7 +8,7 @@ import { AppCluster } from './support/app-cluster.js';
 import { Program } from './support/program.js';
 import { problemsOf, type Section } from './support/sections.js';
 import { Worker } from './support/worker.js';
-import type { WorkerSaid } from './worker-main.js';
+import type { WorkerEvent } from './worker-main.js';
 
 const NAMES = ['a', 'b', 'c'];
 const SEED = Number(process.env['SEED'] ?? 1);
@@ -48,8 +48,8 @@ describe('histories of the lock service, on real processes', function () {
       opened(new Worker({ ...settings, seed: SEED * 100 + n }, (section) => void sections.push(section))),
     );
     const holder = opened(
-      new Program<WorkerSaid>('worker-main', { ...settings, seed: SEED * 100 }, (said) => {
-        if (said.type === 'section') sections.push(said.section);
+      new Program<WorkerEvent>('worker-main', { ...settings, seed: SEED * 100 }, (event) => {
+        if (event.type === 'section') sections.push(event.section);
       }),
     );
     const work = Promise.all(workers.map((worker) => worker.work(() => isOver)));
@@ -74,7 +74,7 @@ describe('histories of the lock service, on real processes', function () {
 
     const faults = {
       'a holder is paused': async () => {
-        holder.said.length = 0;
+        holder.messages.length = 0;
         holder.send('stay');
         const { lock } = await holder.waitFor('staying');
         holder.pause();

@@ -4,33 +4,33 @@ import { createInterface } from 'node:readline';
 import type { Section } from './support/sections.js';
 import { Worker, type WorkerSettings } from './support/worker.js';
 
-export type WorkerSaid =
+export type WorkerEvent =
   | { readonly type: 'section'; readonly section: Section }
   /** The worker stays in a critical section until it loses the lock. */
   | { readonly type: 'staying'; readonly lock: string }
   | { readonly type: 'done' };
 
-const say = (said: WorkerSaid): void => void writeSync(1, `${JSON.stringify(said)}\n`);
+const emit = (event: WorkerEvent): void => void writeSync(1, `${JSON.stringify(event)}\n`);
 const settings = JSON.parse(process.argv[2] ?? '{}') as WorkerSettings;
-await using worker = new Worker(settings, (section) => say({ type: 'section', section }));
+await using worker = new Worker(settings, (section) => emit({ type: 'section', section }));
 
 // `stay`: hold the next lock until it is lost. `end`: finish the current section, hold each lock once more, and exit.
 let command = '';
 const input = createInterface({ input: process.stdin }).on('line', (line) => (command = line));
 const [first = ''] = settings.names;
 while (command !== 'end') {
-  let looks = 0;
+  let checks = 0;
   let stays = false;
   await worker.once(first, () => {
     if (command === 'stay') {
       command = '';
       stays = true;
-      say({ type: 'staying', lock: first });
+      emit({ type: 'staying', lock: first });
     }
-    return !stays && ++looks > 5;
+    return !stays && ++checks > 5;
   });
 }
 await worker.onceEach();
-say({ type: 'done' });
+emit({ type: 'done' });
 input.close();
 process.stdin.destroy();

@@ -50,7 +50,7 @@ async function findCluster(): Promise<Cluster> {
   };
 }
 
-async function serveWhole({ members }: Cluster): Promise<void> {
+async function serveUnsharded({ members }: Cluster): Promise<void> {
   const restore = setting('RESTORE');
   const node = await start({
     ...{ id, members, folder, http, app: tally, bootstrap: 'manual', endOnSignals: false },
@@ -91,4 +91,4 @@ async function serveShards({ clusterId, members }: Cluster): Promise<void> {
   });
 }
 
-await (setting('SHARDS') === undefined ? serveWhole : serveShards)(await findCluster());
+await (setting('SHARDS') === undefined ? serveUnsharded : serveShards)(await findCluster());

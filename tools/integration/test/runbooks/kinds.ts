@@ -46,11 +46,11 @@ const NAMESPACES = 1_000;
 /** Writes quotas, because a restore keeps those and ends all locks. */
 function openLock(connection: Connection): Store {
   const client = new LockClient(connection);
-  const place = (n: number) => ({ namespace: `space-${n % NAMESPACES}` });
+  const namespaceOf = (n: number) => ({ namespace: `space-${n % NAMESPACES}` });
   return {
-    write: async (n) => client.setQuotas({ ...(await client.quotas()).quotas, objects: n }, place(n)),
+    write: async (n) => client.setQuotas({ ...(await client.quotas()).quotas, objects: n }, namespaceOf(n)),
     has: async (n) => {
-      const { isOwn, quotas } = await client.quotas(place(n));
+      const { isOwn, quotas } = await client.quotas(namespaceOf(n));
       return isOwn && quotas.objects >= n;
     },
     close: () => client.close(),

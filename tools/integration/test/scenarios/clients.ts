@@ -38,9 +38,9 @@ export function clients(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     const [follower] = cluster.followersOf(leader) as [Running];
     await withClients(cluster, async (to) => {
-      const answer = await to(leader).call(write('one'));
-      expect(answer).to.have.property('type', 'write');
-      expect(text((answer as { value: Uint8Array }).value)).to.equal('1');
+      const response = await to(leader).call(write('one'));
+      expect(response).to.have.property('type', 'write');
+      expect(text((response as { value: Uint8Array }).value)).to.equal('1');
 
       const error = await failureOf(to(follower).call(write('two')), 'write to a follower');
       expect(error).to.include({ code: 'NOT_LEADER', outcome: 'not_applied', retryable: true });
@@ -48,10 +48,10 @@ export function clients(surroundings: Surroundings): void {
         .to.have.property('leader')
         .that.deep.equals({ id: leader.id, address: cluster.world.address(leader.id) });
 
-      const { index } = answer as { index: number };
+      const { index } = response as { index: number };
       const level: ReadLevel = { type: 'local', minIndex: index };
-      for (const asked of [to(leader).call(query({ type: 'linearizable' })), to(follower).call(query(level))]) {
-        const read = (await ends(asked, 'read')) as { value: Uint8Array };
+      for (const pending of [to(leader).call(query({ type: 'linearizable' })), to(follower).call(query(level))]) {
+        const read = (await ends(pending, 'read')) as { value: Uint8Array };
         expect(JSON.parse(text(read.value))).to.deep.equal(['one']);
       }
       const status = await to(follower).call({ type: 'status', group });

@@ -10,13 +10,13 @@ import { Writer } from '../support/writer.js';
 const isFull = ({ host }: Running): boolean => host.group('main').consensusState.diskFull;
 
 export function diskFaults(surroundings: Surroundings): void {
-  for (const who of ['leader', 'follower'] as const) {
-    it(`a failed write of a ${who} stops all its groups; the others go on and nothing acknowledged is lost`, async () => {
+  for (const victimRole of ['leader', 'follower'] as const) {
+    it(`a failed write of a ${victimRole} stops all its groups; the others go on and nothing acknowledged is lost`, async () => {
       await using cluster = await Cluster.start(surroundings, { groups: ['red', 'green'] });
       const writer = new Writer(cluster);
       await writer.more(20);
       const leader = await cluster.leader('red');
-      const victim = who === 'leader' ? leader : (cluster.followersOf(leader)[0] as typeof leader);
+      const victim = victimRole === 'leader' ? leader : (cluster.followersOf(leader)[0] as typeof leader);
       victim.disk.failWrite(1, 'after');
       await until(
         () => ['red', 'green'].every((group) => victim.group(group).failure !== undefined),

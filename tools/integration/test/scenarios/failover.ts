@@ -31,7 +31,7 @@ export function failover(surroundings: Surroundings): void {
     const leader = await cluster.leader();
     await leader.group().write(bytes('one'));
     await cluster.agree();
-    const asked = cluster
+    const voteRequests = cluster
       .followersOf(leader)
       .map(
         ({ host }) =>
@@ -40,7 +40,7 @@ export function failover(surroundings: Surroundings): void {
     // With the nodes' clock stopped, no timeout can expire.
     clock.stop();
     await cluster.stop(leader.id);
-    await ends(Promise.race(asked), 'a follower asks for votes');
+    await ends(Promise.race(voteRequests), 'a follower asks for votes');
     // A split vote needs a timer to retry.
     clock.resume();
     await cluster.leader();

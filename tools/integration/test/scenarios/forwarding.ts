@@ -22,9 +22,9 @@ export function forwarding(surroundings: Surroundings): void {
     const connection = await cluster.world.client().connect(cluster.world.address(follower.id));
     try {
       const write = { type: 'write', group, session: 0, sequence: 0, window: 0, payload: bytes('three') } as const;
-      const answer = await ends(connection.call(write, { timeout: 10_000 }), "a client's write at a follower");
-      expect(answer).to.have.property('type', 'write');
-      expect(answer).to.have.property('index').that.is.above(committed.index);
+      const response = await ends(connection.call(write, { timeout: 10_000 }), "a client's write at a follower");
+      expect(response).to.have.property('type', 'write');
+      expect(response).to.have.property('index').that.is.above(committed.index);
       const refused = await failureOf(connection.call(write, { forwarded: true }), 'an already forwarded write');
       expect(refused).to.include({ code: 'NOT_LEADER', outcome: 'not_applied' });
     } finally {

@@ -23,7 +23,7 @@ async function changeTo(client: RaftClient, wanted: string, change: MemberChange
   }
 }
 
-export function groupLives(surroundings: Surroundings): void {
+export function groupLifecycle(surroundings: Surroundings): void {
   it('a group created at run time moves between hosts while a client writes, and is removed', async () => {
     await using cluster = await Cluster.start(surroundings);
     const [n1, n2, n3] = ['n1', 'n2', 'n3'].map((id) => cluster.node(id)) as [
@@ -57,9 +57,9 @@ export function groupLives(surroundings: Surroundings): void {
       n3.host.events.on('groupMissing', ({ group }) => {
         void n3.host.createGroup(group, { initial: 'existing', app: appOf('n3') });
       });
-      let goesOn = true;
+      let isWriting = true;
       const writing = (async () => {
-        for (let i = 0; goesOn; i++) await write(`while it moves ${i}`);
+        for (let i = 0; isWriting; i++) await write(`while it moves ${i}`);
       })();
       // If the writes fail, the test reports the cause itself.
       writing.catch(() => undefined);
@@ -73,7 +73,7 @@ export function groupLives(surroundings: Surroundings): void {
       await ends(n1.host.removeGroup('late'), 'removal');
       await ends(n2.host.stopGroup('late'), 'stop');
       await ends(n2.host.startGroup('late', { app: new Journal() }), 'start');
-      goesOn = false;
+      isWriting = false;
       await ends(writing, 'the writes');
       const { value } = await client.read(bytes(''));
       expect(JSON.parse(text(value))).to.deep.equal(written);

@@ -4,7 +4,7 @@ import { clients } from './clients.js';
 import { diskFaults } from './disk-faults.js';
 import { failover } from './failover.js';
 import { forwarding } from './forwarding.js';
-import { groupLives } from './group-lives.js';
+import { groupLifecycle } from './group-lives.js';
 import { groups } from './groups.js';
 import { identity } from './identity.js';
 import { lifecycle } from './lifecycle.js';
@@ -23,7 +23,7 @@ export function clusterScenarios(
   describe(`a cluster ${surroundings.name}`, function () {
     this.timeout(300_000);
     describe('groups', () => groups(surroundings));
-    describe('group creation and removal', () => groupLives(surroundings));
+    describe('group creation and removal', () => groupLifecycle(surroundings));
     describe('failover', () => failover(surroundings));
     describe('clients', () => clients(surroundings));
     describe('services of the app', () => services(surroundings));

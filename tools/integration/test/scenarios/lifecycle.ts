@@ -61,7 +61,7 @@ export function lifecycle(surroundings: Surroundings): void {
     const down: string[] = [];
     const up: string[] = [];
     const { events } = watcher.host;
-    events.on('state', ({ role, leader: who, term }) => states.push({ role, leader: who, term }));
+    events.on('state', ({ role, leader: leaderId, term }) => states.push({ role, leader: leaderId, term }));
     events.on('peerDown', ({ peer }) => down.push(peer));
     const end = events.on('peerUp', ({ peer }) => up.push(peer));
     await cluster.stop(leader.id);

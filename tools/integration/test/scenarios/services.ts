@@ -147,13 +147,13 @@ export function services(surroundings: Surroundings): void {
     // The handler is notified when its caller aborts, on every transport.
     const controller = new AbortController();
     const before = signals.length;
-    const given = failureOf(
+    const abandoned = failureOf(
       client.call(NAME, 'Wait', bytes('99'), { waits: true, signal: controller.signal }),
       'an aborted call',
     );
     await until(() => signals.length > before, 'it waits');
     controller.abort();
-    expect(await given).to.include({ code: 'ABORTED' });
+    expect(await abandoned).to.include({ code: 'ABORTED' });
     await until(() => signals[before]?.aborted === true, 'its method is notified');
 
     const held = signals.length;
@@ -189,7 +189,7 @@ export function services(surroundings: Surroundings): void {
     const entries = Array.from({ length: 200 }, (_, i) => `entry ${i}`);
     const seen: string[] = [];
     const dictate = async (): Promise<void> => {
-      for await (const answer of client.duplex(NAME, 'Dictate', entries.map(bytes))) seen.push(text(answer));
+      for await (const response of client.duplex(NAME, 'Dictate', entries.map(bytes))) seen.push(text(response));
     };
     await ends(dictate(), 'what is dictated');
     expect(seen).to.deep.equal(entries.map((_, i) => String(i + 1)));

@@ -14,7 +14,7 @@ const SMALL: Partial<CompactionOptions> = { entries: 50, growth: 0, trailingEntr
 
 /** Snapshot stores whose data outlives the nodes: one per node or, with a realm, shared. */
 class SnapshotStores {
-  readonly #places = new Map<string, MemorySnapshotBucket>();
+  readonly #buckets = new Map<string, MemorySnapshotBucket>();
   readonly #realm: string | undefined;
   /** Called before each step of each store. */
   before: (node: string, ...step: Parameters<SnapshotHook>) => ReturnType<SnapshotHook> = () => undefined;
@@ -25,9 +25,9 @@ class SnapshotStores {
 
   of(node: string): MemorySnapshotBucket {
     const name = this.#realm ?? node;
-    const place = this.#places.get(name) ?? new MemorySnapshotBucket();
-    this.#places.set(name, place);
-    return place;
+    const bucket = this.#buckets.get(name) ?? new MemorySnapshotBucket();
+    this.#buckets.set(name, bucket);
+    return bucket;
   }
 
   readonly store = (node: string): MemorySnapshots =>
@@ -249,12 +249,12 @@ export function snapshots(surroundings: Surroundings): void {
     await leader.group().takeSnapshot();
     const [path = ''] = stores.paths(leader.id);
     await cluster.stop(leader.id);
-    const place = stores.of(leader.id);
-    const [whole, partial] = ['0'.repeat(32), '1'.repeat(32)].map((nonce) => path.replace(/[0-9a-f]{32}$/, nonce));
-    place.whole.set(whole ?? '', bytes('made, and never recorded'));
-    place.partial.set(partial ?? '', bytes('begun'));
+    const bucket = stores.of(leader.id);
+    const [complete, partial] = ['0'.repeat(32), '1'.repeat(32)].map((nonce) => path.replace(/[0-9a-f]{32}$/, nonce));
+    bucket.whole.set(complete ?? '', bytes('made, and never recorded'));
+    bucket.partial.set(partial ?? '', bytes('begun'));
     const back = await cluster.start(leader.id);
-    await until(() => !stores.paths(back.id).includes(whole ?? ''), 'the orphan is gone');
+    await until(() => !stores.paths(back.id).includes(complete ?? ''), 'the orphan is gone');
     await fill(cluster, 20, 'x');
     await cluster.agree();
     await back.group().takeSnapshot();

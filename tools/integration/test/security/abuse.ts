@@ -50,7 +50,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
     let honest: LegitimateTraffic;
     let connection: ClientConnection;
     let child: ChildProcess | undefined;
-    const strangers = new Set<Socket>();
+    const unauthenticated = new Set<Socket>();
 
     before(() => {
       authority = new Authority('authority');
@@ -58,8 +58,8 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
 
     afterEach(async () => {
       child?.kill('SIGKILL');
-      for (const socket of strangers) socket.destroy();
-      strangers.clear();
+      for (const socket of unauthenticated) socket.destroy();
+      unauthenticated.clear();
       await connection.close();
       await Promise.all(nodes.map(({ transport }) => transport.close()));
     });
@@ -95,9 +95,9 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
     }
 
     function keep<S extends Socket>(socket: S): S {
-      strangers.add(socket);
+      unauthenticated.add(socket);
       socket.on('error', () => undefined);
-      socket.on('close', () => strangers.delete(socket));
+      socket.on('close', () => unauthenticated.delete(socket));
       socket.resume();
       return socket;
     }
@@ -135,7 +135,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
         }, 20);
         try {
           await honest.work();
-          await until('all are cut off', () => strangers.size === 0);
+          await until('all are cut off', () => unauthenticated.size === 0);
         } finally {
           clearInterval(dribble);
         }
@@ -174,8 +174,8 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
         }
         await honest.work();
         // End the sockets, in case the node is waiting for the rest of a frame.
-        for (const socket of strangers) socket.end();
-        await until('all are gone', () => strangers.size === 0);
+        for (const socket of unauthenticated) socket.end();
+        await until('all are gone', () => unauthenticated.size === 0);
         await honest.work();
       });
 
@@ -184,7 +184,7 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
           const socket = await secured();
           socket.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
           socket.write(frame(SETTINGS, 0, 0, Buffer.alloc(0)));
-          const gone = (): boolean => !strangers.has(socket);
+          const gone = (): boolean => !unauthenticated.has(socket);
           let streams = 0;
           while (!gone() && streams < 100_000) {
             const burst: Buffer[] = [];
@@ -207,9 +207,9 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
       beforeEach(() => start(600_000, isKept ? { maxPendingConnections: 2 * IDLE } : {}, !isKept));
 
       it(`does not lock clients out with ${String(IDLE)} idle connections`, async function () {
-        const room = /Max open files +(\d+)/.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
-        if (room !== undefined && Number(room) < IDLE + 500) {
-          console.log(`      skipped: needs ${String(IDLE + 500)} open files, and has ${room}`);
+        const fileLimit = /Max open files +(\d+)/.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
+        if (fileLimit !== undefined && Number(fileLimit) < IDLE + 500) {
+          console.log(`      skipped: needs ${String(IDLE + 500)} open files, and has ${fileLimit}`);
           this.skip();
         }
         const [a] = nodes;
@@ -241,12 +241,12 @@ export function abuseScenarios(adapter: TransportUnderTest): void {
           expect(a.refused.some((reason) => reason.includes('earlier refusals that were not logged'))).to.equal(true);
         expect(a.refused.length).to.be.below(IDLE);
         const tls = ca === undefined ? undefined : { ...authority.issue('c'), ...ca };
-        const stranger = await RecordingNode.start(adapter, 'c', tls === undefined ? {} : { tls });
+        const unknownPeer = await RecordingNode.start(adapter, 'c', tls === undefined ? {} : { tls });
         try {
-          stranger.reach(a);
-          await until('a node gets in', () => a.up.has(stranger.id));
+          unknownPeer.reach(a);
+          await until('a node gets in', () => a.up.has(unknownPeer.id));
         } finally {
-          await stranger.transport.close();
+          await unknownPeer.transport.close();
         }
       });
     });

@@ -4,7 +4,7 @@ import { afterEach, before, describe, it } from 'mocha';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { ClientTlsOptions, TlsOptions } from '@lolraft/transport-ws';
 import type { TransportUnderTest } from './site.js';
-import { codeOf, QUERY, until, RecordingNode, type WitnessOptions } from './witness.js';
+import { codeOf, QUERY, until, RecordingNode, type RecordingNodeOptions } from './witness.js';
 
 /** How nodes authenticate each other, and clients authenticate nodes. */
 export function identityScenarios(adapter: TransportUnderTest): void {
@@ -27,7 +27,7 @@ export function identityScenarios(adapter: TransportUnderTest): void {
     async function start(
       id: string,
       tls: TlsOptions | undefined,
-      options: WitnessOptions = {},
+      options: RecordingNodeOptions = {},
     ): Promise<RecordingNode> {
       const node = await RecordingNode.start(adapter, id, { ...(tls === undefined ? {} : { tls }), ...options });
       nodes.push(node);
@@ -109,11 +109,11 @@ export function identityScenarios(adapter: TransportUnderTest): void {
 
     it('of another cluster is refused, whatever its certificate', async () => {
       const a = await start('a', own('a'));
-      const stranger = await start('b', own('b'), { cluster: 'e' });
-      stranger.reach(a);
+      const foreignNode = await start('b', own('b'), { cluster: 'e' });
+      foreignNode.reach(a);
       await until(
         'it is refused',
-        () => a.wasRefused(/belongs to cluster/) && stranger.wasRefused(/belongs to cluster/),
+        () => a.wasRefused(/belongs to cluster/) && foreignNode.wasRefused(/belongs to cluster/),
       );
       expect(a.up.size).to.equal(0);
     });

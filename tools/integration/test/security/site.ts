@@ -29,7 +29,7 @@ export interface TransportUnderTest {
 /** Long enough that valid clients do not time out on a busy machine. */
 const timings = { handshakeTimeout: 120_000 };
 
-export const SITES: readonly TransportUnderTest[] = [
+export const TRANSPORTS: readonly TransportUnderTest[] = [
   {
     name: 'WebSockets',
     plain: 'ws',

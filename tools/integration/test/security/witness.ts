@@ -22,7 +22,7 @@ export async function until(what: string, condition: () => boolean, timeout = 12
   }
 }
 
-export interface WitnessOptions extends NodeOptions {
+export interface RecordingNodeOptions extends NodeOptions {
   readonly cluster?: string;
   readonly incarnation?: number;
 }
@@ -61,19 +61,23 @@ export class RecordingNode implements TransportHandlers {
     this.transport = transport;
   }
 
-  static async start(adapter: TransportUnderTest, id: string, options: WitnessOptions = {}): Promise<RecordingNode> {
+  static async start(
+    adapter: TransportUnderTest,
+    id: string,
+    options: RecordingNodeOptions = {},
+  ): Promise<RecordingNode> {
     const { cluster = 'c', incarnation = 1, ...rest } = options;
-    const witness = new RecordingNode(id, adapter.node(rest));
+    const recorder = new RecordingNode(id, adapter.node(rest));
     const identity: LocalIdentity = {
       cluster: cluster.repeat(32) as LocalIdentity['cluster'],
-      node: witness.id,
+      node: recorder.id,
       store: 'd'.repeat(32) as LocalIdentity['store'],
       incarnation,
       clusterVersionMin: 1,
       clusterVersionMax: 1,
     };
-    await witness.transport.start(identity, witness);
-    return witness;
+    await recorder.transport.start(identity, recorder);
+    return recorder;
   }
 
   get address(): string {

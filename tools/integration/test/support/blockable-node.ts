@@ -35,21 +35,21 @@ const host = await RaftHost.start({
   storage: new MemoryStorage(),
 });
 
-const say = (message: FromNode): void => {
+const send = (message: FromNode): void => {
   // If the parent exits meanwhile, this process exits too.
   if (process.connected) process.send?.(message, undefined, undefined, () => undefined);
 };
 let beat = 0;
 const report = (): void => {
   const { role, term, leader } = host.group('main').status();
-  say({ type: 'state', role, term, leader, beat: beat++ });
+  send({ type: 'state', role, term, leader, beat: beat++ });
 };
 host.events.on('state', report);
 const timer = setInterval(report, REPORT);
 
 process.on('message', ({ milliseconds }: ToNode) => {
   blockLoop(milliseconds);
-  say({ type: 'unblocked' });
+  send({ type: 'unblocked' });
 });
 process.on('disconnect', () => {
   clearInterval(timer);

@@ -6,14 +6,8 @@ const kit = mutantsOf('packages/transport-kit/src');
 const raftctl = mutantsOf('apps/raftctl/src/offline');
 
 /** Faults that commit something other than the request, or stop all commits. */
-export const ASKED: readonly Mutant[] = [
-  node(
-    'queued-read-is-not-copied',
-    'J1',
-    'group/group-reads',
-    'payload: copyBytes(payload),',
-    'payload,',
-  ),
+export const REQUESTS: readonly Mutant[] = [
+  node('queued-read-is-not-copied', 'J1', 'group/group-reads', 'payload: copyBytes(payload),', 'payload,'),
   node(
     'membership-request-is-not-copied',
     'J1',

@@ -3,20 +3,20 @@ import { mutantsOf, type Mutant } from '../mutant.js';
 const state = mutantsOf('apps/kvs/src/machine');
 const VIEW = 'port: a view stays as it is';
 const KEYS = 'kvs: a key is found where it was put';
-const PAST = 'kvs: history is read as it was';
+const HISTORY = 'kvs: history is read as it was';
 
 /** Faults of the pages in which the key-value server keeps its keys, and of key history. */
 export const KVS_STATE: readonly Mutant[] = [
   state(
     'history-summarizes-changes-that-may-roll-back',
-    PAST,
+    HISTORY,
     'history/history',
     'chunk?.isFull === true && chunk.at(chunk.size - 1).revision <= revision',
     'chunk?.isFull === true',
   ),
   mutantsOf('apps/kvs/src/machine/snapshot')(
     'a-key-that-is-there-counts-as-deleted-after-a-restart',
-    PAST,
+    HISTORY,
     'history-builder',
     '      check(this.#live.get(key) === undefined, WRONG_CHANGE);\n',
     '',
@@ -93,7 +93,7 @@ export const KVS_STATE: readonly Mutant[] = [
   ),
   state(
     'link-leads-to-the-history-of-another-key',
-    PAST,
+    HISTORY,
     'history/change-log',
     'hinted.compareWith(replaced) === 0',
     'hinted.exists',
@@ -121,59 +121,59 @@ export const KVS_STATE: readonly Mutant[] = [
   ),
   state(
     'history-is-read-one-revision-too-early',
-    PAST,
+    HISTORY,
     'history/history',
     'const isAfter = change.revision > revision ||',
     'const isAfter = change.revision >= revision ||',
   ),
   state(
     'a-change-leads-too-far-back',
-    PAST,
+    HISTORY,
     'history/change-log',
     'bits % 2 === 1 && change !== undefined;',
     'bits > 0 && change !== undefined;',
   ),
   state(
     'a-key-that-comes-again-leads-back-step-by-step',
-    PAST,
+    HISTORY,
     'history/change-log',
     'version % LINK_VERSIONS === 0 : change > 0;',
     'version % LINK_VERSIONS === 0 : false;',
   ),
   state(
     'a-key-looks-back-at-each-change',
-    PAST,
+    HISTORY,
     'history/change-log',
     'version % LINK_VERSIONS === 0 : change > 0;',
     'true : change > 0;',
   ),
   state(
     'key-history-is-only-searched-far-back',
-    PAST,
+    HISTORY,
     'history/history',
     ' ??\n        this.#after(version.change, revision, isBeforeMoves);',
     ';',
   ),
   state(
     'a-key-that-was-deleted-again-is-forgotten-with-its-first-deletion',
-    PAST,
+    HISTORY,
     'history/history',
     '?.change === number) this.#deleted.remove();',
     ' !== undefined) this.#deleted.remove();',
   ),
   state(
     'rollback-forgets-a-deletion',
-    PAST,
+    HISTORY,
     'history/history',
     '} else if (!replaced.exists && replaced.change > 0) {',
     '} else if (!replaced.exists && replaced.change < 0) {',
   ),
   state(
     'transaction-reads-history-due-for-compaction',
-    PAST,
+    HISTORY,
     'state/machine',
     '// The transaction may read the history.\n      yield* store.tidy(budget);\n      return yield* transaction',
     'return yield* transaction',
   ),
-  state('store-never-finishes-pruning', PAST, 'state/store', 'if (this.#isPruned) return;\n    ', ''),
+  state('store-never-finishes-pruning', HISTORY, 'state/store', 'if (this.#isPruned) return;\n    ', ''),
 ];

@@ -44,13 +44,7 @@ export const LEASE_KEEPING: readonly Mutant[] = [
     'if (term === this.#leaderTerm?.term) return;',
     'if (term === undefined || this.#leaderTerm !== undefined) return;',
   ),
-  keeping(
-    'in-flight-expiry-is-not-awaited',
-    EARLY,
-    'lease-keeper',
-    'if (pending.length === 0) break;',
-    'break;',
-  ),
+  keeping('in-flight-expiry-is-not-awaited', EARLY, 'lease-keeper', 'if (pending.length === 0) break;', 'break;'),
   keeping(
     'an-expiry-that-may-be-in-the-log-is-given-up',
     EARLY,

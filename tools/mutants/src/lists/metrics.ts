@@ -47,13 +47,7 @@ export const METRICS: readonly Mutant[] = [
     '      this.#watchers--;',
     '      this.#watchers -= signal.aborted ? 1 : 0;',
   ),
-  metrics(
-    'metrics-interval-is-not-bounded',
-    'rule 18',
-    'service/metrics-service',
-    'interval < MIN_INTERVAL || ',
-    '',
-  ),
+  metrics('metrics-interval-is-not-bounded', 'rule 18', 'service/metrics-service', 'interval < MIN_INTERVAL || ', ''),
   core(
     'a-wait-that-is-ended-leaves-its-timer',
     'section 5: close() ends everything it began',

@@ -3,7 +3,7 @@ import { mutantsOf, type Mutant } from '../mutant.js';
 const core = mutantsOf('packages/raft-core/src');
 const kvs = mutantsOf('apps/kvs/src');
 const IN_TIME = 'one call never stops a node';
-const PAST = 'kvs: a historical read sees the state at its revision';
+const HISTORY = 'kvs: a historical read sees the state at its revision';
 const QUOTA = 'kvs: a full state takes deletes, and no node dies of it';
 
 /** Faults by which a valid call stalls a node, or a large state crashes it. */
@@ -30,13 +30,7 @@ export const SIZE: readonly Mutant[] = [
     'if (this.#queue.isRunning(read)) {\n        try {',
     'if (read.deadline > 0) {\n        try {',
   ),
-  core(
-    'responses-ignore-backpressure',
-    IN_TIME,
-    'node/group/group-reads',
-    '?? read.caller.room?.();',
-    '?? undefined;',
-  ),
+  core('responses-ignore-backpressure', IN_TIME, 'node/group/group-reads', '?? read.caller.room?.();', '?? undefined;'),
   kvs(
     'a-query-goes-on-with-what-is-applied-meanwhile',
     'port: a response reflects one state',
@@ -46,14 +40,14 @@ export const SIZE: readonly Mutant[] = [
   ),
   kvs(
     'historical-key-has-its-current-value',
-    PAST,
+    HISTORY,
     'machine/history/revision-view',
     'const version = this.#store.history.at(newest, this.#revision);',
     'const version = newest;',
   ),
   kvs(
     'historical-keys-are-skipped',
-    PAST,
+    HISTORY,
     'machine/history/revision-view',
     'if (this.count({ from, to: next }) > 0) high = middle;',
     'if (this.count({ from, to: next }) > 1) high = middle;',

@@ -37,13 +37,7 @@ export const WATCH: readonly Mutant[] = [
     ' || revision > watch.until',
     '',
   ),
-  kvs(
-    'imported-key-is-reported-as-a-change',
-    COMPLETE,
-    'service/watch/watch-hub',
-    'if (isMove) return;',
-    '',
-  ),
+  kvs('imported-key-is-reported-as-a-change', COMPLETE, 'service/watch/watch-hub', 'if (isMove) return;', ''),
   kvs(
     'a-watch-jumps-over-what-is-compacted',
     'watches: a watcher is notified of missed events',

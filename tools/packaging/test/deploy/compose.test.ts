@@ -62,8 +62,8 @@ for (const app of APPS)
 
     it('gives each node settings that serve takes, with the others as members', () => {
       for (const [id, { environment }] of nodes) {
-        const given = Object.fromEntries(Object.entries(environment).map(([key, value]) => [key, standard(value)]));
-        const settings = app.settings({ ...given, [app.variable('HTTP_LISTEN')]: '0.0.0.0:9464' });
+        const variables = Object.fromEntries(Object.entries(environment).map(([key, value]) => [key, standard(value)]));
+        const settings = app.settings({ ...variables, [app.variable('HTTP_LISTEN')]: '0.0.0.0:9464' });
         expect(settings).to.include({ id, bootstrap: 'manual', advertise: `ws://${id}:7001` });
         expect(settings.members.map((member) => member.id)).to.deep.equal(nodes.map(([node]) => node));
         // Lock service only: the URLs to which a node redirects HTTP clients.

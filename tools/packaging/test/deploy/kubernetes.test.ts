@@ -72,7 +72,7 @@ for (const app of APPS)
       const text = app.file('kubernetes/statefulset.yaml');
       const problems = problemsOf(wrong.flatMap(([from, to]) => parseStrictly(text.replace(from, to)) as Resource[]));
       expect(problems).to.have.length(wrong.length);
-      for (const [i, [, to, said]] of wrong.entries()) expect(problems[i], to).to.match(said);
+      for (const [i, [, to, pattern]] of wrong.entries()) expect(problems[i], to).to.match(pattern);
       expect(() => parseStrictly('a: 1\na: 2\n')).to.throw(/unique/);
     });
 

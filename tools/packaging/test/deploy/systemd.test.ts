@@ -103,11 +103,11 @@ for (const app of APPS)
       // No start limit: a missing dependency may appear after any number of attempts.
       expect(values('StartLimitIntervalSec')).to.deep.equal(['0']);
       expect(values('ExecReload')).to.deep.equal(['/bin/kill -HUP $MAINPID']);
-      const place = `/opt/${systemName}`;
+      const installDir = `/opt/${systemName}`;
       expect(values('ExecStart')).to.deep.equal([
-        `/usr/bin/node ${place}/node_modules/@lolraft/${name}/bin/${name}.mjs serve`,
+        `/usr/bin/node ${installDir}/node_modules/@lolraft/${name}/bin/${name}.mjs serve`,
       ]);
-      expect(text).to.contain(`node tools/packaging/bundle.mjs ${place} ${name} raftctl\``);
+      expect(text).to.contain(`node tools/packaging/bundle.mjs ${installDir} ${name} raftctl\``);
       expect(existsSync(path.join(root, `apps/${name}/bin/${name}.mjs`))).to.equal(true);
       for (const key of ['User', 'Group', 'StateDirectory']) expect(values(key), key).to.deep.equal([systemName]);
     });

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 export class Counters implements AsyncDisposable {
   readonly #children: ChildProcess[];
   #output = '';
-  #heard = (): void => undefined;
+  #onOutput = (): void => undefined;
 
   constructor(folder: string, program: string, env: NodeJS.ProcessEnv) {
     this.#children = ['n1', 'n2', 'n3'].map((id) =>
@@ -15,10 +15,10 @@ export class Counters implements AsyncDisposable {
       for (const stream of [child.stdout, child.stderr])
         stream?.on('data', (chunk) => {
           this.#output += String(chunk);
-          this.#heard();
+          this.#onOutput();
         });
       child.once('exit', () => {
-        this.#heard();
+        this.#onOutput();
       });
     }
   }
@@ -34,13 +34,13 @@ export class Counters implements AsyncDisposable {
    */
   async waitForOutput(goal: string, signal: AbortSignal): Promise<void> {
     signal.addEventListener('abort', () => {
-      this.#heard();
+      this.#onOutput();
     });
     while (!this.#output.includes(goal)) {
       if (this.#children.some(({ exitCode }) => exitCode !== null)) throw new Error(`one ended:\n${this.#output}`);
       if (signal.aborted) throw new Error(`no counter printed "${goal}":\n${this.#output}`);
       await new Promise<void>((resolve) => {
-        this.#heard = resolve;
+        this.#onOutput = resolve;
       });
     }
   }

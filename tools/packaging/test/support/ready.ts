@@ -3,12 +3,12 @@ import { probeHealth } from '@lolraft/service-kit';
 /** Resolves when the node at `url` is ready. @throws if that takes more than a minute. */
 export async function isReady(url: string): Promise<void> {
   const end = performance.now() + 120_000;
-  const ask = () =>
+  const probe = () =>
     probeHealth({ url, endpoint: 'readyz', timeout: 5_000 }).then(
       ({ isPassed }) => isPassed,
       () => false,
     );
-  while (!(await ask())) {
+  while (!(await probe())) {
     if (performance.now() >= end) throw new Error('it does not get ready');
     await new Promise((resolve) => setTimeout(resolve, 20));
   }

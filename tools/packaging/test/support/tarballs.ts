@@ -9,7 +9,7 @@ import { USER_ENV } from './project.js';
 
 export interface Tarballs {
   /** What `npm run pack` has printed. */
-  readonly said: string;
+  readonly output: string;
   /** The bytes of a package's tarball. */
   of(item: Package): Uint8Array;
 }
@@ -29,7 +29,7 @@ async function pack(): Promise<Tarballs> {
   const args = ['run', 'pack', '--', into];
   const { stdout } = await promisify(execFile)('npm', args, { cwd: root, env: USER_ENV });
   return {
-    said: stdout,
+    output: stdout,
     of: ({ name, version }) =>
       readFileSync(path.join(into, `${name.replace('@', '').replace('/', '-')}-${version}.tgz`)),
   };

@@ -7,7 +7,7 @@ const shared = new Map<string, ts.SourceFile | undefined>();
 const SHARED = path.join(root, 'node_modules') + path.sep;
 /** The texts of third-party declarations that passed the check. Most projects install the same ones. */
 const checkedTexts = new Set<string>();
-const ANOTHERS = /[\\/]node_modules[\\/](?!(@lolraft|lolraft)[\\/])/;
+const THIRD_PARTY = /[\\/]node_modules[\\/](?!(@lolraft|lolraft)[\\/])/;
 
 /**
  * Compiles a project's programs as `tsc` would, and writes the JavaScript next to them unless `noEmit` is set. Checks
@@ -40,10 +40,10 @@ export function compileIn(folder: string, files: readonly string[], options: ts.
   );
   const problems = [...program.getOptionsDiagnostics(), ...program.getGlobalDiagnostics()];
   for (const file of program.getSourceFiles()) {
-    const isAnothers = ANOTHERS.test(file.fileName);
-    if (isAnothers && checkedTexts.has(file.text)) continue;
+    const isThirdParty = THIRD_PARTY.test(file.fileName);
+    if (isThirdParty && checkedTexts.has(file.text)) continue;
     const found = [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)];
-    if (isAnothers && found.length === 0) checkedTexts.add(file.text);
+    if (isThirdParty && found.length === 0) checkedTexts.add(file.text);
     problems.push(...found);
   }
   if (all.noEmit !== true) problems.push(...program.emit().diagnostics);

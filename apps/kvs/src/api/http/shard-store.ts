@@ -173,11 +173,11 @@ function groupOf({ calls }: KvsClient, writes: OwnWrites, home?: string): KvsGro
   return {
     async write(payload, { session = 0, sequence = 0, ...options } = {}) {
       if (home === undefined && sequence !== 0) throw new InvalidArgumentError('a sequence number needs a session');
-      const place = { session, sequence };
+      const position = { session, sequence };
       const { group, ...result } =
         home === undefined
           ? await calls.appendWithGroup(payload, callOptions(options))
-          : { ...(await calls.appendIn(home, payload, { ...callOptions(options), place })), group: home };
+          : { ...(await calls.appendIn(home, payload, { ...callOptions(options), place: position })), group: home };
       await writes.applied(groupId(group), result.index, options.signal);
       return result;
     },

@@ -49,15 +49,15 @@ export class Fleet implements AsyncDisposable {
   /** Bootstraps a cluster of these nodes, with capacity for so many nodes in total. */
   static async bootstrap(
     ids: readonly string[],
-    room = 8,
+    capacity = 8,
     flags: readonly string[] = [],
     program?: string,
   ): Promise<Fleet> {
-    const fleet = new Fleet(await findFreePorts(room), room, flags);
+    const fleet = new Fleet(await findFreePorts(capacity), capacity, flags);
     try {
-      const founders = ids.map((id) => ({ id, port: fleet.#port() }));
-      const members = founders.map(({ id, port }) => `${id}=ws://127.0.0.1:${port}`).join();
-      for (const { id, port } of founders) fleet.#add(id, port, ['--members', members]).program = program;
+      const initialMembers = ids.map((id) => ({ id, port: fleet.#port() }));
+      const members = initialMembers.map(({ id, port }) => `${id}=ws://127.0.0.1:${port}`).join();
+      for (const { id, port } of initialMembers) fleet.#add(id, port, ['--members', members]).program = program;
       await Promise.all(ids.map((id) => fleet.start(id)));
       return fleet;
     } catch (error) {
@@ -182,8 +182,8 @@ export class Fleet implements AsyncDisposable {
       const connecting = this.#connections.get(address) ?? this.transport.connect(address);
       this.#connections.set(address, connecting);
       const connection = await connecting;
-      const answer = await connection.call({ type: 'status', group: DEFAULT_GROUP }, { timeout: 2_000 });
-      return answer.type === 'status' ? answer.status : undefined;
+      const response = await connection.call({ type: 'status', group: DEFAULT_GROUP }, { timeout: 2_000 });
+      return response.type === 'status' ? response.status : undefined;
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
       await this.#disconnect(address);

@@ -22,7 +22,7 @@ export class RecordedLoad {
   readonly #stop = new AbortController();
   /** The last value seen for each key, so that some swaps succeed. */
   readonly #lastKnown = new Map<string, string | null>();
-  #answered = 0;
+  #completed = 0;
   #value = 0;
 
   constructor(fleet: Fleet, known: readonly string[], clients = 3) {
@@ -52,7 +52,7 @@ export class RecordedLoad {
       try {
         const output = await this.#call(client, input);
         this.operations.push({ input, output, called, returned: performance.now(), process });
-        this.#answered++;
+        this.#completed++;
       } catch (error) {
         if (!(error instanceof RaftError)) throw error;
         // A call that is known to have had no effect is not part of the history.
@@ -87,10 +87,10 @@ export class RecordedLoad {
 
   /** Waits for `count` more responses; for more in a soak run. */
   async more(count: number): Promise<void> {
-    const goal = this.#answered + count * LOAD;
+    const goal = this.#completed + count * LOAD;
     await until(
-      () => this.#answered >= goal,
-      () => `${goal} responses, but ${this.#answered}`,
+      () => this.#completed >= goal,
+      () => `${goal} responses, but ${this.#completed}`,
       60_000,
     );
   }
@@ -109,9 +109,9 @@ export class RecordedLoad {
   /** Ends the load. @throws if the history is not linearizable. */
   async check(): Promise<void> {
     await this.stop();
-    const verdict = checkLinearizability(mapModel(), this.operations);
-    if (verdict.type !== 'linearizable')
-      throw new Error(`the history of ${this.operations.length} calls: ${JSON.stringify(verdict)}`);
+    const result = checkLinearizability(mapModel(), this.operations);
+    if (result.type !== 'linearizable')
+      throw new Error(`the history of ${this.operations.length} calls: ${JSON.stringify(result)}`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

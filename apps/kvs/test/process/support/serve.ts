@@ -68,7 +68,7 @@ export class SingleNode implements AsyncDisposable {
    * Starts the node in a way that must fail, and returns the failure. It uses another address, so ports do not clash.
    */
   async failToStart(
-    given: {
+    options: {
       readonly id?: string;
       readonly token?: string;
       readonly dataDir?: string;
@@ -76,7 +76,7 @@ export class SingleNode implements AsyncDisposable {
     } = {},
   ): Promise<Ended> {
     const address = `ws://127.0.0.1:${await findFreePorts(1)}`;
-    const { id = 'n1', token = 'blue', dataDir = this.dataDir, more = [] } = given;
+    const { id = 'n1', token = 'blue', dataDir = this.dataDir, more = [] } = options;
     const args = [...this.#args(id, token, dataDir, address), ...more];
     return new Promise((resolve) => {
       execFile(process.execPath, [PROGRAM, 'serve', ...args], { timeout: 120_000 }, (error, _stdout, stderr) => {

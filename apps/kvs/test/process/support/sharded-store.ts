@@ -90,9 +90,9 @@ export class ShardedStore implements AsyncDisposable {
 /** Whether the leader of a group has met all of its members, as far as a node knows. */
 async function hasMet(connection: ClientConnection, group: string): Promise<boolean> {
   try {
-    const answer = await connection.call({ type: 'status', group: groupId(group) });
-    if (answer.type !== 'status') return false;
-    const { leader, membership } = answer.status;
+    const response = await connection.call({ type: 'status', group: groupId(group) });
+    if (response.type !== 'status') return false;
+    const { leader, membership } = response.status;
     const { committed, members } = membership;
     return leader !== undefined && committed && members.length > 0 && members.every(({ store }) => store !== undefined);
   } catch (error) {
@@ -104,6 +104,6 @@ async function hasMet(connection: ClientConnection, group: string): Promise<bool
 /** Waits until each client has advanced its counter by so much. */
 export async function more(load: Counters, by: number): Promise<void> {
   const goals = [...load.counts].map(([key, count]) => [key, count + by] as const);
-  const isThere = (): boolean => goals.every(([key, goal]) => (load.counts.get(key) ?? 0) >= goal);
-  await Promise.race([until(isThere, `${by} more writes of each client`), load.ended]);
+  const isReached = (): boolean => goals.every(([key, goal]) => (load.counts.get(key) ?? 0) >= goal);
+  await Promise.race([until(isReached, `${by} more writes of each client`), load.ended]);
 }

@@ -38,10 +38,10 @@ export class WatchReader {
   }
 
   async #read(): Promise<void> {
-    for await (const change of this.#watch) this.#look(change);
+    for await (const change of this.#watch) this.#checkChange(change);
   }
 
-  #look(change: Change): void {
+  #checkChange(change: Change): void {
     const key = text(change.key);
     const before = this.counts.get(key) ?? 0;
     if (change.type !== 'put') throw new Error(`${key} was deleted unexpectedly`);
@@ -56,9 +56,9 @@ export class WatchReader {
 
   /** Waits until the watch has caught up with the writers. */
   async reaches(counts: ReadonlyMap<string, number>, keys: readonly string[]): Promise<void> {
-    const isThere = (): boolean => keys.every((key) => this.counts.get(key) === counts.get(key));
+    const isReached = (): boolean => keys.every((key) => this.counts.get(key) === counts.get(key));
     const state = (): string => `${JSON.stringify([...counts])}, but: ${JSON.stringify([...this.counts])}`;
-    await Promise.race([until(isThere, state), this.ended]);
+    await Promise.race([until(isReached, state), this.ended]);
     expect([...this.counts.keys()].sort()).to.deep.equal([...keys].sort());
   }
 

@@ -45,7 +45,7 @@ export class Program {
 }
 
 /** Whether a process lives. */
-export function lives(pid: number): boolean {
+export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;

@@ -25,7 +25,7 @@ interface ModelObject {
   readonly name: string;
   readonly want: Want;
   /** In the order of arrival. */
-  places: ModelStake[];
+  stakes: ModelStake[];
 }
 
 interface Member {
@@ -54,12 +54,12 @@ const quota = (which: Extract<Result, { type: 'quotaExceeded' }>['which'], limit
 export class Naive {
   readonly sessions = new Map<SessionId, Member>();
   readonly quotas = new Map<string, Quotas>();
-  things: ModelObject[] = [];
+  objects: ModelObject[] = [];
 
   apply(command: Command, index: number, term: number): Result {
     const result = this.#apply(command, index, term);
-    for (const thing of this.things) this.#goOn(thing, index);
-    this.things = this.things.filter(({ places }) => places.length > 0);
+    for (const object of this.objects) this.#advance(object, index);
+    this.objects = this.objects.filter(({ stakes }) => stakes.length > 0);
     if ((command.type === 'acquire' || command.type === 'leave') && result.type === 'queued')
       return this.stateOf(command.session, command.request) ?? result;
     return result;
@@ -73,17 +73,17 @@ export class Naive {
 
   counts(namespace: string): { sessions: number; objects: number; waiters: number; requests: number } {
     const sessions = [...this.sessions].filter(([, member]) => member.namespace === namespace);
-    const things = this.things.filter((thing) => thing.namespace === namespace && thing.places.length > 0);
+    const things = this.objects.filter((object) => object.namespace === namespace && object.stakes.length > 0);
     return {
       sessions: sessions.length,
       objects: things.length,
-      waiters: things.flatMap(({ places }) => places.filter(({ token }) => token === 0)).length,
+      waiters: things.flatMap(({ stakes }) => stakes.filter(({ token }) => token === 0)).length,
       requests: sessions.reduce((sum, [id]) => sum + this.requestsOf(id), 0),
     };
   }
 
   requestsOf(id: SessionId): number {
-    const places = this.things.flatMap((thing) => thing.places).filter(({ session }) => session === id);
+    const places = this.objects.flatMap((object) => object.stakes).filter(({ session }) => session === id);
     const live = places.reduce((sum, { requests, leaves }) => sum + requests.length + leaves.length, 0);
     return live + (this.sessions.get(id)?.over.size ?? 0);
   }
@@ -92,31 +92,32 @@ export class Naive {
     return new Set([...this.quotas.keys(), ...[...this.sessions.values()].map(({ namespace }) => namespace)]);
   }
 
-  #placeOf(id: SessionId, request: RequestId): { thing: ModelObject; place: ModelStake } | undefined {
-    for (const thing of this.things)
-      for (const place of thing.places)
-        if (place.session === id && [...place.requests, ...place.leaves].includes(request)) return { thing, place };
+  #stakeOf(id: SessionId, request: RequestId): { thing: ModelObject; place: ModelStake } | undefined {
+    for (const object of this.objects)
+      for (const stake of object.stakes)
+        if (stake.session === id && [...stake.requests, ...stake.leaves].includes(request))
+          return { thing: object, place: stake };
     return undefined;
   }
 
   stateOf(id: SessionId, request: RequestId): Result | undefined {
-    const found = this.#placeOf(id, request);
+    const found = this.#stakeOf(id, request);
     if (found === undefined) return this.sessions.get(id)?.over.get(request);
-    const { thing, place } = found;
-    if (place.leaves.includes(request)) {
-      const inside = thing.places.filter(({ token, leaves }) => token > 0 && leaves.length === 0);
+    const { thing: object, place: stake } = found;
+    if (stake.leaves.includes(request)) {
+      const inside = object.stakes.filter(({ token, leaves }) => token > 0 && leaves.length === 0);
       return { type: 'queued', position: inside.length };
     }
-    if (place.token > 0) return { type: 'granted', token: place.token as Token };
-    const line = thing.places.filter(({ token }) => token === 0);
-    return { type: 'queued', position: line.indexOf(place) + 1 };
+    if (stake.token > 0) return { type: 'granted', token: stake.token as Token };
+    const line = object.stakes.filter(({ token }) => token === 0);
+    return { type: 'queued', position: line.indexOf(stake) + 1 };
   }
 
   // ---- object rules ----
 
   /** Whether the next waiter can be granted. */
-  #mayEnter(thing: ModelObject, want: Want): boolean {
-    const holders = thing.places.filter(({ token }) => token > 0);
+  #mayEnter(object: ModelObject, want: Want): boolean {
+    const holders = object.stakes.filter(({ token }) => token > 0);
     switch (want.kind) {
       case 'mutex':
       case 'election':
@@ -130,22 +131,22 @@ export class Naive {
         return taken + want.weight <= want.permits;
       }
       case 'barrier':
-        return holders.length === 0 && thing.places.length >= want.parties;
+        return holders.length === 0 && object.stakes.length >= want.parties;
     }
   }
 
-  #goOn(thing: ModelObject, index: number): void {
-    const { want } = thing;
-    const inside = thing.places.filter(({ token }) => token > 0);
+  #advance(object: ModelObject, index: number): void {
+    const { want } = object;
+    const inside = object.stakes.filter(({ token }) => token > 0);
     if (want.kind === 'barrier' && inside.length > 0 && inside.every(({ leaves }) => leaves.length > 0))
-      for (const place of inside) this.#drop(thing, place, { type: 'ended', how: 'left', token: place.token });
+      for (const stake of inside) this.#drop(object, stake, { type: 'ended', how: 'left', token: stake.token });
     if (want.kind === 'barrier') {
-      if (this.#mayEnter(thing, want)) for (const place of thing.places.slice(0, want.parties)) place.token = index;
+      if (this.#mayEnter(object, want)) for (const stake of object.stakes.slice(0, want.parties)) stake.token = index;
       return;
     }
-    for (const place of thing.places) {
+    for (const place of object.stakes) {
       if (place.token > 0) continue;
-      if (!this.#mayEnter(thing, place.want)) return;
+      if (!this.#mayEnter(object, place.want)) return;
       place.token = index;
     }
   }
@@ -155,9 +156,9 @@ export class Naive {
     if (member !== undefined && request >= member.floor) member.over.set(request, result);
   }
 
-  #drop(thing: ModelObject, place: ModelStake, result: Result): void {
-    thing.places = thing.places.filter((one) => one !== place);
-    for (const request of [...place.requests, ...place.leaves]) this.#finish(place.session, request, result);
+  #drop(object: ModelObject, stake: ModelStake, result: Result): void {
+    object.stakes = object.stakes.filter((one) => one !== stake);
+    for (const request of [...stake.requests, ...stake.leaves]) this.#finish(stake.session, request, result);
   }
 
   // ---- commands ----
@@ -186,10 +187,10 @@ export class Naive {
         else this.quotas.set(command.namespace, command.quotas);
         return { type: 'quotasSet' };
       case 'break': {
-        const thing = this.#thing(command.namespace, command.name);
-        const broken = thing?.places.filter(({ token }) => token === command.token) ?? [];
-        if (thing === undefined || broken.length === 0) return { type: 'notHeld' };
-        for (const place of broken) this.#drop(thing, place, { type: 'ended', how: 'broken', token: place.token });
+        const object = this.#object(command.namespace, command.name);
+        const broken = object?.stakes.filter(({ token }) => token === command.token) ?? [];
+        if (object === undefined || broken.length === 0) return { type: 'notHeld' };
+        for (const stake of broken) this.#drop(object, stake, { type: 'ended', how: 'broken', token: stake.token });
         return { type: 'broken', holds: broken.length };
       }
       default:
@@ -207,12 +208,12 @@ export class Naive {
         return this.#leave(command, member);
       case 'release':
       case 'cancel':
-        return this.#giveBack(command, member);
+        return this.#release(command, member);
       case 'releaseToken': {
-        const thing = this.#thing(member.namespace, command.name);
+        const object = this.#object(member.namespace, command.name);
         const mine = this.#held(command, member);
-        for (const place of mine)
-          this.#drop(thing as ModelObject, place, { type: 'ended', how: 'released', token: place.token });
+        for (const stake of mine)
+          this.#drop(object as ModelObject, stake, { type: 'ended', how: 'released', token: stake.token });
         return mine.length === 0 ? { type: 'notHeld' } : { type: 'released', token: command.token, left: 0 };
       }
       case 'proclaim': {
@@ -226,16 +227,16 @@ export class Naive {
     }
   }
 
-  #thing(namespace: string, name: string): ModelObject | undefined {
-    return this.things.find((thing) => thing.namespace === namespace && thing.name === name);
+  #object(namespace: string, name: string): ModelObject | undefined {
+    return this.objects.find((object) => object.namespace === namespace && object.name === name);
   }
 
   #held(
     { session, name, token }: { session: SessionId; name: string; token: number },
     { namespace }: Member,
   ): ModelStake[] {
-    const places = this.#thing(namespace, name)?.places ?? [];
-    return places.filter((place) => place.session === session && place.token === token && token > 0);
+    const places = this.#object(namespace, name)?.stakes ?? [];
+    return places.filter((stake) => stake.session === session && stake.token === token && token > 0);
   }
 
   #open({ session, namespace, owner, ttlMs }: Command & { type: 'openSession' }, index: number): Result {
@@ -256,7 +257,7 @@ export class Naive {
 
   #end(id: SessionId): void {
     this.sessions.delete(id);
-    for (const thing of this.things) thing.places = thing.places.filter(({ session }) => session !== id);
+    for (const object of this.objects) object.stakes = object.stakes.filter(({ session }) => session !== id);
   }
 
   #full(id: SessionId, { namespace }: Member): Result | undefined {
@@ -267,11 +268,11 @@ export class Naive {
 
   #acquire(command: Command & { type: 'acquire' }, member: Member): Result {
     const { session, request, name, want } = command;
-    const before = this.#placeOf(session, request);
+    const before = this.#stakeOf(session, request);
     if (before !== undefined) {
-      const { thing, place } = before;
-      const isSame = thing.namespace === member.namespace && thing.name === name && this.#serves(place.want, want);
-      return isSame && place.requests.includes(request)
+      const { thing: object, place: stake } = before;
+      const isSame = object.namespace === member.namespace && object.name === name && this.#serves(stake.want, want);
+      return isSame && stake.requests.includes(request)
         ? (this.stateOf(session, request) as Result)
         : { type: 'reused' };
     }
@@ -299,14 +300,14 @@ export class Naive {
     const queued: Result = { type: 'queued', position: 0 };
     if (want.kind === 'election' && want.value.length > limits.valueBytes)
       return quota('valueBytes', limits.valueBytes);
-    const known = this.#thing(namespace, name);
+    const known = this.#object(namespace, name);
     if (known === undefined && bytes(name) > limits.nameBytes) return quota('nameBytes', limits.nameBytes);
     if (known === undefined && this.counts(namespace).objects >= limits.objects)
       return quota('objects', limits.objects);
     if (known !== undefined && known.want.kind !== want.kind) return { type: 'kindMismatch', kind: known.want.kind };
     if (known !== undefined && sizeOf(known.want) !== sizeOf(want))
       return { type: 'sizeMismatch', size: sizeOf(known.want) };
-    const mine = known?.places.filter((place) => place.session === session && place.leaves.length === 0) ?? [];
+    const mine = known?.stakes.filter((stake) => stake.session === session && stake.leaves.length === 0) ?? [];
     // Prefer the session's waiter to its hold. Only a barrier allows both.
     const own = want.kind === 'semaphore' ? undefined : (mine.find(({ token }) => token === 0) ?? mine[0]);
     if (own !== undefined) {
@@ -316,23 +317,23 @@ export class Naive {
       own.requests.push(request);
       return queued;
     }
-    const thing = known ?? { namespace, name, want, places: [] };
+    const object = known ?? { namespace, name, want, stakes: [] };
     const place: ModelStake = { session, want, token: 0, requests: [request], leaves: [] };
-    const line = thing.places.filter(({ token }) => token === 0);
-    const after: ModelObject = { ...thing, places: [...thing.places, place] };
+    const line = object.stakes.filter(({ token }) => token === 0);
+    const after: ModelObject = { ...object, stakes: [...object.stakes, place] };
     const atOnce = (want.kind === 'barrier' || line.length === 0) && this.#mayEnter(after, want);
     if (!atOnce && !wait) return { type: 'busy' };
     if (!atOnce && this.counts(namespace).waiters >= limits.waiters) return quota('waiters', limits.waiters);
-    thing.places.push(place);
-    if (known === undefined) this.things.push(thing);
+    object.stakes.push(place);
+    if (known === undefined) this.objects.push(object);
     return queued;
   }
 
   #leave({ session, request, name }: Command & { type: 'leave' }, member: Member): Result {
-    const before = this.#placeOf(session, request);
-    const thing = this.#thing(member.namespace, name);
+    const before = this.#stakeOf(session, request);
+    const object = this.#object(member.namespace, name);
     if (before !== undefined)
-      return before.thing === thing && before.place.leaves.includes(request)
+      return before.thing === object && before.place.leaves.includes(request)
         ? (this.stateOf(session, request) as Result)
         : { type: 'reused' };
     const over = member.over.get(request);
@@ -340,9 +341,10 @@ export class Naive {
     if (request < member.floor) return { type: 'ended', how: 'forgotten', token: 0 };
     const full = this.#full(session, member);
     if (full !== undefined) return full;
-    const inside = thing?.places.find((place) => place.session === session && place.token > 0);
+    const inside = object?.stakes.find((stake) => stake.session === session && stake.token > 0);
     let refusal: Result | undefined;
-    if (thing !== undefined && thing.want.kind !== 'barrier') refusal = { type: 'kindMismatch', kind: thing.want.kind };
+    if (object !== undefined && object.want.kind !== 'barrier')
+      refusal = { type: 'kindMismatch', kind: object.want.kind };
     else if (inside === undefined) refusal = { type: 'notHeld' };
     else if (inside.leaves.length >= MAX_STAKE_REQUESTS) refusal = quota('stakeRequests', MAX_STAKE_REQUESTS);
     else inside.leaves.push(request);
@@ -351,8 +353,8 @@ export class Naive {
     return refusal;
   }
 
-  #giveBack({ type, session, request }: Command & { type: 'release' | 'cancel' }, member: Member): Result {
-    const found = this.#placeOf(session, request);
+  #release({ type, session, request }: Command & { type: 'release' | 'cancel' }, member: Member): Result {
+    const found = this.#stakeOf(session, request);
     if (found === undefined) {
       const over = member.over.get(request);
       if (over === undefined) {
@@ -364,18 +366,18 @@ export class Naive {
       if (type === 'release') return over.type === 'ended' ? over : { type: 'notHeld' };
       return over.type === 'ended' && over.how === 'cancelled' ? { type: 'cancelled' } : over;
     }
-    const { thing, place } = found;
-    const token = place.token as Token;
-    if (token > 0 && type === 'cancel' && place.requests.includes(request)) return { type: 'granted', token };
-    const isHeld = token > 0 && place.requests.includes(request);
+    const { thing: object, place: stake } = found;
+    const token = stake.token as Token;
+    if (token > 0 && type === 'cancel' && stake.requests.includes(request)) return { type: 'granted', token };
+    const isHeld = token > 0 && stake.requests.includes(request);
     const ended: Result = isHeld
       ? { type: 'ended', how: 'released', token }
       : { type: 'ended', how: 'cancelled', token: 0 };
-    const left = place.requests.filter((one) => one !== request);
-    if (left.length === 0) this.#drop(thing, place, ended);
+    const left = stake.requests.filter((one) => one !== request);
+    if (left.length === 0) this.#drop(object, stake, ended);
     else {
-      place.requests = left;
-      place.leaves = place.leaves.filter((one) => one !== request);
+      stake.requests = left;
+      stake.leaves = stake.leaves.filter((one) => one !== request);
       this.#finish(session, request, ended);
     }
     return isHeld ? { type: 'released', token, left: left.length } : { type: 'cancelled' };

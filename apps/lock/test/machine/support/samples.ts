@@ -7,23 +7,23 @@ const token = asToken(70_000);
 const namespace = 'team-1';
 const name = 'jobs/nächtlich';
 const value = Uint8Array.of(0, 1, 255);
-const ask = { session, request, floor: 3 };
+const requestFields = { session, request, floor: 3 };
 
 /** One sample of each command type and variant. */
 export const commands: readonly Command[] = [
   { type: 'openSession', session, namespace, owner: 'pod-7', ttlMs: 30_000 },
   { type: 'closeSession', session },
   { type: 'expireSessions', term: 9, sessions: [{ session, epoch: 12 }] },
-  { type: 'acquire', ...ask, name, want: { kind: 'mutex' }, wait: true },
-  { type: 'acquire', ...ask, name, want: { kind: 'rwlock', mode: 'read' }, wait: false },
-  { type: 'acquire', ...ask, name, want: { kind: 'rwlock', mode: 'write' }, wait: true },
-  { type: 'acquire', ...ask, name, want: { kind: 'semaphore', permits: 500, weight: 2 }, wait: true },
-  { type: 'acquire', ...ask, name, want: { kind: 'election', value }, wait: true },
-  { type: 'acquire', ...ask, name, want: { kind: 'barrier', parties: 3 }, wait: true },
-  { type: 'release', ...ask },
+  { type: 'acquire', ...requestFields, name, want: { kind: 'mutex' }, wait: true },
+  { type: 'acquire', ...requestFields, name, want: { kind: 'rwlock', mode: 'read' }, wait: false },
+  { type: 'acquire', ...requestFields, name, want: { kind: 'rwlock', mode: 'write' }, wait: true },
+  { type: 'acquire', ...requestFields, name, want: { kind: 'semaphore', permits: 500, weight: 2 }, wait: true },
+  { type: 'acquire', ...requestFields, name, want: { kind: 'election', value }, wait: true },
+  { type: 'acquire', ...requestFields, name, want: { kind: 'barrier', parties: 3 }, wait: true },
+  { type: 'release', ...requestFields },
   { type: 'releaseToken', session, floor: 0, name, token },
-  { type: 'leave', ...ask, name },
-  { type: 'cancel', ...ask },
+  { type: 'leave', ...requestFields, name },
+  { type: 'cancel', ...requestFields },
   { type: 'proclaim', session, name, token, value },
   { type: 'break', namespace, name, token },
   { type: 'setQuotas', namespace, quotas: DEFAULT_QUOTAS },
@@ -69,7 +69,7 @@ export const queries: readonly Query[] = [
 
 const stake = { session, owner: 'pod-7', requests: [request], token: 4, weight: 1, isLeaving: false };
 
-export const answers: readonly QueryResponse[] = [
+export const responses: readonly QueryResponse[] = [
   { type: 'checked', isCurrent: true, newest: 9 },
   { type: 'object', object: undefined, holders: [], waiting: [] },
   {

@@ -44,25 +44,28 @@ export class LockLedger {
   }
 
   applied(node: SimNode, { index, term }: AppliedCommand, command: Command, result: Result, isRight: boolean): void {
-    const told = JSON.stringify(result);
+    const actual = JSON.stringify(result);
     const before = this.#results.get(index);
     if (before !== undefined) {
-      if (before !== told)
-        this.#kernel.violate('determinism', `${node.id} applies entry ${index} with result ${told}, another with ${before}`);
+      if (before !== actual)
+        this.#kernel.violate(
+          'determinism',
+          `${node.id} applies entry ${index} with result ${actual}, another with ${before}`,
+        );
       return;
     }
-    this.#results.set(index, told);
+    this.#results.set(index, actual);
     const key = `${command.type} ${result.type}`;
     this.seen.set(key, (this.seen.get(key) ?? 0) + 1);
     if (!isRight) return;
     const expected = JSON.stringify(this.naive.apply(command, index, term));
-    if (expected !== told)
-      this.#kernel.violate('naive model', `entry ${index}, ${command.type}: ${told}, expected ${expected}`);
+    if (expected !== actual)
+      this.#kernel.violate('naive model', `entry ${index}, ${command.type}: ${actual}, expected ${expected}`);
   }
 }
 
 /** Tracks the locks that clients believe they hold, and checks that conflicting holds never overlap. */
-class Beliefs {
+class ClientViews {
   readonly #kernel: Kernel;
   readonly #held = new Map<string, { holder: Client; session: SessionId; isShared: boolean; token: number }[]>();
   readonly #newest = new Map<string, number>();
@@ -97,7 +100,7 @@ class Beliefs {
 class SessionWatch {
   readonly #simulation: LockSimulation;
   readonly #node: SimNode;
-  readonly #heard = new Map<SessionId, number>();
+  readonly #lastKeepAlive = new Map<SessionId, number>();
   #term = 0;
 
   constructor(simulation: LockSimulation, node: SimNode) {
@@ -107,20 +110,20 @@ class SessionWatch {
   }
 
   /** Records a keep-alive. */
-  heard(session: SessionId): void {
-    this.#heard.set(session, this.#node.clock?.now() ?? 0);
+  onKeepAlive(session: SessionId): void {
+    this.#lastKeepAlive.set(session, this.#node.clock?.now() ?? 0);
   }
 
   #tick(): void {
     this.#simulation.cluster.kernel.after(WATCH, () => {
       this.#node.process?.input(() => {
-        this.#look();
+        this.#check();
       });
       this.#tick();
     });
   }
 
-  #look(): void {
+  #check(): void {
     const { clock } = this.#node;
     const state = this.#node.group(0)?.consensusState;
     const app = this.#simulation.appOf(this.#node);
@@ -129,13 +132,13 @@ class SessionWatch {
       this.#term = 0;
       return;
     }
-    if (this.#term !== state.term) this.#heard.clear();
+    if (this.#term !== state.term) this.#lastKeepAlive.clear();
     this.#term = state.term;
     const now = clock.now();
     const dead: { session: SessionId; epoch: number }[] = [];
     for (const { session, ttlMs, epoch } of app.sessions()) {
-      const heard = this.#heard.get(session);
-      if (heard === undefined) this.#heard.set(session, now);
+      const heard = this.#lastKeepAlive.get(session);
+      if (heard === undefined) this.#lastKeepAlive.set(session, now);
       else if (now - heard > ttlMs + WATCH) dead.push({ session, epoch });
     }
     if (dead.length === 0) return;
@@ -157,7 +160,7 @@ class Client {
   #session: SessionId | undefined;
   #request = 0;
   /** The session cannot expire before this time: its last confirmed keep-alive plus its TTL. */
-  #sureUntil = 0;
+  #validUntil = 0;
   #stopped = false;
   #lives = 0;
 
@@ -170,7 +173,7 @@ class Client {
   }
 
   isSureOf(session: SessionId): boolean {
-    return this.#session === session && this.#simulation.cluster.now < this.#sureUntil;
+    return this.#session === session && this.#simulation.cluster.now < this.#validUntil;
   }
 
   get isDone(): boolean {
@@ -215,7 +218,7 @@ class Client {
         return;
       }
       this.#session = session;
-      this.#sureUntil = sent + TTL;
+      this.#validUntil = sent + TTL;
       this.#next();
     });
   }
@@ -227,11 +230,11 @@ class Client {
       const node = this.#simulation.guess(this.#random);
       const sent = this.#simulation.cluster.now;
       if (session !== undefined && this.#random.chance(0.98))
-        this.#simulation.ask(node, { type: 'session', session }, (answer) => {
+        this.#simulation.query(node, { type: 'session', session }, (response) => {
           const { role } = node.group(0)?.consensusState ?? {};
-          if (answer?.type !== 'session' || answer.session === undefined || role !== 'leader') return;
-          this.#simulation.watches.get(node)?.heard(session);
-          if (this.#session === session) this.#sureUntil = Math.max(this.#sureUntil, sent + TTL);
+          if (response?.type !== 'session' || response.session === undefined || role !== 'leader') return;
+          this.#simulation.watches.get(node)?.onKeepAlive(session);
+          if (this.#session === session) this.#validUntil = Math.max(this.#validUntil, sent + TTL);
         });
       this.#keepAlive();
     });
@@ -273,16 +276,16 @@ class Client {
     const granted = (token: number): void => {
       // A client whose session may have expired does nothing under the lock.
       if (!this.isSureOf(session)) {
-        giveBack();
+        release();
         return;
       }
       this.#simulation.beliefs.begin(name, this, session, shared, token);
       this.#simulation.grants++;
       this.#after(1_000, () => {
-        giveBack();
+        release();
       });
     };
-    const giveBack = (): void => {
+    const release = (): void => {
       this.#simulation.beliefs.end(name, this);
       if (this.#session !== session) return;
       this.#persist({ type: 'release', session, request, floor: request }, (result) => {
@@ -311,15 +314,17 @@ class Client {
       }
       this.#after(400, () => {
         const node = this.#simulation.guess(this.#random);
-        let isAnswered = false;
-        this.#simulation.ask(node, { type: 'request', session, request }, (answer) => {
-          if (isAnswered) return;
-          isAnswered = true;
-          decided(answer?.type === 'request' && answer.state.type !== 'unknown' ? answer.state : { type: 'queued' });
+        let hasResponse = false;
+        this.#simulation.query(node, { type: 'request', session, request }, (response) => {
+          if (hasResponse) return;
+          hasResponse = true;
+          decided(
+            response?.type === 'request' && response.state.type !== 'unknown' ? response.state : { type: 'queued' },
+          );
         });
         this.#simulation.cluster.kernel.after(2_000, () => {
-          if (isAnswered) return;
-          isAnswered = true;
+          if (hasResponse) return;
+          hasResponse = true;
           decided({ type: 'queued' });
         });
       });
@@ -333,7 +338,7 @@ export class LockSimulation {
   readonly cluster: SimCluster;
   readonly random: SimRandom;
   readonly ledger: LockLedger;
-  readonly beliefs: Beliefs;
+  readonly beliefs: ClientViews;
   readonly watches = new Map<SimNode, SessionWatch>();
   readonly clients: Client[] = [];
   grants = 0;
@@ -352,7 +357,7 @@ export class LockSimulation {
     });
     this.random = new SimRandom(seed);
     this.ledger = new LockLedger(this.cluster.kernel);
-    this.beliefs = new Beliefs(this.cluster.kernel);
+    this.beliefs = new ClientViews(this.cluster.kernel);
     for (const node of this.cluster.nodes) this.watches.set(node, new SessionWatch(this, node));
     this.cluster.startAll();
     for (let i = 1; i <= 5; i++) this.clients.push(new Client(this, i));
@@ -407,7 +412,11 @@ export class LockSimulation {
     });
   }
 
-  ask(node: SimNode, query: Query, done: (answer: ReturnType<typeof decodeQueryResponse> | undefined) => void): void {
+  query(
+    node: SimNode,
+    query: Query,
+    done: (response: ReturnType<typeof decodeQueryResponse> | undefined) => void,
+  ): void {
     const { process } = node;
     const group = node.group(0);
     if (process === undefined || group === undefined) {

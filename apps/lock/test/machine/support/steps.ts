@@ -60,7 +60,7 @@ function pick(all: Quotas, keys: readonly (keyof Quotas)[]): Quotas {
 
 /** Usually a token that is currently held. */
 function tokenOf(state: Naive, choice: number): number {
-  const tokens = state.things.flatMap(({ places }) => places.map(({ token }) => token)).filter((token) => token > 0);
+  const tokens = state.objects.flatMap(({ stakes }) => stakes.map(({ token }) => token)).filter((token) => token > 0);
   return tokens.length === 0 || choice % 5 === 0 ? 1 + (choice % 40) : (tokens[choice % tokens.length] as number);
 }
 
@@ -75,24 +75,24 @@ interface Found {
 }
 
 /** Usually an existing stake that matches the predicate. */
-function place(state: Naive, choice: number, isMeant: (found: Found) => boolean): Found | undefined {
-  const found = state.things
-    .flatMap((thing) => thing.places.map((each) => ({ ...each, name: thing.name, namespace: thing.namespace })))
-    .filter(isMeant);
+function pickStake(state: Naive, choice: number, matches: (found: Found) => boolean): Found | undefined {
+  const found = state.objects
+    .flatMap((object) => object.stakes.map((each) => ({ ...each, name: object.name, namespace: object.namespace })))
+    .filter(matches);
   return choice % 6 === 0 ? undefined : found[choice % Math.max(found.length, 1)];
 }
 
 const holds = ({ token }: Found): boolean => token > 0;
 
 function held(state: Naive, choice: number): Found | undefined {
-  return place(state, choice, holds);
+  return pickStake(state, choice, holds);
 }
 
 /** A request id that the session does not appear to have used. */
 function fresh(state: Naive, id: SessionId): RequestId {
   const member = state.sessions.get(id);
-  const places = state.things.flatMap((thing) => thing.places).filter((one) => one.session === id);
-  const used = places.flatMap(({ requests, leaves }) => [...requests, ...leaves]);
+  const stakes = state.objects.flatMap((object) => object.stakes).filter((one) => one.session === id);
+  const used = stakes.flatMap(({ requests, leaves }) => [...requests, ...leaves]);
   return requestId(1 + Math.max(member?.floor ?? 0, 0, ...used, ...(member?.over.keys() ?? [])));
 }
 
@@ -128,9 +128,12 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
             if (rest.floor > rest.request) rest.floor = 0;
             const member = state.sessions.get(rest.session);
             // Usually match the existing object's kind; otherwise few requests would ever wait.
-            const thing = state.things.find((each) => each.name === rest.name && each.namespace === member?.namespace);
-            const alike = thing?.want.kind === rest.want.kind || seed < 1 ? rest.want : (thing?.want ?? rest.want);
-            return { type: 'acquire', ...rest, want: alike, wait: seed > 0 || rest.wait };
+            const object = state.objects.find(
+              (each) => each.name === rest.name && each.namespace === member?.namespace,
+            );
+            const compatible =
+              object?.want.kind === rest.want.kind || seed < 1 ? rest.want : (object?.want ?? rest.want);
+            return { type: 'acquire', ...rest, want: compatible, wait: seed > 0 || rest.wait };
           },
       ),
   },
@@ -150,7 +153,7 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
     arbitrary: fc.record({ session, request, floor: floorUpTo(9), choice: fc.nat(99) }).map(
       ({ choice, ...rest }): Draft =>
         (state) => {
-          const one = place(state, choice, (found) => !holds(found) || found.leaves.length > 0);
+          const one = pickStake(state, choice, (found) => !holds(found) || found.leaves.length > 0);
           const [mine = rest.request] = one?.leaves.length ? one.leaves : (one?.requests ?? []);
           return { type: 'cancel', ...rest, ...(one && { session: one.session, request: mine }) };
         },
@@ -172,7 +175,7 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
     arbitrary: fc.record({ session, request, name, choice: fc.nat(99) }).map(
       ({ choice, ...rest }): Draft =>
         (state) => {
-          const one = place(state, choice, (found) => holds(found) && found.want.kind === 'barrier');
+          const one = pickStake(state, choice, (found) => holds(found) && found.want.kind === 'barrier');
           const at = one && { session: one.session, name: one.name };
           const again = choice % 4 === 1 ? {} : { request: fresh(state, one?.session ?? rest.session) };
           return { type: 'leave', floor: 0, ...rest, ...again, ...at };

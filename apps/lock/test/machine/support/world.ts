@@ -41,7 +41,9 @@ export class World {
     return decode(response);
   }
 
-  ask<Q extends Query>(query: Q): Extract<QueryResponse, { type: Q['type'] extends 'check' ? 'checked' : Q['type'] }> {
+  query<Q extends Query>(
+    query: Q,
+  ): Extract<QueryResponse, { type: Q['type'] extends 'check' ? 'checked' : Q['type'] }> {
     return decodeQueryResponse(this.app.query(encodeQuery(query))) as never;
   }
 
@@ -84,18 +86,18 @@ export class World {
     });
   }
 
-  look(name: string, namespace = 'ns') {
-    return this.ask({ type: 'object', namespace, name, limit: 1_000 });
+  describe(name: string, namespace = 'ns') {
+    return this.query({ type: 'object', namespace, name, limit: 1_000 });
   }
 
   check(name: string, token: number): boolean {
-    return this.ask({ type: 'check', namespace: 'ns', name, token: asToken(token) }).isCurrent;
+    return this.query({ type: 'check', namespace: 'ns', name, token: asToken(token) }).isCurrent;
   }
 
   /** The session numbers of the holders and waiters. */
   line(name: string): { holders: number[]; waiting: number[] } {
     const number = ({ session }: { session: SessionId }): number => Number.parseInt(session, 16);
-    const { holders, waiting } = this.look(name);
+    const { holders, waiting } = this.describe(name);
     return { holders: holders.map(number), waiting: waiting.map(number) };
   }
 
@@ -106,9 +108,9 @@ export class World {
   /** Short descriptions of the events. */
   eventSummaries(): string[] {
     return this.takeEvents().map((event) => {
-      const who = 'session' in event ? ` ${Number.parseInt(event.session, 16)}` : '';
+      const sessionLabel = 'session' in event ? ` ${Number.parseInt(event.session, 16)}` : '';
       const requests = 'requests' in event ? ` #${event.requests.join('#')}` : '';
-      return `${event.type}${who}${requests}`;
+      return `${event.type}${sessionLabel}${requests}`;
     });
   }
 }

@@ -22,14 +22,14 @@ function valueOf(page: string, name: string): number {
 /** A busy node may respond late, or with a temporary error. */
 async function textOf(page: string): Promise<string> {
   let text: string | undefined;
-  let said = '';
+  let body = '';
   await until(async () => {
     const response = await fetch(page).catch((error: unknown) => String(error));
-    said = typeof response === 'string' ? response : await response.text();
-    if (typeof response !== 'string' && response.ok) text = said;
+    body = typeof response === 'string' ? response : await response.text();
+    if (typeof response !== 'string' && response.ok) text = body;
     return text !== undefined;
   }, `${page} responds`).catch((error: unknown) => {
-    throw new Error(`${page} returned ${said.slice(0, 200)}`, { cause: error });
+    throw new Error(`${page} returned ${body.slice(0, 200)}`, { cause: error });
   });
   return text ?? '';
 }

@@ -147,12 +147,12 @@ export class Cluster {
     const method: MountedMethod | undefined = node.service.mounted.methods[name];
     if (method?.kind !== 'unary') throw new Error(`${name} is not a unary method`);
     const bytes = (requestType.encode as (message: unknown) => { finish(): Uint8Array })(request).finish();
-    const answer = method
+    const response = method
       .handle(bytes, context)
       .then((value) => decodeMessage<ResponseOf<N>>(name, responseType as never, value));
     // Avoid an unhandled rejection. A later `await` still sees the error.
-    answer.catch(() => undefined);
-    return answer;
+    response.catch(() => undefined);
+    return response;
   }
 
   /** Runs the clock until a call settles. For calls that wait only for the network. */
@@ -176,12 +176,12 @@ export class Cluster {
     throw new Error(`${what} ought to fail`);
   }
 
-  async ask<N extends Name>(node: Node, name: N, request: RequestOf<N>): Promise<ResponseOf<N>> {
+  async request<N extends Name>(node: Node, name: N, request: RequestOf<N>): Promise<ResponseOf<N>> {
     return this.done(this.call(node, name, request), name);
   }
 
   open(node: Node, n: number, ttl = 10_000): Promise<ResponseOf<'OpenSession'>> {
-    return this.ask(node, 'OpenSession', { session: sessionOf(n), owner: `owner ${n}`, ttl });
+    return this.request(node, 'OpenSession', { session: sessionOf(n), owner: `owner ${n}`, ttl });
   }
 
   acquire(
@@ -196,7 +196,7 @@ export class Cluster {
   }
 
   async keep(node: Node, ...sessions: number[]): Promise<number[]> {
-    const { sessions: kept } = await this.ask(node, 'KeepAlive', { sessions: sessions.map(sessionOf) });
+    const { sessions: kept } = await this.request(node, 'KeepAlive', { sessions: sessions.map(sessionOf) });
     return kept.map(({ ttl }) => ttl ?? 0);
   }
 

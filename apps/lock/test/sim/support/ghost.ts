@@ -24,24 +24,24 @@ export class KeepAliveInjector {
   keep(node: string, sessions: readonly SessionId[]): void {
     if (sessions.length === 0) return;
     const ids = sessions.map((id) => sessionBytes(id));
-    this.#ask(node, 'KeepAlive', encodeMessage(proto.KeepAliveRequest, { sessions: ids }));
+    this.#send(node, 'KeepAlive', encodeMessage(proto.KeepAliveRequest, { sessions: ids }));
   }
 
   /** Reopens an open session. Unlike a keep-alive, this renews it through a log entry. */
   open(node: string, { session, namespace, owner, ttlMs: ttl }: OpenSession): void {
     const terms = { session: sessionBytes(session), namespace, owner, ttl };
-    this.#ask(node, 'OpenSession', encodeMessage(proto.OpenSessionRequest, terms));
+    this.#send(node, 'OpenSession', encodeMessage(proto.OpenSessionRequest, terms));
   }
 
-  #ask(node: string, method: LockMethod, payload: Uint8Array): void {
-    const ask = async (): Promise<void> => {
+  #send(node: string, method: LockMethod, payload: Uint8Array): void {
+    const send = async (): Promise<void> => {
       const connected = this.#connections.get(node) ?? this.#transport.connect(`sim:${node}`);
       this.#connections.set(node, connected);
       const connection = await connected;
       await connection.call({ type: 'invoke', service: LOCK_SERVICE, method, payload }, { timeout: 3_000 });
     };
     this.#sim.run(() => {
-      ask().catch((error: unknown) => {
+      send().catch((error: unknown) => {
         if (!(error instanceof RaftError)) this.#world.cluster.kernel.escaped(error);
         if (error instanceof UnavailableError) this.#connections.delete(node);
       });

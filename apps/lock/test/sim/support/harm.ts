@@ -10,7 +10,7 @@ export interface FaultTarget extends SimContext {
   readonly users: readonly User[];
   readonly ghost: KeepAliveInjector;
   /** Kills a client and starts a replacement. */
-  replaceUser(place: number): void;
+  replaceUser(slot: number): void;
 }
 
 /** Injects faults at random times, and when a leader is about to do something irreversible. `stop` ends all faults. */
@@ -51,8 +51,8 @@ export class FaultInjector {
 
   #next(): void {
     const { scenario } = this.#world;
-    this.#later(this.#random.between(0, 2 * scenario.harmEvery), () => {
-      const usable = (Object.entries(scenario.harms) as [keyof FaultWeights, number][])
+    this.#later(this.#random.between(0, 2 * scenario.faultEvery), () => {
+      const usable = (Object.entries(scenario.faultWeights) as [keyof FaultWeights, number][])
         .filter(([, weight]) => weight > 0)
         .map(([name, weight]) => [weight, name] as const);
       if (usable.length > 0) this[this.#random.weighted(usable)]();
@@ -89,7 +89,7 @@ export class FaultInjector {
         return;
       case 'any':
         if (this.#random.chance(0.7)) this.#renewLate(sessions, within, this.#random.chance(0.4));
-        if (this.#random.chance(0.6)) this.#befall(node);
+        if (this.#random.chance(0.6)) this.#injectFault(node);
     }
   }
 
@@ -111,12 +111,12 @@ export class FaultInjector {
   /** Called when a session's renewal was acknowledged. */
   promised(session: SessionId, ttl: number): void {
     const { scenario, cluster, users } = this.#world;
-    if (this.#isOver || !this.#random.chance(scenario.atAnswer)) return;
+    if (this.#isOver || !this.#random.chance(scenario.atResponse)) return;
     const user = users.find((one) => one.has(session));
     const leader = cluster.leader();
-    switch (this.#random.pick(scenario.afterAnswer)) {
+    switch (this.#random.pick(scenario.afterResponse)) {
       case 'fault':
-        if (leader !== undefined) this.#befall(leader);
+        if (leader !== undefined) this.#injectFault(leader);
         return;
       // No further keep-alive arrives.
       case 'block':
@@ -133,7 +133,7 @@ export class FaultInjector {
     this.#handOver(node);
   }
 
-  #befall(node: SimNode): void {
+  #injectFault(node: SimNode): void {
     this.#later(this.#random.pick([0, 0, this.#random.between(0, 40)]), () => {
       this.#random.pick([
         () => this.#crash(node),

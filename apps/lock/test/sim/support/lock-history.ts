@@ -38,7 +38,7 @@ export class LockHistory {
   }
 
   /** Records the start of an acquire. */
-  asks(name: string, holder: string) {
+  beginAcquire(name: string, holder: string) {
     const called = this.#kernel.now;
     const release = (at: number): void => this.#add(name, { type: 'release', holder }, at);
     return {
@@ -61,10 +61,10 @@ export class LockHistory {
           gives: () => {
             const at = this.#kernel.now;
             const operations = this.#operations.get(name) ?? [];
-            const place = operations.length;
+            const position = operations.length;
             release(at);
             return (): void => {
-              operations[place] = {
+              operations[position] = {
                 input: { type: 'release', holder },
                 output: { done: true },
                 called: at,
@@ -85,13 +85,10 @@ export class LockHistory {
 
   check(): void {
     for (const [name, operations] of this.#operations) {
-      const verdict = checkLinearizability(lockModel(), operations, BOUND);
-      if (verdict.type === 'undecided') this.undecided++;
-      if (verdict.type === 'violation')
-        this.#kernel.violate(
-          'lock history',
-          `the history of ${name} is not linearizable (${verdict.stuck})`,
-        );
+      const result = checkLinearizability(lockModel(), operations, BOUND);
+      if (result.type === 'undecided') this.undecided++;
+      if (result.type === 'violation')
+        this.#kernel.violate('lock history', `the history of ${name} is not linearizable (${result.stuck})`);
     }
   }
 }

@@ -2,7 +2,7 @@ import type { AppliedCommand } from '@lolraft/raft-core';
 import type { Kernel } from '@lolraft/raft-testkit';
 import type { Command, LockEvent, OpenSession, Result, SessionId } from '../../../src/index.js';
 
-interface Place {
+interface Waiter {
   readonly session: SessionId;
   readonly request: number;
 }
@@ -11,10 +11,10 @@ interface Place {
 interface Mutex {
   holder: { readonly session: SessionId; readonly token: number } | undefined;
   newest: number;
-  readonly queue: Place[];
+  readonly queue: Waiter[];
 }
 
-interface Known {
+interface SessionRecord {
   /** The command that opened the session. */
   readonly terms: OpenSession;
   /** The simulated time until which responses have promised that the session lives, and since when that is known. */
@@ -34,9 +34,9 @@ export interface LogWatcher {
 export class LockLog {
   readonly #kernel: Kernel;
   /** The outcome of each entry, by index. */
-  readonly told: string[] = [];
+  readonly outcomes: string[] = [];
   readonly #mutexes = new Map<string, Mutex>();
-  readonly #sessions = new Map<SessionId, Known>();
+  readonly #sessions = new Map<SessionId, SessionRecord>();
   watcher: LogWatcher | undefined;
   grants = 0;
   expired = 0;
@@ -58,7 +58,7 @@ export class LockLog {
     return mutex;
   }
 
-  session(id: SessionId): Known | undefined {
+  session(id: SessionId): SessionRecord | undefined {
     return this.#sessions.get(id);
   }
 
@@ -73,19 +73,19 @@ export class LockLog {
     result: Result,
     events: readonly LockEvent[],
   ): void {
-    const told = JSON.stringify([result, events]);
-    const before = this.told[index];
+    const outcome = JSON.stringify([result, events]);
+    const before = this.outcomes[index];
     if (before !== undefined) {
-      if (before !== told)
-        this.#kernel.violate('determinism', `${node} gets ${told} for entry ${index}, another node ${before}`);
+      if (before !== outcome)
+        this.#kernel.violate('determinism', `${node} gets ${outcome} for entry ${index}, another node ${before}`);
       return;
     }
     if (index < this.#applied) this.#kernel.violate('determinism', `entry ${index} comes after ${this.#applied}`);
     this.#applied = index;
-    this.told[index] = told;
+    this.outcomes[index] = outcome;
     if (events.some(({ type }) => type === 'sessionOpened') && command.type === 'openSession')
       this.#sessions.set(command.session, { terms: command, promised: 0, ended: undefined });
-    for (const event of events) this.#happens(event);
+    for (const event of events) this.#onEvent(event);
     if (command.type === 'acquire' && result.type === 'queued') this.#queued(command.name, command, result.position);
     if (command.type === 'checkpointSessions') this.checkpoints += command.sessions.length;
     if (command.type === 'expireSessions' && result.type === 'expired') this.spared += result.stale;
@@ -100,15 +100,15 @@ export class LockLog {
         this.#kernel.violate('forgotten waiter', `${name} is free after entry ${index}, and ${next.session} waits`);
   }
 
-  #queued(name: string, { session, request }: Place, position: number): void {
+  #queued(name: string, { session, request }: Waiter, position: number): void {
     const { queue } = this.mutex(name);
-    let at = queue.findIndex((place) => place.session === session && place.request === request);
+    let at = queue.findIndex((waiter) => waiter.session === session && waiter.request === request);
     if (at < 0) at = queue.push({ session, request }) - 1;
     if (at + 1 !== position)
       this.#kernel.violate('order', `${session} got position ${position} for ${name}, but is at ${at + 1}`);
   }
 
-  #happens(event: LockEvent): void {
+  #onEvent(event: LockEvent): void {
     switch (event.type) {
       case 'sessionEnded':
         this.#ended(event.session, event.how);

@@ -55,12 +55,12 @@ export interface LockScenario {
   /** The probability that a holder pauses right after its grant. */
   readonly stops: number;
   readonly duration: number;
-  readonly harmEvery: number;
-  readonly harms: FaultWeights;
+  readonly faultEvery: number;
+  readonly faultWeights: FaultWeights;
   /** The probability of a leader fault at an expiry decision, and right after a keep-alive response. */
   readonly atExpiry: number;
-  readonly atAnswer: number;
-  readonly afterAnswer: readonly ('fault' | 'block' | 'cut')[];
+  readonly atResponse: number;
+  readonly afterResponse: readonly ('fault' | 'block' | 'cut')[];
   /** The maximum delay between an expiry decision and its write. */
   readonly lateExpiry: number;
 }
@@ -68,7 +68,7 @@ export interface LockScenario {
 /** The drift between the fastest and the slowest clock that clients tolerate (`DRIFT_MARGIN` of raft-client). */
 const MARGIN = 1 / 50;
 
-function harmsOf(random: SimRandom): FaultWeights {
+function faultWeightsOf(random: SimRandom): FaultWeights {
   const all = random.chance(0.4);
   const weight = (usual: number): number => (all || random.chance(0.4) ? usual : 0);
   return {
@@ -88,12 +88,12 @@ function harmsOf(random: SimRandom): FaultWeights {
   };
 }
 
-const NO_HARMS: FaultWeights = {
+const NO_FAULTS: FaultWeights = {
   ...{ crash: 0, pause: 0, cut: 0, cutOneWay: 0, transfer: 0, lag: 0, clock: 0, clientPause: 0, clientKill: 0 },
   ...{ clientCut: 0, deposed: 0, pingPong: 0, ghost: 0 },
 };
 
-const SWIFT: Pick<LockScenario, 'network' | 'keeper'> = {
+const FAST: Pick<LockScenario, 'network' | 'keeper'> = {
   network: { delayMin: 0.3, delayMax: 2 },
   keeper: { beat: 10, tolerance: 100 },
 };
@@ -104,7 +104,7 @@ const SWIFT: Pick<LockScenario, 'network' | 'keeper'> = {
  */
 function closeCall(random: SimRandom): Partial<LockScenario> {
   return {
-    ...SWIFT,
+    ...FAST,
     clientDelayMax: random.pick([1, 200]),
     drift: rateWithin(MARGIN),
     isAdverse: true,
@@ -112,25 +112,25 @@ function closeCall(random: SimRandom): Partial<LockScenario> {
     holdMax: 3,
     stops: 0,
     duration: 6_000,
-    harmEvery: 1_000,
-    harms: { ...NO_HARMS, clientCut: 1 },
+    faultEvery: 1_000,
+    faultWeights: { ...NO_FAULTS, clientCut: 1 },
     atExpiry: 0,
-    atAnswer: 0.15,
-    afterAnswer: ['cut'],
+    atResponse: 0.15,
+    afterResponse: ['cut'],
   };
 }
 
 /** Expiries are written late. Meanwhile sessions are renewed, and leadership moves away and back. */
 function delayedExpiries(): Partial<LockScenario> {
   return {
-    ...SWIFT,
+    ...FAST,
     clientDelayMax: 5,
     ttls: [600],
     users: 5,
     stops: 0.5,
-    harmEvery: 500,
+    faultEvery: 500,
     duration: 5_000,
-    harms: { ...NO_HARMS, clientPause: 4, clientKill: 1, pingPong: 1, ghost: 1 },
+    faultWeights: { ...NO_FAULTS, clientPause: 4, clientKill: 1, pingPong: 1, ghost: 1 },
     atExpiry: 0.9,
     lateExpiry: 1_000,
   };
@@ -139,14 +139,14 @@ function delayedExpiries(): Partial<LockScenario> {
 /** Leaders pause until successors have expired their sessions, while clients keep calling the old leader. */
 function staleLeaders(random: SimRandom): Partial<LockScenario> {
   return {
-    ...SWIFT,
+    ...FAST,
     clientDelayMax: 5,
     ttls: [300],
     holdMax: 3,
-    harmEvery: random.pick([500, 1_000]),
-    harms: { ...NO_HARMS, deposed: 3, clientPause: 1, clientKill: 1, ghost: 1 },
+    faultEvery: random.pick([500, 1_000]),
+    faultWeights: { ...NO_FAULTS, deposed: 3, clientPause: 1, clientKill: 1, ghost: 1 },
     atExpiry: 0,
-    atAnswer: 0,
+    atResponse: 0,
     duration: 5_000,
   };
 }
@@ -204,11 +204,11 @@ function drawAny(random: SimRandom): LockScenario {
     holdMax: random.pick([0.1, 0.5, 3]),
     stops: random.pick([0.05, 0.3]),
     duration: random.between(2_000, 5_000),
-    harmEvery: random.pick([200, 500, 1_000]),
-    harms: harmsOf(random),
+    faultEvery: random.pick([200, 500, 1_000]),
+    faultWeights: faultWeightsOf(random),
     atExpiry: random.pick([0, 0.3, 0.8]),
-    atAnswer: random.pick([0, 0.05, 0.15]),
-    afterAnswer: ['fault', 'block', 'cut'],
+    atResponse: random.pick([0, 0.05, 0.15]),
+    afterResponse: ['fault', 'block', 'cut'],
     lateExpiry: random.pick([0, 0, 1_000]),
   };
 }

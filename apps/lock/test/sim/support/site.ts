@@ -17,7 +17,7 @@ export interface SimContext {
   /** Records a lifetime that the service has promised: see `Promised`. */
   promised(session: SessionId, sentAt: number, reportedTtl: number | undefined): void;
   /** Records a client's check of its hold. Returns whether the client believes that it holds the lock. */
-  looks(name: string, lock: Lock, who: string): boolean;
+  checkHeld(name: string, lock: Lock, user: string): boolean;
   /** Reports a client that considers an expired session alive. */
   outlived(user: string, session: SessionId): void;
   register(name: string): FencedRegister;

@@ -63,7 +63,7 @@ export class User {
     this.#does(async () => {
       for (const name of this.#world.scenario.names) {
         const lock = await this.#client.acquire(name, { ttl: 10_000 });
-        this.#world.looks(name, lock, this.id);
+        this.#world.checkHeld(name, lock, this.id);
         await lock.release();
       }
     });
@@ -130,9 +130,9 @@ export class User {
     const { history, cluster, scenario } = this.#world;
     const name = this.#random.pick(scenario.names);
     const called = cluster.now;
-    const told = await this.#attempt(async () => ({ details: await this.#client.describe(name) }));
-    if (told === undefined) return;
-    const [holder] = told.details?.holders ?? [];
+    const response = await this.#attempt(async () => ({ details: await this.#client.describe(name) }));
+    if (response === undefined) return;
+    const [holder] = response.details?.holders ?? [];
     history.sees(name, called, holder?.session ?? null, holder?.token);
   }
 
@@ -141,37 +141,37 @@ export class User {
     const name = this.#random.pick(scenario.names);
     const id = session.id as SessionId;
     const timeout = this.#random.pick([{}, {}, { wait: 0 }, { wait: 300 }]);
-    const asked = history.asks(name, id);
-    this.#ifKilled = asked.fails;
+    const acquisition = history.beginAcquire(name, id);
+    this.#ifKilled = acquisition.fails;
     const lock = await this.#attempt(() => this.#client.acquire(name, { session, ...timeout }));
     // The hold may already be lost at the first check.
     if (lock?.isHeld !== true) {
-      asked.fails();
+      acquisition.fails();
       this.#ifKilled = () => undefined;
       return;
     }
     const { token } = lock;
     const section: Section = { lock, token, session: id, ttl: session.ttl };
     this.#section = section;
-    const held = asked.holds(token);
+    const held = acquisition.holds(token);
     this.#ifKilled = held.isLost;
     const until = cluster.now + this.#random.between(0, scenario.holdMax * session.ttl);
     // Pause while holding the lock, as in a long garbage collection.
     if (this.#random.chance(scenario.stops)) await this.#pausePastTtl(section);
-    let isHeld = this.#world.looks(name, lock, id);
+    let isHeld = this.#world.checkHeld(name, lock, id);
     while (isHeld && cluster.now < until && !this.#world.isOver) {
       held.isSeen();
       if (this.#random.chance(0.5)) await this.#add(name, section);
       else await this.#pause(60);
-      isHeld = this.#world.looks(name, lock, id);
+      isHeld = this.#world.checkHeld(name, lock, id);
     }
     if (isHeld) {
       held.isSeen();
       this.#ifKilled = () => undefined;
       const released = held.gives();
-      const told = await this.#attempt(() => lock.release().then(() => true));
+      const response = await this.#attempt(() => lock.release().then(() => true));
       // If the session ended first, the cluster has not confirmed the release.
-      if (told === true && session.isAlive) released();
+      if (response === true && session.isAlive) released();
     } else held.isLost();
     this.#ifKilled = () => undefined;
     this.#section = undefined;
@@ -198,15 +198,15 @@ export class User {
   }
 
   /** Simulates a round trip to the register. */
-  #roundTrip<T>(ask: () => T): Promise<T> {
+  #roundTrip<T>(call: () => T): Promise<T> {
     const { kernel } = this.#world.cluster;
     const delay = (): number => this.#random.between(0.5, this.#random.chance(0.1) ? 400 : 10);
     return new Promise((resolve) => {
       kernel.after(delay(), () => {
-        const answer = ask();
+        const result = call();
         kernel.after(delay(), () => {
           this.sim.run(() => {
-            resolve(answer);
+            resolve(result);
           });
         });
       });
@@ -214,11 +214,11 @@ export class User {
   }
 
   /** Rechecks a hold after the lock was granted to another client. A paused process checks when it resumes. */
-  looksAgain(name: string): void {
+  recheck(name: string): void {
     const section = this.#section;
     if (section?.lock.name !== name) return;
     this.sim.run(() => {
-      if (this.#section === section) this.#world.looks(name, section.lock, section.session);
+      if (this.#section === section) this.#world.checkHeld(name, section.lock, section.session);
     });
   }
 

@@ -65,13 +65,13 @@ export class LockWorld implements FaultTarget {
   readonly history: LockHistory;
   readonly users: User[] = [];
   readonly ghost: KeepAliveInjector;
-  readonly #lives = new Map<SimNode, Incarnation>();
+  readonly #incarnations = new Map<SimNode, Incarnation>();
   readonly #registers = new Map<string, FencedRegister>();
   readonly #faults: FaultInjector;
   readonly #random: SimRandom;
   #replaced = 0;
   #promises = 0;
-  #looks = 0;
+  #holdChecks = 0;
   #installs = 0;
   isOver = false;
 
@@ -95,7 +95,7 @@ export class LockWorld implements FaultTarget {
     this.history = new LockHistory(kernel);
     this.log.watcher = {
       granted: (name) => {
-        for (const user of this.users) user.looksAgain(name);
+        for (const user of this.users) user.recheck(name);
       },
       expired: (session) => {
         for (const user of this.users) user.doubts(session);
@@ -119,13 +119,13 @@ export class LockWorld implements FaultTarget {
     const feed = new LockFeed();
     let events: readonly LockEvent[] = [];
     const app = new LockApp({
-      onEvents: (index, told) => {
-        events = told;
-        feed.listener(index, told);
+      onEvents: (index, emitted) => {
+        events = emitted;
+        feed.listener(index, emitted);
       },
       slices: () => ({ areDue: () => false, pause: () => Promise.resolve() }),
     });
-    this.#lives.set(node, { app, feed });
+    this.#incarnations.set(node, { app, feed });
     const apply = (at: AppliedCommand): Uint8Array => {
       events = [];
       const [response = new Uint8Array()] = app.apply([at]);
@@ -143,7 +143,7 @@ export class LockWorld implements FaultTarget {
   }
 
   #makeServices(node: SimNode, host: RaftHost): readonly MountedService[] {
-    const life = this.#lives.get(node);
+    const life = this.#incarnations.get(node);
     const { clock } = node;
     if (life === undefined || clock === undefined) throw new Error('a host without its app');
     host.events.on('snapshotInstalled', () => {
@@ -190,16 +190,16 @@ export class LockWorld implements FaultTarget {
 
   // ---- clients ----
 
-  #addUser(place: number): void {
-    const user = new User(this, `u${place + 1}.${this.#replaced}`);
-    this.users[place] = user;
+  #addUser(slot: number): void {
+    const user = new User(this, `u${slot + 1}.${this.#replaced}`);
+    this.users[slot] = user;
     user.begin();
   }
 
-  replaceUser(place: number): void {
-    this.users[place]?.kill();
+  replaceUser(slot: number): void {
+    this.users[slot]?.kill();
     this.#replaced++;
-    this.#addUser(place);
+    this.#addUser(slot);
   }
 
   register(name: string): FencedRegister {
@@ -221,15 +221,15 @@ export class LockWorld implements FaultTarget {
     this.#faults.promised(session, ttl);
   }
 
-  looks(name: string, lock: Lock, who: string): boolean {
+  checkHeld(name: string, lock: Lock, user: string): boolean {
     if (!lock.isHeld) return false;
     const { token } = lock;
-    this.#looks++;
+    this.#holdChecks++;
     const { holder } = this.log.mutex(name);
     if (!this.scenario.isWild && holder?.token !== token)
       this.#kernel.violate(
         'mutual exclusion',
-        `${who} considers ${name} held (token ${token}), and ${holder === undefined ? 'nobody holds it' : `${holder.session} has it (token ${holder.token})`}`,
+        `${user} considers ${name} held (token ${token}), and ${holder === undefined ? 'nobody holds it' : `${holder.session} has it (token ${holder.token})`}`,
       );
     return true;
   }
@@ -250,16 +250,16 @@ export class LockWorld implements FaultTarget {
     await cluster.pass(scenario.duration);
     this.#faults.stop();
     this.isOver = true;
-    const everybody = (): boolean => this.users.every(({ isDone }) => isDone);
-    await cluster.until('all waiters are served', everybody, 20_000);
+    const allServed = (): boolean => this.users.every(({ isDone }) => isDone);
+    await cluster.until('all waiters are served', allServed, 20_000);
     for (const user of this.users) user.takeEach();
-    await cluster.until('everybody is served once more', everybody, 20_000);
+    await cluster.until('everybody is served once more', allServed, 20_000);
     for (const user of this.users) user.close();
-    await cluster.until('all clients are closed', everybody, 20_000);
+    await cluster.until('all clients are closed', allServed, 20_000);
     const empty = new LockApp().digest();
     await cluster.until(
       'nothing is left on any node',
-      () => cluster.nodes.every((node) => this.#lives.get(node)?.app.digest() === empty),
+      () => cluster.nodes.every((node) => this.#incarnations.get(node)?.app.digest() === empty),
       5_000 + 5 * Math.max(...scenario.ttls),
     );
     if (!scenario.isWild) this.history.check();
@@ -275,7 +275,7 @@ export class LockWorld implements FaultTarget {
       spared: log.spared,
       checkpoints: log.checkpoints,
       promises: this.#promises,
-      looks: this.#looks,
+      looks: this.#holdChecks,
       terms: cluster.leader()?.group(0)?.consensusState.term ?? 0,
       installs: this.#installs,
       refused: [...this.#registers.values()].reduce((sum, { refused }) => sum + refused, 0),

@@ -168,8 +168,7 @@ async function refuseExisting(into: string): Promise<void> {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
     throw new InvalidArgumentError(`${into} cannot be made: ${errorMessage(error)}`);
   });
-  if (found !== undefined)
-    throw new InvalidArgumentError(`${into} already exists: name a new directory`);
+  if (found !== undefined) throw new InvalidArgumentError(`${into} already exists: name a new directory`);
 }
 
 /** Makes the survivor the only voter, and marks unlisted former members as removed. @throws {InvalidArgumentError} */

@@ -56,9 +56,10 @@ function bestVoter(s: ConsensusState, l: Leadership, above = -1): { id: NodeId; 
   for (const member of s.configuration.voters) {
     const { id } = member;
     const p = l.peers.get(id);
-    const heardAt = p?.heardAt(s.now) ?? -Infinity;
-    if (p?.state !== 'replicate' || p.matchIndex <= above || s.now - heardAt >= s.options.electionTimeoutMin) continue;
-    const rank: Rank = [effectivePriority(p.hasState, member), p.matchIndex, heardAt];
+    const lastContactAt = p?.heardAt(s.now) ?? -Infinity;
+    if (p?.state !== 'replicate' || p.matchIndex <= above || s.now - lastContactAt >= s.options.electionTimeoutMin)
+      continue;
+    const rank: Rank = [effectivePriority(p.hasState, member), p.matchIndex, lastContactAt];
     if (best === undefined || isAbove(rank, best.rank)) best = { id, rank };
   }
   return best;

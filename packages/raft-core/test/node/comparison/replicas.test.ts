@@ -10,8 +10,8 @@ let repairs: string[];
 
 const appOf = ({ app }: SnapshotNode): SumApp => app as SumApp;
 const sums = (): number[] => [...cluster.nodes.values()].map((node) => appOf(node).sum);
-const told = (): string[] => alarms.map(({ node, repairing }) => `${node}${repairing ? ' repairs' : ''}`).sort();
-const isWell = (node: SnapshotNode): boolean => node.group.status().divergence === undefined;
+const alarmed = (): string[] => alarms.map(({ node, repairing }) => `${node}${repairing ? ' repairs' : ''}`).sort();
+const isHealthy = (node: SnapshotNode): boolean => node.group.status().divergence === undefined;
 
 async function start(id: string, options: SumAppOptions | SumApp = {}): Promise<SnapshotNode> {
   const node = await cluster.start(id, { app: options instanceof SumApp ? options : new SumApp(options) });
@@ -51,7 +51,7 @@ async function wrongLeaderWithSnapshot(): Promise<[SnapshotNode, SnapshotNode, S
   leader.group.tuneCompaction({ trailingEntries: 0 });
   appOf(leader).sum = 50;
   await cluster.write(leader, '1');
-  await cluster.until('the dispute', () => !isWell(right));
+  await cluster.until('the dispute', () => !isHealthy(right));
   await end(leader.group.takeSnapshot());
   return [leader, right, late];
 }
@@ -91,7 +91,7 @@ describe('the comparison of replicas', () => {
       await cluster.write(leader, '1');
       await cluster.clock.advance(2000);
     }
-    expect(told()).to.deep.equal([odd.id]);
+    expect(alarmed()).to.deep.equal([odd.id]);
     expect(odd.group.status().divergence).to.include({ index, repairing: false });
     expect([appOf(odd).sum, await readLocally(odd)]).to.deep.equal([53, 'done']);
   });
@@ -108,12 +108,12 @@ describe('the comparison of replicas', () => {
         expect(sums()).to.deep.equal([round, round, round]);
         await cluster.clock.advance(3000);
       }
-      expect(told()).to.deep.equal([`${odd.id} repairs`, `${odd.id} repairs`]);
-      expect(isWell(odd)).to.equal(true);
+      expect(alarmed()).to.deep.equal([`${odd.id} repairs`, `${odd.id} repairs`]);
+      expect(isHealthy(odd)).to.equal(true);
       const kept = odd.snapshots.paths.filter((path) => path.includes(`/${'0'.repeat(32)}/`));
       expect(kept).to.have.length(1);
       expect(alarms[0]?.message).to.include(kept[0]?.replace(/\/[^/]*$/, ''));
-      expect(new TextDecoder().decode(odd.snapshots.whole.get(kept[0] ?? ''))).to.include('50');
+      expect(new TextDecoder().decode(odd.snapshots.committed.get(kept[0] ?? ''))).to.include('50');
     });
   }
 
@@ -153,7 +153,7 @@ describe('the comparison of replicas', () => {
     appOf(odd).sum = 50;
     await end(odd.group.takeSnapshot());
     const tag = odd.group.consensusState.snapshot.tag ?? new Uint8Array(0);
-    await cluster.until('the alarm', () => !isWell(odd));
+    await cluster.until('the alarm', () => !isHealthy(odd));
     await cluster.write(leader, '1');
     const backup = odd.group.readSnapshot(new AbortController().signal)[Symbol.asyncIterator]();
     const ends = [await readLocally(odd), await end(odd.group.takeSnapshot()), await end(backup.next())];
@@ -175,7 +175,7 @@ describe('the comparison of replicas', () => {
     appOf(leader).sum = 50;
     await cluster.write(leader, '1');
     await end(leader.group.takeSnapshot());
-    await cluster.until('the alarm', () => !isWell(leader));
+    await cluster.until('the alarm', () => !isHealthy(leader));
     cluster.heal();
     cluster.sent.length = 0;
     if (late.identity === undefined) throw new Error('the follower is down');
@@ -195,11 +195,11 @@ describe('the comparison of replicas', () => {
     await cluster.write(leader, '1');
     await cluster.clock.advance(100);
     await end(odd.group.takeSnapshot());
-    await cluster.until('the alarm', () => !isWell(odd));
+    await cluster.until('the alarm', () => !isHealthy(odd));
     await restart(odd, {});
     expect(await readLocally(odd)).to.equal('UNAVAILABLE');
     cluster.lose = () => false;
-    await cluster.until('the repair', () => isWell(odd));
+    await cluster.until('the repair', () => isHealthy(odd));
     await restart(odd, {});
     expect([await readLocally(odd), ...sums()]).to.deep.equal(['done', 1, 1, 1]);
   });
@@ -214,7 +214,7 @@ describe('the comparison of replicas', () => {
       appOf(odd).sum = 50;
       await end(odd.group.takeSnapshot());
       await cluster.write(leader, '1');
-      await cluster.until('the alarm', () => !isWell(odd));
+      await cluster.until('the alarm', () => !isHealthy(odd));
       await cluster.stop(away.id);
       const reported = leader.group.status().lastIndex + 3;
       await cluster.write(leader, '1');
@@ -226,7 +226,7 @@ describe('the comparison of replicas', () => {
         expect(odd.group.status().divergence).to.include({ repairing: true });
       }
       cluster.lose = () => false;
-      await cluster.until('the repair', () => isWell(odd));
+      await cluster.until('the repair', () => isHealthy(odd));
       expect([await readLocally(odd), appOf(odd).sum]).to.deep.equal(['done', 3]);
     });
 
@@ -236,15 +236,15 @@ describe('the comparison of replicas', () => {
       loseOffers();
       appOf(odd).sum = 50;
       await cluster.write(leader, '1');
-      await cluster.until('the alarm', () => !isWell(odd));
+      await cluster.until('the alarm', () => !isHealthy(odd));
       const reported = leader.group.status().lastIndex + 3;
       await cluster.write(leader, '1');
       await cluster.until('the next report', () => odd.group.status().commitIndex >= reported);
       await restart(odd, options);
-      expect([await readLocally(odd), isWell(odd), appOf(odd).sum]).to.deep.equal(['done', true, 2]);
+      expect([await readLocally(odd), isHealthy(odd), appOf(odd).sum]).to.deep.equal(['done', true, 2]);
       await end(odd.group.takeSnapshot());
       await restart(odd, options);
-      expect([await readLocally(odd), isWell(odd)]).to.deep.equal(['done', true]);
+      expect([await readLocally(odd), isHealthy(odd)]).to.deep.equal(['done', true]);
     });
   }
 
@@ -257,7 +257,7 @@ describe('the comparison of replicas', () => {
     await cluster.until('the report', () => odd.group.status().commitIndex >= reported);
     appOf(odd).sum = 50;
     await cluster.write(leader, '1');
-    await cluster.until('the alarm', () => !isWell(odd));
+    await cluster.until('the alarm', () => !isHealthy(odd));
     const changed = new SumApp(options);
     const apply = changed.apply.bind(changed);
     changed.apply = async (commands) =>
@@ -272,11 +272,11 @@ describe('the comparison of replicas', () => {
     appOf(odd).sum = 50;
     await cluster.write(leader, '1');
     await cluster.clock.advance(5000);
-    expect(told()).to.deep.equal([leader.id, odd.id].sort());
+    expect(alarmed()).to.deep.equal([leader.id, odd.id].sort());
     expect(alarms[0]?.message).to.include('no majority agrees');
     expect([appOf(leader).sum, appOf(odd).sum]).to.deep.equal([1, 51]);
     await start(away.id);
-    await cluster.until('all are well', () => [leader, odd, away].every(isWell) && appOf(odd).sum === 1);
+    await cluster.until('all are well', () => [leader, odd, away].every(isHealthy) && appOf(odd).sum === 1);
     expect(alarms.filter(({ repairing }) => repairing).map(({ node }) => node)).to.deep.equal([odd.id]);
   });
 
@@ -307,7 +307,7 @@ describe('the comparison of replicas', () => {
     const [leader, right, late] = await three({ repair: false });
     appOf(leader).sum = 50;
     await cluster.write(leader, '1');
-    await cluster.until('the alarm', () => !isWell(leader));
+    await cluster.until('the alarm', () => !isHealthy(leader));
     await cluster.stop(late.id);
     leader.group.tuneCompaction({ trailingEntries: 0 });
     await cluster.write(leader, '1');
@@ -339,11 +339,11 @@ describe('the comparison of replicas', () => {
     await cluster.stop(away.id);
     appOf(odd).sum = 50;
     await cluster.write(leader, '1');
-    await cluster.until('the dispute', () => !isWell(leader));
+    await cluster.until('the dispute', () => !isHealthy(leader));
     await cluster.stop(odd.id);
     await start(odd.id, options);
     await cluster.write(await cluster.leader(), '1');
-    await cluster.until('all are well', () => [leader, odd].every(isWell));
+    await cluster.until('all are well', () => [leader, odd].every(isHealthy));
   });
 
   it('ends the alarm of a replay against an unconfirmed report when a majority agrees', async () => {
@@ -351,7 +351,7 @@ describe('the comparison of replicas', () => {
     appOf(leader).sum = 50;
     cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
     await cluster.write(leader, '1');
-    await cluster.until('the report', () => !followers.some(isWell));
+    await cluster.until('the report', () => !followers.some(isHealthy));
     cluster.lose = () => false;
     await cluster.write(leader, '1');
     await cluster.until('the repair', () => repairs.includes(leader.id));
@@ -360,7 +360,7 @@ describe('the comparison of replicas', () => {
     await cluster.stop(right.id);
     await start(right.id);
     await cluster.clock.advance(5000);
-    expect([isWell(right), ...sums()]).to.deep.equal([true, 2, 2, 2]);
+    expect([isHealthy(right), ...sums()]).to.deep.equal([true, 2, 2, 2]);
   });
 
   it('checks the state again without a write if votes were lost, and waits longer each time', async () => {
@@ -372,7 +372,7 @@ describe('the comparison of replicas', () => {
     expect(appOf(leader).digests).to.be.within(3, 6);
     cluster.lose = () => false;
     await cluster.clock.advance(70_000);
-    expect([followers.every(isWell), ...sums()]).to.deep.equal([true, 1, 1, 1]);
+    expect([followers.every(isHealthy), ...sums()]).to.deep.equal([true, 1, 1, 1]);
   });
 
   it('checks a state without a majority again when a voter connects', async () => {
@@ -399,11 +399,11 @@ describe('the comparison of replicas', () => {
       else cluster.lose = (_from, _to, { type }) => type === 'peerResponse';
       appOf(cause === 'disputed' ? follower : leader).sum = 50;
       await cluster.write(leader, '1');
-      await cluster.until('the alarm', () => !isWell(follower));
+      await cluster.until('the alarm', () => !isHealthy(follower));
       expect([appOf(leader).digests, alarms.some(({ repairing }) => repairing)]).to.deep.equal([1, false]);
       cluster.heal();
       cluster.lose = () => false;
-      await cluster.until('the repair', () => sums().every((sum) => sum === 2) && [leader, follower].every(isWell));
+      await cluster.until('the repair', () => sums().every((sum) => sum === 2) && [leader, follower].every(isHealthy));
     });
   }
 
@@ -469,7 +469,7 @@ describe('the comparison of replicas', () => {
       await cluster.write(leader, '1');
       await cluster.clock.advance(2000);
     }
-    expect([failures.length, told()]).to.deep.equal([1, [`${odd.id} repairs`]]);
+    expect([failures.length, alarmed()]).to.deep.equal([1, [`${odd.id} repairs`]]);
   });
 
   describe('with their own log', () => {
@@ -481,7 +481,7 @@ describe('the comparison of replicas', () => {
       await cluster.write(node, '1');
       await restart(node, options);
       await cluster.leader();
-      expect(isWell(node)).to.equal(true);
+      expect(isHealthy(node)).to.equal(true);
       await restart(node, { ...options, fee: 1 });
       await cluster.leader();
       expect(node.group.status().divergence?.message).to.include('the replay of its log gives other results');
@@ -508,7 +508,7 @@ describe('the comparison of replicas', () => {
         await cluster.write(leader, '100', '100');
         await cluster.clock.advance(10_000);
         await restartAll({ ...large, fee: 1 });
-        expect([nodes.filter(isWell), repairs]).to.deep.equal([[], []]);
+        expect([nodes.filter(isHealthy), repairs]).to.deep.equal([[], []]);
         await restartAll(large);
         expect(sums()).to.deep.equal([300, 300, 300]);
       });
@@ -520,7 +520,7 @@ describe('the comparison of replicas', () => {
       for (let starts = 1; starts <= 2; starts++) {
         await cluster.stop(node.id);
         await start(node.id, { fee: 1 });
-        await cluster.until('the alarm', () => !isWell(node));
+        await cluster.until('the alarm', () => !isHealthy(node));
         expect(await readLocally(node)).to.equal('UNAVAILABLE');
         expect(node.group.status().divergence?.message).to.include('start the previous code again');
       }
@@ -532,7 +532,7 @@ describe('the comparison of replicas', () => {
       await cluster.until('the digest', () => finishDigest !== undefined);
       const read = readLocally(node);
       finishDigest?.();
-      expect([await read, isWell(node), ...sums()]).to.deep.equal(['done', true, 1]);
+      expect([await read, isHealthy(node), ...sums()]).to.deep.equal(['done', true, 1]);
       await cluster.write(await cluster.leader(), '1');
     });
 
@@ -575,14 +575,14 @@ describe('the comparison of replicas', () => {
       expect([await readLocally(node), ...sums()]).to.deep.equal(['done', 3]);
 
       await restart(node, { respondsWithSum: false, fee: 1 });
-      await cluster.until('the alarm', () => !isWell(node));
+      await cluster.until('the alarm', () => !isHealthy(node));
       await end(node.group.tune(new Map([['consensus.repair', false]])));
       await cluster.write(node, '1');
       await cluster.clock.advance(1500);
       await end(node.group.takeSnapshot());
       await restart(node, { respondsWithSum: false, fee: 1 });
       await cluster.clock.advance(3000);
-      expect([isWell(node), ...sums()]).to.deep.equal([true, 8]);
+      expect([isHealthy(node), ...sums()]).to.deep.equal([true, 8]);
     });
   });
 });

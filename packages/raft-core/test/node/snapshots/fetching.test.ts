@@ -16,7 +16,7 @@ describe('fetched snapshots', () => {
     await caughtUp(story);
     expect(late.app.installs).to.have.length(2);
     expect(count(late, `installed ${String(leader.group.status().snapshotIndex)}`)).to.equal(1);
-    expect(late.snapshots.whole.size).to.equal(1);
+    expect(late.snapshots.committed.size).to.equal(1);
     await all.write(leader, 'after');
     await caughtUp(story);
     expect(late.app.installs, 'one snapshot was enough').to.have.length(2);
@@ -52,8 +52,8 @@ describe('fetched snapshots', () => {
         const { all, leader, late, shared } = story;
         damage(leader, shared);
         const { state } = late.app;
-        const place = shared ?? late.snapshots;
-        place.calls.length = 0;
+        const bucket = shared ?? late.snapshots;
+        bucket.calls.length = 0;
         // The source cannot replace the snapshot either.
         const source = shared ?? leader.snapshots;
         source.before = (call) =>
@@ -63,10 +63,10 @@ describe('fetched snapshots', () => {
         const failures = count(late, 'fetch CORRUPTION');
         expect(failures, 'in a minute').to.be.within(5, 20);
         expect(late.app.state, 'its state is untouched').to.equal(state);
-        expect(place.paths.filter((path) => isOfLate(story, path))).to.deep.equal([]);
-        const deleted = place.calls.filter((call) => call.startsWith('delete') && isOfLate(story, call));
+        expect(bucket.paths.filter((path) => isOfLate(story, path))).to.deep.equal([]);
+        const deleted = bucket.calls.filter((call) => call.startsWith('delete') && isOfLate(story, call));
         expect(deleted).to.have.length(failures);
-        if (isShared) expect(place.paths.filter((path) => path.includes(`/${leader.id}/`))).to.have.length(1);
+        if (isShared) expect(bucket.paths.filter((path) => path.includes(`/${leader.id}/`))).to.have.length(1);
       });
 
       it('that are damaged at their source are detected and replaced there, even without new entries', async () => {
@@ -85,8 +85,8 @@ describe('fetched snapshots', () => {
       it('that are gone at their source are abandoned for a newer one', async () => {
         const story = await behind({}, { isShared });
         const { all, leader, late, shared } = story;
-        const place = shared ?? leader.snapshots;
-        for (const path of place.paths) if (path.includes(`/${leader.id}/`)) place.whole.delete(path);
+        const bucket = shared ?? leader.snapshots;
+        for (const path of bucket.paths) if (path.includes(`/${leader.id}/`)) bucket.committed.delete(path);
         all.heal();
         await all.until('it has failed', () => count(late, 'fetch SNAPSHOT_NOT_FOUND') > 0);
         await all.write(leader, 'something new');
@@ -109,13 +109,13 @@ describe('fetched snapshots', () => {
           await all.until(`${call} is called`, () => held.waiting > 0);
           await all.stop(late.id);
           held.release();
-          const place = shared ?? late.snapshots;
-          expect([...place.making].filter((path) => isOfLate(story, path))).to.deep.equal([]);
+          const bucket = shared ?? late.snapshots;
+          expect([...bucket.making].filter((path) => isOfLate(story, path))).to.deep.equal([]);
           await all.start(late.id);
           await caughtUp({ all, leader, late });
           await all.clock.advance(1_000);
-          expect(place.paths.filter((path) => isOfLate(story, path))).to.have.length(1);
-          expect([...place.partial.keys()].filter((path) => isOfLate(story, path))).to.deep.equal([]);
+          expect(bucket.paths.filter((path) => isOfLate(story, path))).to.have.length(1);
+          expect([...bucket.partial.keys()].filter((path) => isOfLate(story, path))).to.deep.equal([]);
         });
       }
 
@@ -134,8 +134,8 @@ describe('fetched snapshots', () => {
         late.storage.before = () => undefined;
         await all.start(late.id);
         await caughtUp(story);
-        const place = story.shared ?? late.snapshots;
-        expect(place.paths.filter((path) => isOfLate(story, path))).to.have.length(1);
+        const bucket = story.shared ?? late.snapshots;
+        expect(bucket.paths.filter((path) => isOfLate(story, path))).to.have.length(1);
       });
     });
   }
@@ -171,8 +171,8 @@ describe('fetched snapshots', () => {
     await all.start(leader.id);
     await all.leader();
     await caughtUp({ all, leader: other, late });
-    const asked = messages(all, 'snapshotPull').filter(({ message }) => message.offset === 0);
-    expect(asked.length, 'what was here is not fetched again').to.be.at.most(2);
+    const requests = messages(all, 'snapshotPull').filter(({ message }) => message.offset === 0);
+    expect(requests.length, 'what was here is not fetched again').to.be.at.most(2);
   });
 
   it('leave at most one partial resource, however many fetches are abandoned', async () => {
@@ -199,7 +199,7 @@ describe('fetched snapshots', () => {
     expect(tried.size, 'resources that were begun').to.be.above(3);
     all.lose = () => false;
     await caughtUp(story);
-    expect([late.snapshots.partial.size, late.snapshots.whole.size]).to.deep.equal([0, 1]);
+    expect([late.snapshots.partial.size, late.snapshots.committed.size]).to.deep.equal([0, 1]);
   });
 
   it('are abandoned for a newer one only if they make no progress', async () => {

@@ -20,7 +20,7 @@ describe('fetched snapshots', () => {
     await all.write(leader, ...LARGE);
     await watchDone(all.clock, leader.group.takeSnapshot());
     all.heal();
-    await all.until('it is fetched', () => late.snapshots.whole.size === 1);
+    await all.until('it is fetched', () => late.snapshots.committed.size === 1);
     await all.clock.advance(500);
     writes[0]?.();
     await all.clock.advance(500);
@@ -49,7 +49,7 @@ describe('fetched snapshots', () => {
     await all.write(leader, ...LARGE);
     await watchDone(all.clock, leader.group.takeSnapshot());
     all.heal();
-    await all.until('it is fetched', () => former.snapshots.whole.size === 1);
+    await all.until('it is fetched', () => former.snapshots.committed.size === 1);
     await all.clock.advance(100);
     former.app.beforeApply = () => undefined;
     go?.();
@@ -66,9 +66,9 @@ describe('fetched snapshots', () => {
     all.heal();
     await all.until('it has stopped', () => late.group.failure !== undefined);
     expect(late.group.failure?.code).to.equal('APP_FAILED');
-    const asked = watch(late.group.read(new Uint8Array(0), { level: 'local' }));
+    const pendingRead = watch(late.group.read(new Uint8Array(0), { level: 'local' }));
     await all.clock.settle();
-    expect(asked.ending).to.not.be.oneOf(['open', 'done']);
+    expect(pendingRead.ending).to.not.be.oneOf(['open', 'done']);
     await all.stop(late.id);
     const pulls = messages(all, 'snapshotPull').length;
     await all.start(late.id);
@@ -114,7 +114,7 @@ describe('fetched snapshots', () => {
     await all.start(leader.id);
     await all.clock.advance(20_000);
     expect(late.app.installs, 'nothing was installed').to.deep.equal([undefined]);
-    expect([late.snapshots.whole.size, late.snapshots.making.size]).to.deep.equal([0, 0]);
+    expect([late.snapshots.committed.size, late.snapshots.making.size]).to.deep.equal([0, 0]);
   });
 
   it('rule 14: are dropped if the log catches up while the app is becoming idle', async () => {
@@ -133,7 +133,7 @@ describe('fetched snapshots', () => {
     await all.write(leader, ...LARGE);
     await watchDone(all.clock, leader.group.takeSnapshot());
     all.heal();
-    await all.until('it is fetched', () => late.snapshots.whole.size === 1);
+    await all.until('it is fetched', () => late.snapshots.committed.size === 1);
     await all.stop(leader.id);
     expect(await all.leader()).to.equal(other);
     await all.write(other, 'by the log');
@@ -143,7 +143,7 @@ describe('fetched snapshots', () => {
     go?.();
     await caughtUp({ all, leader: other, late });
     expect(late.app.installs, 'nothing was installed').to.deep.equal([undefined]);
-    expect(late.snapshots.whole.size).to.equal(0);
+    expect(late.snapshots.committed.size).to.equal(0);
   });
 
   it('are not blocked by an app that hangs while taking a snapshot', async () => {

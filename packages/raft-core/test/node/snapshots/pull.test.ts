@@ -28,8 +28,8 @@ function chunkFor({ offset, length }: SnapshotPull): SnapshotChunk {
 /** A pull whose peer is played by the test. */
 class Rig {
   readonly clock = new ManualClock();
-  readonly place = new TestSnapshots();
-  readonly asked: (SnapshotPull & { at: number })[] = [];
+  readonly bucket = new TestSnapshots();
+  readonly requests: (SnapshotPull & { at: number })[] = [];
   readonly progress: number[] = [];
   /** Requests that the test has not handled yet. */
   inbox: SnapshotPull[] = [];
@@ -53,7 +53,7 @@ class Rig {
   }
 
   async start(): Promise<void> {
-    const writer = await this.place.open().create(OWNER, NAME, this.stop.signal);
+    const writer = await this.bucket.open().create(OWNER, NAME, this.stop.signal);
     const source = { from: nodeId('a'), tag: TAG, size: this.size };
     this.pull = new Pull(source, writer, this.rate, {
       clock: this.clock,
@@ -61,8 +61,8 @@ class Rig {
       send: (_to, message) => {
         if (message.type !== 'snapshotPull') throw new Error('only pulls are sent');
         this.inbox.push(message);
-        this.asked.push({ ...message, at: this.clock.now() });
-        const ahead = new Set(this.asked.map(({ offset }) => offset).filter((offset) => offset >= this.written));
+        this.requests.push({ ...message, at: this.clock.now() });
+        const ahead = new Set(this.requests.map(({ offset }) => offset).filter((offset) => offset >= this.written));
         this.most = Math.max(this.most, ahead.size);
       },
       onProgress: (received) => {
@@ -108,13 +108,13 @@ class Rig {
     await this.clock.settle();
   }
 
-  expectWhole(): void {
+  expectComplete(): void {
     expect(this.ending).to.equal('done');
-    const [bytes] = [...this.place.whole.values()];
+    const [bytes] = [...this.bucket.committed.values()];
     expect(Buffer.from(bytes ?? []).equals(Buffer.from(RESOURCE)), 'the bytes are those').to.equal(true);
     expect(this.most, 'the window').to.be.at.most(8);
     expect(this.clock.timers, 'timers left').to.equal(0);
-    expect(this.place.violations).to.deep.equal([]);
+    expect(this.bucket.violations).to.deep.equal([]);
     expect(this.progress).to.deep.equal([...this.progress].sort((a, b) => a - b));
   }
 }
@@ -124,8 +124,8 @@ describe('pulling a resource', () => {
     const rig = new Rig();
     await rig.start();
     await rig.run((pull) => [chunkFor(pull)]);
-    rig.expectWhole();
-    expect(rig.asked.map(({ offset }) => offset)).to.deep.equal(
+    rig.expectComplete();
+    expect(rig.requests.map(({ offset }) => offset)).to.deep.equal(
       Array.from({ length: CHUNKS }, (_, i) => i * MAX_CHUNK_BYTES),
     );
   });
@@ -157,8 +157,8 @@ describe('pulling a resource', () => {
           // The delayed chunk then arrives twice: late, and as the response to the repeated request.
           return [...held.splice(0), chunk];
         });
-        rig.expectWhole();
-        expect(rig.asked.length, `chunk ${String(k)}`).to.be.at.most(CHUNKS + 1);
+        rig.expectComplete();
+        expect(rig.requests.length, `chunk ${String(k)}`).to.be.at.most(CHUNKS + 1);
       }
     });
   }
@@ -171,8 +171,8 @@ describe('pulling a resource', () => {
       expect(pulls).to.not.have.length(0);
       await rig.deliver(...pulls.map(chunkFor));
     }
-    rig.expectWhole();
-    expect(rig.asked).to.have.length(CHUNKS);
+    rig.expectComplete();
+    expect(rig.requests).to.have.length(CHUNKS);
   });
 
   it('S4: ignores unrequested chunks, and chunks after it has ended', async () => {
@@ -181,28 +181,28 @@ describe('pulling a resource', () => {
     const far = chunkFor({ type: 'snapshotPull', tag: TAG, offset: 9 * MAX_CHUNK_BYTES, length: MAX_CHUNK_BYTES });
     await rig.deliver(far);
     await rig.run((pull) => [chunkFor(pull)]);
-    rig.expectWhole();
+    rig.expectComplete();
     await rig.deliver(far, far);
-    rig.expectWhole();
+    rig.expectComplete();
   });
 
   it('S10: never holds more than its window while the disk is slow', async () => {
     const rig = new Rig();
     const writes: (() => void)[] = [];
-    rig.place.before = (call) => (call === 'write' ? new Promise((resolve) => writes.push(resolve)) : undefined);
+    rig.bucket.before = (call) => (call === 'write' ? new Promise((resolve) => writes.push(resolve)) : undefined);
     await rig.start();
     for (let i = 0; i < 4; i++) {
       await rig.deliver(...rig.inbox.splice(0).map(chunkFor));
       await rig.clock.advance(5_000);
     }
     expect(writes, 'one write at a time').to.have.length(1);
-    expect(rig.asked, 'received chunks are not requested again').to.have.length(8);
+    expect(rig.requests, 'received chunks are not requested again').to.have.length(8);
     while (rig.ending === 'open') {
       writes.shift()?.();
       await rig.clock.settle();
       await rig.deliver(...rig.inbox.splice(0).map(chunkFor));
     }
-    rig.expectWhole();
+    rig.expectComplete();
   });
 
   it('S10: retransmits at most three windows, at the start, on a link slower than its timeout', async () => {
@@ -216,7 +216,7 @@ describe('pulling a resource', () => {
         const next = rig.inbox.shift();
         if (next !== undefined) await rig.deliver(chunkFor(next));
       }
-      rig.expectWhole();
+      rig.expectComplete();
       expect(carried, `${String(perChunk)} ms a chunk`).to.be.at.most(CHUNKS + 3 * 8);
     }
   });
@@ -230,8 +230,8 @@ describe('pulling a resource', () => {
       await rig.deliver(...rig.inbox.splice(0).map(chunkFor));
       await rig.clock.advance(10);
     }
-    rig.expectWhole();
-    for (const [i, { at }] of rig.asked.entries())
+    rig.expectComplete();
+    for (const [i, { at }] of rig.requests.entries())
       expect((i + 1) * MAX_CHUNK_BYTES, `after ${String(at - begun)} ms`).to.be.at.most(
         rate * (1 + (at - begun) / 1000) + MAX_CHUNK_BYTES,
       );
@@ -243,10 +243,10 @@ describe('pulling a resource', () => {
     await rig.start();
     await rig.clock.advance(60_000);
     expect(rig.ending).to.equal('open');
-    expect(rig.asked.length).to.be.within(2 * 8, 20 * 8);
+    expect(rig.requests.length).to.be.within(2 * 8, 20 * 8);
     expect(rig.clock.timers).to.equal(1);
     await rig.run((pull) => [chunkFor(pull)]);
-    rig.expectWhole();
+    rig.expectComplete();
   });
 
   it('S7: times out if the peer is silent for too long, which frees its slot', async () => {
@@ -267,17 +267,17 @@ describe('pulling a resource', () => {
     const rig = new Rig({ silenceLimit: 2_000, rate: MAX_CHUNK_BYTES / 10 });
     await rig.start();
     await rig.run((pull) => [chunkFor(pull)], 2_000);
-    rig.expectWhole();
+    rig.expectComplete();
     const slow = new Rig({ silenceLimit: 2_000 });
     await slow.start();
-    slow.place.before = (call) =>
+    slow.bucket.before = (call) =>
       call === 'write'
         ? new Promise((resolve) => {
             slow.clock.setTimer(5_000, resolve);
           })
         : undefined;
     await slow.run((pull) => [chunkFor(pull)], 2_000);
-    slow.expectWhole();
+    slow.expectComplete();
   });
 
   it('S4: resumes at the offset at which it was suspended', async () => {
@@ -288,11 +288,11 @@ describe('pulling a resource', () => {
     await rig.clock.settle();
     expect([rig.ending, rig.clock.timers]).to.deep.equal(['ABORTED', 0]);
     const again = new Rig();
-    for (const [path, bytes] of rig.place.partial) again.place.partial.set(path, bytes);
+    for (const [path, bytes] of rig.bucket.partial) again.bucket.partial.set(path, bytes);
     await again.start();
-    expect(again.asked[0]?.offset).to.equal(3 * MAX_CHUNK_BYTES);
+    expect(again.requests[0]?.offset).to.equal(3 * MAX_CHUNK_BYTES);
     await again.run((pull) => [chunkFor(pull)]);
-    again.expectWhole();
+    again.expectComplete();
   });
 
   it('ends at once if all bytes are already there', async () => {
@@ -300,10 +300,10 @@ describe('pulling a resource', () => {
     await rig.start();
     await rig.run((pull) => [chunkFor(pull)]);
     const again = new Rig();
-    again.place.partial.set([...rig.place.whole.keys()][0] ?? '', RESOURCE);
+    again.bucket.partial.set([...rig.bucket.committed.keys()][0] ?? '', RESOURCE);
     await again.start();
-    again.expectWhole();
-    expect(again.asked).to.have.length(0);
+    again.expectComplete();
+    expect(again.requests).to.have.length(0);
   });
 
   for (const [what, end, code] of [
@@ -313,7 +313,7 @@ describe('pulling a resource', () => {
     it(`ends if it ${what}, after the write in flight`, async () => {
       const rig = new Rig();
       let finish: (() => void) | undefined;
-      rig.place.before = (call) =>
+      rig.bucket.before = (call) =>
         call === 'write'
           ? new Promise((resolve) => {
               finish = resolve;
@@ -326,7 +326,7 @@ describe('pulling a resource', () => {
       finish?.();
       await rig.clock.settle();
       expect(rig.ending).to.equal(code);
-      expect(rig.place.violations, 'one call at a time').to.deep.equal([]);
+      expect(rig.bucket.violations, 'one call at a time').to.deep.equal([]);
       expect(rig.clock.timers).to.equal(0);
       await rig.deliver(...rig.inbox.splice(0).map(chunkFor));
       expect(rig.written).to.be.at.most(MAX_CHUNK_BYTES);
@@ -335,11 +335,11 @@ describe('pulling a resource', () => {
 
   it('fails if the writer fails', async () => {
     const rig = new Rig();
-    rig.place.before = (call) =>
+    rig.bucket.before = (call) =>
       call === 'write' ? Promise.reject(new SnapshotStoreError('full', { retryable: true })) : undefined;
     await rig.start();
     await rig.run((pull) => [chunkFor(pull)]);
-    expect([rig.ending, rig.clock.timers, rig.place.violations]).to.deep.equal(['SNAPSHOT_STORE', 0, []]);
+    expect([rig.ending, rig.clock.timers, rig.bucket.violations]).to.deep.equal(['SNAPSHOT_STORE', 0, []]);
   });
 
   it('S4: treats a resource that is shorter than announced as corrupt, instead of retrying forever', async () => {

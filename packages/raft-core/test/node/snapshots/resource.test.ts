@@ -121,29 +121,29 @@ describe('a snapshot resource', () => {
 
   it('does not depend on how the app splits a state of tens of kilobytes', async () => {
     const state = bytesOf(50_000);
-    const whole = await encoded([state]);
+    const complete = await encoded([state]);
     for (const size of [1, 7, 1000, 49_999]) {
       const other = await collected(encodeResource(HEADER, [], pieces(state, [size])));
-      expect(Buffer.from(other).equals(Buffer.from(whole)), `pieces of ${String(size)}`).to.equal(true);
+      expect(Buffer.from(other).equals(Buffer.from(complete)), `pieces of ${String(size)}`).to.equal(true);
     }
   });
 
   it('reports the checksum of the state so far to the app, and the checksum of each piece', async () => {
-    const given = new BlockBuffer();
+    const input = new BlockBuffer();
     const sizes = [0, 1, 60_000, 5_000, 65_536, 70_000, 1_500_000, 7];
     const expected: number[] = [];
-    const told: number[] = [];
+    const reported: number[] = [];
     const state = function* (): Generator<Uint8Array> {
       for (const [i, size] of sizes.entries()) {
         yield bytesOf(size, i);
-        told.push(given.checksum);
+        reported.push(input.checksum);
         expected.push(crc32c(joined(sizes.slice(0, i + 1).map((length, n) => bytesOf(length, n)))));
       }
     };
-    for await (const { bytes, checksum } of encodeSummedResource(HEADER, [bytesOf(9)], state(), given))
+    for await (const { bytes, checksum } of encodeSummedResource(HEADER, [bytesOf(9)], state(), input))
       expect(checksum).to.equal(crc32c(bytes));
-    expect(told).to.deep.equal(expected);
-    expect(given.size).to.equal(sizes.reduce((sum, size) => sum + size));
+    expect(reported).to.deep.equal(expected);
+    expect(input.size).to.equal(sizes.reduce((sum, size) => sum + size));
   });
 
   it('is read in single bytes', async () => {
@@ -164,10 +164,10 @@ describe('a snapshot resource', () => {
   });
 
   it('rule 16: detects any changed byte', async () => {
-    const whole = await encoded([bytesOf(40)]);
-    for (let at = 0; at < whole.length; at++) {
+    const complete = await encoded([bytesOf(40)]);
+    for (let at = 0; at < complete.length; at++) {
       for (const mask of [0x01, 0x80, 0xff]) {
-        const damaged = whole.slice();
+        const damaged = complete.slice();
         damaged[at] = (damaged[at] ?? 0) ^ mask;
         const allowed = at === 7 ? ['CORRUPTION', 'UNKNOWN_ENTRY'] : ['CORRUPTION'];
         expect(await read(damaged), `byte ${String(at)} xor ${String(mask)}`).to.be.oneOf(allowed);
@@ -176,10 +176,10 @@ describe('a snapshot resource', () => {
   });
 
   it('rule 16: detects any truncation, and trailing bytes', async () => {
-    const whole = await encoded([bytesOf(40)]);
-    for (let length = 0; length < whole.length; length++)
-      expect(await read(whole.subarray(0, length)), `${String(length)} bytes`).to.equal('CORRUPTION');
-    expect(await read(joined([whole, Uint8Array.of(0)]))).to.equal('CORRUPTION');
+    const complete = await encoded([bytesOf(40)]);
+    for (let length = 0; length < complete.length; length++)
+      expect(await read(complete.subarray(0, length)), `${String(length)} bytes`).to.equal('CORRUPTION');
+    expect(await read(joined([complete, Uint8Array.of(0)]))).to.equal('CORRUPTION');
   });
 
   it('rule 16: detects a missing, repeated or misplaced block', async () => {
@@ -218,32 +218,32 @@ describe('a snapshot resource', () => {
     for (const claim of [MAX_BLOCK_BYTES + 1, 0x7fff_ffff, 0xffff_ffff]) {
       const header = new Uint8Array(9);
       new DataView(header.buffer).setUint32(0, claim, true);
-      let asked = 0;
+      let pulled = 0;
       async function* endless(): AsyncGenerator<Uint8Array, void, undefined> {
         yield joined([encodeMagic(), header]);
-        for (; asked < 10; asked++) yield new Uint8Array(1000);
+        for (; pulled < 10; pulled++) yield new Uint8Array(1000);
       }
       const ending = await openResource(endless()).then(
         () => 'open',
         (error: unknown) => (error as CorruptionError).code,
       );
       expect(ending).to.equal('CORRUPTION');
-      expect(asked, 'pieces read').to.equal(0);
+      expect(pulled, 'pieces read').to.equal(0);
     }
   });
 
   it('is closed when it is left early, has ended, or is damaged', async () => {
-    const whole = await encoded([bytesOf(100_000), bytesOf(100_000)]);
-    const early = watched(whole);
+    const complete = await encoded([bytesOf(100_000), bytesOf(100_000)]);
+    const early = watched(complete);
     for await (const piece of (await openResource(early.source)).state) {
       expect(piece.length).to.be.above(0);
       break;
     }
     expect(early.closed(), 'left early').to.equal(true);
-    const ended = watched(whole);
+    const ended = watched(complete);
     await collected((await openResource(ended.source)).state);
     expect(ended.closed(), 'ended').to.equal(true);
-    const damaged = watched(whole.fill(0, 20, 30));
+    const damaged = watched(complete.fill(0, 20, 30));
     expect(await openResource(damaged.source).catch((error: unknown) => error)).to.be.instanceOf(CorruptionError);
     expect(damaged.closed(), 'damaged').to.equal(true);
   });
@@ -257,9 +257,9 @@ describe('a snapshot resource', () => {
   });
 
   it('propagates errors of its source', async () => {
-    const whole = await encoded([bytesOf(200_000)]);
+    const complete = await encoded([bytesOf(200_000)]);
     async function* broken(): AsyncGenerator<Uint8Array, void, undefined> {
-      yield whole.subarray(0, 100_000);
+      yield complete.subarray(0, 100_000);
       throw new Error('EIO');
     }
     const { state } = await openResource(broken());

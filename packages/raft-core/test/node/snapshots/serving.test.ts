@@ -16,7 +16,7 @@ const tagOf = (text: string): SnapshotTag => new TextEncoder().encode(text);
 const RESOURCE = new Uint8Array(2 * MAX_CHUNK_BYTES + 10).map((_, i) => (i * 13) & 0xff);
 
 function setUp() {
-  const place = new TestSnapshots();
+  const bucket = new TestSnapshots();
   const clock = new ManualClock();
   const events = new Events<HostEvents>();
   const sent: { to: NodeId; message: TransferMessage }[] = [];
@@ -27,7 +27,7 @@ function setUp() {
   };
   const deps = {
     group: groupId('main'),
-    store: place.open(),
+    store: bucket.open(),
     clock,
     events,
     send,
@@ -40,12 +40,12 @@ function setUp() {
       onReadError: () => undefined,
     },
   );
-  place.whole.set('own', RESOURCE);
-  place.whole.set('foreign', RESOURCE);
+  bucket.committed.set('own', RESOURCE);
+  bucket.committed.set('foreign', RESOURCE);
   const pull = (offset: number, length: number, tag = 'own', from = B): void => {
     serving.pull(from, { type: 'snapshotPull', tag: tagOf(tag), offset, length });
   };
-  const said = async (): Promise<string[]> => {
+  const takeSent = async (): Promise<string[]> => {
     await clock.settle();
     return sent
       .splice(0)
@@ -55,13 +55,13 @@ function setUp() {
           : `${to} ${message.type}`,
       );
   };
-  return { place, clock, serving, pull, said, sent, failures };
+  return { place: bucket, clock, serving, pull, said: takeSent, sent, failures };
 }
 
 describe('serving a resource', () => {
   it('responds to a pull with the requested bytes and their checksum', async () => {
-    const { place, pull, clock, sent } = setUp();
-    place.pieceBytes = 1000;
+    const { place: bucket, pull, clock, sent } = setUp();
+    bucket.pieceBytes = 1000;
     for (const [offset, length] of [
       [0, MAX_CHUNK_BYTES],
       [5, 3_500],
@@ -70,77 +70,77 @@ describe('serving a resource', () => {
       pull(offset, length);
       await clock.settle();
       const bytes = RESOURCE.subarray(offset, offset + length);
-      const [answer] = sent.splice(0);
-      expect(answer?.to).to.equal(B);
-      expect(answer?.message).to.deep.include({ type: 'snapshotChunk', offset, checksum: crc32c(bytes) });
-      if (answer?.message.type === 'snapshotChunk') expect([...answer.message.bytes]).to.deep.equal([...bytes]);
+      const [response] = sent.splice(0);
+      expect(response?.to).to.equal(B);
+      expect(response?.message).to.deep.include({ type: 'snapshotChunk', offset, checksum: crc32c(bytes) });
+      if (response?.message.type === 'snapshotChunk') expect([...response.message.bytes]).to.deep.equal([...bytes]);
     }
-    expect(place.reading, 'streams left open').to.equal(0);
+    expect(bucket.reading, 'streams left open').to.equal(0);
   });
 
   it('sends at most one chunk per pull', async () => {
-    const { pull, said } = setUp();
+    const { pull, said: takeSent } = setUp();
     pull(0, 2 ** 40);
-    expect(await said()).to.deep.equal([`b 0+${String(MAX_CHUNK_BYTES)}`]);
+    expect(await takeSent()).to.deep.equal([`b 0+${String(MAX_CHUNK_BYTES)}`]);
   });
 
   it('S4: signals the end of a resource, so that a peer does not pull beyond it forever', async () => {
-    const { pull, said, failures } = setUp();
+    const { pull, said: takeSent, failures } = setUp();
     pull(RESOURCE.length, 100);
     pull(RESOURCE.length + 1, 100);
     pull(2 ** 50, 100);
-    expect(await said()).to.deep.equal(['b snapshotGone', 'b snapshotGone', 'b snapshotGone']);
+    expect(await takeSent()).to.deep.equal(['b snapshotGone', 'b snapshotGone', 'b snapshotGone']);
     expect(failures).to.deep.equal([]);
   });
 
   it('refuses tags that are not its own, and reads nothing for them', async () => {
-    const { place, pull, said } = setUp();
+    const { place: bucket, pull, said: takeSent } = setUp();
     pull(0, 100, 'foreign');
     pull(0, 100, '../../etc/passwd');
     pull(0, 100, '');
-    expect(await said()).to.deep.equal(['b snapshotGone', 'b snapshotGone', 'b snapshotGone']);
-    expect(place.calls).to.deep.equal([]);
+    expect(await takeSent()).to.deep.equal(['b snapshotGone', 'b snapshotGone', 'b snapshotGone']);
+    expect(bucket.calls).to.deep.equal([]);
   });
 
   it('reports one of its own resources as gone', async () => {
-    const { place, pull, said, failures } = setUp();
-    place.whole.delete('own');
+    const { place: bucket, pull, said: takeSent, failures } = setUp();
+    bucket.committed.delete('own');
     pull(0, 100);
-    expect(await said()).to.deep.equal(['b snapshotGone']);
+    expect(await takeSent()).to.deep.equal(['b snapshotGone']);
     expect(failures).to.deep.equal(['serve SNAPSHOT_NOT_FOUND']);
   });
 
   it('does not respond on a transient read error, and keeps serving', async () => {
-    const { place, pull, said, failures } = setUp();
-    place.before = () => Promise.reject(new SnapshotStoreError('busy', { retryable: true }));
+    const { place: bucket, pull, said: takeSent, failures } = setUp();
+    bucket.before = () => Promise.reject(new SnapshotStoreError('busy', { retryable: true }));
     pull(0, 100);
-    expect(await said()).to.deep.equal([]);
+    expect(await takeSent()).to.deep.equal([]);
     expect(failures).to.deep.equal(['serve SNAPSHOT_STORE']);
-    place.before = () => undefined;
+    bucket.before = () => undefined;
     pull(0, 100);
-    expect(await said()).to.deep.equal(['b 0+100']);
-    expect(place.reading).to.equal(0);
+    expect(await takeSent()).to.deep.equal(['b 0+100']);
+    expect(bucket.reading).to.equal(0);
   });
 
   it('S10: reads one chunk at a time, and keeps a bounded number of pulls', async () => {
-    const { place, pull, said, clock } = setUp();
+    const { place: bucket, pull, said: takeSent, clock } = setUp();
     const reads: (() => void)[] = [];
-    place.before = (call) => (call === 'read' ? new Promise((resolve) => reads.push(resolve)) : undefined);
+    bucket.before = (call) => (call === 'read' ? new Promise((resolve) => reads.push(resolve)) : undefined);
     for (let i = 0; i < 1000; i++) pull(i, 1, 'own', nodeId(`n${String(i % 70)}`));
     await clock.settle();
-    expect([reads.length, place.reading]).to.deep.equal([1, 1]);
+    expect([reads.length, bucket.reading]).to.deep.equal([1, 1]);
     let served = 0;
     for (let read = reads.shift(); read !== undefined; read = reads.shift()) {
       read();
-      served += (await said()).length;
+      served += (await takeSent()).length;
     }
     expect(served).to.be.within(200, 300);
   });
 
   it('S10: does not let one peer crowd out the others', async () => {
-    const { place, pull, said, clock } = setUp();
+    const { place: bucket, pull, said: takeSent, clock } = setUp();
     let go: (() => void) | undefined;
-    place.before = (call) =>
+    bucket.before = (call) =>
       call === 'read'
         ? new Promise((resolve) => {
             go = resolve;
@@ -149,17 +149,17 @@ describe('serving a resource', () => {
     for (let i = 0; i < 1000; i++) pull(i, 1);
     pull(0, 1, 'own', nodeId('c'));
     await clock.settle();
-    place.before = () => undefined;
+    bucket.before = () => undefined;
     go?.();
-    const answers = await said();
-    expect(answers).to.include('c 0+1');
-    expect(answers, 'its own window is served').to.have.length.within(9, 20);
+    const responses = await takeSent();
+    expect(responses).to.include('c 0+1');
+    expect(responses, 'its own window is served').to.have.length.within(9, 20);
   });
 
   it('S10: reads once for a pull that is repeated while it is queued', async () => {
-    const { place, pull, said, clock } = setUp();
+    const { place: bucket, pull, said: takeSent, clock } = setUp();
     let go: (() => void) | undefined;
-    place.before = (call) =>
+    bucket.before = (call) =>
       call === 'read'
         ? new Promise((resolve) => {
             go = resolve;
@@ -169,20 +169,20 @@ describe('serving a resource', () => {
     await clock.settle();
     for (let again = 0; again < 5; again++) for (const offset of [10, 20]) pull(offset, 10);
     pull(10, 10, 'own', nodeId('c'));
-    place.before = () => undefined;
+    bucket.before = () => undefined;
     go?.();
-    expect(await said()).to.deep.equal(['b 0+10', 'b 10+10', 'b 20+10', 'c 10+10']);
+    expect(await takeSent()).to.deep.equal(['b 0+10', 'b 10+10', 'b 20+10', 'c 10+10']);
   });
 
   it('sends nothing after it has stopped, even for a read in flight', async () => {
-    const { place, serving, pull, said, failures } = setUp();
-    place.before = () => new Promise(() => undefined);
+    const { place: bucket, serving, pull, said: takeSent, failures } = setUp();
+    bucket.before = () => new Promise(() => undefined);
     pull(0, 100);
     pull(100, 100);
-    await said();
+    await takeSent();
     serving.stop();
     pull(200, 100);
-    expect(await said()).to.deep.equal([]);
-    expect([place.reading, failures.length]).to.deep.equal([0, 0]);
+    expect(await takeSent()).to.deep.equal([]);
+    expect([bucket.reading, failures.length]).to.deep.equal([0, 0]);
   });
 });

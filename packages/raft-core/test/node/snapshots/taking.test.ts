@@ -229,7 +229,7 @@ describe('taking snapshots', () => {
         expect(taken(node)).to.have.length(1);
         expect(node.group.status().snapshot?.failure).to.equal(undefined);
         expect(node.snapshots.partial.size, 'what was left').to.equal(0);
-        expect(node.snapshots.whole.size).to.equal(1);
+        expect(node.snapshots.committed.size).to.equal(1);
       });
     }
 
@@ -314,7 +314,7 @@ describe('taking snapshots', () => {
       for (const keep of [1, 3]) {
         const { node, write } = await alone({ entries: 1, keep });
         await write(...'a b c d e f'.split(' '));
-        expect(node.snapshots.whole.size).to.equal(keep);
+        expect(node.snapshots.committed.size).to.equal(keep);
         expect([...node.snapshots.partial.keys()]).to.deep.equal([]);
       }
     });
@@ -324,7 +324,7 @@ describe('taking snapshots', () => {
       await write(...'a b c d e f'.split(' '));
       node.group.tuneCompaction({ keep: 2 });
       await clock.settle();
-      expect(node.snapshots.whole.size).to.equal(2);
+      expect(node.snapshots.committed.size).to.equal(2);
     });
 
     it('works across restarts, ordering snapshots by their names', async () => {
@@ -358,7 +358,7 @@ describe('taking snapshots', () => {
       const twin = recorded.replace(/[0-9a-f]{32}$/, 'f'.repeat(32));
       const newer = recorded.replace(/\d+-(\d+-[0-9a-f]{32})$/, `${String(Number(index) + 1)}-$1`);
       const strange = `${recorded}x`;
-      for (const path of [twin, newer, strange]) node.snapshots.whole.set(path, new Uint8Array(3));
+      for (const path of [twin, newer, strange]) node.snapshots.committed.set(path, new Uint8Array(3));
       await cluster.start('a', { compaction: { ...NEVER, keep: 5 } });
       await cluster.leader();
       expect(node.snapshots.paths).to.deep.equal(before);
@@ -372,8 +372,8 @@ describe('taking snapshots', () => {
       const orphan = recorded.replace(/[0-9a-f]{32}$/, 'f'.repeat(32));
       const half = recorded.replace(/[0-9a-f]{32}$/, 'e'.repeat(32));
       const foreign = recorded.replace('/a/', '/b/');
-      node.snapshots.whole.set(orphan, new Uint8Array(3));
-      node.snapshots.whole.set(foreign, new Uint8Array(3));
+      node.snapshots.committed.set(orphan, new Uint8Array(3));
+      node.snapshots.committed.set(foreign, new Uint8Array(3));
       node.snapshots.partial.set(half, new Uint8Array(3));
       await cluster.start('a', { compaction: NEVER });
       await cluster.leader();
@@ -412,8 +412,8 @@ describe('taking snapshots', () => {
 
   describe('that is read by a caller', () => {
     function spoil(node: SnapshotNode, what: 'damaged' | 'gone'): void {
-      for (const [path, bytes] of node.snapshots.whole) {
-        if (what === 'gone') node.snapshots.whole.delete(path);
+      for (const [path, bytes] of node.snapshots.committed) {
+        if (what === 'gone') node.snapshots.committed.delete(path);
         else bytes[bytes.length >> 1] = (bytes[bytes.length >> 1] ?? 0) ^ 1;
       }
     }
@@ -494,7 +494,7 @@ describe('taking snapshots', () => {
         await write(...texts);
         await watchDone(clock, node.group.takeSnapshot());
         expect(taken(node).length).to.be.above(3);
-        found.push(Buffer.from([...node.snapshots.whole.values()][0] ?? []));
+        found.push(Buffer.from([...node.snapshots.committed.values()][0] ?? []));
         if (method === 'copy') continue;
         expect(app.commands).to.deep.equal(applied);
         expect(app.views, 'no copy was taken').to.equal(0);
@@ -544,8 +544,8 @@ describe('taking snapshots', () => {
         const { node, clock, write } = await alone({ method: 'fold' }, { app });
         await write('a'.repeat(1_000));
         await watchDone(clock, node.group.takeSnapshot());
-        for (const [path, bytes] of node.snapshots.whole) {
-          if (lose) node.snapshots.whole.delete(path);
+        for (const [path, bytes] of node.snapshots.committed) {
+          if (lose) node.snapshots.committed.delete(path);
           else bytes[500] = (bytes[500] ?? 0) ^ 1;
         }
         await write('b');
@@ -613,7 +613,7 @@ describe('taking snapshots', () => {
       await cluster.start('a', { compaction: NEVER });
       await cluster.leader();
       await clock.advance(10);
-      expect([node.snapshots.whole.size, node.app.state.length, node.app.installs.length]).to.deep.equal([0, 1, 1]);
+      expect([node.snapshots.committed.size, node.app.state.length, node.app.installs.length]).to.deep.equal([0, 1, 1]);
     });
   });
 

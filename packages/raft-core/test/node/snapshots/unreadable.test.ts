@@ -26,9 +26,9 @@ describe('fetched snapshots', () => {
       await all.start(late.id);
       await all.clock.advance(1_000);
       expect(late.group.status().snapshot.activity).to.equal('unreadable');
-      const asked = watch(late.group.read(new Uint8Array(0), { level: 'local', timeout: 500 }));
+      const pendingRead = watch(late.group.read(new Uint8Array(0), { level: 'local', timeout: 500 }));
       await all.clock.advance(1_000);
-      expect(asked.ending, 'it serves no reads').to.equal('DEADLINE_EXCEEDED');
+      expect(pendingRead.ending, 'it serves no reads').to.equal('DEADLINE_EXCEEDED');
       all.heal();
       await caughtUp(story);
     });
@@ -111,12 +111,12 @@ describe('fetched snapshots', () => {
       for (const end of ends) end();
       await caughtUp(story);
       expect(late.app.installs).to.have.length(1);
-      expect([late.snapshots.making.size, late.snapshots.whole.size]).to.deep.equal([0, 1]);
+      expect([late.snapshots.making.size, late.snapshots.committed.size]).to.deep.equal([0, 1]);
     });
 
     it('rule 20: stops if a newer build wrote the snapshot', async () => {
       const story = await unreadable(({ snapshots }) => {
-        for (const bytes of snapshots.whole.values()) bytes[7] = 99;
+        for (const bytes of snapshots.committed.values()) bytes[7] = 99;
       });
       const { all, late } = story;
       await all.start(late.id);

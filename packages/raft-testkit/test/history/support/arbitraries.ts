@@ -33,11 +33,11 @@ function operation<Input, Output>(
       lasts: fc.nat(5),
       process: fc.constantFrom('p', 'q', 'r'),
     })
-    .map(({ input: asked, output: answer, called, lasts, process }) => ({
-      input: asked,
-      output: answer,
+    .map(({ input: request, output: response, called, lasts, process }) => ({
+      input: request,
+      output: response,
       called,
-      returned: answer === undefined ? Infinity : called + lasts,
+      returned: response === undefined ? Infinity : called + lasts,
       process,
     }));
 }

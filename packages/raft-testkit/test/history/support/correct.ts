@@ -12,8 +12,8 @@ import type { SimRandom } from '../../../src/sim/index.js';
 /** A correct object: the requests that clients make in a state, and its responses. */
 export interface Served<State, Input, Output> {
   readonly initial: State;
-  readonly ask: (random: SimRandom, state: State, client: string, id: number) => Input;
-  readonly answer: (state: State, input: Input) => { readonly state: State; readonly output: Output };
+  readonly randomInput: (random: SimRandom, state: State, client: string, id: number) => Input;
+  readonly execute: (state: State, input: Input) => { readonly state: State; readonly output: Output };
 }
 
 /**
@@ -40,8 +40,8 @@ export function correctHistory<State, Input, Output>(
   calls.sort((a, b) => a.effect - b.effect);
   let { initial: state } = served;
   return calls.map(({ process, called, returned, isLost, isNever }, i) => {
-    const input = served.ask(random, state, process, i + 1);
-    const after = served.answer(state, input);
+    const input = served.randomInput(random, state, process, i + 1);
+    const after = served.execute(state, input);
     if (!isNever) state = after.state;
     return isLost
       ? { input, output: undefined, called, returned: Infinity, process }
@@ -55,14 +55,14 @@ function cell<Value>(
 ): Served<Value, CellInput<Value>, CellOutput<Value>> {
   return {
     initial,
-    ask: (random, state, _client, id) => {
+    randomInput: (random, state, _client, id) => {
       const kind = random.int(3);
       const value = valueOf(id);
       if (kind === 0) return { type: 'get' };
       if (kind === 1) return { type: 'put', value };
       return { type: 'cas', expected: random.chance(0.7) ? state : valueOf(-1), value };
     },
-    answer: (state, input) => {
+    execute: (state, input) => {
       if (input.type === 'get') return { state, output: { value: state } };
       if (input.type === 'put') return { state: input.value, output: {} };
       const done = input.expected === state;
@@ -74,8 +74,8 @@ function cell<Value>(
 export const servedRegister = cell(0, (id) => id);
 
 export function servedKey(key: string): Served<string | null, MapInput, MapOutput> {
-  const { initial, ask, answer } = cell<string | null>(null, String);
-  return { initial, ask: (...situation) => ({ ...ask(...situation), key }), answer };
+  const { initial, randomInput, execute } = cell<string | null>(null, String);
+  return { initial, randomInput: (...situation) => ({ ...randomInput(...situation), key }), execute };
 }
 
 interface Held {
@@ -85,11 +85,11 @@ interface Held {
 
 export const servedLock: Served<Held, LockInput, LockOutput> = {
   initial: { owner: null, token: 0 },
-  ask: (random, { owner }, client) => {
+  randomInput: (random, { owner }, client) => {
     if (owner === client || (owner !== null && random.chance(0.3))) return { type: 'release', holder: owner };
     return random.chance(0.2) ? { type: 'owner' } : { type: 'try', holder: client };
   },
-  answer: (state, input) => {
+  execute: (state, input) => {
     const { owner, token } = state;
     if (input.type === 'owner') return { state, output: { owner } };
     const done = owner === (input.type === 'release' ? input.holder : null);

@@ -17,12 +17,12 @@ function one<T>(random: SimRandom, values: readonly T[]): T {
 function history<Input extends { readonly type: string }, Output>(
   random: SimRandom,
   isWrite: (input: Input) => boolean,
-  ask: () => { readonly input: Input; readonly output: Output },
+  randomCall: () => { readonly input: Input; readonly output: Output },
 ): Operation<Input, Output>[] {
   const lost = random.between(0, 0.9);
   const span = 4 + random.int(20);
   return Array.from({ length: 3 + random.int(8) }, () => {
-    const { input, output } = ask();
+    const { input, output } = randomCall();
     const called = random.int(span);
     if (!isWrite(input) || !random.chance(lost)) return { input, output, called, returned: called + random.int(6) };
     // A call that never returned may also have a known output.

@@ -76,8 +76,8 @@ export interface RunStats {
 /** A shard, or a part of it. */
 function partOf(shards: ShardMap['shards'], random: SimRandom): KeyRange {
   if (shards.length === 0) return ALL_KEYS;
-  const place = random.int(shards.length);
-  const shard = { from: shards[place]!.from, to: shards[place + 1]?.from };
+  const position = random.int(shards.length);
+  const shard = { from: shards[position]!.from, to: shards[position + 1]?.from };
   const cuts = KEYS.filter((key) => key > shard.from && (shard.to === undefined || key < shard.to));
   if (cuts.length === 0 || random.chance(0.4)) return shard;
   const cut = random.pick(cuts);
@@ -100,7 +100,7 @@ export class ShardWorld {
   readonly owners: Owners;
   readonly #random: SimRandom;
   readonly #history: Operation<MapInput, MapOutput>[] = [];
-  readonly #conductors: Process[] = [];
+  readonly #coordinators: Process[] = [];
   readonly #seen: RunStats = {
     operations: 0,
     unknown: 0,
@@ -143,9 +143,9 @@ export class ShardWorld {
       // One by one, so that nothing is missed that lasts for one entry.
       apply: (commands: readonly AppliedCommand[]) =>
         commands.map((command) => {
-          const [answer] = app.apply([command]) as Uint8Array[];
+          const [response] = app.apply([command]) as Uint8Array[];
           this.owners.applied(id, command.index, app);
-          return answer!;
+          return response!;
         }),
       query: (request) => app.query(request),
       install: async (snapshot) => {
@@ -153,7 +153,7 @@ export class ShardWorld {
         this.owners.applied(id, snapshot?.index ?? 0, app);
       },
       snapshot: () => app.snapshot!(),
-      validate: (payload, terms) => app.validate(payload, terms),
+      validate: (payload, options) => app.validate(payload, options),
     };
   }
 
@@ -194,17 +194,17 @@ export class ShardWorld {
 
   // ---- participants ----
 
-  #startCoordinator(place: number): void {
+  #startCoordinator(position: number): void {
     const sim = this.#client();
     const { endpoints, directory, ...options } = this.#access(sim);
     const client = new DirectoryClient({ transport: sim, clock: sim.clock, endpoints, directory, timeout: 2_000 });
     const groups = new GroupClients({ ...options, timeout: 2_000 });
-    const conductor = new MoveCoordinator({
+    const coordinator = new MoveCoordinator({
       ...{ directory: client, groups, clock: sim.clock, isActive: () => true },
       times: { interval: 50, removeAfter: Infinity },
     });
-    sim.run(() => conductor.start());
-    this.#conductors[place] = { sim, end: () => void conductor.close() };
+    sim.run(() => coordinator.start());
+    this.#coordinators[position] = { sim, end: () => void coordinator.close() };
   }
 
   #startUser(name: string): void {
@@ -256,8 +256,8 @@ export class ShardWorld {
       } else {
         const { type: op, ...rest } = input;
         const { value } = await client.write(key, mapCodec.command.encode({ op, ...rest } as MapCommand));
-        const answer = mapCodec.response.decode(value);
-        Object.assign(output, op === 'cas' ? { done: answer } : { value: answer });
+        const response = mapCodec.response.decode(value);
+        Object.assign(output, op === 'cas' ? { done: response } : { value: response });
       }
       this.#history.push({ process, input, output, called, returned: kernel.now });
       this.#seen.longest = Math.max(this.#seen.longest, kernel.now - called);
@@ -277,7 +277,7 @@ export class ShardWorld {
     const { endpoints } = this.#access(sim);
     const client = new DirectoryClient({ transport: sim, clock: sim.clock, endpoints, directory: DIRECTORY });
     const random = this.#random.fork();
-    const place = (): void => {
+    const position = (): void => {
       const { groups, hosts } = client.known;
       const group = random.pick(GROUPS);
       const left = groups[group]?.left ?? [];
@@ -285,7 +285,7 @@ export class ShardWorld {
       const out = random.pick(['', ...usable]);
       client.change({ type: 'place', group, hosts: usable.filter((id) => id !== out) }).catch(() => undefined);
     };
-    if (this.scenario.isGrowing) this.#every(1_000, () => sim.run(place));
+    if (this.scenario.isGrowing) this.#every(1_000, () => sim.run(position));
     this.#every(this.scenario.moveEvery, () => {
       sim.run(() => {
         const { moves, shards } = client.known;
@@ -331,11 +331,11 @@ export class ShardWorld {
         });
       },
       () => {
-        const place = random.int(this.#conductors.length);
-        this.#conductors[place]?.sim.kill();
-        this.#startCoordinator(place);
+        const position = random.int(this.#coordinators.length);
+        this.#coordinators[position]?.sim.kill();
+        this.#startCoordinator(position);
       },
-      () => this.#conductors[random.int(this.#conductors.length)]?.sim.process.block(time()),
+      () => this.#coordinators[random.int(this.#coordinators.length)]?.sim.process.block(time()),
     ])();
   }
 
@@ -364,9 +364,9 @@ export class ShardWorld {
         kernel.violate('map', `${key} is in ${String(this.owners.of(key))}, and the map has it in ${String(owner)}`);
     }
     cluster.check();
-    const verdict = checkLinearizability(mapModel(), this.#history, 2_000_000);
-    if (verdict.type === 'violation') throw new Error(`not linearizable: key ${String(verdict.key)}`);
-    for (const { end } of this.#conductors) end();
+    const result = checkLinearizability(mapModel(), this.#history, 2_000_000);
+    if (result.type === 'violation') throw new Error(`not linearizable: key ${String(result.key)}`);
+    for (const { end } of this.#coordinators) end();
     const placed = Object.values(map.groups).filter(({ hosts }) => hosts.includes('n4')).length;
     return { ...this.#seen, placed, changes: this.owners.changes };
   }
@@ -376,17 +376,17 @@ export class ShardWorld {
     const { endpoints } = this.#access(sim);
     const client = new DirectoryClient({ transport: sim, clock: sim.clock, endpoints, directory: DIRECTORY });
     let map: ShardMap | undefined;
-    const look = (): void => {
+    const poll = (): void => {
       client.read().then(
         (read) => {
           const isPlaced = Object.values(read.groups).every(({ wanted }) => wanted === undefined);
           if (read.moves.length === 0 && isPlaced) map = read;
-          else sim.clock.setTimer(50, look);
+          else sim.clock.setTimer(50, poll);
         },
-        () => sim.clock.setTimer(50, look),
+        () => sim.clock.setTimer(50, poll),
       );
     };
-    sim.run(look);
+    sim.run(poll);
     await this.cluster.until('all moves end', () => map !== undefined, 60_000);
     return map!;
   }

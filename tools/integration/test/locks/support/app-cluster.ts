@@ -22,12 +22,16 @@ export class AppCluster implements AsyncDisposable {
   readonly nodes: readonly AppNode[];
   readonly #app: string;
   readonly #folder = makeDataFolder(undefined, 'locks');
-  readonly #asker: RaftClient;
+  readonly #statusClient: RaftClient;
 
   private constructor(app: string, ports: readonly number[]) {
     this.#app = app;
     this.nodes = ports.map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}`, process: undefined }));
-    this.#asker = new RaftClient({ transport: new WsClientTransport(), endpoints: this.endpoints, session: false });
+    this.#statusClient = new RaftClient({
+      transport: new WsClientTransport(),
+      endpoints: this.endpoints,
+      session: false,
+    });
   }
 
   /** Resolves once there is a leader. */
@@ -51,15 +55,15 @@ export class AppCluster implements AsyncDisposable {
   async run(node: AppNode): Promise<void> {
     const main = fileURLToPath(new URL(`apps/${this.#app}/bin/${this.#app}.cjs`, ROOT));
     const members = this.nodes.map(({ id, address }) => `${id}=${address}`).join();
-    const place = ['--id', node.id, '--members', members, '--data-dir', path.join(this.#folder.path, node.id)];
+    const nodeArgs = ['--id', node.id, '--members', members, '--data-dir', path.join(this.#folder.path, node.id)];
     const log = path.join(this.#folder.path, `${node.id}.log`);
-    node.process = await ServerProcess.start(node.id, process.execPath, [main, 'serve', ...place], log);
+    node.process = await ServerProcess.start(node.id, process.execPath, [main, 'serve', ...nodeArgs], log);
   }
 
   /** A node's status, or undefined if it does not respond in time. */
   async status({ address }: AppNode): Promise<NodeStatus | undefined> {
     try {
-      return await this.#asker.status(address, { timeout: 1_000 });
+      return await this.#statusClient.status(address, { timeout: 1_000 });
     } catch (error) {
       if (error instanceof RaftError) return undefined;
       throw error;
@@ -86,8 +90,8 @@ export class AppCluster implements AsyncDisposable {
     let found: AppNode | undefined;
     await until(
       async () => {
-        const said = await Promise.all(this.nodes.map((node) => this.status(node)));
-        const terms = said.map((status) => (status?.role === 'leader' ? status.term : -1));
+        const statuses = await Promise.all(this.nodes.map((node) => this.status(node)));
+        const terms = statuses.map((status) => (status?.role === 'leader' ? status.term : -1));
         const newest = Math.max(...terms);
         found = newest < 0 ? undefined : this.nodes[terms.indexOf(newest)];
         if (found === undefined) for (const { process } of this.nodes) process?.check();
@@ -100,7 +104,7 @@ export class AppCluster implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#asker.close();
+    await this.#statusClient.close();
     await Promise.all(this.nodes.map(async ({ process }) => process?.stop('SIGKILL')));
     this.#folder.remove();
   }

@@ -8,13 +8,13 @@ const TIMEOUT = 120_000;
 
 /** Runs a test program in a child process, which prints JSON lines and reads command lines. */
 export class Program<Message extends { readonly type: string }> implements AsyncDisposable {
-  readonly said: Message[] = [];
+  readonly messages: Message[] = [];
   readonly #name: string;
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
   #errors = '';
 
-  constructor(name: string, settings: object, onMessage: (said: Message) => void = () => undefined) {
+  constructor(name: string, settings: object, onMessage: (message: Message) => void = () => undefined) {
     this.#name = name;
     const file = fileURLToPath(new URL(`../${name}.js`, import.meta.url));
     const child = spawn(process.execPath, ['--enable-source-maps', file, JSON.stringify(settings)], { stdio: 'pipe' });
@@ -24,9 +24,9 @@ export class Program<Message extends { readonly type: string }> implements Async
     child.stdin.on('error', () => undefined);
     child.stderr.setEncoding('utf8').on('data', (text: string) => (this.#errors += text));
     createInterface({ input: child.stdout }).on('line', (line) => {
-      const said = JSON.parse(line) as Message;
-      this.said.push(said);
-      onMessage(said);
+      const message = JSON.parse(line) as Message;
+      this.messages.push(message);
+      onMessage(message);
     });
   }
 
@@ -39,7 +39,7 @@ export class Program<Message extends { readonly type: string }> implements Async
    * @throws if the process fails first.
    */
   async waitFor<T extends Message['type']>(type: T): Promise<Extract<Message, { type: T }>> {
-    const find = () => this.said.find((said): said is Extract<Message, { type: T }> => said.type === type);
+    const find = () => this.messages.find((message): message is Extract<Message, { type: T }> => message.type === type);
     await until(
       () => {
         const { exitCode, signalCode } = this.#child;

@@ -37,8 +37,8 @@ export class Worker implements AsyncDisposable {
   async work(isOver: () => boolean): Promise<void> {
     while (!isOver()) {
       const rounds = this.#random.between(1, 10);
-      let looks = 0;
-      await this.once(this.#random.pick(this.#names), () => ++looks > rounds);
+      let checks = 0;
+      await this.once(this.#random.pick(this.#names), () => ++checks > rounds);
     }
   }
 

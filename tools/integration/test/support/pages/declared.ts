@@ -31,13 +31,13 @@ export function declaredBy(program: string): Declared {
  */
 export function faultOf(program: Declared, words: readonly string[], isComplete: boolean): string | undefined {
   const chain = [program];
-  let given = 0;
+  let argumentCount = 0;
   let isHelp = false;
   for (let at = 0; at < words.length; at++) {
     const word = words[at] ?? '';
     const [command] = chain;
     if (word === '--') {
-      given += words.length - at - 1;
+      argumentCount += words.length - at - 1;
       break;
     }
     if (/^-./.test(word)) {
@@ -48,14 +48,14 @@ export function faultOf(program: Declared, words: readonly string[], isComplete:
       if (option?.takesValue === true && !word.includes('=')) at++;
       continue;
     }
-    const inner = given === 0 ? command?.commands.find(({ names }) => names.includes(word)) : undefined;
+    const inner = argumentCount === 0 ? command?.commands.find(({ names }) => names.includes(word)) : undefined;
     if (inner !== undefined) chain.unshift(inner);
     else if ((command?.commands.length ?? 0) > 0) return `${command?.names[0]} has no command ${word}`;
-    else given++;
+    else argumentCount++;
   }
   const [{ names, least, most, commands } = program] = chain;
   if (!isComplete || isHelp || commands.length > 0) return undefined;
-  if (given < least || (most !== null && given > most))
-    return `${names[0]} takes ${least} to ${most} arguments, not ${given}`;
+  if (argumentCount < least || (most !== null && argumentCount > most))
+    return `${names[0]} takes ${least} to ${most} arguments, not ${argumentCount}`;
   return undefined;
 }

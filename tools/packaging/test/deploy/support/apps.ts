@@ -38,14 +38,14 @@ function deployed<App extends object>(app: NodeApp<App>, { systemName }: Pick<De
     file: (file) => readFileSync(path.join(folder, file), 'utf8'),
     variable,
     settings(environment) {
-      const given: Record<string, string> = {};
+      const raw: Record<string, string> = {};
       for (const [one, value] of Object.entries(environment)) {
         if (!one.startsWith(variable('')) || OF_CLIENTS.map(variable).includes(one)) continue;
         const key = keys.get(one);
         if (key === undefined) throw new Error(`${one} is not a setting`);
-        given[key] = value;
+        raw[key] = value;
       }
-      return checkSettings(app, given);
+      return checkSettings(app, raw);
     },
   };
 }

@@ -214,24 +214,21 @@ export function connectionCases(factory: TransportFactory): ConformanceGroup {
         }),
       ),
 
-      testCase(
-        'are kept to a node that is not a peer, for as long as it wants: a voter responds to any node',
-        () =>
-          inWorld(factory, async (world) => {
-            const a = await world.node('a');
-            const [member, joiner] = [await world.node('b'), await world.node('c')];
-            joiner.setPeers(a);
-            await world.connected(a, joiner);
-            a.setPeers(member);
-            await world.connected(a, member);
-            await exchangeHeartbeats(world, a, joiner);
-            a.setPeers();
-            a.setPeers(member);
-            await exchangeHeartbeats(world, a, joiner);
-            await exchangeHeartbeats(world, a, member);
-            for (const node of [joiner, member])
-              equal([node.ups.length, node.downs.length], [1, 0], `ups of ${node.id}`);
-          }),
+      testCase('are kept to a node that is not a peer, for as long as it wants: a voter responds to any node', () =>
+        inWorld(factory, async (world) => {
+          const a = await world.node('a');
+          const [member, joiner] = [await world.node('b'), await world.node('c')];
+          joiner.setPeers(a);
+          await world.connected(a, joiner);
+          a.setPeers(member);
+          await world.connected(a, member);
+          await exchangeHeartbeats(world, a, joiner);
+          a.setPeers();
+          a.setPeers(member);
+          await exchangeHeartbeats(world, a, joiner);
+          await exchangeHeartbeats(world, a, member);
+          for (const node of [joiner, member]) equal([node.ups.length, node.downs.length], [1, 0], `ups of ${node.id}`);
+        }),
       ),
 
       testCase('to a removed peer end, once what was sent has gone out', () =>

@@ -58,7 +58,7 @@ async function read(connection: ClientConnection, request = WATCH): Promise<Uint
 /** App payloads and errors arrive unchanged, and long-running app calls do not block other calls. */
 export function serviceCases(factory: TransportFactory): ConformanceGroup {
   return {
-    title: "app-defined services",
+    title: 'app-defined services',
     cases: [
       testCase('fail with app errors, with code, outcome and details', () =>
         inWorld(factory, async (world) => {
