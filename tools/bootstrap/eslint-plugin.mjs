@@ -114,7 +114,9 @@ const layering = {
       layer: "{{name}} may not import '{{specifier}}': imports only go down.",
       deep: "'{{specifier}}' reaches into another package: import what its exports give.",
       undeclared: "'{{specifier}}' is not in the {{kind}} of this project's package.json.",
-      copy: "Import what '@lolraft/{{owner}}' exports of '{{specifier}}': with two copies of it in a program, their objects are incompatible.",
+      copy:
+        "Import what '@lolraft/{{owner}}' exports of '{{specifier}}': with two copies of it in a program, " +
+        'their objects are incompatible.',
       pure: 'consensus/ may not import the driver.',
     },
   },

@@ -154,7 +154,9 @@ function steps(scale) {
     },
     {
       name: 'kvs',
-      what: 'all tests of kvs, with five times the writes while nodes are killed, and twenty times the random histories',
+      what:
+        'all tests of kvs, with five times the writes while nodes are killed, ' +
+        'and twenty times the random histories',
       command: npm('apps/kvs', '--timeout', '3600000'),
       env: { LOL_KVS_LOAD: count(5), LOL_KVS_RUNS: count(20), LOL_SEED: 'fresh' },
       resultLines: /passing|failing/,
@@ -179,7 +181,9 @@ function steps(scale) {
     },
     {
       name: 'etcd-differential',
-      what: 'random requests to etcd 3.7.1 and to a follower of kvs, whose responses and events are compared (needs etcdctl, Go, and its module proxy)',
+      what:
+        'random requests to etcd 3.7.1 and to a follower of kvs, ' +
+        'whose responses and events are compared (needs etcdctl, Go, and its module proxy)',
       command: npm('apps/kvs', '--grep', 'random requests to etcd', '--timeout', '3600000'),
       env: {
         LOL_DIFFERENTIAL_ETCD: '3.7.1',
@@ -190,7 +194,9 @@ function steps(scale) {
     },
     {
       name: 'kubernetes',
-      what: 'the storage tests of Kubernetes, on kvs; what passes is compared with docs/etcd.md (needs Go, and its module proxy)',
+      what:
+        'the storage tests of Kubernetes, on kvs; what passes is compared with docs/etcd.md (needs Go, ' +
+        'and its module proxy)',
       command: npm('apps/kvs', '--grep', 'storage tests of Kubernetes', '--timeout', '7200000'),
       env: { LOL_KUBERNETES: '1' },
       resultLines: /skipped|\d+ of \d+ passed|passing|failing/,
@@ -297,7 +303,9 @@ for (const step of chosen) {
   results.push({ ...step, ...(await run({ ...step, env })) });
 }
 const file = path.join(root, 'docs/soak.md');
-const when = `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB`;
+const when =
+  `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores, ` +
+  `${Math.round(totalmem() / 2 ** 30)} GiB`;
 const all = steps(scale).map(({ name }) => name);
 const text = (before) => report(all, results, scale, when, before);
 console.log(`\n${text('')}`);

@@ -111,7 +111,8 @@ function readScalar(field, exact) {
 /** @param {protobuf.Field} field @param {ExactFields} exact */
 function encodeField(field, exact) {
   const { wireType, method, message } = formOf(field);
-  const isSent = `if ((v = m.${field.name}) != null${hasPresence(field) && !field.repeated ? '' : ` && ${differs(field)}`})`;
+  const isSent =
+    `if ((v = m.${field.name}) != ` + `null${hasPresence(field) && !field.repeated ? '' : ` && ${differs(field)}`})`;
   const tagged = `w.uint32(${tagOf(field, wireType)})`;
   /** @param {string} value */
   const write = (value) =>

@@ -171,7 +171,8 @@ export const KVS: NodeApp<KvsSettings> = {
       key: 'historyTime',
       flag: '--history-time <time>',
       description:
-        'compact history older than this, such as 1h, while this node leads (default: a new store keeps its last 1,000,000 revisions)',
+        'compact history older than this, such as 1h, while this node leads (default: ' +
+        'a new store keeps its last 1,000,000 revisions)',
     },
     {
       key: 'httpApi',
@@ -198,7 +199,8 @@ export const KVS: NodeApp<KvsSettings> = {
       key: 'shards',
       flag: '--shards <n>',
       description:
-        'split the keys over many groups, each with a leader of its own; a new store begins with this many (default: one group)',
+        'split the keys over many groups, each with a leader of its own; ' +
+        'a new store begins with this many (default: one group)',
     },
     {
       key: 'replicas',

@@ -2,7 +2,7 @@ import { runIfCalled } from '@lolraft/cli-kit';
 import { clientCommands, newProgram } from './program.js';
 
 /**
- * Runs the command line if it names a client command, and returns whether it did. `whole.ts` runs all other commands.
+ * Runs the command line if it names a client command, and returns whether it did. `full.ts` runs all other commands.
  */
 export function runClient(): Promise<boolean> {
   return runIfCalled(newProgram(), clientCommands());

@@ -3,7 +3,7 @@ import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli-k
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
 
-/** Runs the command line if it names an online command, and returns whether it did. `whole.ts` runs the others. */
+/** Runs the command line if it names an online command, and returns whether it did. `full.ts` runs the others. */
 export async function runClient(): Promise<boolean> {
   exitOnOutputError();
   const context = { terminal: processTerminal, connect: connectionOf };

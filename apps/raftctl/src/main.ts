@@ -1,4 +1,4 @@
 #!/usr/bin/env node
-import { runFull } from './whole.js';
+import { runFull } from './full.js';
 
 await runFull();

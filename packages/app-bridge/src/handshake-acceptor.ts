@@ -102,7 +102,8 @@ export class HandshakeAcceptor {
     if (versionMin > VERSION_MAX || versionMax < VERSION_MIN)
       throw new Refusal(
         RefusalCode.version,
-        `the app speaks versions ${versionMin} to ${versionMax} of the protocol, this node ${VERSION_MIN} to ${VERSION_MAX}`,
+        `the app speaks versions ${versionMin} to ${versionMax} of the protocol, ` +
+          `this node ${VERSION_MIN} to ${VERSION_MAX}`,
       );
     if (!timingSafeEqual(digest(token), digest(Buffer.from(this.#deps.token))))
       throw new Refusal(RefusalCode.token, 'the app does not know the token');

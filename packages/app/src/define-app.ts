@@ -178,7 +178,8 @@ function checkedPrevious(manifest: Manifest, { previous, migrate }: Definition):
   const changed = changedFields(old.manifest, manifest);
   if (migrate === undefined && changed.length > 0)
     throw new InvalidArgumentError(
-      `version ${version} of ${name} needs migrate, because these fields of the state have changed: ${changed.join(', ')}`,
+      `version ${version} of ${name} needs migrate, because these fields of the state have changed: ` +
+        `${changed.join(', ')}`,
     );
   return old;
 }

@@ -91,9 +91,14 @@ export function waitingFor({ answers, best }: Survey): string | undefined {
     return half.filter(({ id }) => available.has(id)).length <= half.length / 2;
   });
   if (!lacksMajority) return 'no node leads yet; a majority is reachable, and will elect one';
-  const reason = `there is no majority: of ${voters.length} voters, ${missing.map(nameOf).join(' and ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
+  const reason =
+    `there is no majority: of ${voters.length} voters, ` +
+    `${missing.map(nameOf).join(' and ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
   if (lost.length === 0) return reason;
-  return `${reason}. The data directory of ${lost.map(({ id }) => id).join(' and ')} is lost: see docs/runbooks/damaged-directory.md`;
+  return (
+    `${reason}. The data directory of ${lost.map(({ id }) => id).join(' and ')} is lost: ` +
+    'see docs/runbooks/damaged-directory.md'
+  );
 }
 
 function nameOf({ id, address }: MemberStatus): string {

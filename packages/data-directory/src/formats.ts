@@ -21,7 +21,8 @@ export async function findFormat(directory: string): Promise<StorageName | undef
   const present = STORAGE_NAMES.filter((name) => names.has(FORMATS[name].files[0]));
   if (present.length > 1)
     throw new StorageFormatError(
-      `${directory} holds two stores, of ${present.join(' and ')}: the files of two directories were mixed. Put each back where it was.`,
+      `${directory} holds two stores, of ${present.join(' and ')}: the files of two directories were mixed. ` +
+        'Put each back where it was.',
     );
   return present[0] ?? STORAGE_NAMES.find((name) => FORMATS[name].files.some((file) => names.has(file)));
 }

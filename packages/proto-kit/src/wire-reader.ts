@@ -178,7 +178,8 @@ export class WireReader extends Reader {
   override tag(): number {
     if (++this.#fields > this.#maxFields)
       throw new ProtocolError(
-        `a message has more than ${this.#maxFields} fields${this.#tooManyFields === undefined ? '' : `: ${this.#tooManyFields}`}`,
+        `a message has more than ${this.#maxFields} ` +
+          `fields${this.#tooManyFields === undefined ? '' : `: ${this.#tooManyFields}`}`,
       );
     return super.tag();
   }

@@ -1,7 +1,7 @@
 import { snapshotConformance } from '@lolraft/raft-testkit';
 import { describe, it } from 'mocha';
 import { BLOCK_BYTES } from '../src/file-bytes.js';
-import { fsFixture } from './support/place.js';
+import { fsFixture } from './support/fixture.js';
 
 const all = (): boolean => true;
 /** Only adoption uses the realm and hard links. */

@@ -19,7 +19,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { nodeFileSystem, type FileSystem } from '../src/file-system.js';
 import { crashable, watched, type SystemCall } from './support/faults.js';
 import { temporaryFolder } from './support/folder.js';
-import { expectConsistent, storeOf, runScenario, type Milestone } from './support/story.js';
+import { expectConsistent, storeOf, runScenario, type Milestone } from './support/scenario.js';
 
 const CHANGES = ['mkdir', 'open', 'write', 'truncate', 'datasync', 'sync', 'syncDirectory', 'rename', 'link', 'unlink'];
 
@@ -79,7 +79,7 @@ describe('faults at every system call', function () {
   });
 
   it('a real process is killed before the first of each kind, and the last', async () => {
-    const child = await quickProgram(new URL('./children/story.js', import.meta.url));
+    const child = await quickProgram(new URL('./children/scenario.js', import.meta.url));
     const calls = await record();
     for (const name of CHANGES) {
       const numbers = calls.flatMap((call, i) => (call.name === name ? [i + 1] : []));

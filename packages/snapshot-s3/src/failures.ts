@@ -83,7 +83,9 @@ export function failure(error: unknown, action: string, location: string): Error
     status === undefined ? [] : `status ${status}`,
     requestId === undefined ? [] : `request id ${requestId}`,
   ];
-  const text = `${action} of ${location} failed: ${name}: ${message}${details.flat().length === 0 ? '' : ` (${details.flat().join(', ')})`}`;
+  const text =
+    `${action} of ${location} failed: ${name}: ` +
+    `${message}${details.flat().length === 0 ? '' : ` (${details.flat().join(', ')})`}`;
   if (FULL.has(name) || status === 507) return new StorageFullError(text);
   // The SDK's own error has the request and its headers in it.
   const cause = Object.assign(new Error(message), { name });

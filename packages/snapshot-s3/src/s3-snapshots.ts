@@ -108,7 +108,8 @@ export class S3Snapshots implements SnapshotStore {
         await copyObject(this.#bucket, from, found, to, signal);
         const copy = await this.#bucket.head(to, { signal });
         if (copy?.size !== found.size) {
-          const message = `${this.#bucket.location(to)} was copied with ${found.size} bytes, and has ${copy?.size ?? 'none'}`;
+          const message =
+            `${this.#bucket.location(to)} was copied with ${found.size} bytes, ` + `and has ${copy?.size ?? 'none'}`;
           throw new SnapshotStoreError(message, { retryable: true });
         }
       } finally {

@@ -1,6 +1,6 @@
 import { snapshotConformance } from '@lolraft/raft-testkit';
 import { describe, it } from 'mocha';
-import { PART_BYTES, s3Fixture } from './support/place.js';
+import { PART_BYTES, s3Fixture } from './support/fixture.js';
 import { hasRealServer, strictest } from './support/servers.js';
 
 const server = strictest();

@@ -2,7 +2,7 @@ import { clusterId, groupId, nodeId, storeId, type SavedSnapshot, type SnapshotO
 import { getSnapshot, listSnapshots, MIB, pattern, putSnapshot, snapshotName } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { PART_BYTES } from './support/place.js';
+import { PART_BYTES } from './support/fixture.js';
 import { proxied } from './support/proxied.js';
 import { strictest } from './support/servers.js';
 

@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import type { S3Client } from '@aws-sdk/client-s3';
 import type { Gauged } from '@lolraft/raft-testkit';
-import { removeBucket } from './support/place.js';
+import { removeBucket } from './support/fixture.js';
 import { newBucket, strictest } from './support/servers.js';
 
 /** Large enough that buffering it all would exceed the memory limit. For a soak: `LOL_SNAPSHOT_MIB=2048`. */

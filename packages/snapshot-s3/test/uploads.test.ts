@@ -13,7 +13,7 @@ import {
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Seen } from './support/fault-proxy.js';
-import { PART_BYTES } from './support/place.js';
+import { PART_BYTES } from './support/fixture.js';
 import { proxied } from './support/proxied.js';
 import { clientConfig, itIf, strictest } from './support/servers.js';
 

@@ -1,6 +1,6 @@
 import { storageConformance } from '@lolraft/raft-testkit';
 import { describe, it } from 'mocha';
-import { rocksFixture } from './support/place.js';
+import { rocksFixture } from './support/fixture.js';
 
 describe('RocksStorage conforms', () => {
   for (const { title, cases } of storageConformance({ create: () => rocksFixture() })) {

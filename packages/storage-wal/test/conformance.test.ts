@@ -1,6 +1,6 @@
 import { storageConformance } from '@lolraft/raft-testkit';
 import { describe, it } from 'mocha';
-import { walFixture } from './support/place.js';
+import { walFixture } from './support/fixture.js';
 
 describe('WalStorage conforms', () => {
   for (const { title, cases } of storageConformance({ create: () => walFixture() })) {

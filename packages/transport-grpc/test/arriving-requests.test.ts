@@ -12,7 +12,7 @@ import { ArrivingRequests } from '../src/serve/arriving-requests.js';
 import { MessageBoundaries } from '../src/serve/message-boundaries.js';
 import { Mutex } from '../src/serve/mutex.js';
 import { Node, until } from './support/node.js';
-import { GenericClient } from './support/stranger.js';
+import { GenericClient } from './support/generic-client.js';
 
 const MIB = 2 ** 20;
 const UNARY = '/lol.v1.Raft/Write';

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { connect, type Socket } from 'node:net';
 import { CloseCode, GrpcClientTransport, type GrpcTransportOptions } from '../src/index.js';
 import { heartbeat, identity, Node, QUERY, until } from './support/node.js';
-import { GenericClient } from './support/stranger.js';
+import { GenericClient } from './support/generic-client.js';
 
 const KIB = 1024;
 

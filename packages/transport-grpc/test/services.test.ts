@@ -18,7 +18,7 @@ import { afterEach, describe, it } from 'mocha';
 import { ERROR_TRAILER, LEADER_ADDRESS_TRAILER, LEADER_ID_TRAILER, type GrpcTransportOptions } from '../src/index.js';
 import { METHODS } from '../src/methods.js';
 import { Node, until } from './support/node.js';
-import { described, GenericClient } from './support/stranger.js';
+import { described, GenericClient } from './support/generic-client.js';
 
 /** A program that uses only gRPC and the .proto files. */
 describe('a generic gRPC client', () => {

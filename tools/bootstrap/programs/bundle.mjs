@@ -70,7 +70,10 @@ const modulesPlugin = (app, folder) => ({
         (_, name) => {
           const target = path.resolve(path.dirname(file), name);
           const found = target.startsWith(app + path.sep) ? path.relative(folder, target) : copyAsset(target, folder);
-          return `new URL(${JSON.stringify(found.replaceAll(path.sep, '/') + (name.endsWith('/') ? '/' : ''))}, import.meta.url)`;
+          return (
+            `new URL(${JSON.stringify(found.replaceAll(path.sep, '/') + (name.endsWith('/') ? '/' : ''))}, ` +
+            'import.meta.url)'
+          );
         },
       );
       return { contents };
@@ -167,7 +170,7 @@ async function bundle(app, esbuild) {
     const inputs = {
       // The native code of ws helps only with heavy traffic, so it is not worth loading in the client.
       client: await make('client', { define: { ...COMMON.define, 'process.env.WS_NO_BUFFER_UTIL': '"yes"' } }),
-      whole: await make('whole'),
+      full: await make('full'),
     };
     // Only for the client: a server uses all of these modules, and often.
     loadOnDemand(path.join(folder, 'client.cjs'));
@@ -200,7 +203,7 @@ function refreshRecordedState(local, name) {
 
 function isFresh(app) {
   const local = path.join(app, 'dist/local');
-  const names = ['client', 'whole'];
+  const names = ['client', 'full'];
   if (!existsSync(path.join(app, 'dist/program')) || !names.every((name) => isCurrent(name, local))) return false;
   // A cache restore or a rebuild may have touched unchanged modules. Record their times, or each command would hash
   // them.

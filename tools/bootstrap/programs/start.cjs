@@ -1,6 +1,6 @@
 'use strict';
 // The launcher that the files in each app's bin folder load. It is copied next to the bundles, client.cjs and
-// whole.cjs, and runs the one that is needed. If the bundles are stale, it runs the compiled modules instead.
+// full.cjs, and runs the one that is needed. If the bundles are stale, it runs the compiled modules instead.
 const { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
 const nodeModule = require('node:module');
 const path = require('node:path');
@@ -162,7 +162,7 @@ async function start() {
   const isUsed = (bundle) => process.env.NODE_V8_COVERAGE === undefined && (!isLocal || isCurrent(bundle));
   // A server does not need the client bundle.
   if (!isServer && isUsed('client') && (await load('client.cjs').runClient())) return;
-  const runFull = () => (isUsed('whole') ? load('whole.cjs').runFull() : import('../src/main.js'));
+  const runFull = () => (isUsed('full') ? load('full.cjs').runFull() : import('../src/main.js'));
   await (isServer ? runServer(runFull) : runFull());
 }
 

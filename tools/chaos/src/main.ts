@@ -42,7 +42,8 @@ async function main(): Promise<number> {
     return 0;
   } catch (error) {
     process.stdout.write(
-      `seed ${String(options.seed)} FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
+      `seed ${String(options.seed)} FAILED: ` +
+        `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
     );
     if (error instanceof HistoryViolation) {
       const file = `chaos-${String(options.seed)}.jsonl`;

@@ -61,7 +61,8 @@ async function run(times: number): Promise<void> {
     durations.sort((a, b) => a - b);
     const median = durations[Math.floor(durations.length / 2)] ?? 0;
     console.log(
-      `median ${seconds(median)}, largest ${seconds(durations.at(-1) ?? 0)}, of ${times}; every acknowledged write is on every node`,
+      `median ${seconds(median)}, largest ${seconds(durations.at(-1) ?? 0)}, of ${times}; ` +
+        'every acknowledged write is on every node',
     );
   } finally {
     await client.close();

@@ -9,7 +9,7 @@ import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import ts from 'typescript';
 import { type Declared, declaredBy, faultOf } from './support/pages/declared.js';
-import { AMBIENT_DECLARATIONS } from './support/pages/given.js';
+import { AMBIENT_DECLARATIONS } from './support/pages/ambient-declarations.js';
 import { type Block, blocksOf, pages, read, spansOf } from './support/pages/pages.js';
 import { root } from './support/pages/root.js';
 import { commandsIn } from './support/pages/shell-commands.js';
@@ -165,7 +165,7 @@ describe('code in the docs', function () {
   it('compiles if it is TypeScript', () => {
     // One folder per page, so that its programs can import each other by the file names in their first lines.
     const home = path.join(root, 'tools/integration/pages');
-    const sources = new Map([[path.join(home, 'given.ts'), AMBIENT_DECLARATIONS]]);
+    const sources = new Map([[path.join(home, 'ambient-declarations.ts'), AMBIENT_DECLARATIONS]]);
     const blocks = new Map<string, Block>();
     for (const block of of('ts')) {
       const name = /^\/\/ (\S+\.m?ts)\n/.exec(block.text)?.[1] ?? `line-${block.line}.ts`;

@@ -52,7 +52,8 @@ const program = new Command('mutants')
   .option('--only <text>', 'only mutants whose name, file or rule contains this')
   .option(
     '--changed [commit]',
-    'only mutants affected by the changes since this commit, the most affected first (default: since the main branch, or its last commit)',
+    'only mutants affected by the changes since this commit, the most affected first (default: ' +
+      'since the main branch, or its last commit)',
   )
   .option(
     '--suites <names>',
@@ -70,7 +71,8 @@ const program = new Command('mutants')
   .option('--json', 'print what was found as JSON; progress goes to the standard error', false)
   .addHelpText(
     'after',
-    '\nExit code: 0 if every mutant that was run is killed, 1 if one survives, 2 if one does not match the code or a test fails without a mutant.',
+    '\nExit code: 0 if every mutant that was run is killed, 1 if one survives, ' +
+      '2 if one does not match the code or a test fails without a mutant.',
   );
 
 const logProgress = (line: string): void => {
@@ -169,7 +171,8 @@ async function main(options: Options): Promise<number> {
   const left = chosen.length - found.length;
   logProgress(
     `${String(found.length - survivors.length)} of ${String(found.length)} mutants killed in ` +
-      `${((performance.now() - startedAt) / 1000).toFixed(0)} s${left > 0 ? `; ${String(left)} more were not run` : ''}`,
+      `${((performance.now() - startedAt) / 1000).toFixed(0)} ` +
+      `s${left > 0 ? `; ${String(left)} more were not run` : ''}`,
   );
   for (const { name, breaks } of survivors) logProgress(`SURVIVED: ${name} (${breaks})`);
   return survivors.length === 0 ? 0 : SURVIVOR;

@@ -43,7 +43,7 @@ describe('the mutants that a change affects', () => {
   });
 
   it('are those without a known kill, if the list has changed', () => {
-    expect(names('tools/mutants/src/lists/core.ts')).to.deep.equal(['unknown']);
+    expect(names('tools/mutants/src/lists/consensus/core.ts')).to.deep.equal(['unknown']);
   });
 
   it('are none if only documentation has changed', () => {

@@ -58,7 +58,7 @@ describe('packed packages', () => {
     for (const item of packages.filter(({ folder }) => path.basename(path.dirname(folder)) === 'apps')) {
       const app = path.basename(item.folder);
       const contents = contentsOf(item);
-      const program = ['start.cjs', 'client.cjs', 'whole.cjs', 'LICENSES.txt'].map((name) => `dist/program/${name}`);
+      const program = ['start.cjs', 'client.cjs', 'full.cjs', 'LICENSES.txt'].map((name) => `dist/program/${name}`);
       expect(contents).to.include.members([`bin/${app}.cjs`, `bin/${app}.mjs`, ...program]);
       const licences = readFileSync(path.join(root, 'apps', app, 'dist/program/LICENSES.txt'), 'utf8');
       for (const name of ['commander', 'ws', 'protobufjs'])

@@ -25,6 +25,7 @@ export function diskWarning(parent: string | undefined): string | undefined {
   mkdirSync(base, { recursive: true });
   const { type } = statfsSync(base);
   return type === TMPFS || type === RAMFS
-    ? `${base} lies in memory: a sync costs nothing there, and nothing measured is durable. Name a folder on a disk with --data.`
+    ? `${base} lies in memory: a sync costs nothing there, and nothing measured is durable. ` +
+        'Name a folder on a disk with --data.'
     : undefined;
 }

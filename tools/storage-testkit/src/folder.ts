@@ -10,12 +10,12 @@ const ENOUGH = 1024 * 1024 * 1024;
  * hundreds of stores. Tests of syncing pass `onDisk`.
  */
 export async function temporaryFolder(where?: 'onDisk'): Promise<{ path: string; remove(): Promise<void> }> {
-  const parent = where !== 'onDisk' && (await hasRoomInMemory()) ? IN_MEMORY : tmpdir();
+  const parent = where !== 'onDisk' && (await hasSpaceInMemory()) ? IN_MEMORY : tmpdir();
   const folder = await mkdtemp(path.join(parent, 'lol-log-'));
   return { path: folder, remove: () => rm(folder, { recursive: true, force: true }) };
 }
 
-async function hasRoomInMemory(): Promise<boolean> {
+async function hasSpaceInMemory(): Promise<boolean> {
   try {
     const { bavail, bsize } = await statfs(IN_MEMORY);
     return bavail * bsize > ENOUGH;

@@ -8,7 +8,7 @@ import { readCommand } from '../machine/users/requests.js';
 import type { Call } from './call.js';
 import { ResponseBounds } from './response-bounds.js';
 import { isSmallPut } from './small-put.js';
-import { Turns } from './turns.js';
+import { Turns } from '../service/turns.js';
 
 /** What a response needs while it is sent in chunks. */
 export interface Reservation {

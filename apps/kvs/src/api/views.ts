@@ -2,7 +2,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Stepwise } from '@lolraft/app-kit';
 import { DeadlineExceededError, OverloadedError } from '@lolraft/raft-core';
 import type { Call } from './call.js';
-import { Turns } from './turns.js';
+import { Turns } from '../service/turns.js';
 import type { Store } from '../machine/state/store.js';
 
 /** Heap bytes for each key that a request holds: a `Version`, and its slots in two arrays. */

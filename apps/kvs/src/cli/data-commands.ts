@@ -150,7 +150,8 @@ function get(): Command {
     .addOption(
       new Option(
         '--raw',
-        'print the value unchanged, without a newline; values with a zero byte are always printed so; --hex and --base64 then only concern the key',
+        'print the value unchanged, without a newline; values with a zero byte are always printed so; ' +
+          '--hex and --base64 then only concern the key',
       ).conflicts('json'),
     )
     .action(async (key: string | undefined, options: GetFlags) => {

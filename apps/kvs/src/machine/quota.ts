@@ -69,7 +69,10 @@ export function heapQuotaBytes(): number {
 export function heapWarning(quotaBytes: number): string | undefined {
   if (quotaBytes <= heapQuotaBytes()) return undefined;
   const needed = Math.ceil((quotaBytes * HEAP_SHARE) / HEAP_PART / 2 ** 20);
-  return `a quota of ${mebibytes(quotaBytes)} MiB may need a larger heap than Node.js has: start it with NODE_OPTIONS=--max-old-space-size=${needed}`;
+  return (
+    `a quota of ${mebibytes(quotaBytes)} MiB may need a larger heap than Node.js has: ` +
+    `start it with NODE_OPTIONS=--max-old-space-size=${needed}`
+  );
 }
 
 /** The approximate bytes that a command may add to the state; 0 if it adds no key or lease. */
@@ -124,7 +127,8 @@ export class Quota {
     if ((leases + 1) * LEASE_BYTES <= limit) return;
     throw new AppError(
       QUOTA_EXCEEDED,
-      `${leases} leases fill their share of the heap of Node.js: revoke some, or start all nodes with a larger --max-old-space-size (NODE_OPTIONS)`,
+      `${leases} leases fill their share of the heap of Node.js: revoke some, ` +
+        'or start all nodes with a larger --max-old-space-size (NODE_OPTIONS)',
     );
   }
 
@@ -140,7 +144,8 @@ export class Quota {
     if (missing > 0 && !this.#freeSpace(missing)) {
       throw new AppError(
         QUOTA_EXCEEDED,
-        `the keys, their values and their history take ${mebibytes(used)} MiB of the leader's memory, and may take ${mebibytes(this.bytes)}: ` +
+        `the keys, their values and their history take ${mebibytes(used)} MiB of the leader's memory, ` +
+          `and may take ${mebibytes(this.bytes)}: ` +
           'delete keys and compact, or give all nodes more memory and a larger --quota-bytes',
       );
     }

@@ -27,7 +27,7 @@ import {
   type WriteOptions,
   type WriteResult,
 } from '@lolraft/raft-core';
-import { Turns } from '../api/turns.js';
+import { Turns } from './turns.js';
 
 /** The part of a group that the store uses. */
 export interface KvsGroup extends Pick<RaftGroup, 'read'> {

@@ -13,7 +13,7 @@ import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { fileURLToPath } from 'node:url';
 import type { proto } from '../../src/api/etcd/wire.js';
-import { type Served, serveKvs, skipWithout } from './support.js';
+import { type Served, serveKvs, skipWithout } from './support/servers.js';
 
 const PROTO = fileURLToPath(new URL('../../../proto/etcdserverpb/rpc.proto', import.meta.url));
 const SIZE = 1_000_000;

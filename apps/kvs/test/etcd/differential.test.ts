@@ -2,11 +2,11 @@ import { makeDataFolder, Random } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
-import { Comparison } from './comparison.js';
-import { buildEtcd } from './etcd-build.js';
-import { KNOWN } from './known-differences.js';
-import { MANY, type Message, RandomRequests, ROLES, USERS } from './random-requests.js';
-import { leaderOf, serveEtcd, serveKvs, skipWithout } from './support.js';
+import { Comparison } from './support/comparison.js';
+import { buildEtcd } from './support/etcd-build.js';
+import { KNOWN } from './support/known-differences.js';
+import { MANY, type Message, RandomRequests, ROLES, USERS } from './support/random-requests.js';
+import { leaderOf, serveEtcd, serveKvs, skipWithout } from './support/servers.js';
 
 const SEED = Number(process.env['LOL_DIFFERENTIAL_SEED'] ?? 1);
 const REQUESTS = Number(process.env['LOL_DIFFERENTIAL_REQUESTS'] ?? 900);
@@ -147,7 +147,7 @@ describe('random requests to etcd and to a follower of kvs', () => {
     using _ = { [Symbol.dispose]: () => folder.remove() };
     const program = IS_BUILT ? buildEtcd(ETCD, folder.path) : ETCD;
     await using etcd = await serveEtcd(['--bcrypt-cost', '4', '--unsafe-no-fsync'], { program });
-    await using kvs = await serveKvs(3, [], { preloads: [new URL('quick-passwords.js', import.meta.url)] });
+    await using kvs = await serveKvs(3, [], { preloads: [new URL('support/quick-passwords.js', import.meta.url)] });
     const [endpoint = ''] = etcd.endpoints;
     const { etcdserver } = (await (await fetch(`http://${endpoint}/version`)).json()) as Message;
     const isNewest = Number(etcdserver.split('.')[1]) >= 7;

@@ -3,7 +3,15 @@ import { after, before, describe, it } from 'mocha';
 import path from 'node:path';
 import { freePort, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { PROGRAM } from '../support/program.js';
-import { etcdctl, skipWithout, RunningCtl, type CtlResult, serveEtcd, serveKvs, type Served } from './support.js';
+import {
+  etcdctl,
+  skipWithout,
+  RunningCtl,
+  type CtlResult,
+  serveEtcd,
+  serveKvs,
+  type Served,
+} from './support/servers.js';
 
 interface Step {
   readonly args: readonly string[];

@@ -1,7 +1,7 @@
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { leaderOf, type Served, serveKvs, skipWithout } from './support.js';
+import { leaderOf, type Served, serveKvs, skipWithout } from './support/servers.js';
 
 describe("a follower that serves etcd's API", () => {
   let kvs: Served;

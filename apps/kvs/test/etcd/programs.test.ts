@@ -16,7 +16,7 @@ import {
   skipWithout,
   type ClientReport,
   WRITES,
-} from './support.js';
+} from './support/servers.js';
 
 const PROGRAMS = fileURLToPath(new URL('../../../test/etcd/programs', import.meta.url));
 

@@ -16,8 +16,8 @@ import { LEADER_WAIT_MS, Readiness } from '../../src/service/readiness.js';
 import { MAX_HELD_BYTES, WaitingStreams } from '../../src/api/etcd/waiting-streams.js';
 import { proto } from '../../src/api/etcd/wire.js';
 import { PROGRAM } from '../support/program.js';
-import { ApiClient } from './api-client.js';
-import { etcdctl, leaderOf, RunningCtl, type Served, serveKvs, skipWithout } from './support.js';
+import { ApiClient } from './support/api-client.js';
+import { etcdctl, leaderOf, RunningCtl, type Served, serveKvs, skipWithout } from './support/servers.js';
 
 /** Undefined if nothing listens there. */
 function statusOf(url: string): Promise<number | undefined> {

@@ -17,7 +17,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { type Served, serveKvs } from './support.js';
+import { type Served, serveKvs } from './support/servers.js';
 
 type AnyClient = Client & Record<string, (...args: any[]) => any>;
 

@@ -1,5 +1,5 @@
 import { callProgram } from '@lolraft/cli-kit';
-import { fullProgram } from '../../src/whole.js';
+import { fullProgram } from '../../src/full.js';
 
 /** The exit code and the output of a command. */
 export interface Ended {

@@ -5,7 +5,7 @@ import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { confirmed } from '../../src/cli/admin-commands.js';
-import { fullProgram } from '../../src/whole.js';
+import { fullProgram } from '../../src/full.js';
 import { LiveCluster, until } from './support/live-cluster.js';
 import { type Ended, isAlive, Program } from './support/programs.js';
 

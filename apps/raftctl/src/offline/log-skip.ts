@@ -27,7 +27,8 @@ export interface SkipFlags {
 
 const WARNING = [
   'A skipped command is lost, even if a client was told that it is committed.',
-  'Do the same, with the same index, on EVERY member before you start the first of them again. A member that applies the',
+  'Do the same, with the same index, on EVERY member before you start the first of them again. ' +
+    'A member that applies the',
   'command while another one skips it has another state from then on: see docs/comparison.md.',
 ];
 

@@ -22,7 +22,8 @@ export async function trust(call: Call<{ readonly yes?: true }>, directory: stri
   }
   call.show(
     () =>
-      `${directory} is trusted: start the node. Every other copy of it is refused from then on, and so is this one under an older release.`,
+      `${directory} is trusted: start the node. Every other copy of it is refused from then on, ` +
+      'and so is this one under an older release.',
     () => ({ directory, wasRefused }),
   );
   return EXIT.ok;

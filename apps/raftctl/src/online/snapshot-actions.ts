@@ -32,7 +32,8 @@ async function countUnsharded(state: AsyncIterable<Uint8Array>): Promise<{ reado
 
 function oneGroupOnly(): InvalidArgumentError {
   return new InvalidArgumentError(
-    'this cluster has shards, and one node saves one group: name that with --group, or save all shards through a host ' +
+    'this cluster has shards, and one node saves one group: name that with --group, ' +
+      'or save all shards through a host ' +
       'that has the map, without --node',
   );
 }

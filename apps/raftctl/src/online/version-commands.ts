@@ -79,7 +79,9 @@ interface RaiseFlags {
 }
 
 async function isConfirmed(call: OnlineCall<RaiseFlags>, from: number, to: number): Promise<boolean> {
-  const question = `raise the cluster from version ${from} to ${to}, after which older builds take no part in it any more? [y/N] `;
+  const question =
+    `raise the cluster from version ${from} to ${to}, ` +
+    'after which older builds take no part in it any more? [y/N] ';
   if (call.options.yes === true || (await call.confirm(question, '--yes'))) return true;
   call.terminal.note('raftctl: not raised');
   return false;

@@ -130,7 +130,8 @@ export class Requests {
     if (this.clusterName !== undefined && cluster !== this.clusterName)
       throw new AppError(
         'WRONG_CLUSTER',
-        `the client is for the cluster ${cluster.slice(0, 63)}, and this is the cluster ${this.clusterName}: check its addresses and its option cluster`,
+        `the client is for the cluster ${cluster.slice(0, 63)}, and this is the cluster ${this.clusterName}: ` +
+          'check its addresses and its option cluster',
       );
   }
 

@@ -159,8 +159,10 @@ export class Scheduler {
     if (!this.#warned.has(queue))
       this.#leader.log(
         kind === 'cron'
-          ? `the cron job ${name} is due, and this leader lacks it: call cron('${name}', ...) on every node, or dismiss('${id}') to delete it`
-          : `the effect ${name} is due, and this leader has no handler for it: call handle('${name}', ...) on every node`,
+          ? `the cron job ${name} is due, and this leader lacks it: call cron('${name}', ...) on every node, ` +
+              `or dismiss('${id}') to delete it`
+          : `the effect ${name} is due, and this leader has no handler for it: call handle('${name}', ` +
+              '...) on every node',
       );
     this.#warned.add(queue);
     return Infinity;

@@ -81,7 +81,8 @@ export class Upgrader {
     if (leader.machine.classApp !== undefined && !this.#hasClassPassed) {
       if (!leader.machine.hasClassData)
         leader.log(
-          'this cluster has no data of the class app, so it begins empty. If the class has data, stop the nodes, and start them with its cluster and folder',
+          'this cluster has no data of the class app, so it begins empty. If the class has data, ' +
+            'stop the nodes, and start them with its cluster and folder',
         );
       const error = findMigrationError(leader);
       this.#classFailure = error === undefined ? undefined : newFailure(leader, error, members, this.#classFailure);

@@ -199,7 +199,8 @@ export class Machine implements Contents {
     const manifest = this.meta.manifest as Manifest;
     if (!manifest.commands.includes(name))
       return versionPending(
-        `version ${manifest.version} of ${manifest.name} is in force, without the command ${name}: deploy code that has it to all members`,
+        `version ${manifest.version} of ${manifest.name} is in force, without the command ${name}: ` +
+          'deploy code that has it to all members',
       );
     if (manifest.version !== version) return versionPending('the version of the app has just changed');
     return undefined;

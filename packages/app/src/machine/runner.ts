@@ -106,7 +106,8 @@ export class Runner {
     if (fields.length <= this.#warnAboveLength) return;
     this.#warnAboveLength = 2 * fields.length;
     this.log(
-      `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. Each call copies all of that, and commands fail above 4 MiB: move large collections into a Table`,
+      `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. Each call copies all of that, ` +
+        'and commands fail above 4 MiB: move large collections into a Table',
     );
   }
 }

@@ -36,22 +36,26 @@ export function rulesFor(latest: Version, inForce: Manifest): Version {
     throw wrongCode(`the data belongs to the app ${name}, and this code is the app ${code.name}: use another folder`);
   if (version > code.version)
     throw wrongCode(
-      `the cluster runs version ${version} of ${name}, and this code is version ${code.version}: deploy version ${version} or newer`,
+      `the cluster runs version ${version} of ${name}, and this code is version ${code.version}: ` +
+        `deploy version ${version} or newer`,
     );
   const rules = historyOf(latest).find(({ manifest }) => manifest.version === version);
   if (rules === undefined)
     throw wrongCode(
-      `the data needs the rules of version ${version} of ${name}, and this code has only version ${code.version}: pass the declaration of version ${version} as previous`,
+      `the data needs the rules of version ${version} of ${name}, ` +
+        `and this code has only version ${code.version}: pass the declaration of version ${version} as previous`,
     );
   const lacking = missingFrom(rules.manifest.commands, inForce.commands);
   if (lacking.length > 0)
     throw wrongCode(
-      `version ${version} of ${name} has the commands ${lacking.join(', ')}, and this code lacks them: deploy code that has them. To remove a command, declare a new version. ${START_ANEW}`,
+      `version ${version} of ${name} has the commands ${lacking.join(', ')}, and this code lacks them: ` +
+        `deploy code that has them. To remove a command, declare a new version. ${START_ANEW}`,
     );
   const changed = changedFields(inForce, rules.manifest);
   if (changed.length > 0)
     throw wrongCode(
-      `the state of ${name} has changed without a new version, in ${changed.join(', ')}: restore version ${version}, and declare a new version with previous and migrate. ${START_ANEW}`,
+      `the state of ${name} has changed without a new version, in ${changed.join(', ')}: ` +
+        `restore version ${version}, and declare a new version with previous and migrate. ${START_ANEW}`,
     );
   return rules;
 }

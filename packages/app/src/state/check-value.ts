@@ -93,7 +93,8 @@ export class ValueCheck {
       this.#refuse('is an iterator, which cannot be stored: make an array of it, with [...iterator]');
     else
       this.#refuse(
-        `is an instance of ${kind ?? 'a class'}, which cannot be stored: use plain objects, arrays, Map, Set, Date or Uint8Array`,
+        `is an instance of ${kind ?? 'a class'}, which cannot be stored: use plain objects, arrays, Map, Set, ` +
+          'Date or Uint8Array',
       );
   }
 

@@ -8,6 +8,8 @@ import { MAX_TXN_OPERATIONS, MAX_TXN_TOTAL } from '../model/limits.js';
  */
 export const REQUEST_BOUNDS: WireReaderOptions = {
   maxFields: 16_384,
-  tooManyFields: `a transaction has at most ${MAX_TXN_OPERATIONS} comparisons, or operations of a branch, and ${MAX_TXN_TOTAL} with those within it`,
+  tooManyFields:
+    `a transaction has at most ${MAX_TXN_OPERATIONS} comparisons, or operations of a branch, ` +
+    `and ${MAX_TXN_TOTAL} with those within it`,
   strict: true,
 };

@@ -14,6 +14,7 @@ export class KeysMoved extends Error {
 
 export function noRevisions(): NotOnShardsError {
   return new NotOnShardsError(
-    'these keys are in several shards, each of which counts its own revisions: watch from now on, or use listAndWatch to read the keys and watch them from there',
+    'these keys are in several shards, each of which counts its own revisions: watch from now on, ' +
+      'or use listAndWatch to read the keys and watch them from there',
   );
 }

@@ -16,5 +16,8 @@ export const MAX_UINT32 = 0xffff_ffff;
 export const MAX_PARTIES = 65_536;
 
 export function requestTooLong(bytes: number): string {
-  return `a request of ${bytes} bytes is over the limit of ${MAX_REQUEST_BYTES}: a name has at most 4096 bytes, a value 32768, and one keep-alive names at most ${MAX_KEPT_SESSIONS} sessions`;
+  return (
+    `a request of ${bytes} bytes is over the limit of ${MAX_REQUEST_BYTES}: a name has at most 4096 bytes, ` +
+    `a value 32768, and one keep-alive names at most ${MAX_KEPT_SESSIONS} sessions`
+  );
 }

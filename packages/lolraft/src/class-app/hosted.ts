@@ -137,7 +137,8 @@ function checkingCodec(warn: Warn): AppCodec<unknown, unknown> {
         warn(
           method,
           () =>
-            `${method} has returned a value that JSON changes: ${pathText('response', change.path)} is ${change.kind}, ` +
+            `${method} has returned a value that JSON changes: ` +
+            `${pathText('response', change.path)} is ${change.kind}, ` +
             'and the caller gets something else. Return plain JSON',
         );
       return codec.encode(value);

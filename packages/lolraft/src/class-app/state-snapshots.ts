@@ -53,7 +53,8 @@ export class StateSnapshots {
       this.#warn(
         'missing',
         () =>
-          `the snapshot of index ${snapshot.index} lacks keys of the initial state: ${missing.slice(0, 10).join(', ')}. ` +
+          `the snapshot of index ${snapshot.index} lacks keys of the initial state: ` +
+          `${missing.slice(0, 10).join(', ')}. ` +
           'They are undefined on this node. Set them in apply before their first use, with ??=',
       );
     return decoded.state;

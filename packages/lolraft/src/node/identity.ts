@@ -202,8 +202,10 @@ export class ClusterIdentity {
     const first = this.#initialMembersOf(id) ?? [];
     const added = this.#network.members.filter((member) => !first.includes(member));
     logOf(this.#options)(
-      `this cluster began with ${first.map((member) => member.id).join(', ')}, and the option members adds no node to it. ` +
-        `If you have not done so, run: ${added.map((member) => `raftctl add ${member.id} ${member.address}`).join('; ')}`,
+      `this cluster began with ${first.map((member) => member.id).join(', ')}, ` +
+        'and the option members adds no node to it. ' +
+        'If you have not done so, run: ' +
+        `${added.map((member) => `raftctl add ${member.id} ${member.address}`).join('; ')}`,
     );
     return this.#existing(id);
   }

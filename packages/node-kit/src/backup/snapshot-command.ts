@@ -179,7 +179,8 @@ export function snapshotCommand(program: Program, backup: AppBackup): Command {
     .description('take, save and inspect snapshots')
     .addHelpText(
       'after',
-      `\nTo start a new cluster from a saved snapshot: ${program.name} serve --restore FILE, with the same file on each first member.\n`,
+      `\nTo start a new cluster from a saved snapshot: ${program.name} serve --restore FILE, ` +
+        'with the same file on each first member.\n',
     )
     .addCommand(now(program))
     .addCommand(save(program, backup))

@@ -50,7 +50,8 @@ export class FolderLock {
     const holder = holderOf(file);
     if (holder !== undefined && holder !== process.pid && isAlive(holder)) {
       throw new LocalFailure(
-        `the folder ${folder} is in use by another running cluster (process ${holder}): use that one, end it, or name another folder with --data. (If process ${holder} is something else, delete ${file}.)`,
+        `the folder ${folder} is in use by another running cluster (process ${holder}): use that one, end it, ` +
+          `or name another folder with --data. (If process ${holder} is something else, delete ${file}.)`,
       );
     }
     rmSync(file, { force: true });

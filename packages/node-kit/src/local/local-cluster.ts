@@ -132,7 +132,8 @@ export class LocalCluster {
     while (!(await isFree(port))) {
       if (performance.now() >= end) {
         throw new LocalFailure(
-          `port ${port} of node ${id} is taken by another program: end that one, or make another cluster with --data and --base-port`,
+          `port ${port} of node ${id} is taken by another program: end that one, ` +
+            'or make another cluster with --data and --base-port',
         );
       }
       await sleep(POLL_MS);

@@ -32,7 +32,8 @@ export function integerParser(name: string, min: number, max: number): (text: st
 export function localCommand({ what, folder }: Pick<LocalApp, 'what' | 'folder'>): Command {
   return new Command('npm start --')
     .description(
-      `Runs ${what} on this machine: one process for each node, on loopback. Ctrl-C ends them. The data stays for the next start.`,
+      `Runs ${what} on this machine: one process for each node, on loopback. Ctrl-C ends them. ` +
+        'The data stays for the next start.',
     )
     .option('--data <folder>', `data, logs and settings of the cluster (default: ${folder})`)
     .option('--nodes <count>', 'how many nodes (default: 3)', integerParser('the number of nodes', 1, 9))

@@ -57,7 +57,8 @@ function membersOf(raw: RawSettings): MemberOption[] {
   if (members === undefined && raw['clusterId'] !== undefined) return [];
   if (members === undefined)
     throw new InvalidArgumentError(
-      'members is missing: name the initial members, as in n1=ws://127.0.0.1:7001,n2=..., or join a running cluster with join',
+      'members is missing: name the initial members, as in n1=ws://127.0.0.1:7001,n2=..., ' +
+        'or join a running cluster with join',
     );
   const pairs =
     typeof members === 'string'

@@ -27,7 +27,8 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'bootstrap',
     flag: '--bootstrap <auto|manual>',
     description:
-      'how a new cluster begins: when its members have met, or only by "raftctl init", as production needs (default: auto)',
+      'how a new cluster begins: when its members have met, or only by "raftctl init", ' +
+      'as production needs (default: auto)',
   },
   {
     key: 'join',
@@ -60,7 +61,8 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'initial',
     flag: '--initial <new|existing>',
     description:
-      'with an empty data folder: start a new cluster, or join an existing one (default: new; existing with --cluster-id)',
+      'with an empty data folder: start a new cluster, or join an existing one (default: new; ' +
+      'existing with --cluster-id)',
   },
   {
     key: 'groups',
@@ -70,17 +72,23 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'storage',
     flag: '--storage <wal|rocksdb|memory>',
-    description: `storage of a new data directory; with memory, all data is lost when the process ends (default: ${DEFAULT_STORAGE}, or the storage of an existing directory)`,
+    description:
+      'storage of a new data directory; with memory, all data is lost when the process ends (default: ' +
+      `${DEFAULT_STORAGE}, or the storage of an existing directory)`,
   },
   {
     key: 'heartbeatInterval',
     flag: '--heartbeat-interval <ms>',
-    description: `time between heartbeats of the leader; same value on all nodes (default: ${DEFAULT_CONSENSUS_OPTIONS.heartbeatInterval})`,
+    description:
+      'time between heartbeats of the leader; same value on all nodes (default: ' +
+      `${DEFAULT_CONSENSUS_OPTIONS.heartbeatInterval})`,
   },
   {
     key: 'electionTimeoutMin',
     flag: '--election-timeout-min <ms>',
-    description: `shortest silence of the leader before an election; same value on all nodes (default: ${DEFAULT_CONSENSUS_OPTIONS.electionTimeoutMin})`,
+    description:
+      'shortest silence of the leader before an election; same value on all nodes (default: ' +
+      `${DEFAULT_CONSENSUS_OPTIONS.electionTimeoutMin})`,
   },
   {
     key: 'electionTimeoutMax',
@@ -108,13 +116,15 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'accessFile',
     flag: '--access-file <file>',
     description:
-      'file with the tokens and certificates that may call the node, and their roles (default: everyone may do everything)',
+      'file with the tokens and certificates that may call the node, and their roles (default: ' +
+      'everyone may do everything)',
   },
   {
     key: 'snapshots',
     flag: '--snapshots <place>',
     description:
-      'where to store snapshots: dir:PATH, s3://BUCKET/PREFIX (credentials as for every AWS tool), or none (default: dir:<data-dir>/snapshots)',
+      'where to store snapshots: dir:PATH, s3://BUCKET/PREFIX (credentials as for every AWS tool), ' +
+      'or none (default: dir:<data-dir>/snapshots)',
   },
   {
     key: 'snapshotEntries',
@@ -124,12 +134,16 @@ const COMMON: readonly Setting<keyof Settings>[] = [
   {
     key: 'snapshotBytes',
     flag: '--snapshot-bytes <bytes>',
-    description: `or after this many bytes, but not before the log has grown by ${DEFAULT_COMPACTION.growth} times the last snapshot (default: ${DEFAULT_COMPACTION.bytes})`,
+    description:
+      `or after this many bytes, but not before the log has grown by ${DEFAULT_COMPACTION.growth} times the last ` +
+      `snapshot (default: ${DEFAULT_COMPACTION.bytes})`,
   },
   {
     key: 'snapshotTrailing',
     flag: '--snapshot-trailing <n>',
-    description: `entries to keep after a snapshot, for nodes that are a little behind (default: ${DEFAULT_COMPACTION.trailingEntries})`,
+    description:
+      'entries to keep after a snapshot, for nodes that are a little behind (default: ' +
+      `${DEFAULT_COMPACTION.trailingEntries})`,
   },
   {
     key: 'snapshotKeep',
@@ -147,7 +161,8 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'leases',
     flag: '--leases <true|false>',
     description:
-      'a new cluster may answer reads from a lease, which relies on clocks; same value on each member, ignored later (default: false)',
+      'a new cluster may answer reads from a lease, which relies on clocks; same value on each member, ' +
+      'ignored later (default: false)',
   },
   {
     key: 'forward',
@@ -158,13 +173,15 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'restore',
     flag: '--restore <file>',
     description:
-      'start a new cluster from this saved snapshot; same file on each member unless bootstrap is manual; ignored later',
+      'start a new cluster from this saved snapshot; same file on each member unless bootstrap is manual; ' +
+      'ignored later',
   },
   {
     key: 'restoreIndex',
     flag: '--restore-index <index>',
     description:
-      'first index of its log, above every index of the old cluster; same value on each member (default: 2^40 above the snapshot)',
+      'first index of its log, above every index of the old cluster; same value on each member (default: ' +
+      '2^40 above the snapshot)',
   },
   {
     key: 'httpListen',

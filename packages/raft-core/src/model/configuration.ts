@@ -214,7 +214,8 @@ function checkReadable(value: unknown): void {
   const version = typeof value === 'object' && value !== null && 'clusterVersion' in value ? value.clusterVersion : 0;
   if (Number.isSafeInteger(version) && Number(version) > CLUSTER_VERSION_MAX)
     throw new UnknownEntryError(
-      `the cluster has version ${Number(version)}, and this build knows up to ${CLUSTER_VERSION_MAX}: run a newer build`,
+      `the cluster has version ${Number(version)}, and this build knows up to ${CLUSTER_VERSION_MAX}: ` +
+        'run a newer build',
     );
 }
 

@@ -223,7 +223,8 @@ export class GroupRemovedError extends RaftError {
   constructor(group: string) {
     super(
       'GROUP_REMOVED',
-      `group ${group} was removed from this host, and ids of groups are never used again: give the new one another id, such as ${group}-2`,
+      `group ${group} was removed from this host, and ids of groups are never used again: ` +
+        `give the new one another id, such as ${group}-2`,
     );
   }
 }
@@ -305,8 +306,10 @@ export class DataLossError extends RaftError {
   constructor(holder: string, index: number) {
     super(
       'DATA_LOSS',
-      `${holder} has committed entries up to ${index} that this node, which was elected, has not got: data directories were lost or are old copies. Remove no directory. ` +
-        `Stop all nodes, keep a copy of the directory of ${holder}, and make a cluster of it with "raftctl recover" (docs/runbooks/damaged-directory.md). ` +
+      `${holder} has committed entries up to ${index} that this node, which was elected, has not got: ` +
+        'data directories were lost or are old copies. Remove no directory. ' +
+        `Stop all nodes, keep a copy of the directory of ${holder}, ` +
+        'and make a cluster of it with "raftctl recover" (docs/runbooks/damaged-directory.md). ' +
         `Only if the data of ${holder} is a leftover that nobody needs, such as an earlier attempt to restore: ` +
         `stop ${holder} and remove its directory. Then start the stopped nodes again`,
     );
@@ -358,7 +361,8 @@ export class QuorumAtRiskError extends RaftError {
   constructor(reachable: number, voters: number, outcome: Outcome) {
     super(
       'QUORUM_AT_RISK',
-      `of the ${voters} voters that there would be, the leader reaches only ${reachable}: start or remove the others first, or force the change`,
+      `of the ${voters} voters that there would be, the leader reaches only ${reachable}: ` +
+        'start or remove the others first, or force the change',
       { outcome },
     );
   }

@@ -266,7 +266,8 @@ function applyAgreementChange(configuration: Configuration, change: AgreementCha
   for (const name of Object.keys(wanted) as (keyof GroupSettings)[])
     if (SINCE.groupSettings[name] > clusterVersion)
       throw new InvalidArgumentError(
-        `${name} is a setting since cluster version ${SINCE.groupSettings[name]}, and the cluster has ${clusterVersion}: raise it first`,
+        `${name} is a setting since cluster version ${SINCE.groupSettings[name]}, ` +
+          `and the cluster has ${clusterVersion}: raise it first`,
       );
   return withSettings(configuration, changedSettings(configuration.settings, wanted));
 }

@@ -39,7 +39,8 @@ export function rangeText({ min, max }: VersionRange): string {
 export function checkVersion(clusterVersion: number, build: VersionRange): void {
   if (supports(build, clusterVersion)) return;
   throw new UnknownEntryError(
-    `the cluster has version ${clusterVersion}, and this build knows ${rangeText(build)}: run ${clusterVersion > build.max ? 'a newer' : 'an older'} build`,
+    `the cluster has version ${clusterVersion}, and this build knows ${rangeText(build)}: ` +
+      `run ${clusterVersion > build.max ? 'a newer' : 'an older'} build`,
   );
 }
 
@@ -53,6 +54,7 @@ export function checkVersion(clusterVersion: number, build: VersionRange): void 
 export function requireClusterVersion(since: number, clusterVersion: number, what: string): void {
   if (since <= clusterVersion) return;
   throw new ClusterVersionError(
-    `${what} needs cluster version ${since}, and the cluster has ${clusterVersion}: raise it once every member supports it`,
+    `${what} needs cluster version ${since}, and the cluster has ${clusterVersion}: ` +
+      'raise it once every member supports it',
   );
 }

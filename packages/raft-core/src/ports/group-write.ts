@@ -111,7 +111,8 @@ function checkSnapshot(write: GroupWrite, before: StoredGroup, hardState: HardSt
   if (next.index < before.snapshot.index || next.term < before.snapshot.term) {
     refuse(
       write,
-      `snapshot ${next.index} of term ${next.term} is older than ${before.snapshot.index} of term ${before.snapshot.term}`,
+      `snapshot ${next.index} of term ${next.term} is older than ${before.snapshot.index} of term ` +
+        `${before.snapshot.term}`,
     );
   }
   if (next.term > hardState.term)

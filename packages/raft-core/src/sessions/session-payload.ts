@@ -17,7 +17,8 @@ export function readSessionPayload(payload: Uint8Array): SessionOperation {
   const operation = OPERATIONS[(payload[1] ?? 0) - 1];
   if (payload.length !== 2 || payload[0] !== VERSION || operation === undefined)
     throw new UnknownEntryError(
-      `a session entry has version ${String(payload[0])}, operation ${String(payload[1])}, which this build does not know: run a newer build`,
+      `a session entry has version ${String(payload[0])}, operation ${String(payload[1])}, ` +
+        'which this build does not know: run a newer build',
     );
   return operation;
 }

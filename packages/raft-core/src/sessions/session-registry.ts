@@ -183,7 +183,8 @@ export class SessionRegistry {
       return {
         type: 'refused',
         error: new InvalidArgumentError(
-          `command ${sequence} of session ${id} is ${sequence - state.floor} ahead of what is acknowledged, and at most ${sessionWindow} are allowed`,
+          `command ${sequence} of session ${id} is ${sequence - state.floor} ahead of what is acknowledged, ` +
+            `and at most ${sessionWindow} are allowed`,
           sessionWindow,
         ),
       };

@@ -104,7 +104,8 @@ export function* decodeSessions(pieces: readonly Uint8Array[]): Generator<Stored
   const [version] = reader.take(1);
   if (version !== VERSION)
     throw new UnknownEntryError(
-      `the session table of a snapshot has version ${String(version)}, which this build does not know: run a newer build`,
+      `the session table of a snapshot has version ${String(version)}, which this build does not know: ` +
+        'run a newer build',
     );
   const count = new DataView(reader.take(4).buffer).getUint32(0, true);
   let active = 0;

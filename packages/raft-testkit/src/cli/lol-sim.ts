@@ -92,7 +92,8 @@ async function runShrink(options: SimOptions, run: RunOptions): Promise<number> 
     const { nodes, groups, clients, duration } = shrunk.scenario;
     print(describeFailure(shrunk.result));
     print(
-      `  ${nodes} nodes, ${groups} groups, ${clients} clients, ${Math.round(duration)} ms; ${first.inputs} inputs became ${shrunk.result.inputs} in ${shrunk.runs} runs`,
+      `  ${nodes} nodes, ${groups} groups, ${clients} clients, ${Math.round(duration)} ms; ` +
+        `${first.inputs} inputs became ${shrunk.result.inputs} in ${shrunk.runs} runs`,
     );
     print(`  to see all its events: lol-sim --scenario ${out} --trace`);
   }

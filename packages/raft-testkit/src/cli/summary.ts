@@ -40,7 +40,10 @@ export class Summary {
     const rate = (seconds: number): number => Math.round(this.inputs / Math.max(seconds, 0.001));
     const failed = this.failed.length === 0 ? '' : ` (seeds ${this.failed.join(', ')})`;
     const speed = `${rate(this.seconds)}/s, ${rate(this.cpuSeconds)} per CPU second`;
-    return `${this.passed} passed, ${this.failed.length} failed${failed}; ${this.committed} entries, ${this.calls} calls, ${this.inputs} inputs, ${speed}, ${this.seconds.toFixed(1)} s`;
+    return (
+      `${this.passed} passed, ${this.failed.length} failed${failed}; ${this.committed} entries, ` +
+      `${this.calls} calls, ${this.inputs} inputs, ${speed}, ${this.seconds.toFixed(1)} s`
+    );
   }
 
   toJSON(): object {

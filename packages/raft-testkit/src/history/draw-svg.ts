@@ -78,7 +78,8 @@ export function drawSvg(window: ViolationWindow): string {
     return [line, `<text class="time" x="${px(x)}" y="${px(bottom + LINE)}" text-anchor="middle">${text}</text>`];
   });
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${px(width)} ${px(height)}" width="${px(width)}" height="${px(height)}" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${px(width)} ${px(height)}" width="${px(width)}" ` +
+      `height="${px(height)}" role="img">`,
     `  <title>${escaped(sentence)}</title>`,
     `  <style>${STYLE}\n  </style>`,
     ...times,

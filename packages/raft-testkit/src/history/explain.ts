@@ -54,7 +54,8 @@ export function explainWindow(window: ViolationWindow): string {
   const what =
     needed.length === 1
       ? `${only ?? ''} cannot be true: ${begin}, no order explains it`
-      : `${listed(needed, 'and')} contradict each other: ${begin}, no order explains ${needed.length === 2 ? 'both' : 'all of them'}`;
+      : `${listed(needed, 'and')} contradict each other: ${begin}, ` +
+        `no order explains ${needed.length === 2 ? 'both' : 'all of them'}`;
   const { others } = window;
   const rest = others === 1 ? 'one more operation that' : `${others} more operations that`;
   return `${where}${what}${others === 0 ? '' : `, and ${rest} ran meanwhile cannot help`}.`;

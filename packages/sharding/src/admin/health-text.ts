@@ -111,7 +111,8 @@ export function problemsOf(health: ServiceHealth): string[] {
     ...down.map(({ id, problem = '', isExcluded }) =>
       isExcluded
         ? problem
-        : `${id} is down (${problem}): start it${map.hosts[id]?.isLost === true ? ' with an empty directory' : ''}${isDirectoryDown ? '' : `, or "raftctl remove ${id}"`}`,
+        : `${id} is down (${problem}): start ` +
+          `it${map.hosts[id]?.isLost === true ? ' with an empty directory' : ''}${isDirectoryDown ? '' : `, or "raftctl remove ${id}"`}`,
     ),
     ...[...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`),
     ...shortageLines(health),

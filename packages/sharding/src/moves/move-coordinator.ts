@@ -7,7 +7,7 @@ import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import type { KeyRange } from '../keys/key-range.js';
 import { type Conditions, NOTHING_KNOWN } from '../planner/conditions.js';
 import { placeNewWith } from '../planner/plan.js';
-import { beginSplit, makeChanges } from '../reconcile/carry-out.js';
+import { beginSplit, makeChanges } from '../reconcile/apply-changes.js';
 import { GroupReconciler } from '../reconcile/group-reconciler.js';
 import { Scheduler } from '../reconcile/scheduler.js';
 import { spreadLeaders } from '../reconcile/spread-leaders.js';

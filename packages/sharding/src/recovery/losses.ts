@@ -135,7 +135,8 @@ function assessGroup(id: string, hosts: readonly HostState[], lost: readonly str
     const declared = all.find(({ host }) => lost.includes(host.id));
     if (declared !== undefined)
       refuse(
-        `${declared.host.id} is not lost: it responds, and has data of group ${id}. Repeat the recovery without declaring it`,
+        `${declared.host.id} is not lost: it responds, and has data of group ${id}. ` +
+          'Repeat the recovery without declaring it',
       );
     const stopped = all.find(({ failure }) => failure !== undefined);
     if (stopped !== undefined && (newest === undefined || isNewer(stopped, newest)))

@@ -2,7 +2,7 @@ import type { S3Client } from '@aws-sdk/client-s3';
 import { after, afterEach, before, beforeEach } from 'mocha';
 import { S3Snapshots, type S3SnapshotsOptions } from '../../src/index.js';
 import { FaultProxy } from './fault-proxy.js';
-import { PART_BYTES, removeBucket } from './place.js';
+import { PART_BYTES, removeBucket } from './fixture.js';
 import { clientConfig, newBucket, type TestServer } from './servers.js';
 
 /** A bucket, a proxy in front of it, and stores that use the proxy. */

@@ -151,7 +151,8 @@ export function explain(where: string, error: unknown): unknown {
     case 'EPERM':
     case 'EROFS':
       return new StorageFailedError(
-        `${where} cannot be read and written by this process. Give the user that runs it read and write permission on the directory and everything in it, or run it as its owner.`,
+        `${where} cannot be read and written by this process. Give the user that runs it read and write ` +
+          'permission on the directory and everything in it, or run it as its owner.',
         error,
       );
     default:

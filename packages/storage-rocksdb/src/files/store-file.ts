@@ -39,7 +39,8 @@ export async function readStoreFile(file: string): Promise<StoreFile> {
   const fields = JSON.parse(line) as Record<string, unknown>;
   if (fields['format'] !== STORE_FORMAT) {
     throw new StorageFormatError(
-      `${file} says format ${String(fields['format'])}; this build knows format ${STORE_FORMAT}. Run the build that wrote it, or a newer one.`,
+      `${file} says format ${String(fields['format'])}; this build knows format ${STORE_FORMAT}. ` +
+        'Run the build that wrote it, or a newer one.',
     );
   }
   const { store, cluster, node } = fields;

@@ -177,7 +177,8 @@ export class DirectoryLock {
     }).catch((error: unknown) => {
       if (!NO_SOCKETS.has(errorCode(error) ?? '')) throw error;
       throw new NoSocketsError(
-        `${this.#folder} cannot be locked, since its file system does not support sockets: use a directory on a local disk, or storage rocksdb`,
+        `${this.#folder} cannot be locked, since its file system does not support sockets: ` +
+          'use a directory on a local disk, or storage rocksdb',
         error,
       );
     });

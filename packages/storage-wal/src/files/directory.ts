@@ -83,7 +83,8 @@ export class DataDirectory {
     const foreign = [...names].filter((name) => !ALLOWED_IN_EMPTY.has(name));
     if (foreign.length > 0) {
       throw new StorageFormatError(
-        `${this.root} is not empty and holds no store of @lolraft/storage-wal (found ${foreign.slice(0, 3).join(', ')}). ` +
+        `${this.root} is not empty and holds no store of @lolraft/storage-wal (found ` +
+          `${foreign.slice(0, 3).join(', ')}). ` +
           'Name an empty or new directory, or the one that this node used before.',
       );
     }
@@ -116,7 +117,8 @@ export function explain(where: string, error: unknown): unknown {
     case 'EPERM':
     case 'EROFS':
       return new StorageFailedError(
-        `${where} cannot be read and written by this process. Give the user that runs it read and write permission on the directory and everything in it, or run it as its owner.`,
+        `${where} cannot be read and written by this process. Give the user that runs it read and write ` +
+          'permission on the directory and everything in it, or run it as its owner.',
         error,
       );
     default:

@@ -72,7 +72,8 @@ export function readHeader(bytes: Buffer, at: number, seed: number, offset = at)
   const version = bytes[at + 31];
   if (version !== VERSION)
     throw new StorageFormatError(
-      `the log has records of format ${String(version)}; this build knows format ${VERSION}. Run the build that wrote them, or a newer one.`,
+      `the log has records of format ${String(version)}; this build knows format ${VERSION}. ` +
+        'Run the build that wrote them, or a newer one.',
     );
   return {
     checksum,

@@ -30,7 +30,8 @@ export async function handover(options: BenchOptions, times: number): Promise<vo
         results.push(result);
         const { served, pause } = result;
         logProgress(
-          `${n} ${way}: another node has taken a write after ${significant(served)} ms, the client waited ${significant(pause)} ms`,
+          `${n} ${way}: another node has taken a write after ${significant(served)} ms, ` +
+            `the client waited ${significant(pause)} ms`,
         );
       }
     }

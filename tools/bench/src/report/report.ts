@@ -45,7 +45,8 @@ export function asJson(options: BenchOptions, on: Machine, measurements: readonl
 export function windowLine(m: Measurement): string {
   const failed = Object.values(m.errors).reduce((a, b) => a + b, 0);
   return (
-    `${m.target} with ${m.concurrency} outstanding: ${significant(m.throughput)}/s, p50 ${significant(m.latency.p50)} ms` +
+    `${m.target} with ${m.concurrency} outstanding: ${significant(m.throughput)}/s, ` +
+    `p50 ${significant(m.latency.p50)} ms` +
     (failed === 0 ? '' : `, ${failed} failed`)
   );
 }

@@ -17,6 +17,7 @@ export function checkLocalRead(name: string, own: OwnWrites, index: number, foun
   const changes = found?.version ?? 0;
   if (index < own.index || changes < own.count)
     throw new Error(
-      `a local read of ${name} saw ${String(changes)} of its ${String(own.count)} writes, at index ${String(index)}, though it had asked for ${String(own.index)} at least`,
+      `a local read of ${name} saw ${String(changes)} of its ${String(own.count)} writes, ` +
+        `at index ${String(index)}, though it had asked for ${String(own.index)} at least`,
     );
 }

@@ -14,6 +14,7 @@ export interface WriteCount {
 export function checkWriteCount({ key, acknowledged, unknown }: WriteCount, changes: number): void {
   if (changes < acknowledged || changes > acknowledged + unknown)
     throw new Error(
-      `${key} had ${String(acknowledged)} writes acknowledged, and ${String(unknown)} with an unknown outcome; the store counts ${String(changes)} changes`,
+      `${key} had ${String(acknowledged)} writes acknowledged, and ${String(unknown)} with an unknown outcome; ` +
+        `the store counts ${String(changes)} changes`,
     );
 }

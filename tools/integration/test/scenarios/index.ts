@@ -4,7 +4,7 @@ import { clients } from './clients.js';
 import { diskFaults } from './disk-faults.js';
 import { failover } from './failover.js';
 import { forwarding } from './forwarding.js';
-import { groupLifecycle } from './group-lives.js';
+import { groupLifecycle } from './group-lifecycle.js';
 import { groups } from './groups.js';
 import { identity } from './identity.js';
 import { lifecycle } from './lifecycle.js';

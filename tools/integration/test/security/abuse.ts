@@ -9,8 +9,8 @@ import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { fileURLToPath } from 'node:url';
-import type { TransportUnderTest } from './site.js';
-import { codeOf, LegitimateTraffic, QUERY, until, RecordingNode } from './witness.js';
+import type { TransportUnderTest } from './transports.js';
+import { codeOf, LegitimateTraffic, QUERY, until, RecordingNode } from './recording-node.js';
 
 const IDLE = 2_000;
 const IDLERS = fileURLToPath(new URL('./idlers-main.js', import.meta.url));

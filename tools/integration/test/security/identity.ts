@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { afterEach, before, describe, it } from 'mocha';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { ClientTlsOptions, TlsOptions } from '@lolraft/transport-ws';
-import type { TransportUnderTest } from './site.js';
-import { codeOf, QUERY, until, RecordingNode, type RecordingNodeOptions } from './witness.js';
+import type { TransportUnderTest } from './transports.js';
+import { codeOf, QUERY, until, RecordingNode, type RecordingNodeOptions } from './recording-node.js';
 
 /** How nodes authenticate each other, and clients authenticate nodes. */
 export function identityScenarios(adapter: TransportUnderTest): void {

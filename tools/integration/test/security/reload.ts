@@ -3,8 +3,8 @@ import { Authority } from '@lolraft/raft-testkit/certificates';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import type { TransportUnderTest } from './site.js';
-import { codeOf, QUERY, until, RecordingNode } from './witness.js';
+import type { TransportUnderTest } from './transports.js';
+import { codeOf, QUERY, until, RecordingNode } from './recording-node.js';
 
 /** Replacing certificates without a restart. */
 export function reloadScenarios(adapter: TransportUnderTest): void {

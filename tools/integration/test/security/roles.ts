@@ -3,8 +3,8 @@ import { Authority } from '@lolraft/raft-testkit/certificates';
 import { createToken, type AccessPolicy, type ClientTlsOptions, type TokenRecord } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, before, beforeEach, describe, it } from 'mocha';
-import type { TransportUnderTest } from './site.js';
-import { codeOf, QUERY, TRANSFER, until, RecordingNode, WRITE } from './witness.js';
+import type { TransportUnderTest } from './transports.js';
+import { codeOf, QUERY, TRANSFER, until, RecordingNode, WRITE } from './recording-node.js';
 
 const DAY = 86_400_000;
 

@@ -29,7 +29,7 @@ describe('the deployment bundle', function () {
 
   it('has ASCII-only programs, which Node loads faster', () => {
     for (const { name } of APPS)
-      for (const file of ['client', 'whole']) {
+      for (const file of ['client', 'full']) {
         const bytes = readFileSync(path.join(root, 'apps', name, 'dist/program', `${file}.cjs`));
         expect(bytes.every((byte) => byte < 128)).to.equal(true);
       }

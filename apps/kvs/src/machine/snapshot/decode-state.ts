@@ -59,10 +59,12 @@ const SHARD_MARKER = 0xff;
 function checkVersion(version: number): void {
   if (version === SHARD_MARKER)
     throw new UnknownEntryError(
-      'this is a snapshot of one shard, and not of the whole store: kvs snapshot save, without --node and --group, saves all shards',
+      'this is a snapshot of one shard, and not of the whole store: kvs snapshot save, ' +
+        'without --node and --group, saves all shards',
     );
   if (version >= STATE_VERSION && version <= SECTIONS_STATE_VERSION) return;
   throw new UnknownEntryError(
-    `the state in a snapshot has version ${String(version)}, and this build knows versions ${String(STATE_VERSION)} to ${String(SECTIONS_STATE_VERSION)}: run another build`,
+    `the state in a snapshot has version ${String(version)}, and this build knows versions ` +
+      `${String(STATE_VERSION)} to ${String(SECTIONS_STATE_VERSION)}: run another build`,
   );
 }

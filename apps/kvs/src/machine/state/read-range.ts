@@ -50,7 +50,8 @@ function checkRevision(store: Store, revision: number): void {
   if (revision !== 0 && revision < store.moveRevision) {
     throw new Refusal(
       'MOVED',
-      `revision ${revision} is from before keys of this shard have moved: the oldest one that can be read is ${store.oldestRevision}`,
+      `revision ${revision} is from before keys of this shard have moved: ` +
+        `the oldest one that can be read is ${store.oldestRevision}`,
     );
   }
   if (revision !== 0 && revision < store.compactRevision) {

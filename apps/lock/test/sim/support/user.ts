@@ -4,7 +4,7 @@ import { SimClient, type SimRandom } from '@lolraft/raft-testkit';
 import type { SessionId } from '../../../src/index.js';
 import { tapped } from './promise-tap.js';
 import { drawClock } from './scenario.js';
-import type { SimContext } from './site.js';
+import type { SimContext } from './context.js';
 
 interface Section {
   readonly lock: Lock;

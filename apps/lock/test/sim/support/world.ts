@@ -23,8 +23,8 @@ import {
 } from '../../../src/index.js';
 import { CHECKPOINTS_SINCE } from '../../../src/machine/model/commands-since.js';
 import { FencedRegister } from './fenced-register.js';
-import { KeepAliveInjector } from './ghost.js';
-import { FaultInjector, type FaultTarget } from './harm.js';
+import { KeepAliveInjector } from './keep-alive-injector.js';
+import { FaultInjector, type FaultTarget } from './fault-injector.js';
 import { LockHistory } from './lock-history.js';
 import { LockLog } from './lock-log.js';
 import { drawClock, drawScenario, type LockScenario } from './scenario.js';

@@ -25,7 +25,8 @@ const warning = (directory: string): string[] => [
   `!! Remove no data directory, neither ${directory}, which is only read, nor that of any other member, damaged or`,
   '!! not, until the new cluster runs and has what you need: each may hold writes that no other has.',
   '!! UNSAFE: this is for a cluster that has lost the majority of its voters for ever, and for nothing else.',
-  '!! What the lost members had acknowledged and this one has not got is LOST. What this one has in its log and was never',
+  '!! What the lost members had acknowledged and this one has not got is LOST. ' +
+    'What this one has in its log and was never',
   '!! acknowledged BECOMES committed. If other members survive, take the one with the newest log: the highest last',
   '!! term, then the highest last index, of `raftctl log verify`.',
   '!! Never start a surviving member of the old cluster again: it might still find a majority, and then',
@@ -92,7 +93,8 @@ function linesOf({ cluster, formerCluster, node, groups, missing, problems }: Re
     ]),
     ...problems.map((problem) => `damaged: ${problem}`),
     ...missing.map(({ group, from, to, why }) => `MISSING: entries ${from} to ${to} of group ${group} (${why})`),
-    `Start it on that directory with the cluster id above, and its new members likewise: --cluster-id for kvs and lock,`,
+    'Start it on that directory with the cluster id above, and its new members likewise: ' +
+      '--cluster-id for kvs and lock,',
     `the option clusterId for start(), or cluster: { id } with initial 'existing' for a RaftNode.`,
     'With the manual bootstrap, the nodes need no cluster id.',
   ];

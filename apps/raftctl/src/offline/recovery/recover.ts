@@ -235,7 +235,8 @@ async function copySnapshot(
   const copied = await importSnapshot(to, systemClock(), owner, configuration, () => from.open(snapshot.tag));
   if (copied.index === record.index && copied.term === record.term) return copied;
   throw new CorruptionError(
-    `the snapshot of group ${owner.group} is that at ${copied.index} of term ${copied.term}, and not that at ${record.index} of term ${record.term}`,
+    `the snapshot of group ${owner.group} is that at ${copied.index} of term ${copied.term}, ` +
+      `and not that at ${record.index} of term ${record.term}`,
   );
 }
 

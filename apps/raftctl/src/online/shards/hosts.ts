@@ -119,7 +119,8 @@ async function remove(admin: ShardAdmin, call: HostCall, id: string, { map, host
   for (const line of warnings) call.terminal.note(`raftctl: ${line}`);
   call.show(
     () =>
-      `done: ${id} has no replicas, and is forgotten. Stop it, and ${warnings.length > 0 ? 'keep' : 'delete'} its data directory`,
+      `done: ${id} has no replicas, and is forgotten. Stop it, ` +
+      `and ${warnings.length > 0 ? 'keep' : 'delete'} its data directory`,
     () => ({ host: id, changed: true }),
   );
   return EXIT.ok;

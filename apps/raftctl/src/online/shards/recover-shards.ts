@@ -13,7 +13,8 @@ interface RecoverShardsFlags extends Partial<Record<(typeof OFFLINE_FLAGS)[numbe
 }
 
 const warning = (hosts: readonly string[]): string[] => [
-  `!! UNSAFE: this is only for data directories that are lost for good${hosts.length > 0 ? `: those of ${hosts.join(', ')}` : ''}.`,
+  '!! UNSAFE: this is only for data directories that are lost for ' +
+    `good${hosts.length > 0 ? `: those of ${hosts.join(', ')}` : ''}.`,
   '!! Each group that has lost its majority goes on from its newest surviving replica. Acknowledged writes that this',
   '!! replica lacks are LOST. Writes in its log that were never acknowledged BECOME committed.',
   '!! Never start the lost directories again: apart from the other hosts, they would serve old data and take writes.',

@@ -102,7 +102,8 @@ export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
   const isLeftOut = voter !== undefined && voter.store === undefined && !isJoint(s.configuration);
   if (!hasRecord(s) || !isLeftOut || s.identity.initialMembers?.includes(peer) !== true) return;
   const error = new IdentityMismatchError(
-    `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. If the members ` +
+    `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. ` +
+      'If the members ' +
       `were edited, ${peer} has the older data and this is a second cluster: remove no directory, and read ` +
       `docs/runbooks/damaged-directory.md. If ${peer} was started wrongly: stop it, and start this node again`,
   );

@@ -98,7 +98,9 @@ export function onStoreRefused(
     return;
   }
   const { node, store: own } = s.identity;
-  const why = `the cluster knows another data directory under the id ${node} (this one is ${own}): a lost or wiped directory comes back only by a membership change that replaces it`;
+  const why =
+    `the cluster knows another data directory under the id ${node} (this one is ${own}): ` +
+    'a lost or wiped directory comes back only by a membership change that replaces it';
   // An empty node first persists that it must not bootstrap.
   if (hasRecord(s)) s.stop(storeRefusedError(s, why), s.appliedIndex);
   else s.stopWhenDurable(storeRefusedError(s, why));
@@ -121,12 +123,15 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
     return new StoreRefusedError(
       `${node} has bootstrapped a second cluster, or its data directory was replaced while it was down: an older ` +
         'cluster knows another directory under this id. The older one lacks the writes of a second cluster. ' +
-        `Remove no directory, and read docs/runbooks/damaged-directory.md. Only to keep a second cluster: stop the older one, ${trust}`,
+        'Remove no directory, and read docs/runbooks/damaged-directory.md. Only to keep a second cluster: ' +
+        `stop the older one, ${trust}`,
     );
   if (s.refusal === 'copy')
     return new StoreRefusedError(
-      `this data directory (${store}) is a copy: another process of ${node} was running with the original. To try out ` +
-        `a copy, make a cluster of its own with "raftctl recover". Only if the original has not run since this copy was made: ${trust}`,
+      `this data directory (${store}) is a copy: ` +
+        `another process of ${node} was running with the original. To try out ` +
+        'a copy, make a cluster of its own with "raftctl recover". ' +
+        `Only if the original has not run since this copy was made: ${trust}`,
       true,
     );
   return storeRefusedError(
@@ -139,8 +144,10 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
 
 function storeRefusedError({ identity: { node } }: ConsensusState, why: string, isOldCopy = false): StoreRefusedError {
   return new StoreRefusedError(
-    `${why}. If other nodes have lost their directories too, remove nothing, and read docs/runbooks/damaged-directory.md. ` +
-      `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, start ${node} with an empty directory ` +
+    `${why}. If other nodes have lost their directories too, remove nothing, ` +
+      'and read docs/runbooks/damaged-directory.md. ' +
+      `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, ` +
+      `start ${node} with an empty directory ` +
       `and --join in place of --members (in an app, join: true; with the manual bootstrap, its usual command). If ` +
       `the command has ended before, start ${node} and run it again (for a voter, with --voter). With shards, one ` +
       'command repairs all groups of the node. With --groups, each group needs its own, with --group',

@@ -47,7 +47,8 @@ export function isOutdated(s: ConsensusState, id: NodeId): boolean {
 /** The error for a node whose build prevents it from becoming a voter. */
 export function outdatedBuildError(s: ConsensusState, id: NodeId, outcome: Outcome): ClusterVersionError {
   return new ClusterVersionError(
-    `the cluster has version ${s.configuration.clusterVersion}, and ${describeBuild(id, s)}: run another build there, then retry`,
+    `the cluster has version ${s.configuration.clusterVersion}, and ${describeBuild(id, s)}: ` +
+      'run another build there, then retry',
     outcome,
   );
 }

@@ -58,11 +58,13 @@ export function catchUpFailure(
       return new LearnerBehindError(
         c === undefined
           ? `${id} has not connected: start it, then retry`
-          : `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} and makes no progress: check it, then retry`,
+          : `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} and makes no progress: ` +
+              'check it, then retry',
       );
     if (c !== undefined && c.round > MAX_ROUNDS)
       return new LearnerBehindError(
-        `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} after ${MAX_ROUNDS} rounds, and the log grows faster than it catches up: retry under less load`,
+        `${id} is at entry ${l.peers.get(id)?.matchIndex ?? 0} of ${s.log.lastIndex} after ${MAX_ROUNDS} ` +
+          'rounds, and the log grows faster than it catches up: retry under less load',
       );
   }
   return undefined;

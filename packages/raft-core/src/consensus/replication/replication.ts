@@ -68,7 +68,9 @@ function checkFitsMessage(s: ConsensusState, l: Leadership, to: NodeId, p: Progr
   } else if (s.appliedIndex >= firstIndex) {
     s.emit({ type: 'snapshotWanted' });
   } else {
-    const why = `entry ${firstIndex} has ${byteLength} bytes, and messages may have ${s.maxMessageBytes}: raise maxMessageBytes`;
+    const why =
+      `entry ${firstIndex} has ${byteLength} bytes, and messages may have ${s.maxMessageBytes}: ` +
+      'raise maxMessageBytes';
     s.emit({ type: 'peerFault', peer: to, why });
   }
   markProbeSent(s, l, p);

@@ -131,7 +131,8 @@ export async function establishIdentity(
   const { identity } = stored;
   if (identity !== undefined && identity.node !== options.id) {
     throw new IdentityMismatchError(
-      `the data directory belongs to node ${identity.node}, not to ${options.id}: start it under its own id, or use another directory`,
+      `the data directory belongs to node ${identity.node}, not to ${options.id}: start it under its own id, ` +
+        'or use another directory',
     );
   }
   if (identity !== undefined && options.isAlreadyRestored) return identity.cluster;
@@ -139,7 +140,8 @@ export async function establishIdentity(
   if (options.initial === 'existing') return bindToExisting(storage, identity?.cluster, options);
   if ('id' in named && !isBootstrapRecord(options.members) && identity === undefined)
     throw new InvalidArgumentError(
-      "a cluster is bootstrapped by name and token: its id is for nodes with initial 'existing', or members with initialStore",
+      "a cluster is bootstrapped by name and token: its id is for nodes with initial 'existing', " +
+        'or members with initialStore',
     );
   if (!options.members.some((m) => m.id === options.id)) {
     throw new InvalidArgumentError(
@@ -156,7 +158,8 @@ export async function establishIdentity(
     const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
     if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;
     throw new IdentityMismatchError(
-      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored snapshots give ${cluster}: use the settings it was bootstrapped with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id (--cluster-id)`,
+      `the data directory belongs to cluster ${identity.cluster}, but name, token, members and restored ` +
+        `snapshots give ${cluster}: use the settings it was bootstrapped with (after "raftctl init", the manual bootstrap), or set initial to 'existing' and name the cluster by its id (--cluster-id)`,
     );
   }
   await storage.bind({ cluster, node: options.id });
@@ -173,12 +176,14 @@ async function bindToExisting(
   if (bound !== undefined) {
     if (configured === undefined || configured === bound) return bound;
     throw new IdentityMismatchError(
-      `the data directory belongs to cluster ${bound}, not to ${configured}: use another directory, or name the cluster by its id`,
+      `the data directory belongs to cluster ${bound}, not to ${configured}: use another directory, ` +
+        'or name the cluster by its id',
     );
   }
   if (configured === undefined)
     throw new InvalidArgumentError(
-      `the data directory is new, and initial is 'existing', which never bootstraps: to join, name the cluster by its id, or by name, token and initial members`,
+      `the data directory is new, and initial is 'existing', which never bootstraps: to join, ` +
+        'name the cluster by its id, or by name, token and initial members',
     );
   await storage.bind({ cluster: configured, node: id });
   return configured;

@@ -102,7 +102,8 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   const { store, identity, groups, removed = [] } = await options.storage.load();
   if (groups.length > 0 && groups.every(awaitsAutoBootstrap))
     throw new IdentityMismatchError(
-      `the data directory of ${id} was made for an automatic bootstrap, and has no data: delete it, and start the node again`,
+      `the data directory of ${id} was made for an automatic bootstrap, and has no data: delete it, ` +
+        'and start the node again',
     );
   if (identity !== undefined && (groups.length + removed.length > 0 || identity.node !== id))
     return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
@@ -350,7 +351,8 @@ class InitWaiter {
     const [caller] = this.#recentCallers();
     if (caller !== undefined)
       throw new IdentityMismatchError(
-        `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. If ${id} has lost its data, read ` +
+        `${id} is a member of a cluster that exists: its node ${caller[0]} dials it. ` +
+          `If ${id} has lost its data, read ` +
           'docs/runbooks/damaged-directory.md. For a new cluster, stop the old one first',
       );
     const nodes = await Promise.all(
@@ -364,7 +366,8 @@ class InitWaiter {
     const duplicates = nodes.filter((node) => nodes.some((other) => other !== node && other.store === node.store));
     if (duplicates.length > 0)
       throw new InvalidArgumentError(
-        `${duplicates.map((node) => node.id).join(' and ')} have copies of one data directory: start each with an empty one`,
+        `${duplicates.map((node) => node.id).join(' and ')} have copies of one data directory: ` +
+          'start each with an empty one',
       );
     const stores = nodes.map((node) => [node.id, node.store]).sort();
     const cluster = wanted ?? clusterIdWithBackup(sha256Hex(JSON.stringify(['lol cluster 2', stores])), restored);
@@ -400,11 +403,13 @@ class InitWaiter {
       throw new InvalidArgumentError(`${peer.address} waits for the cluster "${node.name}", not for "${own.name}"`);
     if (node.group !== own.group)
       throw new InvalidArgumentError(
-        `${own.id} begins with the group ${own.group}, and ${peer.id} with ${node.group}: give all the same groups or shards`,
+        `${own.id} begins with the group ${own.group}, and ${peer.id} with ${node.group}: ` +
+          'give all the same groups or shards',
       );
     if (node.members.join() !== own.members.join())
       throw new InvalidArgumentError(
-        `${own.id} has the members ${own.members.join(', ')}, and ${peer.id} has ${node.members.join(', ')}: give all the same`,
+        `${own.id} has the members ${own.members.join(', ')}, and ${peer.id} has ${node.members.join(', ')}: ` +
+          'give all the same',
       );
     if (node.restored !== '' && node.restored !== own.restored)
       throw new InvalidArgumentError(

@@ -48,12 +48,14 @@ export async function recoverConsensus(
   const { log } = consensus.state;
   if (log.termAt(snapshot.index) !== snapshot.term) {
     throw new CorruptionError(
-      `group ${group}: the entry at ${snapshot.index} is of term ${String(log.termAt(snapshot.index))}, that of the snapshot of term ${snapshot.term}`,
+      `group ${group}: the entry at ${snapshot.index} is of term ${String(log.termAt(snapshot.index))}, ` +
+        `that of the snapshot of term ${snapshot.term}`,
     );
   }
   if (log.lastTerm > stored.hardState.term) {
     throw new CorruptionError(
-      `group ${group}: the log reaches term ${log.lastTerm}, but the hard state says ${stored.hardState.term}: the hard state is older than the log`,
+      `group ${group}: the log reaches term ${log.lastTerm}, but the hard state says ${stored.hardState.term}: ` +
+        'the hard state is older than the log',
     );
   }
   return consensus;

@@ -350,7 +350,8 @@ export class GroupWrites {
     this.#proposals.draft.filter((at) => (queued[at]?.clusterVersion ?? 0) <= version);
     return queued.filter((proposal) => {
       if (proposal.clusterVersion <= version) return true;
-      const message = `the cluster version is ${version} again, and was ${proposal.clusterVersion} when the command came`;
+      const message =
+        `the cluster version is ${version} again, ` + `and was ${proposal.clusterVersion} when the command came`;
       this.#proposals.refuse(proposal, new ClusterVersionError(message));
       return false;
     });

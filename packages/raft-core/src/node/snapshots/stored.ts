@@ -84,7 +84,8 @@ export class RecordedSnapshot implements StoredSnapshot {
     try {
       if (header.index !== this.index || header.term !== this.term)
         throw new CorruptionError(
-          `the snapshot at ${this.index} of term ${this.term} turns out to be that at ${header.index} of term ${header.term}`,
+          `the snapshot at ${this.index} of term ${this.term} turns out to be that at ${header.index} of term ` +
+            `${header.term}`,
         );
       this.#sessions = sessions;
       this.results = header.results;
@@ -147,6 +148,7 @@ export async function measureResource(
 export function checkMeasure(found: Measure, expected: Measure): void {
   if (found.size === expected.size && found.checksum === expected.checksum) return;
   throw new CorruptionError(
-    `a snapshot has ${found.size} bytes with checksum ${found.checksum}, and not ${expected.size} with ${expected.checksum}`,
+    `a snapshot has ${found.size} bytes with checksum ${found.checksum}, ` +
+      `and not ${expected.size} with ${expected.checksum}`,
   );
 }

@@ -231,7 +231,8 @@ function describe(cluster: SimCluster): string {
         const s = node.group(group)?.consensusState;
         return s === undefined
           ? `${node.id} down`
-          : `${node.id} ${ledger.group} ${s.role} t${s.term} last=${s.log.lastIndex} commit=${s.commitIndex} applied=${s.appliedIndex}`;
+          : `${node.id} ${ledger.group} ${s.role} t${s.term} last=${s.log.lastIndex} commit=${s.commitIndex} ` +
+              `applied=${s.appliedIndex}`;
       }),
     )
     .join('; ');

@@ -43,7 +43,8 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
   const early = (what: string): void => {
     ledger.violate(
       'nothing before its write',
-      `${sender.id} sends ${what} to ${to}, but its disk has term ${stored?.term ?? 'none'}, vote ${stored?.votedFor ?? '-'}`,
+      `${sender.id} sends ${what} to ${to}, but its disk has term ${stored?.term ?? 'none'}, ` +
+        `vote ${stored?.votedFor ?? '-'}`,
     );
   };
   switch (m.type) {

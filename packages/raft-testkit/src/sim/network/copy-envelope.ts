@@ -23,9 +23,15 @@ export function describeMessage(message: PeerMessage): string {
         ? `appendReply t${term} match=${message.matchIndex}`
         : `appendReply t${term} refuses ${message.prevIndex}, hint ${message.hintIndex}/t${message.hintTerm}`;
     case 'heartbeat':
-      return `heartbeat t${term} round=${message.round} commit=${message.commit}${message.rest === undefined ? '' : ' may rest'}`;
+      return (
+        `heartbeat t${term} round=${message.round} ` +
+        `commit=${message.commit}${message.rest === undefined ? '' : ' may rest'}`
+      );
     case 'heartbeatReply':
-      return `heartbeatReply t${term} round=${message.round}${message.lacksState ? ' without a state' : ''}${message.rests === undefined ? '' : ' rests'}`;
+      return (
+        `heartbeatReply t${term} ` +
+        `round=${message.round}${message.lacksState ? ' without a state' : ''}${message.rests === undefined ? '' : ' rests'}`
+      );
     case 'storeRefused':
     case 'memberRemoved':
     case 'timeoutNow':

@@ -11,7 +11,7 @@ import {
 } from '@lolraft/service-kit';
 import { ResponseBody } from '@lolraft/service-kit/internal';
 import { CHUNK_BYTES } from '../../response-size.js';
-import { Turns } from '../../turns.js';
+import { Turns } from '../../../service/turns.js';
 import { quoteLargeNumbers } from '../../json/large-numbers.js';
 import { parseJsonValues, parseJsonValuesInSteps } from '../../json/scan.js';
 import { type EtcdError, etcdError } from '../errors.js';

@@ -75,7 +75,8 @@ export class SnapshotFetch {
     // Refuse the snapshot before it replaces a readable state (rule 20).
     if (record.version > SNAPSHOT_VERSION)
       throw new UnknownEntryError(
-        `a snapshot of version ${record.version} is offered, and this build knows up to ${SNAPSHOT_VERSION}: run a newer build`,
+        `a snapshot of version ${record.version} is offered, and this build knows up to ${SNAPSHOT_VERSION}: ` +
+          'run a newer build',
       );
     const isShared = realm !== undefined && realm === store.realm;
     const { tag, measure }: Fetched = (isShared ? await this.#adopt() : undefined) ?? (await this.#pullAll());

@@ -1,0 +1,154 @@
+import { makeDataFolder } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { after, before, describe, it } from 'mocha';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { BoltReader, withoutChecksum } from './bolt-reader.js';
+import { etcdctl, skipWithout, type CtlResult, serveEtcd, serveKvs, type Served } from '../support/servers.js';
+
+const ROOT = ['--user', 'root:rootpw'];
+
+interface Listed {
+  readonly header: { readonly revision: number };
+  readonly kvs?: readonly { readonly lease?: number }[];
+}
+
+describe("etcd's snapshots", () => {
+  const folder = makeDataFolder(undefined, 'etcd-snapshot');
+  let kvs: Served;
+  let counter = 0;
+  /** Uses the nodes in turn. */
+  const run = async (...args: readonly string[]): Promise<string> => {
+    const { code, stdout, error } = await etcdctl([kvs.endpoints[counter++ % kvs.endpoints.length] ?? ''], args);
+    expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
+    return stdout;
+  };
+  const save = (name: string, ...as: readonly string[]): Promise<CtlResult> =>
+    etcdctl([kvs.endpoints[counter++ % kvs.endpoints.length] ?? ''], [...as, 'snapshot', 'save', fileOf(name)]);
+  const fileOf = (name: string): string => path.join(folder.path, `${name}.db`);
+
+  /** An etcd that begins with the snapshot of this name. */
+  async function restored(name: string): Promise<Served> {
+    const data = path.join(folder.path, name);
+    const { code, error } = await etcdctl([], ['snapshot', 'restore', fileOf(name), '--data-dir', data]);
+    expect(code, error).to.equal(0);
+    return serveEtcd([], { dataDir: data });
+  }
+
+  before(async function () {
+    skipWithout(this, 'etcdctl', 'etcd');
+    kvs = await serveKvs(3, [], { preloads: [new URL('../support/quick-passwords.js', import.meta.url)] });
+  });
+  after(async () => {
+    await kvs?.[Symbol.asyncDispose]();
+    folder.remove();
+  });
+
+  it('are taken from kvs, and restored completely in etcd', async () => {
+    for (let i = 0; i < 12; i++) await run('put', `key/${String(i % 8)}`, `${String(i)} `.repeat(i ** 4));
+    await run('del', 'key/3', 'key/5');
+    await run('compaction', '9');
+    await run('put', 'key/3', 'again');
+    const id = /lease ([0-9a-f]+)/.exec(await run('lease', 'grant', '600'))?.[1] ?? 'none';
+    await run('put', 'leased', 'x', '--lease', id);
+    await run('del', 'key/7');
+    const listed = await run('get', '', '--prefix', '-w', 'json');
+    const { header, kvs: all = [] } = JSON.parse(listed) as Listed;
+
+    expect((await save('data')).stdout).to.include('Snapshot saved');
+    const status = await etcdctl([], ['snapshot', 'status', fileOf('data'), '-w', 'json']);
+    const buckets = new BoltReader(withoutChecksum(readFileSync(fileOf('data')))).buckets;
+    const totalKey = [...buckets.values()].reduce((sum, bucket) => sum + bucket.length, 0);
+    expect(JSON.parse(status.stdout)).to.include({ revision: header.revision, totalKey });
+
+    await using etcd = await restored('data');
+    const ctl = async (...args: readonly string[]): Promise<string> => (await etcdctl(etcd.endpoints, args)).stdout;
+    const theirs = JSON.parse(await ctl('get', '', '--prefix', '-w', 'json')) as Listed;
+    expect(theirs.kvs).to.deep.equal(all);
+    expect(theirs.header.revision).to.equal(header.revision);
+    expect(all.some(({ lease }) => lease === Number(`0x${id}`))).to.equal(true);
+    expect(await ctl('lease', 'timetolive', id, '--keys')).to.match(/granted with TTL\(600s\).*keys\(\[leased\]\)/);
+    for (const revision of ['9', '12', '14', String(header.revision - 1)]) {
+      const historyArgs = ['get', '', '--prefix', '--rev', revision];
+      expect(await ctl(...historyArgs), `revision ${revision}`).to.equal(await run(...historyArgs));
+    }
+    const gone = (await etcdctl(etcd.endpoints, ['get', 'a', '--rev', '8'])).error;
+    expect(gone).to.include('required revision has been compacted');
+    await ctl('lease', 'revoke', id);
+    expect(await ctl('get', 'leased')).to.equal('');
+    expect(JSON.parse(await ctl('put', 'new', '1', '-w', 'json'))).to.have.nested.property(
+      'header.revision',
+      header.revision + 2,
+    );
+  });
+
+  it('hold one revision, whatever is written while they are read', async () => {
+    const post = (method: string, request?: object): Promise<Response> =>
+      fetch(`http://${kvs.endpoints[0] ?? ''}/v3/${method}`, { method: 'POST', body: JSON.stringify(request) ?? null });
+    // More than the buffers between server and client hold.
+    const value = 'x'.repeat(2 ** 20);
+    for (let i = 0; i < 12; i++) await post('kv/put', { key: btoa(`large/${String(i)}`), value });
+    const put = (): Promise<Response> => post('kv/put', { key: btoa('changed'), value: btoa('x') });
+    const { header } = (await (await put()).json()) as { header: { revision: string } };
+    const response = await post('maintenance/snapshot');
+    const blobs: Buffer[] = [];
+    let [line, left] = ['', Infinity];
+    for await (const part of response.body ?? []) {
+      const lines = `${line}${Buffer.from(part as Uint8Array).toString()}`.split('\n');
+      line = lines.pop() ?? '';
+      for (const each of lines) {
+        const { result } = JSON.parse(each) as { result: { remaining_bytes?: string; blob: string; version: string } };
+        const { remaining_bytes = '0', blob, version } = result;
+        expect(version).to.equal('3.5.0');
+        expect(Number(remaining_bytes)).to.be.at.most(left);
+        left = Number(remaining_bytes);
+        if (blobs.push(Buffer.from(blob, 'base64')) === 1) await put();
+      }
+    }
+    expect(left).to.equal(0);
+    const changes = new BoltReader(withoutChecksum(Buffer.concat(blobs))).buckets.get('key') ?? [];
+    const last = Buffer.from(changes.at(-1)?.[0] ?? '', 'latin1');
+    expect(String(last.readBigUInt64BE(0))).to.equal(header.revision);
+  });
+
+  it('are for root alone once users are enabled, and have the users', async () => {
+    for (const args of [
+      ['user', 'add', 'root:rootpw'],
+      ['user', 'add', 'alice:pw'],
+      ['user', 'add', 'machine', '--no-password'],
+      ['role', 'add', 'some'],
+      ['role', 'grant-permission', 'some', 'readwrite', 'key/', '--prefix'],
+      ['role', 'grant-permission', 'some', 'read', 'leased'],
+      ['user', 'grant-role', 'alice', 'some'],
+      ['auth', 'enable'],
+    ])
+      await run(...args);
+    expect((await save('users')).error).to.include('etcdserver: user name is empty');
+    expect((await save('users', '--user', 'alice:pw')).error).to.include('etcdserver: permission denied');
+    expect((await save('users', ...ROOT)).code).to.equal(0);
+
+    await using etcd = await restored('users');
+    const ctl = async (args: readonly string[], input?: string): Promise<string> => {
+      const { code, stdout, error } = await etcdctl(etcd.endpoints, args, input);
+      expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
+      return stdout;
+    };
+    for (const args of [
+      ['user', 'list'],
+      ['user', 'get', 'alice', '--detail'],
+      ['role', 'get', 'some'],
+    ])
+      expect(await ctl(args)).to.equal(await run(...ROOT, ...args));
+    for (const [user, password] of [
+      ['root', 'new'],
+      ['alice', 'newer'],
+    ] as const)
+      await ctl(['user', 'passwd', user, '--interactive=false'], password);
+    await ctl(['auth', 'enable']);
+    await ctl(['--user', 'alice:newer', 'put', 'key/1', 'x']);
+    expect((await etcdctl(etcd.endpoints, ['--user', 'alice:pw', 'get', 'key/1'])).error).to.include(
+      'invalid user ID or password',
+    );
+    expect((await etcdctl(etcd.endpoints, ['--user', 'machine:pw', 'get', 'key/1'])).code).to.not.equal(0);
+  });
+});

@@ -1,0 +1,89 @@
+import { readFileSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { openStorage, STORAGE_NAMES } from '@lolraft/data-directory';
+import { expect } from 'chai';
+import { after, before, describe, it } from 'mocha';
+import { copyDirectory, Processes, until } from '../support/processes.js';
+
+for (const storage of STORAGE_NAMES)
+  describe(`three processes whose directories are kept by storage ${storage}`, function () {
+    this.timeout(300_000);
+
+    let processes: Processes;
+
+    /**
+     * Writes to all three nodes, then without n2, and stops all nodes. `older` is n3's directory between the two
+     * phases.
+     */
+    before(async () => {
+      processes = await Processes.start(storage);
+      const { cluster, folder } = processes;
+      processes.startStream();
+      await processes.more(15);
+      await processes.stopStream();
+      await cluster.kill('n3');
+      copyDirectory(path.join(folder, 'n3'), path.join(folder, 'older'));
+      await cluster.startNode('n3');
+      await cluster.whenLed();
+      // Otherwise n2 could not detect that n3 starts from an older copy.
+      await processes.hasMet(cluster.node('n2'));
+      await cluster.kill('n2');
+      processes.startStream();
+      await processes.more(15);
+      await processes.stopStream();
+      await Promise.all(['n1', 'n3'].map((id) => cluster.kill(id)));
+      for (const { id } of cluster.nodes) copyDirectory(path.join(folder, id), path.join(folder, 'left', id));
+    });
+    after(() => processes[Symbol.asyncDispose]());
+
+    /** Restores the directories as they were when the last node was killed. */
+    async function putBack(): Promise<void> {
+      const { cluster, folder } = processes;
+      for (const { id } of cluster.nodes) {
+        await cluster.kill(id);
+        await rm(path.join(folder, id), { recursive: true, force: true });
+        copyDirectory(path.join(folder, 'left', id), path.join(folder, id));
+      }
+    }
+
+    it('bootstrap no new cluster if two directories are wiped, and leave the third unchanged', async () => {
+      const { cluster, folder } = processes;
+      await putBack();
+      const held = async (): Promise<number> => {
+        const opened = await openStorage(path.join(folder, 'n2'), { create: false, reserveBytes: 0 });
+        const { groups } = await opened.load();
+        await opened.close();
+        return groups[0]?.lastIndex ?? 0;
+      };
+      const before = await held();
+      for (const id of ['n1', 'n3']) await rm(path.join(folder, id), { recursive: true });
+      const logLengths = cluster.nodes.map(({ logFile }) => readFileSync(logFile, 'utf8').length);
+      await Promise.all(cluster.nodes.map(({ id }) => cluster.startNode(id)));
+      await until(
+        () =>
+          cluster.nodes.every(({ logFile }, i) =>
+            readFileSync(logFile, 'utf8').slice(logLengths[i]).includes('"role":"preCandidate"'),
+          ),
+        'each has asked the others for their votes',
+      );
+      expect(cluster.leader).to.equal(undefined);
+      await Promise.all(cluster.nodes.map(({ id }) => cluster.kill(id)));
+      expect(await held()).to.be.at.least(before);
+    });
+
+    it('lose nothing if one starts from an older copy while another is behind', async () => {
+      const { cluster, folder, writes } = processes;
+      await putBack();
+      await rm(path.join(folder, 'n3'), { recursive: true });
+      await rename(path.join(folder, 'older'), path.join(folder, 'n3'));
+      await cluster.startNode('n2');
+      const third = cluster.nodes.find(({ id }) => id === 'n3');
+      await cluster.startNode('n3').catch(() => undefined);
+      await until(() => third?.process === undefined, 'n3 is refused, and ends');
+      await cluster.startNode('n1');
+      await writes.untilServed();
+      for (const { id, address } of cluster.nodes.slice(0, 2))
+        expect(await writes.problemOn(cluster.transport, address), id).to.equal(undefined);
+    });
+  });

@@ -1,0 +1,184 @@
+import { findFreePorts, NodeProcess } from '@lolraft/node-kit/local';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import type { NodeStatus } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { after, before, describe, it } from 'mocha';
+import { kvs as call } from '../../support/call.js';
+import { PROGRAM } from '../../support/program.js';
+import { retryUnavailable, Processes, until } from '../support/processes.js';
+import { resources, withEnvironment } from '../support/resources.js';
+import { SingleNode } from '../support/serve.js';
+
+/** The writes before a node stops: enough for a snapshot. */
+const WRITES = 50;
+/** Environment variables for all nodes, with limits that cause many snapshots. */
+const SMALL = { KVS_SNAPSHOT_ENTRIES: '20', KVS_SNAPSHOT_TRAILING: '5' };
+
+async function kvs(
+  ...args: readonly string[]
+): Promise<{ readonly code: unknown; readonly out: string; readonly err: string }> {
+  const { code, out, err } = await call(args);
+  return { code, out: out.toString(), err };
+}
+
+describe('snapshots of three processes', function () {
+  this.timeout(300_000);
+  let restore: () => void;
+  let processes: Processes;
+  before(async () => {
+    restore = withEnvironment(SMALL);
+    processes = await Processes.start();
+  });
+  after(async () => {
+    restore();
+    await processes[Symbol.asyncDispose]();
+  });
+
+  it('a follower that was down while the leader compacted catches up by snapshot, and log and folder stay small', async () => {
+    const { cluster } = processes;
+    processes.startStream();
+    await processes.more(WRITES);
+    const away = await processes.follower();
+    await cluster.kill(away.id);
+    const others = cluster.nodes.filter((node) => node !== away);
+    const now = await Promise.all(others.map((node) => processes.status(node)));
+    const last = Math.max(...now.map(({ lastIndex }) => lastIndex));
+    // Wait for both: either may lead when the follower returns.
+    await until(
+      () => others.every(({ status }) => (status?.firstIndex ?? 0) > last),
+      'the others have compacted what it lacks',
+    );
+    await cluster.startNode(away.id);
+    await processes.more(30);
+    for (const node of cluster.nodes) {
+      const short = ({ snapshotIndex, firstIndex, lastIndex }: NodeStatus): boolean =>
+        Math.min(snapshotIndex, firstIndex) > WRITES && lastIndex - firstIndex < 500;
+      // While writes go on: the next snapshot is due only once the log has grown by a multiple of the last one.
+      await until(
+        () => node.status !== undefined && short(node.status),
+        () => `${node.id} keeps a short log: ${JSON.stringify(node.status)}`,
+      );
+    }
+    await processes.stopStream();
+    await cluster.whenLed();
+    await processes.check();
+    expect(readFileSync(path.join(processes.folder, `${away.id}.log`), 'utf8')).to.include(
+      '"msg":"snapshot installed"',
+    );
+    for (const { id } of cluster.nodes) {
+      const folder = path.join(processes.folder, id, 'snapshots');
+      await until(() => resources(folder).length <= 2, `few snapshots of ${id}`);
+    }
+  });
+
+  it('nodes are killed again and again while they take and install snapshots: nothing acknowledged is lost', async () => {
+    const { cluster } = processes;
+    processes.startStream();
+    for (let round = 0; round < 4; round++) {
+      await processes.more(15);
+      const victim = await (round % 2 === 0 ? processes.leader() : processes.follower());
+      await cluster.kill(victim.id);
+      await processes.more(30);
+      await cluster.startNode(victim.id);
+      await cluster.whenLed();
+    }
+    await processes.more(30);
+    await processes.stopStream();
+    await cluster.whenLed();
+    await processes.check();
+  });
+
+  it('a saved snapshot is a file that a new cluster starts from', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'lol-snapshots-'));
+    const started: NodeProcess[] = [];
+    try {
+      const file = path.join(folder, 'backup.kvs');
+      const cluster = ['--endpoints', processes.cluster.endpoints.join()];
+      for (const n of [1, 2, 3]) {
+        const { code } = await kvs('put', `key${n}`, `value${n}`, ...cluster);
+        expect(code).to.equal(0);
+      }
+      const saved = await kvs('snapshot', 'save', file, ...cluster, '--json');
+      expect(saved.code, saved.err).to.equal(0);
+      expect(JSON.parse(saved.out)).to.include({ file }).and.to.have.property('index');
+      const again = await kvs('snapshot', 'save', file, ...cluster);
+      expect(again).to.include({ code: 2 });
+      expect(again.err).to.include('--force');
+      expect((await kvs('snapshot', 'save', file, '--force', ...cluster)).code).to.equal(0);
+      expect((await kvs('snapshot', 'now', ...cluster)).out).to.match(/^ws:\S+ was asked for a snapshot\n$/);
+      expect((await kvs('snapshot', 'now', '--wait', ...cluster)).out).to.match(/^ws:\S+: index \d+, \d+ bytes\n$/);
+      const node = processes.cluster.endpoints[1] ?? '';
+      const requested = await kvs('snapshot', 'now', '--node', node, '--json', ...cluster);
+      expect(JSON.parse(requested.out)).to.deep.equal({ node, requested: true });
+      const waited = await kvs('snapshot', 'now', '--wait', '--node', node, '--json', ...cluster);
+      const { index } = JSON.parse(waited.out) as { index: number };
+      expect(index).to.be.at.least(3);
+      const recorded = (await retryUnavailable(() => processes.client.status(node))).snapshotIndex;
+      expect(recorded, 'the node has what was waited for').to.be.at.least(index);
+
+      // A save that is interrupted while the node does not respond leaves no file.
+      const paused = await processes.follower();
+      paused.process?.kill('SIGSTOP');
+      const save = ['snapshot', 'save', path.join(folder, 'never.kvs'), '--node', paused.address];
+      const child = spawn(process.execPath, [PROGRAM, ...save, ...cluster], { stdio: 'ignore' });
+      const ended = once(child, 'exit');
+      await until(() => readdirSync(folder).some((name) => name.startsWith('.never.kvs')), 'it has begun');
+      child.kill('SIGINT');
+      expect(await ended).to.deep.equal([1, null]);
+      paused.process?.kill('SIGCONT');
+      expect(readdirSync(folder), 'no temporary file is left').to.deep.equal(['backup.kvs']);
+      const info = await kvs('snapshot', 'info', file, '--json');
+      expect(JSON.parse(info.out)).to.include({ group: 'main' }).and.to.have.property('keys').that.is.at.least(3);
+
+      const first = await findFreePorts(3);
+      const members = ['m1', 'm2', 'm3'].map((id, i) => `${id}=ws://127.0.0.1:${first + i}`).join();
+      const serve = (id: string): Promise<NodeProcess> =>
+        NodeProcess.start(
+          PROGRAM,
+          [
+            ...['--id', id, '--members', members, '--cluster-token', 'restored', '--restore', file],
+            ...['--data-dir', path.join(folder, id)],
+          ],
+          path.join(folder, `${id}.log`),
+        );
+      for (const id of ['m1', 'm2', 'm3']) started.push(await serve(id));
+      const endpoints = ['--endpoints', `ws://127.0.0.1:${first}`, '--timeout', '30000'];
+      const get = await kvs('get', 'key2', ...endpoints);
+      expect(get).to.include({ code: 0, out: 'value2\n' });
+      expect((await kvs('put', 'key4', 'value4', ...endpoints)).code).to.equal(0);
+
+      // After the bootstrap, a node does not read the file again.
+      await started[2]?.stop(10_000);
+      rmSync(file);
+      started[2] = await serve('m3');
+      const level = ['--level', 'local', '--endpoints', `ws://127.0.0.1:${first + 2}`, '--timeout', '30000'];
+      expect((await kvs('get', 'key1', ...level)).out).to.equal('value1\n');
+    } finally {
+      for (const each of started) await each.stop(10_000);
+      rmSync(folder, { recursive: true, force: true });
+    }
+  });
+
+  it('says what is wrong with a file', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'lol-snapshots-'));
+    try {
+      const file = path.join(folder, 'nonsense');
+      writeFileSync(file, 'nonsense');
+      const err =
+        `kvs: ${file} is not a readable backup: this is not a lol snapshot. Name a file of "snapshot save", or a ` +
+        'file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd. Unpack it first if it is ' +
+        'compressed\n';
+      expect(await kvs('snapshot', 'info', file)).to.include({ code: 1, err });
+      expect((await kvs('snapshot', 'info', path.join(folder, 'nothing'))).err).to.include('cannot be read');
+      await using node = await SingleNode.create();
+      const refused = await node.failToStart({ more: ['--restore', file, '--log-level', 'silent'] });
+      expect(refused).to.deep.equal({ code: 1, stderr: err });
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+    }
+  });
+});

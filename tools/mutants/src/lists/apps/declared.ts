@@ -1,0 +1,223 @@
+import { type Mutant, mutantsOf } from '../../mutant.js';
+
+const app = mutantsOf('packages/app/src');
+const ATOMIC = 'a command is atomic';
+const EXACT = 'a value comes back as it was';
+const VERSIONS = 'an entry is applied by the version in force';
+const TASKS = 'a timer fires once, and an effect runs at least once';
+const DIGEST = 'a response has the digest of the state';
+const MOVES = 'a move keeps the data of its keys, and no other';
+const KEYS = 'a shard key stays apart, and small enough to move';
+
+/** Faults of declared apps. */
+export const DECLARED: readonly Mutant[] = [
+  app(
+    'failed-command-keeps-its-rows',
+    ATOMIC,
+    'state/rows',
+    'this.#tree = this.#stored.clone()',
+    'this.#tree = this.#stored',
+  ),
+  app('response-lacks-the-state', DIGEST, 'machine/machine', 'digestOf(this.state) ^', 'digestOf(NO_STATE) ^'),
+  app('response-lacks-the-tasks', DIGEST, 'machine/machine', ' ^ this.tasks.digest', ''),
+  app(
+    'digest-keeps-a-deleted-row',
+    DIGEST,
+    'state/tree',
+    'digest -= hashEncoded(old, seed)',
+    'digest -= text === undefined ? 0 : hashEncoded(old, seed)',
+  ),
+  app('digest-keeps-a-deleted-task', DIGEST, 'machine/tasks', 'this.digest - hashOf(task)', 'this.digest'),
+  app('table-outlives-its-command', ATOMIC, 'state/transaction', "this.#access.mode = 'ended';", ''),
+  app(
+    'query-may-change-a-table',
+    ATOMIC,
+    'machine/runner',
+    "new Transaction(stored, 'read', key)",
+    "new Transaction(stored, 'write', key)",
+  ),
+  app(
+    'object-in-two-rows-is-stored',
+    EXACT,
+    'state/check-value',
+    'owner !== undefined && !Object.isFrozen(object)',
+    'owner !== undefined && Object.isFrozen(object)',
+  ),
+  app('negative-zero-is-json', EXACT, 'state/check-value', ' || Object.is(value, -0)', ''),
+  app(
+    'snapshot-sees-later-commands',
+    'a snapshot is a view',
+    'machine/snapshot',
+    'const { fields, tables } = cloneState(state);',
+    'const { fields, tables } = { ...cloneState(state), ...state };',
+  ),
+  app(
+    'client-may-write-a-leader-entry',
+    'only the leader stamps entries',
+    'host/requests',
+    'if (this.#ownEntries.has(payload)) return payload;',
+    'if (Buffer.from(payload).includes(\'"now"\')) return payload;',
+  ),
+  app(
+    'latest-rules-apply-old-entries',
+    VERSIONS,
+    'machine/machine',
+    'const { app } = this.rules as Version;',
+    'const { app } = this.latest;',
+  ),
+  app(
+    'command-runs-during-a-pause',
+    VERSIONS,
+    'machine/machine',
+    'if (pausedFor !== undefined) return migrating(',
+    'if (pausedFor?.version === 0) return migrating(',
+  ),
+  app(
+    'input-of-an-old-version-is-applied',
+    VERSIONS,
+    'machine/machine',
+    'if (manifest.version !== version)',
+    'if (version < 0)',
+  ),
+  app(
+    'upgrade-needs-no-pause',
+    VERSIONS,
+    'machine/machine',
+    'pausedFor !== undefined && isSameVersion(pausedFor, target)',
+    'isSameVersion(pausedFor ?? target, target)',
+  ),
+  app(
+    'trial-migration-changes-the-state',
+    VERSIONS,
+    'machine/versions',
+    'undefined : cloneState(old)',
+    'undefined : { ...cloneState(old), ...old }',
+  ),
+  app(
+    'upgrade-does-not-wait-for-members',
+    VERSIONS,
+    'host/upgrade',
+    'if (code.version !== target.version) return',
+    'if (code.version !== target.version) return [];\n    if (code.version === 0) return',
+  ),
+  app('fired-timer-stays', TASKS, 'machine/machine', 'this.tasks.delete(task.key, task.id);', ''),
+  app(
+    'repeated-result-counts-again',
+    TASKS,
+    'machine/task-entries',
+    'if (begun?.due !== due || begun.error',
+    'if (begun === undefined || due < 0 || begun.error',
+  ),
+  app(
+    'shard-import-keeps-old-rows',
+    MOVES,
+    'shards/shard-replica',
+    'for (const tree of trees) for (const [row] of entriesOf(tree, key)) tree.delete(row);',
+    '',
+  ),
+  app(
+    'shard-import-keeps-old-tasks',
+    MOVES,
+    'shards/shard-replica',
+    'for (const [, { id }] of entriesOf(tasks.byId, key)) tasks.delete(key, id);',
+    '',
+  ),
+  app(
+    'shard-import-loses-tasks',
+    MOVES,
+    'shards/shard-replica',
+    'for (const task of piece.tasks) machine.tasks.put(task, false);',
+    '',
+  ),
+  app(
+    'shard-import-queues-tasks-before-it-serves',
+    TASKS,
+    'shards/shard-replica',
+    'machine.tasks.put(task, false)',
+    'machine.tasks.put(task, true)',
+  ),
+  app(
+    'shard-tasks-stay-queued-after-their-key-left',
+    TASKS,
+    'shards/shard-replica',
+    'tasks.setQueued(task, isServed);',
+    'if (isServed) tasks.setQueued(task, true);',
+  ),
+  app(
+    'shard-import-sets-the-date-back',
+    MOVES,
+    'shards/shard-replica',
+    'now: Math.max(meta.now, now),',
+    'now: Math.min(meta.now, now),',
+  ),
+  app(
+    'shard-import-sets-the-sequence-back',
+    MOVES,
+    'shards/shard-replica',
+    'sequence: Math.max(meta.sequence, sequence),',
+    'sequence: Math.min(meta.sequence, sequence),',
+  ),
+  app(
+    'shard-import-keeps-the-trial-of-a-migration',
+    VERSIONS,
+    'shards/shard-replica',
+    '      pausedFor: undefined,\n      pause: undefined,\n',
+    '',
+  ),
+  app(
+    'shard-import-skips-the-trial-migration',
+    VERSIONS,
+    'shards/import-gate',
+    '      tryMigration();',
+    '      void tryMigration;',
+  ),
+  app(
+    'shard-import-of-a-newer-version-passes',
+    VERSIONS,
+    'shards/import-gate',
+    'manifest !== undefined && !covers(manifest, source)',
+    'manifest?.version === 0',
+  ),
+  app(
+    'shard-command-replaces-a-table',
+    KEYS,
+    'shards/shard-runner',
+    'findChangedField(copy, result.state) ??',
+    'findChangedField(copy, copy) ??',
+  ),
+  app(
+    'shard-rows-of-a-key-have-no-limit',
+    KEYS,
+    'shards/shard-runner',
+    'size > MAX_ROW_BYTES && growth > 0',
+    'size < 0',
+  ),
+  app(
+    'shard-tasks-of-a-key-have-no-limit',
+    KEYS,
+    'shards/shard-runner',
+    'size <= MAX_TASK_BYTES',
+    'size >= -MAX_TASK_BYTES',
+  ),
+  app(
+    'shard-key-sizes-outlive-an-import',
+    KEYS,
+    'shards/shard-runner',
+    'this.#sizesOf !== before',
+    'this.#sizesOf === undefined',
+  ),
+  app(
+    'shard-migration-moves-rows-to-another-key',
+    KEYS,
+    'shards/shard-runner',
+    'shardKeyOf(decodeKey(row)) !== key',
+    'shardKeyOf(decodeKey(row)) === undefined',
+  ),
+  app(
+    'shard-snapshot-without-keys-is-installed',
+    KEYS,
+    'shards/shard-runner',
+    'if (meta.manifest === undefined) return false;',
+    'if (meta.manifest?.version !== 0) return false;',
+  ),
+];

@@ -1,0 +1,91 @@
+import { mutantsOf, type Mutant } from '../../mutant.js';
+
+const core = mutantsOf('packages/raft-core/src');
+const kvs = mutantsOf('apps/kvs/src');
+const IN_TIME = 'one call never stops a node';
+const HISTORY = 'kvs: a historical read sees the state at its revision';
+const QUOTA = 'kvs: a full state takes deletes, and no node dies of it';
+
+/** Faults by which a valid call stalls a node, or a large state crashes it. */
+export const SIZE: readonly Mutant[] = [
+  core(
+    'oversized-entry-is-resent-forever',
+    'an entry over the limits reaches everybody by a snapshot',
+    'consensus/replication/replication',
+    'if (byteLength <= s.maxMessageBytes) return true;',
+    'if (byteLength > 0) return true;',
+  ),
+  core('long-response-is-not-time-sliced', IN_TIME, 'node/app/steps', 'if (clock.now() >= end) return undefined;', ''),
+  core(
+    'all-ready-reads-run-in-one-turn',
+    IN_TIME,
+    'node/group/group-reads',
+    'this.#queryReady(host.now() + SLICE_MS);',
+    'this.#queryReady(Infinity);',
+  ),
+  core(
+    'app-runs-abandoned-queries',
+    IN_TIME,
+    'node/group/group-reads',
+    'if (this.#queue.isRunning(read)) {\n        try {',
+    'if (read.deadline > 0) {\n        try {',
+  ),
+  core('responses-ignore-backpressure', IN_TIME, 'node/group/group-reads', '?? read.caller.room?.();', '?? undefined;'),
+  kvs(
+    'a-query-goes-on-with-what-is-applied-meanwhile',
+    'port: a response reflects one state',
+    'machine/app',
+    'if (this.#store === store) this.#store = store.clone();',
+    '',
+  ),
+  kvs(
+    'historical-key-has-its-current-value',
+    HISTORY,
+    'machine/history/revision-view',
+    'const version = this.#store.history.at(newest, this.#revision);',
+    'const version = newest;',
+  ),
+  kvs(
+    'historical-keys-are-skipped',
+    HISTORY,
+    'machine/history/revision-view',
+    'if (this.count({ from, to: next }) > 0) high = middle;',
+    'if (this.count({ from, to: next }) > 1) high = middle;',
+  ),
+  kvs('a-full-state-takes-no-deletes', QUOTA, 'machine/quota', 'if (growth === 0) return;', ''),
+  kvs(
+    'pending-writes-use-no-quota',
+    QUOTA,
+    'machine/quota',
+    'used + this.#reserved + this.#reservedBefore + growth',
+    'used + growth',
+  ),
+  kvs(
+    'a-put-is-let-in-although-history-frees-too-little',
+    QUOTA,
+    'machine/quota',
+    'missing > 0 && !this.#freeSpace(missing)',
+    'missing > 0 && this.#freeSpace(missing)',
+  ),
+  kvs(
+    'a-restored-store-gives-revisions-of-the-old-one-again',
+    'kvs: revisions never repeat, also over a restore',
+    'machine/state/store',
+    'yield* this.compact(revision, budget);',
+    'yield* this.compact(0, budget);',
+  ),
+  kvs(
+    'a-second-restore-repeats-the-revisions-of-the-first',
+    'kvs: revisions never repeat, also over a restore',
+    'machine/state/new-revisions',
+    'time > revision ? time :',
+    'time > revision ? revision + GAP :',
+  ),
+  core(
+    'a-leader-that-fails-after-a-restore-loses-the-command',
+    'kvs: revisions never repeat, also over a restore',
+    'consensus/election/first-entries',
+    'log.lastTerm - before >= RESTORE_TERM_GAP',
+    'log.lastTerm - before < 0',
+  ),
+];

@@ -1,0 +1,182 @@
+import { mutantsOf, type Mutant } from '../../mutant.js';
+
+const kvs = mutantsOf('apps/kvs/src');
+const client = mutantsOf('packages/kvs-client/src');
+const kit = mutantsOf('packages/transport-kit/src');
+
+const COMPLETE = 'watches: no change is missing, none comes twice, all are in order';
+
+/** Faults of watches of the key-value server. */
+export const WATCH: readonly Mutant[] = [
+  kvs(
+    'watch-skips-events-under-backpressure',
+    COMPLETE,
+    'service/watch/watch-hub',
+    'watch.from = revision;\n',
+    'watch.from = revision + 1;\n',
+  ),
+  kvs(
+    'watch-repeats-a-partly-delivered-revision',
+    COMPLETE,
+    'service/watch/watch-hub',
+    'const before = revision === watch.from ? watch.taken : 0;',
+    'const before = 0;',
+  ),
+  kvs(
+    'offset-in-one-revision-applies-to-another',
+    COMPLETE,
+    'service/watch/watch-hub',
+    'watch.taken = 0;\n        continue;',
+    'continue;',
+  ),
+  kvs('a-watch-begins-before-its-revision', COMPLETE, 'service/watch/watch-hub', 'revision < watch.from || ', ''),
+  kvs(
+    'a-watch-goes-on-behind-keys-that-have-gone',
+    COMPLETE,
+    'service/watch/watch-hub',
+    ' || revision > watch.until',
+    '',
+  ),
+  kvs('imported-key-is-reported-as-a-change', COMPLETE, 'service/watch/watch-hub', 'if (isMove) return;', ''),
+  kvs(
+    'a-watch-jumps-over-what-is-compacted',
+    'watches: a watcher is notified of missed events',
+    'service/watch/watch-hub',
+    'if (cohort.revision < store.compactRevision || cohort.revision > store.revision) this.#rejoin(cohort, store);',
+    'if (cohort.revision > store.revision) this.#rejoin(cohort, store);',
+  ),
+  kvs(
+    'a-compaction-ends-watches-that-are-a-moment-behind',
+    'watches: readers who are a little behind go on after a compaction',
+    'machine/app',
+    "if (command?.type === 'compact' || command?.type === 'setRetention') this.#onCompaction();",
+    '',
+  ),
+  kvs(
+    'a-paused-fan-out-reads-a-store-that-changes',
+    COMPLETE,
+    'service/watch/watch-hub',
+    'if (this.#liveStore !== undefined) ({ history: this.history, leases: this.leases } = this.#liveStore.clone());',
+    '',
+  ),
+  kvs(
+    'blocked-watches-behind-the-first-few-are-forgotten',
+    COMPLETE,
+    'service/watch/blocked-watches',
+    '      this.resume();\n',
+    '',
+  ),
+  kvs(
+    'retention-ends-watches-that-have-missed-nothing',
+    'watches: readers who are a little behind go on after a compaction',
+    'machine/state/store',
+    'this.#retentionListener?.(this, revision);',
+    '',
+  ),
+  kvs(
+    'retention-overlooks-watches-that-wait-for-their-readers',
+    'watches: readers who are a little behind go on after a compaction',
+    'service/watch/watch-hub',
+    '[this.#cohorts.keys(), this.#waiting.keys()]',
+    '[this.#cohorts.keys()]',
+  ),
+  kvs(
+    'an-etcd-watch-sends-values-after-its-right-has-ended',
+    'security: rights count for as long as a stream goes on',
+    'api/etcd/watch/watches',
+    ' || !this.#areRightsChecked()',
+    '',
+  ),
+  kvs(
+    'a-watch-sends-values-after-users-are-enabled',
+    'security: rights count for as long as a stream goes on',
+    'service/watch/watch-stream',
+    'this.#deps.admit?.();',
+    '',
+  ),
+  kvs(
+    'new-events-overtake-those-of-a-catch-up',
+    COMPLETE,
+    'api/etcd/watch/watches',
+    'this.#sendBatches();\n    this.#write(response);',
+    'this.#write(response);',
+  ),
+  kvs('watches-that-meet-forget-one-another', COMPLETE, 'service/watch/watch-hub', 'large.absorb(small);', ''),
+  kvs(
+    'watches-are-not-notified-of-a-snapshot',
+    'watches: a snapshot on their node does not stop them',
+    'machine/app',
+    'Store.empty() : await decodeState(snapshot.read());\n    this.changed();',
+    'Store.empty() : await decodeState(snapshot.read());',
+  ),
+  kvs(
+    'a-range-hides-those-that-reach-further',
+    COMPLETE,
+    'service/watch/range-index',
+    'if (left !== undefined) last = later(last, left.last);',
+    '',
+  ),
+  kvs(
+    'a-watch-without-credit-is-served',
+    'rule 18',
+    'service/watch/stream-watch',
+    'for (; allowed < changes.length && credit > 0; allowed++)',
+    'for (; allowed < changes.length; allowed++)',
+  ),
+  kvs(
+    'a-stream-keeps-whatever-its-reader-does-not-take',
+    'rule 18',
+    'service/watch/watch-stream',
+    'for (; taken < limit && this.#bytes < MAX_BUFFERED_BYTES; taken++) {',
+    'for (; taken < limit; taken++) {',
+  ),
+  kvs(
+    'a-node-without-a-leader-keeps-its-watchers',
+    'watches: nobody waits for ever at a node that is cut off',
+    'service/watch/leader-contact',
+    'this.#onChange(exists);',
+    '',
+  ),
+  client(
+    'a-watch-begins-anew-at-another-node-with-what-it-has',
+    COMPLETE,
+    'watch/watch-feed',
+    'return { from: this.#from, move:',
+    'return { from: this.first, move:',
+  ),
+  client(
+    'half-a-revision-is-kept-for-another-node',
+    COMPLETE,
+    'watch/watch-feed',
+    'this.#partial = undefined;\n    this.#credit = Math.max',
+    'this.#credit = Math.max',
+  ),
+  client(
+    'a-notice-stands-for-what-is-still-to-come',
+    COMPLETE,
+    'watch/watch-feed',
+    'if (this.#partial !== undefined || revision < this.#from) return;',
+    'if (revision < this.#from) return;',
+  ),
+  client(
+    'a-reader-gives-no-credit-back',
+    'watches: a slow reader gets everything in the end',
+    'watch/watch-feed',
+    'if (!this.#queue.hasEnded) this.#refill();',
+    '',
+  ),
+  kit(
+    'a-stream-outlives-the-right-to-it',
+    'security: rights count for as long as a stream goes on',
+    'security/gate',
+    'return whileAllowed(responses, checkAgain);',
+    'return responses;',
+  ),
+  kit(
+    'messages-are-accepted-after-access-ends',
+    'security: rights count for as long as a stream goes on',
+    'security/gate',
+    'whileAllowed(messages, checkAgain)',
+    'messages',
+  ),
+];

@@ -1,0 +1,28 @@
+import { mutantsOf, type Mutant } from '../../mutant.js';
+
+const node = mutantsOf('packages/lolraft/src/node');
+
+/** Faults of how `start` finds the cluster of a node. */
+export const START: readonly Mutant[] = [
+  node(
+    'an-app-with-the-manual-bootstrap-does-not-wait',
+    'rule 21: with the manual bootstrap, an empty folder creates no cluster',
+    'identity',
+    'groups.length === 0 ? undefined : this.#existing(identity.cluster);',
+    'groups.length === 0 ? this.#asConfigured() : this.#existing(identity.cluster);',
+  ),
+  node(
+    'a-waiting-app-joins-the-cluster-of-another-app',
+    'rule 19: a node takes part only in its own cluster',
+    'manual-bootstrap',
+    'if (peer.clusterName === name ||',
+    'if (peer.clusterName !== undefined ||',
+  ),
+  node(
+    'a-folder-opens-under-any-cluster-name',
+    'rule 19: a node takes part only in its own cluster',
+    'folder-name',
+    'if (text.trim() !== name)',
+    "if (text.trim() === '')",
+  ),
+];
