@@ -65,7 +65,7 @@ export class Nodes {
     this.#members = MEMBERS.map((member) => ({
       ...member,
       storage: new RestartableStorage({ random: () => this.clock.random() }),
-      place: new MemorySnapshotBucket(),
+      bucket: new MemorySnapshotBucket(),
     }));
   }
 
