@@ -158,7 +158,7 @@ const layering = {
       const owner = owners[packageName];
       if (isSource && owner !== undefined && owner !== name) return report('copy', { owner });
       if (isSource && !(packageName in runtime)) report('undeclared', { kind: 'dependencies' });
-      // The root's devDependencies (mocha, chai, fast-check, ...) are there for every test.
+      // The root's devDependencies (mocha, chai, fast-check, ...) are available to every test.
       if (!isSource && packageName.startsWith(scope) && !(packageName in development)) {
         report('undeclared', { kind: 'devDependencies' });
       }

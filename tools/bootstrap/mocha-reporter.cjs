@@ -31,7 +31,7 @@ function descendants(pid) {
   try {
     children = fs.readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(/\s+/).filter(Boolean);
   } catch {
-    return []; // it has ended, or this is not Linux
+    return []; // The process has exited, or this is not Linux.
   }
   return children.flatMap((child) => [Number(child), ...descendants(child)]);
 }
@@ -72,7 +72,7 @@ module.exports = class SpecAndSummary extends Mocha.reporters.Spec {
         try {
           process.kill(pid, 'SIGKILL');
         } catch {
-          // it has ended
+          // The process has already exited.
         }
       }
       process.exit(1);

@@ -1,4 +1,4 @@
-// What users get of a package, in a tarball, from a registry or by the git URL.
+// The form in which users receive a package: in a tarball, from a registry or by the git URL.
 import path from 'node:path';
 
 /** Fields that make sense only in this workspace. npm would report each of `devDependencies` as missing. */

@@ -27,7 +27,7 @@ function steps(scale) {
     {
       name: 'properties',
       what: 'all properties of the packages, with cases that no run has tried before',
-      // Not `npm test`, which counts a project that has not run as a failure.
+      // Avoid `npm test`, because it counts a project that has not run as a failure.
       command: [
         ...['npx', 'nx', 'run-many', '-t', 'test', '-p', 'packages/*'],
         ...['--skip-nx-cache', '--exclude-task-dependencies', '--output-style=stream'],

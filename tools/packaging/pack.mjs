@@ -1,4 +1,4 @@
-// npm run pack -- [FOLDER [PACKAGE...]]: tarballs of these packages and of those that they need; by default of all.
+// npm run pack -- [FOLDER [PACKAGE...]]: makes tarballs of these packages (default: all) and their dependencies.
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';

@@ -10,7 +10,7 @@ export function publishedPackages() {
   return new Map(manifests.map((manifest) => [manifest.name, manifest]));
 }
 
-/** These packages and all of this repository that they depend on. Each comes after its dependencies. */
+/** The named packages and their dependencies within this repository. Each comes after its dependencies. */
 export function withDependencies(names) {
   const packages = publishedPackages();
   const found = new Set();

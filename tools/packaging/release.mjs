@@ -6,7 +6,7 @@ import { stage } from './stage.mjs';
 
 const args = process.argv.slice(2);
 const { registry } = parseArgs({ args, options: { registry: { type: 'string' } }, strict: false }).values;
-// A publication cannot be taken back, so no configured registry stands in for a missing one.
+// Publishing cannot be undone, so `--registry` is required and never defaults to the configured registry.
 if (!/^https?:\/\/./.test(registry) || !URL.canParse(registry)) {
   console.error('usage: npm run release -- --registry URL [OPTIONS OF npm publish]');
   process.exit(2);

@@ -20,7 +20,7 @@ import { bridgeLimits, bridgeTimings, type BridgeLimits, type BridgeTimings } fr
 export interface AppBridgeOptions {
   /** A Unix domain socket in a temporary folder by default; on Windows, TCP on loopback. */
   readonly listen?: ListenOption;
-  /** The app's program, which each `attach` starts anew. Without a command, the app must be started externally. */
+  /** The app's program. Each `attach` starts a new process. Without a command, the app must be started externally. */
   readonly command?: AppCommand;
   /**
    * The secret that an app must present. With a `command`, it is random by default and passed to the program. Without
@@ -234,7 +234,7 @@ export class AppBridge {
     this.#notifyWaiters();
   }
 
-  /** As `close`. */
+  /** Same as `close`. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }

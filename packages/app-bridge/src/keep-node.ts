@@ -80,7 +80,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     this.#running = this.#supervise(started);
   }
 
-  /** As `keepNode`. */
+  /** See `keepNode`. */
   static async start<N extends Restartable, C, R, Q, A>(
     options: KeepOptions<N, C, R, Q, A>,
   ): Promise<KeptNode<N, C, R, Q, A>> {
@@ -199,7 +199,7 @@ export class KeptNode<N extends Restartable, C, R, Q, A> {
     if (node !== undefined) await stopNode(node);
   }
 
-  /** As `shutdown`. */
+  /** Same as `shutdown`. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.shutdown();
   }

@@ -26,7 +26,10 @@ export interface BridgeTimings {
   readonly connectTimeout: number;
   /** How long a new connection has to send its complete hello. */
   readonly helloTimeout: number;
-  /** An app that takes longer for a batch or a ping is lost. A query or snapshot stream that stalls so long fails. */
+  /**
+   * The app counts as lost if a batch or a ping takes longer than this. A query or snapshot stream fails if it stalls
+   * for this long.
+   */
   readonly responseTimeout: number;
   /** The grace period between SIGTERM and SIGKILL. */
   readonly closeTimeout: number;

@@ -61,7 +61,7 @@ export class ItemSplitter {
     while (this.#next()) yield this.#bytes.subarray(this.#itemStart + LENGTH_BYTES, this.#offset);
   }
 
-  /** As `add`, for millions of items: `visit` gets each as `bytes[start, end)`, which needs no view. */
+  /** Like `add`, but for millions of items: `visit` gets each as `bytes[start, end)`, so no view is allocated. */
   visit(piece: Uint8Array, visit: (bytes: Uint8Array, start: number, end: number) => void): void {
     this.#append(piece);
     while (this.#next()) visit(this.#bytes, this.#itemStart + LENGTH_BYTES, this.#offset);

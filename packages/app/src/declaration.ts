@@ -82,7 +82,7 @@ export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends strin
 
 type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;
 
-/** What `defineApp` returns. The next version may reuse its parts, such as `...shop.commands`. */
+/** The result of `defineApp`. The next version may reuse its parts, such as `...shop.commands`. */
 export interface DeclaredApp<S extends object = object, C = AnyFunctions, Q = AnyFunctions, I = Schemas, E = Schemas> {
   readonly name: string;
   readonly version: number;

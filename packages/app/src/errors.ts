@@ -35,8 +35,8 @@ export function errorStack(error: unknown): string {
 }
 
 /**
- * What the caller gets if a command or query throws. The outcome is always `not_applied`, whatever the thrown error
- * says, because the state has not changed.
+ * The error that the caller gets if a command or query throws. The outcome is always `not_applied`, whatever the
+ * thrown error says, because the state has not changed.
  */
 export function callerError(error: unknown, code: 'COMMAND_FAILED' | 'QUERY_FAILED'): AppError {
   return new AppError(error instanceof AppError ? error.appCode : code, errorMessage(error));

@@ -3,7 +3,7 @@ import type { DeclaredApp } from './declaration.js';
 import { isPlainObject } from './state/check-value.js';
 import { Table } from './state/table.js';
 
-/** What the log records about a version of an app. */
+/** The description of an app version, as recorded in the log. */
 export interface Manifest {
   readonly name: string;
   readonly version: number;

@@ -16,7 +16,7 @@ import type { RawSettings } from './settings/raw-settings.js';
 import type { HttpCaller } from './http/http-access.js';
 import type { Setting, SettingAlias, Settings } from './settings/settings.js';
 
-/** What an app adds to a node: its settings, and the parts that it makes from them. */
+/** An app that a node can run: its settings, and the components that it builds from them. */
 export interface NodeApp<Own extends object = object> {
   /** Name of the command, such as `kvs`. It is also the default name of a cluster. */
   readonly name: string;
@@ -111,7 +111,7 @@ export interface AppSecurity {
   warn(text: string): void;
 }
 
-/** What an app may add to the HTTP server of its node. */
+/** Lets an app extend the HTTP server of its node. */
 export interface AppHttp {
   /** Serves these routes on the same port as health and metrics. */
   mount(routes: readonly Route[]): void;

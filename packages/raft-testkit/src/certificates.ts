@@ -6,7 +6,7 @@ export interface Certificate {
   readonly key: string;
 }
 
-// As much DER (X.690) as a certificate (RFC 5280) needs.
+// The subset of DER (X.690) that a certificate (RFC 5280) needs.
 function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const body = Buffer.concat(parts);
   const { length } = body;

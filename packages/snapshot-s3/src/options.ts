@@ -118,7 +118,7 @@ export function settingsOf(options: S3SnapshotsOptions): Settings {
   };
 }
 
-/** What the nodes of a cluster must agree on to read each other's objects. */
+/** The realm, which the nodes of a cluster must share to read each other's objects. */
 export function realmOf(options: S3SnapshotsOptions, { bucket, prefix }: Settings): string | undefined {
   if (options.private === true) return undefined;
   if (options.realm === '') throw new InvalidArgumentError('the realm is empty');

@@ -47,7 +47,7 @@ function kvs(name: string, isSharded: boolean): Service {
     },
     async contents(cluster) {
       const keys = await cluster.run('kvs', ['range', '--json']);
-      // Without shards, an old revision shows that the history is there too.
+      // Without shards, reading an old revision shows that the history was preserved too.
       return isSharded ? keys : keys + (await cluster.run('kvs', ['get', 'first', '--revision', '2']));
     },
   };

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Kill } from './suites.js';
 
-/** What is known of one mutant from former runs. */
+/** The results of earlier runs for one mutant. */
 export interface Recorded {
   /** The kill by each suite, or null if the mutant survived that suite. */
   readonly kills: Readonly<Record<string, Kill | null>>;

@@ -9,7 +9,10 @@ export interface Edit {
 /** A named, deliberate fault. */
 export interface Mutant {
   readonly name: string;
-  /** What the mutant breaks: rules of docs/safety.md, fault ids of docs/track-record.md, or a guarantee of a port. */
+  /**
+   * The property that the mutant breaks: rules of docs/safety.md, fault ids of docs/track-record.md, or a guarantee of
+   * a port.
+   */
   readonly breaks: string;
   readonly edits: readonly Edit[];
 }

@@ -5,7 +5,7 @@ import { runProcess } from './process.js';
 import { runTests, type TestFailure } from './test-run.js';
 import type { Workspace } from './workspace.js';
 
-/** What detected a mutant. */
+/** The test or seed that detected a mutant. */
 export type Kill = TestKill | SeedKill;
 
 /** The first test that failed with the mutant. */
@@ -201,7 +201,7 @@ interface Failed {
   readonly message: string;
 }
 
-/** The tests of the mutant's project, and of those that use it. */
+/** The tests of the mutant's project and of the projects that use it. */
 export class Tests implements Suite {
   readonly name: string;
   readonly #workspace: Workspace;

@@ -69,7 +69,7 @@ export class Workspace {
   }
 
   /**
-   * Runs `use` with the mutant in the copy, and takes it out again.
+   * Applies the mutant to the copy, runs `use`, and then reverts the mutant.
    * @throws if the mutant's text is not found, or does not compile.
    */
   async with<T>(mutant: Mutant, use: () => Promise<T>): Promise<T> {

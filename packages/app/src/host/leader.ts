@@ -11,7 +11,7 @@ export interface AppClock extends Clock {
   readonly maxSleep?: number;
 }
 
-/** What the background work of one leader term needs. */
+/** The dependencies of the background work of one leader term. */
 export interface Leader {
   readonly machine: Machine;
   readonly requests: Requests;

@@ -70,7 +70,7 @@ export function retry(tasks: Tasks, id: string, info: CommandInfo): AppError | u
   return undefined;
 }
 
-/** Deletes a failure, or a cron job. A leader that has the job schedules it anew. */
+/** Deletes a failed task or a cron job. A leader that has the job schedules it again. */
 export function dismiss(tasks: Tasks, id: string, info: CommandInfo): AppError | undefined {
   const task = tasks.get(info.key ?? '', id);
   if (task === undefined || (task.error === undefined && task.schedule === undefined)) return noFailure(id);

@@ -24,7 +24,7 @@ export interface Task {
   readonly starts?: number | undefined;
   /** Only for the recurring task of a cron job: its pattern and time zone. */
   readonly schedule?: string | undefined;
-  /** Only after the final failure. */
+  /** Set only after the final attempt has failed. */
   readonly error?: string | undefined;
 }
 

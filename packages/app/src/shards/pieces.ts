@@ -35,7 +35,7 @@ const CHARACTER_BYTES = 6;
 export interface PieceHeader {
   /** The version in force at the source. Undefined if it had none yet; then the piece is empty. */
   readonly manifest?: Manifest | undefined;
-  /** As in `Meta`. Neither may go back for a key that moves. */
+  /** See `Meta`. Neither `now` nor `sequence` may decrease for a key that moves. */
   readonly now: number;
   readonly sequence: number;
   readonly fields: string;

@@ -4,7 +4,7 @@ import type { Owners } from './check-value.js';
 import { decode, encode } from './codec.js';
 import { decodeKey, type Key } from './keys.js';
 
-/** What a command or query may do with the tables of the state. */
+/** The access rights of a command or query to the tables of the state. */
 export interface Access {
   mode: 'read' | 'write' | 'ended';
   /** On shards: the key of the call. Only the rows of this key can be used. */

@@ -74,7 +74,7 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   static {
     getRows = (table) => table.#rows;
-    // Not a method, so that the published types need none of Node's.
+    // Defined outside the class, so that the published types do not depend on Node's types.
     Object.defineProperty(Table.prototype, inspect.custom, {
       value(this: Table<Key>, _depth: number, options: InspectOptions) {
         // With `showProxy`, as for `%o`, Node passes the target of the proxy.
@@ -156,7 +156,7 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
     return encoded;
   }
 
-  /** Searches anew for each key, because the caller may change the tree between two keys. */
+  /** Searches the tree again for each key, because the caller may change it between two keys. */
   *#scan(range: Range<K> = {}): Generator<string, void, undefined> {
     const rows = this.#rows;
     const { low, high, reverse, limit } = boundsOf(range);

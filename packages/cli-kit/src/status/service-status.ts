@@ -1,7 +1,7 @@
 import { isHealthy } from './status-table.js';
 import { type NodeResponse, type StatusClient, survey, type Survey } from './survey.js';
 
-/** What a sharded service adds to the status of one group. */
+/** The fields that a sharded service adds to the status of one group. */
 export interface ShardsStatus {
   /** The addresses of the requested group's hosts. Empty if the group no longer exists. */
   readonly addresses: readonly string[];

@@ -129,7 +129,7 @@ function checkGroup(id: GroupId, { group, catchUp, lag }: Watched): CheckedGroup
   const lagProblem = lag.problem(performance.now(), appliedIndex, commitIndex);
   const applyProblem = catchUp.isDone ? lagProblem : 'the node is not known to have what the leader had committed';
   const own = [result('running', failure)];
-  // A replica that goes on serving stays ready: all nodes may report the same dispute.
+  // A replica that continues to serve stays ready, because all nodes may report the same divergence.
   if (divergence !== undefined) own.push({ ...result('replica', divergence.message), isNote: !divergence.repairing });
   return { status, own, shared: [result('leader', leaderProblem), result('applied', applyProblem)] };
 }

@@ -10,7 +10,7 @@ export interface HealthProbeTls {
 }
 
 export interface HealthProbeOptions {
-  /** As `HttpServer.url`. */
+  /** The server's URL, in the format of `HttpServer.url`. */
   readonly url: string;
   readonly endpoint: 'livez' | 'readyz';
   /** Milliseconds. */

@@ -111,7 +111,7 @@ export class HttpServer implements AsyncDisposable {
           endWith(socket, this.#responder.failure(error, 'GET'));
         }
       });
-    // Also for failed TLS handshakes, which get no response.
+    // This event also fires for failed TLS handshakes, which get no response.
     if (errorAnswer !== undefined) this.#server.on('clientError', (error, socket) => this.#refuse(error, socket));
     this.#server.maxConnections = maxConnections ?? DEFAULT_MAX_CONNECTIONS;
     // Never drop headers silently. `maxHeaderSize` bounds their total size.

@@ -29,7 +29,7 @@ export function parserFailure({ code }: NodeJS.ErrnoException, maxHeaderBytes: n
  * listener for upgrades, also the offer of HTTP/2 that curl and Java's client add to ordinary requests.
  */
 export class WebSocketOnlyMessage extends IncomingMessage {
-  /** Not a private field: the constructor of the base class sets `upgrade`. */
+  /** This cannot be a `#private` field, because the constructor of the base class sets `upgrade`. */
   declare private hasUpgrade: boolean;
 
   get upgrade(): boolean {

@@ -49,7 +49,7 @@ export interface PutOptions extends ChangeOptions {
 /** The keys to watch: one key, or a range. */
 export type WatchedKeys = Range | { readonly key: Bytes };
 
-/** What a swap expects of a key: this value, a last change at this revision, or that it does not exist. */
+/** The precondition of a swap: the key has this value, was last changed at this revision, or does not exist. */
 export type Expectation = { readonly value: Bytes } | { readonly modRevision: number } | 'absent';
 
 export interface CasResult {
@@ -243,7 +243,7 @@ export class KvsClient implements AsyncDisposable {
     return this.raft.status(endpoint, options);
   }
 
-  /** As `RaftClient.watchStatus`. */
+  /** See `RaftClient.watchStatus`. */
   watchStatus(endpoint: string, options?: WatchOptions): AsyncGenerator<NodeStatus, void, undefined> {
     return this.raft.watchStatus(endpoint, options);
   }

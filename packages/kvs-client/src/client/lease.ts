@@ -19,7 +19,7 @@ export interface Lease extends AsyncDisposable {
    * @throws {RaftError} if the request failed. The lease then expires after its `ttl`.
    */
   revoke(): Promise<void>;
-  /** As `revoke`, but never rejects. */
+  /** Like `revoke`, but never rejects. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 

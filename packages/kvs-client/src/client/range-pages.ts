@@ -18,7 +18,7 @@ export interface RangeOptions extends GetOptions {
   readonly keysOnly?: boolean;
 }
 
-/** What reading a range needs of `StoreCalls`. */
+/** The subset of `StoreCalls` needed to read a range. */
 export interface PageSource {
   readonly hasShards: boolean;
   page(request: RangeRequest, options?: ReadOptions): Promise<RangePage>;

@@ -55,7 +55,7 @@ export class StoreCalls {
     );
   }
 
-  /** As `append`, and names the group in whose log the index is. @throws {KvsError | RaftError} */
+  /** Like `append`, but also returns the group whose log the index refers to. @throws {KvsError | RaftError} */
   appendWithGroup(payload: Uint8Array, options: CallerOptions): Promise<Answer & { readonly group: string }> {
     return this.#router.routing.writeWithGroup(payload, options).catch(throwKvsError);
   }
@@ -95,7 +95,7 @@ export class StoreCalls {
     lendQuery(query, (payload) => this.#router.routing.read(payload, options, read, resolve, reject));
   }
 
-  /** As `append`, with an encoded query. */
+  /** Like `append`, but for an encoded query. */
   ask(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
     return new Promise((resolve, reject) =>
       this.#router.routing.read(payload, options, plainResponse, resolve, reject),

@@ -10,7 +10,7 @@ export function encodeQuery(query: Query): Uint8Array {
   return encodeWith((writer) => proto.Query.encode(toProto(query), writer));
 }
 
-/** As `lendCommand`. */
+/** Like `lendCommand`, but for a query. */
 export function lendQuery(query: Query, use: (bytes: Uint8Array) => void): void {
   lendEncoded((writer) => proto.Query.encode(toProto(query), writer), use);
 }

@@ -189,7 +189,7 @@ export interface LeaseRequest extends PartRequest {
 /** Asks for all leases, in the order of their ids. */
 export interface LeasesRequest extends PartRequest {
   readonly type: 'leases';
-  /** Only those with a larger id. */
+  /** Only leases with an id greater than this. */
   readonly after: number;
   /** 0: as many as fit in a response. */
   readonly limit: number;

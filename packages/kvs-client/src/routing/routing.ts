@@ -57,8 +57,8 @@ export type ListOptions = Omit<WatchKeysOptions, 'fromRevision'>;
 export type RetentionUpdate = Readonly<Record<keyof Retention, number | undefined>>;
 
 /**
- * What a routing needs of `KvsClient`. An operation with several requests sends each through the client, because the
- * routing may switch between two of them.
+ * The subset of `KvsClient` that a routing uses. An operation with several requests sends each through the client,
+ * because the routing may switch between two of them.
  */
 export interface RoutedClient {
   readonly raft: RaftClient;

@@ -19,7 +19,7 @@ import type {
 } from './routing.js';
 import { retryOnTimeout, type StoreWatches } from './store-watches.js';
 
-/** What the routing needs of `Router`. */
+/** The subset of `Router` that this routing uses. */
 interface Fallback {
   readonly sharded: Routing;
   switchOrThrow(error: unknown): Promise<Routing>;

@@ -86,7 +86,7 @@ export function firstKeyFrom(boundary: string): Uint8Array | undefined {
   const codes = Array.from({ length: boundary.length }, (_, i) => boundary.charCodeAt(i));
   const wideAt = codes.findIndex((code) => code > 0xff);
   if (wideAt < 0) return Uint8Array.from(codes);
-  // That character sorts after every byte, so all keys with the prefix before it are before the boundary.
+  // The character at `wideAt` sorts after every byte, so all keys with the preceding prefix sort before the boundary.
   let end = wideAt;
   while (end > 0 && codes[end - 1] === 0xff) end--;
   if (end === 0) return undefined;

@@ -5,7 +5,7 @@ export interface PutChange extends KeyValue {
   readonly type: 'put';
   /** Revision of the change; the same as `modRevision`. */
   readonly revision: number;
-  /** What the key was before, if you ask for it (`prevKv`) and it existed. */
+  /** The key's previous entry, if you requested it (`prevKv`) and the key existed. */
   readonly prevKv: KeyValue | undefined;
 }
 
@@ -14,7 +14,7 @@ export interface DeleteChange {
   readonly type: 'delete';
   readonly revision: number;
   readonly key: Uint8Array;
-  /** As in `PutChange`. */
+  /** See `PutChange.prevKv`. */
   readonly prevKv: KeyValue | undefined;
 }
 

@@ -122,7 +122,7 @@ export interface WatchUpdate {
   readonly ids: readonly number[];
   readonly revision: number;
   readonly changes: readonly Change[];
-  /** Changes of this revision are still to come. */
+  /** Whether more changes of this revision follow. */
   readonly more: boolean;
   readonly end: WatchEnd | undefined;
 }

@@ -18,7 +18,7 @@ export interface FeedOptions {
   readonly isNamed?: boolean;
 }
 
-/** What a watch reads from. */
+/** The source from which a watch reads changes. */
 export interface ChangeSource {
   /** The start revision, or 1 if the keys have no common revision. */
   readonly first: number;

@@ -20,13 +20,13 @@ export interface Barrier extends AsyncDisposable {
    */
   readonly token: number;
   /**
-   * As `Lock.signal`, while this party is inside.
-   * @throws {NotHeldError} if it never was inside.
+   * Like `Lock.signal`, while this party is inside the barrier.
+   * @throws {NotHeldError} if this party has never entered.
    */
   readonly signal: AbortSignal;
   /**
-   * Waits until all parties are there.
-   * @throws {NotAcquiredError} if they do not come in time. This party does not wait any more then.
+   * Waits until all parties have arrived.
+   * @throws {NotAcquiredError} if they do not arrive in time. This party then stops waiting.
    */
   enter(options?: BarrierWait): Promise<void>;
   /**

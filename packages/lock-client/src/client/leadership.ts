@@ -11,7 +11,7 @@ export interface Leadership extends Lock {
    * @throws {LockLostError} if you do not lead any more, {NotHeldError} if the cluster notices it first.
    */
   proclaim(value: Uint8Array | string, options?: CallerOptions): Promise<void>;
-  /** As `release`. */
+  /** Same as `release`. */
   resign(options?: ReleaseOptions): Promise<void>;
 }
 

@@ -145,8 +145,8 @@ export class LockClient implements AsyncDisposable {
 
   /**
    * The leader of an election and its value, now and after each change; undefined while there is no leader. The stream
-   * goes on if a node fails. It may skip a state that lasted only briefly.
-   * @throws {AbortedError} when the signal fires; {RaftError} if another try would not help.
+   * continues if a node fails. It may skip a state that lasted only briefly.
+   * @throws {AbortedError} when the signal fires; {RaftError} if a retry would not help.
    */
   observe(
     name: string,

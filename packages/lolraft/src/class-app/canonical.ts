@@ -4,7 +4,7 @@ export const CANONICAL_FORMAT = 'class-1';
 /** The state cannot be read in slices while commands change it, so only one within these limits is compared. */
 const MAX_VALUES = 100_000;
 const MAX_CHARACTERS = 8_000_000;
-/** Also stops the recursion on a cycle. */
+/** The maximum nesting depth. This limit also stops the recursion on a cycle. */
 const MAX_DEPTH = 200;
 
 /**

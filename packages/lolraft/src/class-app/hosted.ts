@@ -149,7 +149,7 @@ function checkingCodec(warn: Warn): AppCodec<unknown, unknown> {
     command: {
       encode: (value) => json.command.encode(value),
       decode: (bytes) => {
-        // Not an `AppError`, which would make the node skip the entry instead of stopping.
+        // Throwing an `AppError` here would make the node skip the entry instead of stopping.
         if (isDeclared(bytes))
           throw new UnknownEntryError('this cluster runs a declared app now: deploy that here too');
         return json.command.decode(bytes);

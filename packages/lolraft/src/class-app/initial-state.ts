@@ -30,7 +30,7 @@ export class InitialState {
     try {
       return JSON.stringify({ state: this.#original }) !== this.#json;
     } catch {
-      // It was JSON at the start.
+      // The original was serializable at startup, so it must have changed.
       return true;
     }
   }

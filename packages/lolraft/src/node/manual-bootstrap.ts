@@ -53,7 +53,7 @@ export async function waitForCluster(
       ),
   });
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-  // Only the members of a bootstrap record come with their stores.
+  // Members have an `initialStore` only if they come from a bootstrap record.
   if (found.members.every(({ initialStore }) => initialStore === undefined))
     log(
       `this node has found its cluster, and waits to be added${restore === undefined ? '' : ', without the backup'}. ` +

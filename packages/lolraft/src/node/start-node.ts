@@ -34,7 +34,7 @@ export interface RunningNode<C, R, Q = C, A = R> {
   readonly httpUrl: string | undefined;
   /** Hands leadership to another node if this one leads, stops the node, and closes the client. */
   readonly close: () => Promise<void>;
-  /** Calls `cleanup` when the node closes its client, also if it closes by itself. */
+  /** Calls `cleanup` when the node closes its client, even if the node initiates the close itself. */
   readonly onClose: (cleanup: () => void) => void;
 }
 

@@ -21,7 +21,7 @@ export class EventLoop {
     });
   }
 
-  /** Resolves when no callback and no promise reaction is left: only a timer or real I/O can make the cluster go on. */
+  /** Resolves when no callback or promise reaction is pending, so only a timer or real I/O can advance the cluster. */
   idle(): Promise<void> {
     return new Promise((resolve) => {
       const check = (): void => (this.#pending === 0 ? resolve() : void realTimers.setImmediate(check));

@@ -57,7 +57,7 @@ export class Cluster {
     return this.#closing !== undefined;
   }
 
-  /** It has no timeout, because no handler is registered yet. */
+  /** Starts the nodes. No timeout is needed, because no handler is registered yet. */
   async start(): Promise<void> {
     try {
       await this.nodes.start();

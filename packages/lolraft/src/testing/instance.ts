@@ -19,7 +19,7 @@ import { guard } from './guard.js';
 /** A declared app, or a function that creates a class app. */
 export type Code = DeclaredApp | (() => App);
 
-/** What a log entry does. */
+/** Describes the action of one log entry. */
 export interface Step {
   readonly index: number;
   /** `other` is an entry that runs no code of the app. */

@@ -40,8 +40,8 @@ export function resultDiffers(step: Step, old: Uint8Array, response: Uint8Array,
 }
 
 /**
- * Compares a replay with what the data has recorded: the digests in the check entries of the log, and the state and the
- * cached responses in the snapshot. Each method throws `REPLAY_DIFFERS`.
+ * Compares a replay with the recorded results: the digests in the check entries of the log, and the state and the
+ * cached responses in the snapshot. Each method throws `REPLAY_DIFFERS` on a mismatch.
  */
 export class RecordedResults {
   /** The number of commands whose results were compared. */

@@ -113,9 +113,10 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
   }
 
   /**
-   * Restarts the nodes one by one with new code, and waits until it is in force. Handlers stay registered.
-   * @returns the same cluster with the types of the new code. This object goes on as a client with the old code.
-   * @throws {AppTestError} such as `MIGRATION_FAILED`. After that one, the cluster runs the old code again.
+   * Restarts the nodes one by one with new code, and waits until it takes effect. Handlers stay registered.
+   * @returns the same cluster with the types of the new code. This object remains usable as a client with the old
+   * code.
+   * @throws {AppTestError} such as `MIGRATION_FAILED`. After a failed migration, the cluster runs the old code again.
    */
   deploy<B extends DeclaredApp>(app: B): Promise<TestCluster<B>> {
     return deploy(this.#cluster, app);

@@ -39,7 +39,7 @@ export interface ImportedBackup {
   /** Name of the file's format, such as `etcd`. */
   readonly format: string;
   readonly counts: StateCounts;
-  /** What an operator must know, such as data that was changed or left out. */
+  /** Warnings for the operator, for example about data that was changed or omitted. */
   readonly warnings: readonly string[];
   /** Iterated at most once. A chunk is valid until the next one is requested. */
   readonly state: Iterable<Uint8Array>;

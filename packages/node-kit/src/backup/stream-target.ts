@@ -6,7 +6,7 @@ import { commandProcess, LocalFileError } from '@lolraft/cli-kit';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { withFileError } from './read-file.js';
 
-/** Stands for standard output. */
+/** The file name that means standard output. */
 export const STANDARD_OUTPUT = '-';
 
 const READER_TIMEOUT_MS = 10_000;

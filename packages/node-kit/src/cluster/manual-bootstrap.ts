@@ -46,7 +46,7 @@ export async function initialize<Own extends object>(
       );
     },
   });
-  // Only the members of a bootstrap record come with their stores.
+  // Members have an `initialStore` only if they come from a bootstrap record.
   const isAdded = found.members.every(({ initialStore }) => initialStore === undefined);
   if (settings.restore !== undefined && isAdded && (await storage.load()).groups.length === 0)
     log.warn(

@@ -25,7 +25,7 @@ export class HttpForwarder {
     this.#tls = tls;
   }
 
-  /** As `AppHttp.passOn`. */
+  /** See `AppHttp.passOn`. */
   forward(url: string, request: HttpRequest): Promise<HttpResponse> | undefined {
     const { headers, certificate } = request;
     if (headers[FORWARDED_HEADER] !== undefined || (certificate !== undefined && headers.authorization === undefined))

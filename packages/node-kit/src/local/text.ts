@@ -37,7 +37,7 @@ export function killLine({ process }: LocalNode): string {
   return `kill -9 ${String(process?.pid)}`;
 }
 
-/** What to do in another terminal, in the folder of the project. */
+/** Instructions for the user to follow in another terminal, in the project folder. */
 export function instructions(cluster: LocalCluster): string {
   const { app, leader, endpoints } = cluster;
   const takeover = endpoints.length < 3 ? ': too few are left to go on' : '; another one takes over';

@@ -7,7 +7,7 @@ export function descriptorLimit(): number | undefined {
   try {
     limits = readFileSync('/proc/self/limits', 'utf8');
   } catch {
-    // Only Linux has it.
+    // This file exists only on Linux.
     return undefined;
   }
   const [, soft] = /^Max open files +(\d+)/m.exec(limits) ?? [];

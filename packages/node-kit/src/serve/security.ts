@@ -32,7 +32,7 @@ export function readSecrets(settings: Settings): Secrets {
 }
 
 /**
- * Reads every file that the settings name, also those that the node would not need.
+ * Reads every file that the settings name, including files that the node would not need.
  * @throws {InvalidArgumentError} that names the setting whose file cannot be used.
  */
 export function checkFiles(settings: Settings): void {

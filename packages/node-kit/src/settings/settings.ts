@@ -77,7 +77,7 @@ export interface Settings {
  */
 export interface Setting<Key extends string = string> {
   readonly key: Key;
-  /** As commander expects it: `--data-dir <path>`. */
+  /** The flag in commander's syntax, such as `--data-dir <path>`. */
   readonly flag: string;
   readonly description: string;
 }

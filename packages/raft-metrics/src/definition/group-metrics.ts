@@ -2,7 +2,7 @@ import { counter, gauge } from './metric.js';
 
 const labels = ['group'] as const;
 
-/** What a node knows of a group: the state of consensus, from `NodeStatus`, and its changes. */
+/** A node's metrics for one group: the consensus state, from `NodeStatus`, and its changes. */
 export const GROUP_METRICS = {
   role: gauge({
     name: 'lol_raft_role',

@@ -27,7 +27,7 @@ interface Definition {
   readonly labels: readonly LabelName[];
 }
 
-/** Counts what has happened since the metrics were attached; never goes down. */
+/** A running total since the metrics were attached. It never decreases. */
 export interface CounterDefinition extends Definition {
   readonly type: 'counter';
 }

@@ -15,8 +15,8 @@ export interface SearchScope<State> {
   readonly relaxed?: ReadonlySet<number>;
   readonly starts?: readonly Start<State>[];
   /**
-   * What `startsAt` must report: nothing (the default, and the fastest), a superset of the possible states, or exactly
-   * the possible states.
+   * The detail that `startsAt` must report: nothing (the default, and the fastest), a superset of the possible states,
+   * or exactly the possible states.
    */
   readonly detail?: 'none' | 'states' | 'exact';
 }

@@ -73,7 +73,7 @@ export class OutsideHost {
       (host) => {
         this.#host = host;
       },
-      // It is right for such a process to refuse to start.
+      // Refusing to start is correct behaviour for this process.
       () => undefined,
     );
   }

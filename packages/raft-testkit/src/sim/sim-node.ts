@@ -54,7 +54,7 @@ export interface NodeSettings {
   readonly services: ((node: SimNode, host: RaftHost) => readonly MountedService[]) | undefined;
 }
 
-/** What a node shares with the rest of the cluster. */
+/** The dependencies that a node shares with the rest of the cluster. */
 export interface SimNodeDeps {
   readonly kernel: Kernel;
   readonly network: SimNetwork;

@@ -40,7 +40,7 @@ export interface PeerAccepted {
   readonly type: 'peer';
   readonly protocol: number;
   readonly identity: LocalIdentity;
-  /** As in `PeerHello`. */
+  /** See `PeerHello.address`. */
   readonly address?: string;
 }
 

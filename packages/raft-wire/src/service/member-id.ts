@@ -8,7 +8,7 @@ export function memberIdToWire(id: string): string {
   return storedMemberName(memberId(id));
 }
 
-/** @throws {InvalidArgumentError} unless `name` stands for the id of a member. */
+/** @throws {InvalidArgumentError} unless `name` encodes a valid member id. */
 export function memberIdFromWire(name: string): NodeId {
   return memberId(parseStoredMemberName(name as NodeId));
 }

@@ -46,7 +46,9 @@ export interface LongMessage {
 
 /** A unary method. */
 export interface GrpcMethod {
-  /** @param reserve Waits until the connection can hold so large a response. Rejects if the caller has gone. */
+  /**
+   * @param reserve Waits until the connection can hold a response of the given size. Rejects if the caller is gone.
+   */
   readonly handle: (
     message: Uint8Array,
     caller: GrpcCaller,

@@ -55,7 +55,7 @@ export class Backpressure {
     this.#waiting.add(stream);
   }
 
-  /** Whether the connection may hold so many more bytes of responses. */
+  /** Whether the connection may buffer this many additional response bytes. */
   mayQueue(stream: StreamOutput, bytes: number): boolean {
     if (this.#responseMemory.allows(bytes)) return true;
     // Reads may have filled the share since the reservation. A reservation can be too low, so there is a limit still.

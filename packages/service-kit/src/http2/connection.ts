@@ -224,8 +224,8 @@ export class Http2Connection implements StreamConnection {
   }
 
   /**
-   * The requests that the client has yet to finish, with those that wait for credit behind them. Open watches, and
-   * calls that wait for this node, are not the client's fault.
+   * The requests that the client has yet to finish, plus the requests that wait for credit behind them. Open watches,
+   * and calls that wait for this node, are not the client's fault.
    */
   #unfinished(): OpenStream[] {
     const open = [...this.#streams.values()].filter(({ stream }) => !stream.isClosed);
@@ -304,7 +304,7 @@ export class Http2Connection implements StreamConnection {
     open.stream.inputEnded();
     open.input.end();
     this.#deliver(open);
-    // A request of unknown length has reserved the maximum, and a watch would keep that for good.
+    // A request of unknown length has reserved the maximum, and a watch would hold that reservation indefinitely.
     if (this.#longRequests.shrink(id, open.input.chargedBytes))
       this.#longRequests.wake(() => this.#maxLongRequestBytes);
   }

@@ -91,7 +91,10 @@ export class StreamInput {
     return data.length;
   }
 
-  /** True once: when the handler has taken half of the first window, and more is to come. Then `widen` is due. */
+  /**
+   * Returns true only once: when the handler has consumed half of the first window and more data is expected. The
+   * caller must then arrange a call to `widen`.
+   */
   startsWaitingForWindow(): boolean {
     if (this.#size !== 'first' || this.#end !== 'open' || this.#window + this.#queuedBytes > FIRST_WINDOW / 2)
       return false;
@@ -111,7 +114,7 @@ export class StreamInput {
     return credit;
   }
 
-  /** Brings the account up to date. @returns false if the account does not allow what the stream now holds. */
+  /** Updates the memory account. @returns false if the stream now holds more bytes than the account allows. */
   charge(): boolean {
     const queued = this.#queuedBytes + (this.#queue.length - this.#head) * BUFFER_OVERHEAD_BYTES;
     const more = this.#keptBytes + queued + (this.#handler.bufferedBytes ?? 0) - this.#chargedBytes;

@@ -35,7 +35,7 @@ export interface StreamHandler {
   stopping(): void;
 }
 
-/** What a stream needs of its connection. */
+/** The subset of a connection that its streams use. */
 export interface StreamConnection {
   readonly writer: FrameWriter;
   readonly backpressure: Backpressure;
@@ -90,7 +90,8 @@ export class Http2Stream {
     if (this.#queue.length === 0) return true;
     const cost = bytes.length + BUFFER_OVERHEAD_BYTES;
     if (this.#queuedBytes + cost > SMALL_OUTPUT_BYTES && !this.#connection.backpressure.mayQueue(this, cost)) {
-      // Not "resource exhausted": the request may have been applied, and etcd's clients resume a watch after this code.
+      // Avoid "resource exhausted": the request may have been applied, and etcd's clients resume a watch after
+      // `Internal`.
       this.#connection.reset(this, ErrorCode.Internal);
       return false;
     }
@@ -119,16 +120,16 @@ export class Http2Stream {
   }
 
   /**
-   * For a response whose source holds memory: the stream is reset if its client reads nothing for so many
-   * milliseconds, also while it is deferred.
+   * Resets the stream if its client reads nothing for `timeout` milliseconds, even while the stream is deferred. Use
+   * this for a response whose source holds memory.
    */
   limitStall(timeout: number): void {
     this.#maxStalledChecks = timeout / CHECK_INTERVAL_MS;
   }
 
   /**
-   * Waits until the connection can hold a response of so many bytes, and reserves them until the stream ends.
-   * @returns false if the stream has ended first.
+   * Waits until the connection can hold a response of this many bytes, and reserves them until the stream ends.
+   * @returns false if the stream ends first.
    */
   reserve(bytes: number): Promise<boolean> {
     if (this.#isClosed) return Promise.resolve(false);
@@ -173,8 +174,8 @@ export class Http2Stream {
   }
 
   /**
-   * Sends what the windows allow, up to so many bytes.
-   * @returns whether it has sent anything.
+   * Sends as much queued data as the flow-control windows allow, up to `maxBytes`.
+   * @returns whether anything was sent.
    */
   resume(maxBytes: number): boolean {
     let left = maxBytes;

@@ -1,5 +1,5 @@
 interface Waiter {
-  /** What its request or response will take, if that is known. */
+  /** The size of the waiter's request or response in bytes, if known. */
   readonly bytes: number;
   readonly wake: () => void;
 }

@@ -2,24 +2,26 @@
 export const MAX_BUDGET_BYTES = 512 * 1024 * 1024;
 /** An account gets this much even if the budget is used up, so that small calls always work. */
 const GUARANTEED_BYTES = 64 * 1024;
-/** What a buffer costs beside its bytes. */
+/** The memory that a buffer uses in addition to its contents, in bytes. */
 export const BUFFER_OVERHEAD_BYTES = 256;
-/** A long response fails if its caller reads nothing for so long (milliseconds): it keeps memory meanwhile. */
+/** A long response holds memory, so it fails if its caller reads nothing for this many milliseconds. */
 export const STALL_MS = 30_000;
 /** A view may keep a buffer alive that is this many times as long. */
 const MAX_VIEW_RATIO = 5;
 
 /**
- * The part of the budget that each kind of account leaves to the kinds below it. So unread responses keep no request
- * out, and clients of etcd's port do not keep out the writes that other members forward.
+ * The fraction of the budget that each kind of account leaves free for the kinds listed after it. This way, unread
+ * responses cannot block requests, and clients of etcd's port cannot block the writes that other members forward.
  */
 const LEFT_FREE = { responses: 1 / 4, requests: 1 / 8, nativeRequests: 0 } as const;
-/** The budget is short if responses can get less than this part of it. */
+/** The budget is short if less than this fraction of it is available for responses. */
 const SHORT_PART = 1 / 16;
-/** While the budget is short, an account has so long to release `DRAINED_PART` of what it holds (milliseconds). */
+/**
+ * While the budget is short, an account has this many milliseconds to release `DRAINED_PART` of its evictable bytes.
+ */
 export const DRAIN_MS = 5_000;
 const DRAINED_PART = 1 / 8;
-/** Closing a connection that holds less than this part of a share would hardly help. */
+/** Closing a connection that holds less than this fraction of a share would hardly help. */
 const EVICTED_PART = 1 / 64;
 
 /** The memory of one server. Each connection has accounts with it: for requests, and for responses. */
@@ -27,7 +29,7 @@ export class MemoryBudget {
   readonly bytes: number;
   /** The limit of one account. So the two accounts of a connection leave half of the budget to the others. */
   readonly share: number;
-  /** Only accounts change it. */
+  /** The unused budget, in bytes. Only accounts change it. */
   free: number;
   /** The accounts above the guarantee that can be evicted. Only accounts change it. */
   readonly holders = new Set<MemoryAccount>();
@@ -74,9 +76,9 @@ export class MemoryBudget {
 
 /** Counts the bytes that one connection holds in one direction. */
 export class MemoryAccount {
-  /** Ends what the client has left unread or unfinished. */
+  /** Aborts the client's unread responses or unfinished requests. */
   readonly evict: (() => void) | undefined;
-  /** What `evict` would release. */
+  /** The number of bytes that `evict` would release. */
   readonly evictableBytes: () => number;
   readonly #budget: MemoryBudget;
   readonly #leftFree: number;
@@ -100,7 +102,7 @@ export class MemoryAccount {
     return this.#released;
   }
 
-  /** What the budget has left for accounts of this kind. */
+  /** The remaining budget for accounts of this kind, in bytes. */
   get free(): number {
     return this.#budget.free - this.#leftFree;
   }

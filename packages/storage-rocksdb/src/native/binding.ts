@@ -39,5 +39,5 @@ export interface Handle {
   compactRange(from: Buffer, to: Buffer, callback: Callback): void;
 }
 
-/** What the package exports. */
+/** The function that the native package exports. */
 export type Binding = (path: string) => Handle;

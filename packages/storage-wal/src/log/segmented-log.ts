@@ -101,7 +101,7 @@ export class SegmentedLog {
     } finally {
       await handle.close();
     }
-    // That process may also have made or deleted a segment without a sync of the folder.
+    // The previous process may also have created or deleted a segment without syncing the folder.
     await syncDirectory(folder.path);
     const file = await SyncedFile.open(path, 'change');
     try {

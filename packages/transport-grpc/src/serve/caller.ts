@@ -7,7 +7,7 @@ const MAX_TRACEPARENT = 256;
 const MAX_CREDENTIAL = 16_384;
 const BEARER = /^Bearer +(\S.*)$/i;
 
-/** What is common to calls of every kind. */
+/** The members that all kinds of call have in common. */
 export type AnyCall = Pick<ServerUnaryCall<unknown, unknown>, 'metadata' | 'getDeadline' | 'getPeer'> & {
   once(event: 'cancelled', listener: () => void): unknown;
 };

@@ -2,7 +2,7 @@ import type { ClientMemory } from '@lolraft/transport-kit';
 
 /** Responses up to this size are exempt from the budget: `maxStreams` limits them. */
 const SMALL_BYTES = 16 * 1024;
-/** A connection ends if its client finishes reading none of its long responses for so long (milliseconds). */
+/** A connection is closed if its client does not finish reading any long response for this many milliseconds. */
 const STALL_MS = 60_000;
 
 interface Unread {

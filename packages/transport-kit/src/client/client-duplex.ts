@@ -13,7 +13,7 @@ import { ClientCall } from './client-call.js';
 import { Inbox } from '../streams/inbox.js';
 import { Pump } from '../streams/pump.js';
 
-/** What a duplex call needs from its connection. */
+/** The dependencies that a connection provides to a duplex call. */
 export interface DuplexDeps {
   readonly maxMessageBytes: number;
   /** Whether the connection accepts more messages now. If not, it wakes the call later. */

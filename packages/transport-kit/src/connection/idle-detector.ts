@@ -5,7 +5,7 @@ export interface KeepAliveOptions {
   readonly timeout: number;
 }
 
-/** What to do about a connection now. */
+/** The result of an idle check: the connection is fine, needs a ping, or is dead. */
 export type Liveness = 'fine' | 'ping' | 'dead';
 
 /** Detects an idle connection by polling a byte counter, which adds no cost to receiving. */

@@ -11,7 +11,7 @@ import type { TransportTimings } from '../limits.js';
 import { PeerAddresses } from './peer-addresses.js';
 import type { PeerSession, PeerSessionEvents, TrafficCount } from './peer-session.js';
 
-/** What a link needs of the transport that it is part of. */
+/** The dependencies that a transport provides to its links. */
 export interface LinkContext {
   readonly local: LocalIdentity;
   readonly timings: TransportTimings;

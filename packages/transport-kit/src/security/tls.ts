@@ -29,7 +29,7 @@ export interface ClientTlsOptions {
   readonly servername?: string;
 }
 
-/** What a node needs to listen with TLS and to dial its peers. */
+/** A node's TLS options, for listening and for dialling its peers. */
 export interface TlsOptions extends ClientTlsOptions {
   readonly cert: Pem;
   readonly key: Pem;

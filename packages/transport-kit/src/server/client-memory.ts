@@ -7,7 +7,7 @@ export interface ClientMemory {
     kind?: 'requests' | 'responses',
     evict?: () => void,
   ): {
-    /** Whether the account may grow by so many bytes. */
+    /** Whether the account may grow by this many bytes. */
     allows(bytes: number): boolean;
     /** @param bytes Negative to release them. */
     add(bytes: number): void;

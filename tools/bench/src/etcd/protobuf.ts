@@ -1,6 +1,6 @@
 /**
- * As much of the protobuf encoding as the few messages of etcd's API here need: varints and length-delimited fields.
- * Unsigned 64-bit numbers are bigint, since member ids use all of their bits.
+ * The subset of protobuf needed for the few etcd messages used here: varints and length-delimited fields. Unsigned
+ * 64-bit numbers are bigint, since member ids use all of their bits.
  */
 export const WireType = { Varint: 0, Fixed64: 1, Bytes: 2, Fixed32: 5 } as const;
 

@@ -1,4 +1,4 @@
-/** What a node is started with. */
+/** The startup parameters of a node. */
 export interface NodeJob {
   readonly id: string;
   readonly members: readonly { readonly id: string; readonly address: string }[];

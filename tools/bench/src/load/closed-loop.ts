@@ -105,7 +105,7 @@ export class Lanes {
     }
   }
 
-  /** No new calls; resolves when those that are outstanding have ended. */
+  /** Stops starting calls, and resolves when the outstanding calls have finished. */
   async end(): Promise<void> {
     this.#ended = true;
     await Promise.all(this.#lanes);

@@ -13,7 +13,7 @@ const SOURCE = fileURLToPath(new URL('../../../programs/load.go', import.meta.ur
 const CONNECTIONS = 8;
 const TARGETS: readonly TargetName[] = ['kvs-api', 'etcd'];
 
-/** What `load.go` prints. */
+/** The output of `load.go`. */
 interface Load {
   readonly operations: number;
   readonly p50: number;

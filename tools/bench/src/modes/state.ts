@@ -12,7 +12,7 @@ const MB = 1e6;
 const VALUE = Buffer.from('a value of 20 bytes.');
 
 setFlagsFromString('--expose-gc');
-/** Collects garbage, so that only what is kept is counted. */
+/** Collects garbage, so that only retained memory is counted. */
 const collect = runInNewContext('gc') as () => void;
 
 interface Phase {

@@ -16,7 +16,7 @@ export interface Executable {
   readonly file: string;
 }
 
-/** What the nodes of a cluster run. */
+/** The executables that the nodes of a cluster run. */
 export interface Runtimes {
   /** Versions of Node.js; at least one. */
   readonly engines: readonly Executable[];

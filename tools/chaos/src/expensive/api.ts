@@ -11,7 +11,7 @@ export class RequestFailure extends Error {
 /** Ends a watch or a reader. */
 export type Close = () => void;
 
-/** One API of one node, as the workload uses it. An API leaves out what it does not have. */
+/** One API of one node, as the workload uses it. An API omits the methods that it does not support. */
 export interface Api extends AsyncDisposable {
   /** Writes all in one transaction. @returns its revision. */
   putAll(entries: readonly Entry[]): Promise<number>;
@@ -20,11 +20,11 @@ export interface Api extends AsyncDisposable {
   range(prefix: string): Promise<Entry[]>;
   /** The keys that were changed from this revision on, in descending order of their values. */
   sortedRange?(prefix: string, minRevision: number): Promise<Entry[]>;
-  /** @returns what was deleted. */
+  /** @returns the deleted entries. */
   deleteAll(prefix: string): Promise<Entry[]>;
   /** Watches from a revision on. @returns the previous entries of the first `count` deletions. */
   deletions?(prefix: string, fromRevision: number, count: number): Promise<Entry[]>;
-  /** Grants a lease, and renews it so many times at once. @returns how many renewals were confirmed. */
+  /** Grants a lease, and renews it this many times concurrently. @returns how many renewals were confirmed. */
   renew(times: number): Promise<number>;
   /** Requests the keys, and reads nothing of the response. */
   stall(prefix: string): Promise<Close>;

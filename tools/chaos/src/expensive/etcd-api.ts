@@ -59,7 +59,7 @@ export class EtcdApi implements Api {
     for await (const response of this.#connection.responses('Watch', [create])) {
       const { events = [], canceled } = response as { events?: { prev_kv?: Kv }[]; canceled?: boolean };
       if (canceled === true) break;
-      // They are of one revision, so the first response with events has to have all.
+      // The deletions share one revision, so the first response with events must contain them all.
       if (events.length > 0) return events.map((event) => entryOf(event.prev_kv));
     }
     throw new RequestFailure('a watch has ended');

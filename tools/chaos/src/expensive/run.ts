@@ -13,7 +13,7 @@ import { V1Api } from './v1-api.js';
 
 export interface ExpensiveOptions {
   readonly seed: number;
-  /** How long faults go on, after a round of each API without them. */
+  /** The duration of the fault phase, which follows one fault-free round of each API. */
   readonly seconds: number;
   readonly nodes: number;
   /** Of the native API, and between the nodes. */
@@ -71,7 +71,7 @@ export async function runExpensive(options: ExpensiveOptions, log: (line: string
     const counts = (result[name] ??= { complete: 0, failed: 0 });
     const node = random.below(nodes);
     try {
-      // Only earlier rounds: a delete with an unknown outcome may be applied late.
+      // Delete only the keys of earlier rounds, because a delete with an unknown outcome may be applied late.
       await request(() => client.deleteRange({ from: PREFIX, to: prefix }));
       await using api = open[name](node);
       await runRound(api, prefix, size);

@@ -1,6 +1,6 @@
 import type { KeyValue } from '@lolraft/kvs-client';
 
-/** What one client knows of a key that it alone writes. */
+/** One client's record of a key that no other client writes. */
 export interface OwnWrites {
   /** The number of acknowledged writes. */
   readonly count: number;

@@ -24,7 +24,7 @@ export interface Session extends AsyncDisposable {
    * @throws {RaftError} if the cluster could not be notified. The session then ends after its `ttl`.
    */
   close(): Promise<void>;
-  /** As `close`, but never rejects. */
+  /** Like `close`, but never rejects. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 

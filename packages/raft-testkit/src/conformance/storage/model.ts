@@ -53,7 +53,7 @@ export class ModelGroup {
   }
 }
 
-/** What a storage must hold after a run of acknowledged calls. */
+/** The expected contents of a storage after a sequence of acknowledged calls. */
 export class StorageModel {
   readonly groups = new Map<GroupId, ModelGroup>();
   /** Removed groups that have not been recreated. */

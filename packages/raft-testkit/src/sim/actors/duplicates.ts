@@ -12,7 +12,7 @@ const SETTLE_MS = 50;
 
 /**
  * Starts a second process of a running node at another address, on a copy of its disk or on an empty one. The original
- * must go on, no peer may drop it for an empty disk, and a copy that was refused must stop for good.
+ * must keep running, no peer may drop it in favour of an empty disk, and a rejected copy must stop permanently.
  */
 export class Duplicates {
   readonly #cluster: SimCluster;

@@ -137,7 +137,7 @@ export class Ledger {
     else this.#commits.push({ term: leaderTerm, index: this.committed });
   }
 
-  /** What every leader of `term` must have in its log (Raft §5.4.3): all that was committed in earlier terms. */
+  /** The highest index committed in earlier terms. Every leader of `term` must have the log up to it (Raft §5.4.3). */
   committedBefore(term: number): number {
     for (let i = this.#commits.length - 1; i >= 0; i--) {
       const commit = this.#commits[i];

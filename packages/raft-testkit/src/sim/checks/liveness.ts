@@ -95,8 +95,8 @@ export async function checkBootstrap(
 }
 
 /**
- * A host of a recovered cluster dies. Each group that keeps a majority serves again, whatever happened before.
- * In the other groups, no member goes on naming the dead host as its leader.
+ * Kills a host of a recovered cluster. Each group that keeps a majority must serve again, whatever happened before. In
+ * the other groups, every member must stop reporting the dead host as its leader.
  */
 export async function checkFailover(cluster: SimCluster): Promise<void> {
   // Groups become quiescent meanwhile, if they may.

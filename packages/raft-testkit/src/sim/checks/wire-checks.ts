@@ -21,7 +21,7 @@ export interface Leading {
 export interface Receiver {
   /** Undefined if the receiver is down. */
   readonly leading: Leading | undefined;
-  /** What is synced at the receiver now. */
+  /** The group's data that is currently synced to the receiver's disk. */
   readonly image: GroupImage | undefined;
   readonly store?: StoreId | undefined;
 }
@@ -29,7 +29,7 @@ export interface Receiver {
 export interface Sender {
   readonly id: NodeId;
   readonly options: ConsensusOptions;
-  /** What is synced at the sender now. */
+  /** The group's data that is currently synced to the sender's disk. */
   readonly image: GroupImage | undefined;
   readonly state: Readonly<ConsensusState> | undefined;
 }

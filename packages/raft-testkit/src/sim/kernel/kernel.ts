@@ -25,7 +25,10 @@ const YIELD_EVERY_STEPS = 20_000;
 
 const READY = Promise.resolve();
 
-/** Not imported, so that the rest of this package can be bundled for browsers. The simulator itself needs Node. */
+/**
+ * `process` is not imported, so that the rest of this package can be bundled for browsers. The simulator itself needs
+ * Node.
+ */
 const { process: node } = globalThis as { readonly process?: { readonly nextTick: (run: () => void) => void } };
 
 /** Calls `run` once the microtask queue is empty. */

@@ -8,7 +8,7 @@ export interface NetworkSettings {
   readonly tailMax: number;
   /** The probability that a message is lost on a live connection, as by a full queue. */
   readonly loss: number;
-  /** The share of host beats that are lost, of those that name a group as awake. Absent: 0. */
+  /** The probability of losing a host beat that lists a group as awake. Default: 0. */
   readonly beatLoss?: number;
   /**
    * The probabilities of reordering within a class, and of duplication. The transport contract allows neither, but

@@ -166,8 +166,9 @@ export interface Scenario {
   readonly newGroups?: NewGroupSettings;
   readonly duplicates?: DuplicateSettings;
   /**
-   * So many initial members, the first ones, start with a bootstrap record that names every member's store. The others
-   * start as if they joined. Groups that are created later get such a record too. Absent: bootstrap is automatic.
+   * The number of initial members, counted from the first, that start with a bootstrap record naming every member's
+   * store. The others start as if they were joining. Groups that are created later get such a record too. If absent,
+   * bootstrap is automatic.
    */
   readonly explicitBootstrap?: number;
   /** Whether a leader's host dies at the very end. Each group that keeps a majority must then serve again. */
@@ -420,7 +421,7 @@ function withAdverseTiming(random: SimRandom, scenario: Scenario): Scenario {
       ? { disk: { ...scenario.disk, writeMin: electionTimeoutMin * 0.4, writeMax: electionTimeoutMin * 0.9 } }
       : undefined),
   };
-  // Also drawn after the others, so that seeds keep their runs.
+  // This value is also drawn after the others, so that existing seeds produce the same runs.
   const restarted = random.chance(0.1) ? { ...hard, faults: { ...hard.faults, restartGroup: 6 } } : hard;
   return withComparison(random, withRest(random, restarted));
 }

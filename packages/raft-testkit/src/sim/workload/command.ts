@@ -7,7 +7,7 @@ export interface SimCommand {
   readonly op: 'put' | 'cas';
   readonly key: number;
   readonly value: number;
-  /** What a `cas` expects to find. */
+  /** The value that a `cas` expects to find. */
   readonly expected: number;
 }
 

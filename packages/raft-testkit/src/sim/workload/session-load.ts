@@ -6,7 +6,7 @@ import type { SessionSettings } from '../scenarios/scenario.js';
 import type { SimCluster } from '../sim-cluster.js';
 import type { SimNode } from '../sim-node.js';
 
-/** What one client knows of its session with one group. */
+/** One client's view of its session with one group. */
 export interface ClientSession {
   id: number | undefined;
   isOpening: boolean;
