@@ -1,6 +1,6 @@
 import type { Connection, ConnectionOptions, Terminal } from '@lolraft/cli-kit';
 
-/** What a command works with, besides its arguments. */
+/** The environment in which a command runs. */
 export interface Context {
   readonly terminal: Terminal;
   /** How a cluster is reached. @throws {InvalidArgumentError} */

@@ -1,4 +1,4 @@
-/** What the limits of a node need to know of a call, whatever its API. */
+/** A call of any API, as the node's limits see it. */
 export interface Call {
   /** Aborts when the caller stops waiting. It is created on demand, so only long responses use it. */
   readonly gone: AbortSignal;

@@ -10,7 +10,7 @@ import { ResponseBounds } from './response-bounds.js';
 import { isSmallPut } from './small-put.js';
 import { Turns } from '../service/turns.js';
 
-/** What a response needs while it is sent in chunks. */
+/** The reservation that a response holds while it is sent in chunks. */
 export interface Reservation {
   /** Lets other work run if this response has used its slice. */
   pause(): Promise<void>;
@@ -40,7 +40,7 @@ export class NodeMemory implements ClientMemory {
     return new NodeMemory(bytes, maxValueBytes, storeOf);
   }
 
-  /** What to reserve for the response to a request; see `ResponseBounds`. */
+  /** The bytes to reserve for the response to a request; see `ResponseBounds`. */
   responseBound(group: GroupId, request: Command | Operation): number {
     const store = this.#storeOf(group);
     return store === undefined ? 0 : this.#bounds.of(request, store);
@@ -52,7 +52,7 @@ export class NodeMemory implements ClientMemory {
       const { request } = readCommand(payload);
       return request === undefined ? 0 : this.responseBound(group, request);
     } catch (error) {
-      // It is no command of the store. The group refuses it with the reason, or it is an order about shards.
+      // The payload is not a store command. Either it is a shard order, or the group refuses it with the reason.
       if (error instanceof RaftError) return 0;
       throw error;
     }

@@ -11,7 +11,7 @@ import { boundsOf, keyBytes } from '../machine/tree/keys.js';
 import type { Store } from '../machine/state/store.js';
 import { CALL_MS } from '../service/local-store.js';
 
-/** Every key counts as at least so large. This covers its numbers, and small puts need not be remembered. */
+/** Every key counts as at least this many bytes. This covers its numeric fields, and small puts need no tracking. */
 const MIN_ENTRY_BYTES = 8 * 1024;
 /** A put with more bytes of key and value is remembered. */
 export const SMALL_PUT_BYTES = MIN_ENTRY_BYTES / 2;
@@ -26,7 +26,7 @@ function bucketOf(key: Uint8Array): number {
   return hash & (BUCKETS - 1);
 }
 
-/** What the keys of a range take now, estimated from keys that are spread evenly over it. */
+/** The current size of a range in bytes, estimated from evenly spaced sample keys. */
 function rangeBytes(range: KeyRange & { readonly limit?: number; readonly keysOnly?: boolean }, store: Store): number {
   const { limit = 0, keysOnly = false } = range;
   const bounds = boundsOf(range);
@@ -102,7 +102,7 @@ export class ResponseBounds {
         if (request.countOnly) return 0;
         if (request.rangeEnd.length === 0)
           return request.revision === 0 ? this.#entry(request.key, store) : this.#maxEntryBytes;
-        // What is beyond the first page is sent with backpressure.
+        // Pages after the first are sent with backpressure.
         return Math.min(
           this.#maxEntryBytes + PAGE_BYTES,
           request.revision === 0 ? rangeBytes(request, store) : Infinity,

@@ -1,6 +1,6 @@
-/** A chunk of a response stands for about so many bytes. It takes a few milliseconds to encode as JSON. */
+/** A chunk of a response covers about this many bytes, which take a few milliseconds to encode as JSON. */
 export const CHUNK_BYTES = 64 * 1024;
-/** What an object costs beside its bytes: in memory, and as time to encode it. */
+/** The overhead of an object, in bytes. It accounts for both memory and encoding time. */
 const OBJECT_BYTES = 64;
 
 /**

@@ -69,7 +69,7 @@ export class Views {
     });
   }
 
-  /** As with memory, a connection stops at its share, and when it has as many as are still free. */
+  /** As with memory, a connection may open a view only if it holds fewer than its share, and fewer than are free. */
   #mayOpen(connection: object): boolean {
     const { views } = this.#limits;
     return (this.#held.get(connection) ?? 0) < Math.min(views * CONNECTION_SHARE, views - this.#open);

@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 const ID = 'n1';
 /** The default endpoint of the client commands. */
 const ADDRESS = 'ws://127.0.0.1:7001';
-/** Not `data/n1`: that may be a member of a cluster. */
+/** Avoids `data/n1`, which may belong to a cluster member. */
 const DATA_DIR = path.join('data', 'development');
 
 /**

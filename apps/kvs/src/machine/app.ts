@@ -79,12 +79,12 @@ export interface LeaseListener {
   checkpoint?(): Promise<void>;
 }
 
-/** What the node does for its app. */
+/** The services that the node provides to its app. */
 export interface KvsAppNode {
   readonly leases: LeaseListener;
   /** The error for a command that has to wait for this higher cluster version. */
   refusal(version: number): RaftError;
-  /** Compacts history for a put that lacks so many bytes of the quota. Returns whether that frees enough. */
+  /** Compacts history for a put that exceeds the quota by `missing` bytes. Returns whether that frees enough. */
   makeRoom?(missing: number): boolean;
 }
 
@@ -156,7 +156,7 @@ export class KvsApp implements RaftApp {
     await this.#node?.leases.checkpoint?.();
   }
 
-  /** A command that this node writes by itself, as its leader. */
+  /** Encodes a command that this node itself issues as leader. */
   ownCommand(command: Command): Uint8Array {
     const payload = ownCommand(this.#store.users, command);
     this.#own.add(payload);
@@ -168,7 +168,7 @@ export class KvsApp implements RaftApp {
     return this.#own.has(payload);
   }
 
-  /** Clients may know revisions that were lost, so the store goes on above all of them. */
+  /** Clients may have seen revisions that were lost, so the store continues above all of them. */
   commandAfterRestore(): RestoreCommand {
     return newRevisionsCommand(Date.now());
   }

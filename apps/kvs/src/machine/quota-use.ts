@@ -1,13 +1,13 @@
 import type { Store } from './state/store.js';
 
-/** History keeps this part of the quota even in a full store, so that watches and pages of ranges go on. */
+/** History keeps this fraction of the quota even in a full store, so that watches and paged ranges can continue. */
 const KEPT_HISTORY = 1 / 20;
-/** A store is full if less than this part of the quota is available, and less than `FULL_BYTES`. */
+/** A store is full if less than this fraction of the quota is available, and less than `FULL_BYTES`. */
 const FULL_PART = 1 / 100;
 const FULL_BYTES = 2 * 2 ** 20;
-/** With a small quota, that part is less than an ordinary put. So a store is full too if such a put does not fit. */
+/** That fraction of a small quota is less than an ordinary put, so a store is also full if such a put does not fit. */
 const SMALL_PUT_BYTES = 8 * 2 ** 10;
-/** The parts of the quota at which a store is nearly full, and below which that warning is re-armed. */
+/** The fractions of the quota at which a store is nearly full, and below which that warning is re-armed. */
 const NEARLY_FULL_AT = 0.8;
 const REARM_AT = 0.7;
 
@@ -39,7 +39,7 @@ export function availableBytes(use: QuotaUse): number {
   return Math.max(0, use.quota - neededBytes(use));
 }
 
-/** It depends on the state alone, so that followers report what the leader does. The smallest puts may still fit. */
+/** Fullness depends only on the state, so followers report the same as the leader. The smallest puts may still fit. */
 export function isFull(use: QuotaUse): boolean {
   // The half keeps an empty store from being full.
   const least = Math.min(SMALL_PUT_BYTES, use.quota / 2);

@@ -14,38 +14,38 @@ import { KEY_BYTES } from './state/store.js';
  * kilobyte, each of which has its own object.
  */
 const HEAP_SHARE = 1 / 6;
-/** The part of the heap that the state may use. The remainder is for the node itself, and for uncollected garbage. */
+/** The fraction of the heap that the state may use. The remainder is for the node itself and uncollected garbage. */
 const HEAP_PART = 1 / 2;
-/** The part of the heap that leases may use. They are entirely on the heap. */
+/** The fraction of the heap that leases may use. They are entirely on the heap. */
 const LEASES_PART = 1 / 4;
 /** An admitted command that is not applied keeps its reservation for one to two such periods. */
 const RESERVATION_PERIOD_MS = 10_000;
 
-/** What Node.js and the program take with an empty store. */
+/** The memory that Node.js and the program use with an empty store. */
 const PROCESS_BYTES = 128 * 2 ** 20;
 /**
- * Requests, responses, the log's cache and freed memory that is not collected yet: this part of the memory, but no
- * more than their limits add up to.
+ * The fraction of memory for requests, responses, the log's cache and uncollected garbage. The amount is capped at the
+ * sum of their limits.
  */
 const BUFFERS_PART = 1 / 4;
 /** Even the smallest container can store something. */
 const MIN_DEFAULT_BYTES = 16 * 2 ** 20;
 
-/** What the machine or container has, in bytes. */
+/** The memory of the machine or container, in bytes. */
 function allowedMemory(): number {
   // Systems without a limit report 0, or more than the total memory.
   const allowed = process.constrainedMemory();
   return Math.min(totalmem(), allowed > 0 ? allowed : Infinity);
 }
 
-/** What the default quota leaves for buffers, in a process that may use so much memory. */
+/** The bytes that the default quota leaves for buffers, in a process that may use `memoryBytes`. */
 export function bufferBytes(memoryBytes = allowedMemory()): number {
   return Math.min(memoryBytes * BUFFERS_PART, MAX_BUDGET_BYTES);
 }
 
 /**
- * The quota, which includes history, for a process that may use so much memory. It is half of what the process does not
- * need otherwise, because a follower that installs a snapshot has the old state and the new one for a while.
+ * The quota, including history, for a process that may use `memoryBytes`. It is half of the unreserved memory, because
+ * a follower that installs a snapshot temporarily holds both the old state and the new one.
  */
 export function quotaWithin(memoryBytes: number): number {
   const reserved = PROCESS_BYTES + bufferBytes(memoryBytes);
@@ -53,8 +53,8 @@ export function quotaWithin(memoryBytes: number): number {
 }
 
 /**
- * What fits the memory of the machine or container, and the heap. The system ends a process that takes more memory
- * than there is, and it would end every node at the same size.
+ * A quota that fits both the heap and the memory of the machine or container. The operating system kills a process
+ * that runs out of memory, and it would kill every node at the same store size.
  */
 export function defaultQuotaBytes(): number {
   return Math.floor(Math.min(quotaWithin(allowedMemory()), heapQuotaBytes()));
@@ -115,7 +115,7 @@ export class Quota {
   #reservedBefore = 0;
   #periodStart = 0;
 
-  /** @param freeSpace Tries to free so many bytes, and returns whether it could. */
+  /** @param freeSpace Tries to free `missing` bytes, and returns whether it could. */
   constructor(bytes: number, freeSpace: (missing: number) => boolean) {
     this.bytes = bytes;
     this.#freeSpace = freeSpace;

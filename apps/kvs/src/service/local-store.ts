@@ -171,7 +171,7 @@ export class LocalStore {
     return ttl;
   }
 
-  /** As `renewLease`, for 1 to `MAX_KEPT_LEASES` leases in one call. */
+  /** Like `renewLease`, but for 1 to `MAX_KEPT_LEASES` leases in one call. */
   async renewLeases(ids: readonly number[]): Promise<readonly number[]> {
     return decodeTtls(await this.#lessor('KeepAlive', this.#encodeLeases(ids), this.#signal));
   }

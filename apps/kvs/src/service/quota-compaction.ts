@@ -1,7 +1,7 @@
 import { type QuotaUse, spareHistory } from '../machine/quota-use.js';
 import type { StoreHistory } from './store-history.js';
 
-/** One compaction frees this part of the quota, so that not every put needs one. */
+/** One compaction frees this fraction of the quota, so that not every put needs one. */
 const STEP_PART = 1 / 32;
 /** The leader walks through the changes that it compacts, and must not block for long. */
 const MAX_STEP_BYTES = 8 * 2 ** 20;

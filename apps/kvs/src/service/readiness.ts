@@ -9,7 +9,7 @@ import {
 } from '@lolraft/raft-core';
 import { STATS_QUERY } from '../machine/state/stats-query.js';
 
-/** After a start, a node waits so long for a leader before it serves the state that it has (milliseconds). */
+/** After starting, a node waits this long for a leader before it serves its local state (milliseconds). */
 export const LEADER_WAIT_MS = 2_000;
 const PAUSE_MS = 20;
 

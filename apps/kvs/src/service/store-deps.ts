@@ -2,7 +2,7 @@ import type { Leadership } from '@lolraft/app-kit';
 import type { Clock, RaftGroup } from '@lolraft/raft-core';
 import type { KvsApp } from '../machine/app.js';
 
-/** What the service needs of a group on its node. */
+/** The subset of a local `RaftGroup` that the service uses. */
 export type ServedGroup = Pick<
   RaftGroup,
   'id' | 'write' | 'read' | 'consensusState' | 'failure' | 'raiseClusterVersion'

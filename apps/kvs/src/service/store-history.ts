@@ -4,9 +4,9 @@ import { EntryKind, type Timer } from '@lolraft/raft-core';
 import { CHANGE_BYTES } from '../machine/history/history.js';
 import type { StoreDeps } from './store-deps.js';
 
-/** The history of a new store takes at most this part of the quota, which leaves space for keys. */
+/** The history of a new store uses at most this fraction of the quota, which leaves space for keys. */
 const HISTORY_SHARE = 1 / 4;
-/** The interval of compaction by age, as a part of `historyTime`. */
+/** The interval of compaction by age, as a fraction of `historyTime`. */
 const INTERVAL_FRACTION = 1 / 10;
 const MIN_INTERVAL_MS = 100;
 const MAX_INTERVAL_MS = 60_000;
@@ -32,7 +32,7 @@ interface Mark {
 /** A compaction for the quota that is not applied yet. */
 interface Compaction {
   readonly revision: number;
-  /** What it frees beyond the compaction before it. */
+  /** The bytes that this compaction frees beyond the previous one. */
   readonly bytes: number;
 }
 
@@ -101,12 +101,12 @@ export class StoreHistory {
       void this.#write({ type: 'compact', revision: last.revision });
   }
 
-  /** What the history takes of the quota. */
+  /** The bytes of the quota that the history uses. */
   get bytes(): number {
     return this.#deps.app.store.history.bytes;
   }
 
-  /** What the compactions of `compactOldest` are still to free. */
+  /** The bytes that the compactions queued by `compactOldest` have yet to free. */
   get compactingBytes(): number {
     const oldest = this.#deps.app.store.history.oldestRevision ?? Infinity;
     return this.#compactions.reduce((sum, { revision, bytes }) => (revision >= oldest ? sum + bytes : sum), 0);

@@ -144,7 +144,7 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
     this.#serving = { held: held.flatMap(inBytes), stays: stays.flatMap(inBytes), settled };
     this.#hasWideBoundary = held.some(({ to = '' }) => /[\u0100-\uffff]/.test(to));
     this.#isInstalling = false;
-    // Only after the first move. Until then, a member may still run without shards.
+    // Leases are divided only after the first move. Until then, a member may still run without shards.
     if (settled > 0) this.store.divideLeases((id) => this.isHomeOf(id));
     this.#onServing(JSON.stringify(this.#serving.held) !== before);
   }

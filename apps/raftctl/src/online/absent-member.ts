@@ -1,7 +1,7 @@
 import type { MemberStatus } from '@lolraft/raft-core';
 
 /**
- * What to do about a member that keeps the cluster version from being raised, because it is not connected.
+ * Advice about a disconnected member that keeps the cluster version from being raised.
  * @param removal The arguments of `raftctl remove` for this member.
  */
 export function absentAdvice({ role }: Pick<MemberStatus, 'role'>, removal: string): string {

@@ -6,7 +6,7 @@ import { absentAdvice } from './absent-member.js';
 import { hasShards, noteOneGroup } from './shards/has-shards.js';
 import { surveyNodes } from './nodes.js';
 
-/** What is known of one member's build. */
+/** The known details of one member's build. */
 interface MemberBuild {
   readonly id: string;
   readonly role: string;

@@ -20,7 +20,7 @@ const CLUSTER_ERRORS: Partial<Readonly<Record<ErrorCode, EtcdErrorName>>> = {
   DEADLINE_EXCEEDED: 'timedOut',
   UNAVAILABLE: 'timedOut',
   CLOSED: 'stopped',
-  // These stop one node, which logs the reason. etcd's clients try another node only after "unavailable".
+  // These errors stop one node, which logs the reason. etcd's clients try another node only after "unavailable".
   STORAGE_FAILED: 'stopped',
   STORE_REFUSED: 'stopped',
   CORRUPTION: 'stopped',

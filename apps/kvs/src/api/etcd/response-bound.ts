@@ -5,7 +5,7 @@ import type { proto } from './wire.js';
 
 const EMPTY = new Uint8Array(0);
 
-/** What a connection reserves for the response to a request (bytes); 0 if it has no keys. */
+/** The bytes that a connection reserves for the response to a request; 0 if the response has no keys. */
 export function responseBound(memory: NodeMemory, method: string, request: object): number {
   const operation = operationOf(method, request);
   return operation === undefined ? 0 : memory.responseBound(DEFAULT_GROUP, outlineOf(operation));

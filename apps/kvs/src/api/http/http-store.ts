@@ -10,7 +10,7 @@ export interface ListedPage {
   readonly next: RangeRequest | undefined;
 }
 
-/** What the routes need of a store, for one caller. All methods fail with a `RaftError` or a `KvsError`. */
+/** The store interface that the routes use, for one caller. All methods fail with a `RaftError` or a `KvsError`. */
 export interface HttpStore extends Pick<LocalStore, 'change' | 'write' | 'read' | 'renewLease' | 'leaseTime'> {
   /** @param key A key that the session will write. Only a store with shards needs it. */
   openSession(key: string | undefined): Promise<OpenedSession>;

@@ -4,7 +4,7 @@ import type { HttpRequest } from '@lolraft/service-kit';
 import type { HttpStore } from './http-store.js';
 import type { Responses } from './responses.js';
 
-/** What a route handler gets for one request. */
+/** The per-request context of a route handler. */
 export interface RouteContext {
   readonly store: HttpStore;
   readonly respond: Responses;

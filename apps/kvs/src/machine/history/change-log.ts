@@ -2,7 +2,7 @@ import { crc32c } from '@lolraft/raft-core';
 import { Chunk, CHUNK_CHANGES, type Link, type LoggedChange } from './chunk.js';
 import type { Version } from '../tree/version.js';
 
-/** A key has at least one skip link in so many versions. */
+/** A key has at least one skip link in this many versions. */
 const LINK_VERSIONS = 16;
 const FIRST_LINK: Link = { ordinal: 0, farBack: 0 };
 

@@ -8,9 +8,9 @@ import type { Change } from './records.js';
 import { Version } from '../tree/version.js';
 import { VersionTree } from '../tree/version-tree.js';
 
-/** Full chunks form a group once there are so many of them, or once they create or delete `GROUP_KEYS` keys. */
+/** Full chunks form a group once there are this many, or once they create or delete `GROUP_KEYS` keys. */
 const GROUP_CHUNKS = 64;
-/** Merging so many keys takes a few milliseconds. */
+/** Merging this many keys takes a few milliseconds. */
 const GROUP_KEYS = 4_096;
 
 /** The overhead that retention counts for a change. It is the same on every member, and above the real one. */

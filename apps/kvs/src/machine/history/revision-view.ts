@@ -5,7 +5,7 @@ import type { Version } from '../tree/version.js';
 import type { VersionTree } from '../tree/version-tree.js';
 
 /**
- * After so many consecutive keys that did not exist at the revision, a scan switches to a binary search, which costs
+ * After this many consecutive keys that did not exist at the revision, a scan switches to a binary search, which costs
  * about as much.
  */
 const MAX_MISSES = 1024;
@@ -29,7 +29,7 @@ export class RevisionView {
     return this.#store.count(bounds) - this.#store.history.netSince(this.#revision, bounds);
   }
 
-  /** As `Store.visit`. */
+  /** See `Store.visit`. */
   *visit(bounds: Bounds, budget: WorkBudget, callback: (found: Version) => boolean): Stepwise<void> {
     for (let from: Key | undefined = bounds.from; from !== undefined; ) {
       const next: Key | undefined = yield* this.#visitSome({ from, to: bounds.to }, budget, callback);

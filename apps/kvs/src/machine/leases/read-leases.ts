@@ -58,7 +58,7 @@ function* knownAfter({ leases }: Store, after: number): Generator<number, void, 
   }
 }
 
-/** What a key range knows of a lease. The TTL is 0 if the lease belongs to another range, or has ended. */
+/** A lease as seen from one key range. The TTL is 0 if the lease belongs to another range, or has ended. */
 function infoWithin(store: Store, id: number, bounds: Bounds): LeaseInfo {
   const lease = within(leaseRoutingKey(id), bounds) ? store.leases.get(id) : undefined;
   return { id, ttl: 0, epoch: 0, ...lease, keys: store.leases.count(id, bounds) };

@@ -16,7 +16,7 @@ export function decodeState(source: AsyncIterable<Uint8Array>): Promise<Store> {
   return build(source, new StateBuilder());
 }
 
-/** As `decodeState`, but `sink` gets the records, and the store has no keys and no history. */
+/** Like `decodeState`, but `sink` gets the records, and the store has no keys and no history. */
 export function scanState(source: AsyncIterable<Uint8Array>, sink: RecordSink): Promise<Store> {
   return build(source, new StateBuilder(() => sink));
 }

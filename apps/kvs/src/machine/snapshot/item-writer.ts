@@ -26,7 +26,7 @@ export class ItemWriter {
     return this.#consumed?.checksum ?? this.#checksum;
   }
 
-  /** Whether an item with so many bytes of key and value fits without a flush. */
+  /** Whether an item with this many bytes of key and value fits without a flush. */
   fits(content: number): boolean {
     return this.#at + content + ITEM_OVERHEAD_BYTES <= this.#buffer.length;
   }

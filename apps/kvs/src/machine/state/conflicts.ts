@@ -1,7 +1,7 @@
 import type { Operation, TxnRequest } from '@lolraft/kvs-client';
 import { type Bounds, boundsOf, type Key, toKey, within } from '../tree/keys.js';
 
-/** What a part of a transaction may change. */
+/** The keys and ranges that part of a transaction may change. */
 interface Writes {
   readonly puts: ReadonlySet<Key>;
   readonly deletes: readonly Bounds[];

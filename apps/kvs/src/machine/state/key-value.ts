@@ -10,7 +10,7 @@ export function toKeyValue(found: Version, keysOnly = false): KeyValue {
   return { key: found.keyBytes, value, createRevision, modRevision, version, lease };
 }
 
-/** As `toKeyValue`, but valid only until the store changes. @param key Must equal the key of the version. */
+/** Like `toKeyValue`, but valid only until the store changes. @param key Must equal the key of the version. */
 export function viewOf(found: Version, key: Uint8Array, keysOnly: boolean): KeyValue {
   const { createRevision, modRevision, version, lease } = found;
   return { key, value: keysOnly ? EMPTY : found.valueView, createRevision, modRevision, version, lease };

@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { boundsOf } from '../tree/keys.js';
 import type { Store } from './store.js';
 
-/** The heap that a deleted key takes until the response with its previous value is sent, about (bytes). */
+/** The approximate heap bytes that a deleted key uses until the response with its previous value is sent. */
 const RETURNED_KEY_BYTES = 1024;
 const HEAP_PART = 1 / 8;
 

@@ -38,7 +38,7 @@ export function execute(store: Store, command: Command, position: EntryPosition 
   return response;
 }
 
-/** As `execute`, in steps. The store must not be read until the last step and `Store.tidy` are done. */
+/** Like `execute`, but in steps. The store must not be read until the last step and `Store.tidy` are done. */
 export function* executeInSteps(
   store: Store,
   command: Command,

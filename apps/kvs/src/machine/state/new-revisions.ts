@@ -29,7 +29,7 @@ export function readNewRevisions(payload: Uint8Array): number | undefined {
 }
 
 /**
- * The revision at which the store goes on. No store makes a revision each microsecond, so the time is above all
+ * The revision at which the store resumes. No store creates a revision every microsecond, so the time is above all
  * revisions of the lost cluster, and of each cluster that was restored before.
  */
 export function firstNewRevision(revision: number, time: number): number {

@@ -20,7 +20,7 @@ export const KEY_BYTES = 40;
 /** Revision of a store that has never been changed, as etcd's. */
 const FIRST_REVISION = 1;
 
-/** What a store is made of. */
+/** The components of a store. */
 export interface StoreContents {
   readonly live: VersionTree;
   /** The history of `live`. */
@@ -306,7 +306,7 @@ export class Store {
     return this.#live.walk(from === undefined ? undefined : keyBytes(from));
   }
 
-  /** As `walk`, but the records stay valid. */
+  /** Like `walk`, but the records stay valid. */
   *records(): Generator<KeyRecord, void, undefined> {
     const walk = this.walk();
     for (let record = walk.next()?.record; record !== undefined; record = walk.next()?.record) yield record;
@@ -365,7 +365,7 @@ export class Store {
     this.#isPruned = false;
   }
 
-  /** Goes on after lost entries, at a later revision. Reads and watches of earlier revisions fail as compacted. */
+  /** Resumes at a later revision after entries were lost. Reads and watches of earlier revisions fail as compacted. */
   *advanceTo(revision: number, budget: WorkBudget): Stepwise<void> {
     yield* this.tidy(budget);
     this.#leases.dropCheckpoints();

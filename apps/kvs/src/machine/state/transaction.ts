@@ -20,7 +20,7 @@ import { Refusal } from './refusal.js';
 import type { Store } from './store.js';
 import type { Version } from '../tree/version.js';
 
-/** A delete lists so many keys at a time: a list of millions would fill the heap of every member. */
+/** A delete lists this many keys at a time: a list of millions would fill the heap of every member. */
 const DELETE_BATCH = 4_096;
 
 /** An operation in which every transaction, including nested ones, has chosen its branch. */

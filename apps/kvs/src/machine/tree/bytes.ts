@@ -1,4 +1,4 @@
-/** Up to so many bytes a loop is faster than a call of native code. */
+/** Up to this many bytes, a loop is faster than a native call. */
 const LOOP_BYTES = 48;
 /** The same if all of an array is copied, which needs no view. */
 const FULL_COPY_LOOP_BYTES = 16;
@@ -6,7 +6,7 @@ const FULL_COPY_LOOP_BYTES = 16;
 export function copyInto(target: Uint8Array, at: number, source: Uint8Array, start: number, end: number): void {
   const length = end - start;
   if (length === source.length && length > FULL_COPY_LOOP_BYTES) target.set(source, at);
-  // Not `subarray`, which takes longer than the copy if the source is a `Buffer`.
+  // Avoids `subarray`, which takes longer than the copy if the source is a `Buffer`.
   else if (length > LOOP_BYTES) target.set(new Uint8Array(source.buffer, source.byteOffset + start, length), at);
   else for (let from = start, to = at; from < end; ) target[to++] = source[from++] as number;
 }
@@ -55,7 +55,7 @@ export function commonLength(a: Part, b: Part): number {
   return at;
 }
 
-/** Up to so many bits, integer operations suffice, and V8 needs no floating point. */
+/** Up to this many bits, integer operations suffice, and V8 needs no floating point. */
 const SMALL_BITS = 28;
 
 /**

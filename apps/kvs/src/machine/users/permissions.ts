@@ -1,10 +1,10 @@
 import { lowerBound } from '@lolraft/app-kit';
 import { type Bounds, boundsOf, compareKeys, type Key, keyBytes } from '../tree/keys.js';
 
-/** What may be done with a key. */
+/** A kind of access to a key. */
 export type Access = 'read' | 'write';
 
-/** What a role allows. Keys and ends of ranges are as in requests. */
+/** A permission of a role. `key` and `rangeEnd` mean the same as in requests. */
 export interface Permission {
   readonly access: Access | 'readwrite';
   readonly key: Key;

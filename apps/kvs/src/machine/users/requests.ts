@@ -45,7 +45,7 @@ function read<T>(payload: Uint8Array, decode: (bytes: Uint8Array) => T): Decoded
   return { voucher, change };
 }
 
-/** A command that a node writes by itself. */
+/** Encodes a command that the node itself issues. */
 export function ownCommand(users: Users, command: Command): Uint8Array {
   const content = encodeCommand(command);
   return users.areEnabled ? encodeEnvelope({ voucher: proofOf(users, NODE) }, content) : content;

@@ -1,7 +1,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { Users } from './users.js';
 
-/** As in etcd, a token expires on a node if it is not used there for so long. */
+/** As in etcd, a token expires on a node if it is not used there for this long. */
 const IDLE_MS = 300_000;
 /** The cache size at which expired tokens are first removed. */
 const MIN_SWEEP = 1_024;

@@ -7,7 +7,7 @@ import type { Password, UserChange, UserRefusal } from './user-change.js';
 /** The name of the required superuser, and of the role that allows everything. */
 export const ROOT = 'root';
 
-/** Stands for the nodes themselves: no user has this name, and it may do everything. */
+/** The user name of the nodes themselves. It has every permission, and no real user has it. */
 export const NODE = '';
 
 /** The revision of users and roles before their first change. */
@@ -24,7 +24,7 @@ export interface User {
   readonly roles: readonly string[];
 }
 
-/** What a role allows, in the order of keys. */
+/** The permissions of a role, sorted by key. */
 export type Role = readonly Permission[];
 
 export interface UsersContents {

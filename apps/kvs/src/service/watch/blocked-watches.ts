@@ -1,4 +1,4 @@
-/** The watches that are resumed in one turn of the event loop wait to send about so many bytes. */
+/** One turn of the event loop resumes watches until their pending output totals this many bytes. */
 const TURN_BYTES = 64 * 1024;
 
 interface Resumable {

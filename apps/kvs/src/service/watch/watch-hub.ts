@@ -13,20 +13,20 @@ import { WatchedChange } from './watched-change.js';
 /** Cohorts that are behind stop at revisions that are multiples of this, so that they can merge there. */
 const MILESTONE = 256;
 /**
- * A step ends after the revision in which it reaches so much work. One unit of work is a change that is read, an event
- * that is delivered to a watch, or `UNIT_BYTES` of such events.
+ * A step ends after the revision in which it reaches this much work. One unit of work is a change that is read, an
+ * event that is delivered to a watch, or `UNIT_BYTES` of such events.
  */
 const STEP_WORK = 4_096;
 const UNIT_BYTES = 256;
 /** The work of encoding one event, beside its bytes. */
 const ENCODE_WORK = 4;
-/** After so much work, a step pauses within its revision until the next turn of the event loop. */
+/** After this much work, a step pauses within its revision until the next turn of the event loop. */
 const PAUSE_WORK = 2 * STEP_WORK;
 /** The approximate size of an event without its key and values. */
 const EVENT_BYTES = 32;
 /** The time slice, after which the hub yields to the event loop. */
 const SLICE_MS = 5;
-/** For so long after a compaction, including one by retention, watches that were behind can still catch up. */
+/** For this long after a compaction, including one by retention, watches that were behind can still catch up. */
 const KEEP_MS = 5_000;
 
 /** The progress of one step of a cohort. */

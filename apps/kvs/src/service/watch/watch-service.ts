@@ -38,7 +38,7 @@ export interface GroupStream {
   place?(hasSameRanges: boolean): void;
 }
 
-/** What the watches of a shard need in addition. */
+/** The additional dependencies of a shard's watches. */
 export interface ShardWatchDeps {
   readonly coverage: CoverageLookup;
   /** A cheap query that every state can serve. */
@@ -73,7 +73,7 @@ function groupNamed(name: string): GroupId {
   return groupId(name === '' ? DEFAULT_GROUP : name);
 }
 
-/** Serves the watches of a node's groups, from what the node has applied. */
+/** Serves the watches of a node's groups from the locally applied state. */
 export class WatchService {
   readonly #groups = new Map<GroupId, WatchedGroup>();
   #host: RaftHost | undefined;

@@ -23,8 +23,8 @@ export interface WatchedRevision {
 /** Receives the events of a watch. Its methods must not call the hub. */
 export interface WatchSink {
   /**
-   * What `take` will pass to `WatchedChange.once` for all changes, if it does. The hub encodes a large revision with it
-   * beforehand, in slices.
+   * The encoder, if any, that `take` will pass to `WatchedChange.once` for all changes. The hub uses it to encode a
+   * large revision in advance, in slices.
    */
   readonly encoder?: ((change: WatchedChange) => unknown) | undefined;
   /**

@@ -14,7 +14,7 @@ import type { WatchedRevision } from './watch-sink.js';
 
 /** The limit for buffered events; the last event may exceed it. Further changes stay in the history. */
 const MAX_BUFFERED_BYTES = 64 * 1024;
-/** A response is complete once it has so many bytes. */
+/** A response is complete once it has this many bytes. */
 const RESPONSE_BYTES = 64 * 1024;
 /** The overhead of an update, and of each further watch id in it. */
 const UPDATE_BYTES = 16;

@@ -8,7 +8,7 @@ export type SessionCheckpoints = NonNullable<KeeperDeps<SessionId>['checkpoints'
 /** The keeper's dependencies: see `KeeperDeps`. */
 export interface SessionDeps {
   readonly clock: Clock;
-  /** As of the last command that was applied here. */
+  /** The session as of the last command applied on this node. */
   session(id: SessionId): SessionInfo | undefined;
   sessions(): Iterable<SessionInfo>;
   term(): number | undefined;

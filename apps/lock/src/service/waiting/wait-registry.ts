@@ -32,7 +32,7 @@ export interface WaitRegistryDeps {
   readonly clock: Clock;
   /** The maximum number of concurrently waiting requests. */
   readonly maxWaiting: number;
-  /** As of the last command that was applied here. */
+  /** The request's state as of the last command applied on this node. */
   stateOf(session: SessionId, request: RequestId): RequestState;
   /** Withdraws a request whose deadline has passed. The state machine's events report the outcome. */
   withdraw(session: SessionId, request: RequestId): Promise<unknown>;

@@ -110,7 +110,7 @@ export async function makeChange(
   }
 }
 
-/** The error of a timeout does not say what the change waits for. */
+/** Explains what the change is waiting for, which the timeout error does not say. */
 async function explainTimeout({ client, terminal }: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
   const line = await progress(client, changes);
   if (line === undefined) return;

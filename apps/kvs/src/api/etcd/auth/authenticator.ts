@@ -88,7 +88,10 @@ export class Authenticator {
     if (this.users.areEnabled && !this.users.isRoot(this.userOf(credential))) throw etcdError('permissionDenied');
   }
 
-  /** As with etcd, a user lists leases only if it may read all keys that have one. @throws {EtcdError | RaftError} */
+  /**
+   * As in etcd, a user may list leases only if it may read all keys that have a lease.
+   * @throws {EtcdError | RaftError}
+   */
   async checkLeaseList(credential: Credential | undefined): Promise<void> {
     if (this.#mayHaveUsers) await this.catchUp();
     if (!this.users.areEnabled) return;

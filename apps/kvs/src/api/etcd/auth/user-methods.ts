@@ -22,7 +22,7 @@ const TYPE_OF = { read: Type.READ, write: Type.WRITE, readwrite: Type.READWRITE 
 
 const SECRET_BYTES = 32;
 
-/** What the role `root` allows, whatever it was granted. */
+/** The permission of the role `root`, regardless of its grants. */
 const EVERYTHING: Permission = { access: 'readwrite', key: '', rangeEnd: '\0' };
 
 /** The prefix of a message name of this service, such as `AuthUserAdd` for `AuthUserAddRequest`. */

@@ -77,7 +77,7 @@ function entriesByName<T>(tree: Tree<string, T>, encode: (name: Buffer, value: T
 
 function* leaseEntries({ leases }: Store): Generator<BoltEntry, void, undefined> {
   for (const [id, { ttl }] of leases.after(0)) if (leases.aliases.get(id) === undefined) yield leaseEntry(id, ttl);
-  // As bytes, all aliases come after the native ids.
+  // In byte order, all aliases sort after the native ids.
   for (const [alias, id] of leases.aliases.unsigned()) {
     const lease = leases.get(id);
     if (lease !== undefined) yield leaseEntry(alias, lease.ttl);

@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
 import { HttpError, type RawHttpRequest } from '@lolraft/service-kit';
 
-/** What a page of an allowed origin may send. */
+/** The methods and headers that a page from an allowed origin may use. */
 const PREFLIGHT = {
   'access-control-allow-methods': 'POST, GET, OPTIONS',
   'access-control-allow-headers': 'accept, content-type, authorization',

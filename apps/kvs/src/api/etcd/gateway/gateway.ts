@@ -25,7 +25,7 @@ import type { EtcdService } from '../service.js';
 import { countedWriter } from './unread-lines.js';
 
 const CALL_MS = 30_000;
-/** These methods block without a limit. Their timeout is the maximum of a timer, about 25 days. */
+/** These methods may block indefinitely. Their timeout is the longest timer delay, about 25 days. */
 const BLOCKING_METHODS: ReadonlySet<string> = new Set(['Lock', 'Campaign']);
 const BLOCKING_TIMEOUT_MS = 0x7fff_ffff;
 /** The requests of a stream in one body, or in one message of a WebSocket (bytes). */
@@ -99,7 +99,7 @@ async function serveStream(service: EtcdService, stream: EtcdStream, request: Ht
   }
 }
 
-/** A stream of HTTP/2 counts its unread responses by itself. */
+/** An HTTP/2 stream does its own accounting of unread responses. */
 function writerOf({ memory }: EtcdService, caller: Caller, to: Writable): (text: string) => boolean {
   return to instanceof ResponseBody ? (text) => to.write(text) : countedWriter(memory, caller, to);
 }

@@ -1,6 +1,6 @@
 import { GrpcStatus } from '@lolraft/service-kit/internal';
 
-/** As in grpc-gateway. */
+/** The HTTP status for each gRPC status, as in grpc-gateway. */
 const HTTP_STATUS: Partial<Readonly<Record<GrpcStatus, number>>> = {
   [GrpcStatus.INVALID_ARGUMENT]: 400,
   [GrpcStatus.FAILED_PRECONDITION]: 400,

@@ -7,7 +7,7 @@ import { toJson } from './json.js';
 import type { EtcdService } from '../service.js';
 import { EventsResponse } from '../watch/watch-events.js';
 
-/** Events become JSON in slices of so many protobuf bytes. A slice of the smallest events takes about 10 ms. */
+/** Events become JSON in slices of this many protobuf bytes. A slice of the smallest events takes about 10 ms. */
 const SLICE_BYTES = 16 * 1024;
 
 /** Where the messages of a stream go: the body of a response, or a WebSocket. */

@@ -4,8 +4,8 @@ import type { Call } from '../../call.js';
 import type { NodeMemory, Reservation } from '../../node-memory.js';
 
 /**
- * Writes a stream's text over HTTP/1, and counts what its client has not read against the node's budget. The connection
- * is closed if there is no memory for that, or if the client does not read. A watch can go on from its last revision.
+ * Writes a stream's text over HTTP/1, and counts the unread bytes against the node's budget. The connection is closed
+ * if there is no memory for them, or if the client does not read. A watch can resume from its last revision.
  * @returns a function that writes, and returns false for backpressure.
  */
 export function countedWriter(memory: NodeMemory, call: Call, to: Writable): (text: string) => boolean {

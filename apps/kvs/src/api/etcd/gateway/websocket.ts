@@ -100,7 +100,7 @@ interface WebSocketCallDeps {
 class WebSocketCall implements TextOutput {
   readonly #webSocket: WebSocket;
   readonly #json: JsonStream;
-  /** What has arrived since the last complete message. */
+  /** Accounts for the bytes received since the last complete message. */
   readonly #input: MemoryAccount;
   readonly #output: MemoryAccount;
   #lateChecks = 0;
@@ -142,7 +142,7 @@ class WebSocketCall implements TextOutput {
     if (!output.allows(text.length)) webSocket.terminate();
     if (webSocket.readyState !== webSocket.OPEN) return false;
     output.add(text.length);
-    // Also called if the write fails. The connection closes then.
+    // The callback also runs if the write fails, in which case the connection closes.
     webSocket.send(text, { fin: endsMessage }, () => this.#sent(text.length));
     if (output.bytes > BACKPRESSURE_BYTES) webSocket.pause();
     return !webSocket.isPaused;

@@ -82,7 +82,7 @@ export interface TxnLeases {
   readonly bounds: Int64[];
 }
 
-/** What `LeaseIds.checkTxn` has to check in all branches of a transaction. */
+/** Collects the lease references in all branches of a transaction, for `LeaseIds.checkTxn`. */
 export function leasesOf(txn: proto.TxnRequest.$Properties, found: TxnLeases = { named: [], bounds: [] }): TxnLeases {
   for (const compare of txn.compare ?? []) addCompared(compare, found);
   for (const branch of [txn.success, txn.failure])

@@ -11,9 +11,9 @@ import type { EtcdRange } from '../methods/range.js';
 import type { View } from '../../views.js';
 import type { proto } from '../wire.js';
 
-/** A result of up to so many keys is kept from the first walk, so that a filter does not walk the range again. */
+/** A result of up to this many keys is kept from the first walk, so that a filter does not walk the range again. */
 const FEW_KEYS = 256;
-/** A page ends after so many bytes. It takes a few milliseconds to encode as JSON. */
+/** A page ends after this many bytes, which take a few milliseconds to encode as JSON. */
 const SENT_PAGE_BYTES = 64 * 1024;
 
 /** The keys of a response, in their order. */

@@ -12,12 +12,12 @@ import { type Int64, proto } from '../wire.js';
 
 const { FilterType } = proto.WatchCreateRequest;
 
-/** Stands for no watch, or for all of them. */
+/** The watch id that means no watch, or all watches. */
 const NO_WATCH = -1;
 const FIRST_KEY = Uint8Array.of(0);
 /** Events of watches that catch up are collected up to this size for a stream, and then sent (bytes). */
 const BATCH_BYTES = 256 * 1024;
-/** A stream remembers so many compacted watches, to respond if its client cancels them. */
+/** A stream remembers this many compacted watches, to respond if its client cancels them. */
 const MAX_COMPACTED = 4_096;
 /** The interval between checks of whether all watches have caught up. */
 const PROGRESS_POLL_MS = 10;
@@ -212,7 +212,7 @@ export class EtcdWatches {
     if (this.#batchBytes >= BATCH_BYTES) this.#sendBatches();
   }
 
-  /** As in etcd, each has the store's revision in its header. */
+  /** As in etcd, each batch has the store's revision in its header. */
   #sendBatches(): void {
     if (this.#batches.size === 0) return;
     const { hub, header } = this.#deps;

@@ -50,7 +50,7 @@ export class PageBuilder {
     return Math.ceil(this.#bytesWith(0, 0) / PAGE_BYTES);
   }
 
-  /** Whether an element with so many bytes of key and value fits. Below the minimum count, every element does. */
+  /** Whether an element with this many bytes of key and value fits. Below the minimum count, every element does. */
   fits(bytes: number): boolean {
     return this.#count < MIN_ELEMENTS[this.#kind] || this.#bytesWith(1, bytes) <= PAGE_BYTES;
   }

@@ -21,7 +21,7 @@ export class BoltTree {
     leaf.addEntry(entry, flags);
   }
 
-  /** @returns the open page of this level, with free space for so many bytes. */
+  /** @returns the open page of this level, with free space for this many bytes. */
   #pageFor(level: number, bytes: number): PageBuilder {
     const page = (this.#levels[level] ??= new PageBuilder(PageKind.Branch, this.#writer.isDryRun));
     if (!page.fits(bytes)) this.#close(page, level);

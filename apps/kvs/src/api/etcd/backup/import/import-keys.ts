@@ -15,7 +15,7 @@ const Field = { Key: 1, CreateRevision: 2, ModRevision: 3, Version: 4, Value: 5,
 const PUT_NAME_BYTES = 17;
 const DELETION_NAME_BYTES = 18;
 
-/** What is unusual about a key. It counts only for the key's last change. */
+/** An anomaly of a key. Only the key's last change counts. */
 type Problem = 'tooLarge' | 'invalidNumbers' | 'missingLease' | 'largeValue';
 
 /** Replays the changes of etcd's bucket `key`, and keeps the last version of each key. */

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 const MAX_NAMES = 5;
 const MAX_NAME_LENGTH = 100;
 
-/** For a database that is valid, but has something that kvs cannot hold. @param why also says what to do. */
+/** The error for a valid database with content that kvs cannot hold. @param why The reason and the remedy. */
 export function cannotImport(why: string): InvalidArgumentError {
   return new InvalidArgumentError(`the database of etcd cannot be imported: ${why}`);
 }
