@@ -1,6 +1,6 @@
 import type { RaftError, ResponseEnd, ServiceResponse } from '@lolraft/raft-core';
 
-/** What an attempt needs of the link that it is sent on. */
+/** An attempt's view of the link that it is sent on. */
 export interface AttemptLink {
   forget(attempt: Attempt): void;
   /** Called when the node responds, even to an abandoned attempt. */

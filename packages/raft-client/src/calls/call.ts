@@ -204,8 +204,8 @@ export class Call implements AttemptOwner {
   }
 
   /**
-   * Fails the call for good. `error` describes only the last attempt, so its outcome becomes `unknown` if an earlier
-   * attempt may have been applied.
+   * Fails the call without further retries. `error` describes only the last attempt, so its outcome becomes `unknown`
+   * if an earlier attempt may have been applied.
    */
   giveUp(error: RaftError): void {
     const { code, message, retryable, outcome } = error;

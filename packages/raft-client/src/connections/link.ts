@@ -35,7 +35,7 @@ export interface LinkOptions {
   readonly onEnd: (link: Link) => void;
 }
 
-/** Errors that a transport may raise by itself: they do not prove that the node lives. */
+/** Errors that a transport may raise locally: they do not prove that the node is alive. */
 const MAY_BE_LOCAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'ABORTED',
   'CLOSED',

@@ -8,7 +8,7 @@ const FORWARDED_TYPES: ReadonlySet<ServiceRequest['type']> = new Set<ServiceRequ
   'changeMembership',
   'transferLeadership',
 ]);
-/** Stands for all types of `FORWARDED_TYPES`: a node forwards all of them or none. */
+/** The request kind shared by all `FORWARDED_TYPES`: a node forwards all of them or none. */
 const FORWARDED = '';
 /** How long after a refusal a kind of request is not sent to a stand-in. */
 const REFUSAL_TTL_MS = 3_000;
@@ -17,7 +17,7 @@ const REFUSAL_TTL_MS = 3_000;
 export type LeaderRequest = Pick<InvokeRequest, 'type' | 'service' | 'method'> | { readonly type: OtherType };
 type OtherType = Exclude<ServiceRequest['type'], 'invoke'>;
 
-/** Requests of one kind are all taken by a stand-in, or all refused. Undefined: only the leader takes it. */
+/** A stand-in accepts all requests of one kind, or none. Undefined if only the leader accepts the request. */
 function kindOf(request: LeaderRequest): string | undefined {
   if (request.type === 'invoke') return `${request.service}/${request.method}`;
   return FORWARDED_TYPES.has(request.type) ? FORWARDED : undefined;

@@ -1,6 +1,6 @@
 import { type Clock, ProtocolError, type Timer } from '@lolraft/raft-core';
 
-/** What `KeepAlive` needs of a lease. */
+/** The lease interface that `KeepAlive` uses. */
 export interface KeptLease {
   /** Milliseconds that the lease lives after a keep-alive. */
   readonly ttl: number;

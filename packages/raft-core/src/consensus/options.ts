@@ -50,7 +50,7 @@ export interface ConsensusOptions {
   readonly rest: boolean;
   /** How soon after a write the replicas are compared. With `Infinity` this node takes no part in the comparison. */
   readonly checkInterval?: number;
-  /** With false, a replica that differs goes on serving its own state, even if its app has `comparison.repair`. */
+  /** If false, a diverged replica keeps serving its own state, even if its app has `comparison.repair`. */
   readonly repair?: boolean;
 }
 

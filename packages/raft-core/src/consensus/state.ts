@@ -41,7 +41,7 @@ const NO_STORES: ReadonlySet<StoreId> = new Set();
 /** Shared by all groups without pending ReadIndex requests. Replace it before adding one. */
 export const NO_READS = new Map<number, { readonly at: number; readonly lease: boolean }>();
 
-/** What a group starts from, as loaded from storage. */
+/** The state that a group starts from, as loaded from storage. */
 export interface Recovered {
   readonly hardState: HardState;
   readonly snapshot: SnapshotRecord;
@@ -401,7 +401,7 @@ export class ConsensusState {
    */
   isElectable(): boolean {
     const { node, store } = this.identity;
-    // A renewed node replays configurations in which its id, perhaps as the only voter, stands for the lost store.
+    // A renewed node replays configurations in which its id, perhaps as the only voter, refers to the lost store.
     if (bindsAnother(this.configuration, node, store)) return false;
     if (isVoter(this.configuration, node)) return true;
     return this.configurations

@@ -1,4 +1,4 @@
-/** A requested length may be corrupt, so a buffer is at most so many times as large as the bytes that have arrived. */
+/** The maximum ratio of a buffer's size to the bytes received so far, because a requested length may be corrupt. */
 const MAX_GROWTH = 32;
 
 /** Reads exact byte counts from a stream. It copies each chunk before it requests the next one. */

@@ -64,7 +64,7 @@ export interface VoteReply {
   readonly type: 'voteReply';
   readonly term: number;
   readonly granted: boolean;
-  /** As in `PreVoteReply`. */
+  /** See `PreVoteReply.standing`. */
   readonly standing?: Seat;
 }
 
@@ -107,7 +107,7 @@ export interface Heartbeat {
   readonly commit: number;
   /** Rises with each round within a term; a reply to round r proves contact after r was begun. */
   readonly round: number;
-  /** As in `AppendRequest`. */
+  /** See `AppendRequest.seat`. */
   readonly seat?: Seat | undefined;
   /**
    * Allows the follower to rest. The leader's host then sends keep-alives, and reports when the leader steps down.
@@ -190,7 +190,7 @@ export interface SnapshotOffer {
   readonly record: TaggedRecord;
   /** Where the tag can be read (see `SnapshotStore.realm`). If undefined, the data must be pulled from the sender. */
   readonly realm: string | undefined;
-  /** As in `AppendRequest`, but always included. */
+  /** Like `AppendRequest.seat`, but always included. */
   readonly seat?: Seat | undefined;
 }
 
@@ -243,7 +243,7 @@ export interface SnapshotGone {
 /** A host's keep-alive for all groups, sent while any of them may rest. Its group is `NO_GROUP`. */
 export interface HostBeat {
   readonly type: 'hostBeat';
-  /** It belongs to no group, and so to no term. */
+  /** The message belongs to no group, so it has no term. */
   readonly term: 0;
   /**
    * The running count of groups that the sender has reported as awake to this receiver. A receiver with a lower count
@@ -256,7 +256,7 @@ export interface HostBeat {
 
 export const MAX_NAMED_GROUPS = 1_000;
 
-/** What a `PeerRequest` asks for. A topic that the receiver does not know gets a response without a payload. */
+/** The topic of a `PeerRequest`. A topic that the receiver does not know gets a response without a payload. */
 export const PeerTopic = {
   /** `RaftApp.describeCode`. */
   Description: 1,

@@ -51,7 +51,7 @@ export function memberId(value: string): NodeId {
   return value as NodeId;
 }
 
-/** @internal The member that `id` means. The id of a host stands for the only member on it, any other for itself. */
+/** @internal Resolves a host's id to the only member on that host. Any other id is returned unchanged. */
 export function resolveMember(members: readonly { readonly id: NodeId }[], id: NodeId): NodeId {
   const [only, other] = members.filter((member) => hostOfReplica(member.id) === id);
   return only !== undefined && other === undefined ? only.id : id;

@@ -21,7 +21,7 @@ export interface DuplexDescription {
 
 /** Describes a mounted service to a transport. */
 export interface ServiceDescription {
-  /** As in protobuf, with its package: `lol.lock.v1.Lock`. */
+  /** The fully qualified protobuf name, such as `lol.lock.v1.Lock`. */
   readonly name: string;
   /** By name, such as `Acquire`. */
   readonly methods: Readonly<Record<string, MethodDescription>>;

@@ -14,12 +14,12 @@ export class SharedMaps<K, V> {
   /** The last change of each map. */
   readonly #steps = new WeakMap<ReadonlyMap<K, V>, Step<K, V>>();
 
-  /** As `Map.set`: a key that is new goes to the end. */
+  /** Like `Map.set`: a new key goes at the end. */
   with(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
     return map.get(key) === value ? map : this.#changed(map, key, value);
   }
 
-  /** As `Map.delete`. */
+  /** Like `Map.delete`. */
   without(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> {
     return map.has(key) ? this.#changed(map, key, undefined) : map;
   }

@@ -9,7 +9,7 @@ export interface HostEvents {
   state: { readonly group: GroupId; readonly role: Role; readonly term: number; readonly leader: NodeId | undefined };
   /** Another configuration is in effect: appended, not necessarily committed. */
   configuration: { readonly group: GroupId; readonly configuration: Configuration; readonly index: number };
-  /** A group has stopped on this node, and does not go on before it is started again. */
+  /** A group has stopped on this node, and stays stopped until it is started again. */
   stopped: { readonly group: GroupId; readonly error: RaftError };
   /** A group was started, stopped or removed on request. Not emitted when the host itself starts or closes. */
   groupChanged: { readonly group: GroupId; readonly change: 'started' | 'stopped' | 'removed' };

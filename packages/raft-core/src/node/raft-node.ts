@@ -25,7 +25,7 @@ import type { CodedApp } from './app/typed-app.js';
 
 export interface NodeOptions<C, R, Q, A> extends Omit<HostOptions, 'groups'> {
   readonly app: CodedApp<C, R, Q, A>;
-  /** As in `GroupOptions`. */
+  /** See `GroupOptions.restore`. */
   readonly restore?: RestoreSource;
   /** Services of the app; a function is called before the node listens. */
   readonly services?: Mounting<RaftNode<C, R, Q, A>>;
@@ -43,7 +43,7 @@ export class RaftNode<C, R, Q = C, A = R> {
     this.#codec = codec;
   }
 
-  /** As `RaftHost.start`. */
+  /** See `RaftHost.start`. */
   static async start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>> {
     const { app, restore, services = [], ...hostOptions } = options;
     const group = { app, ...(restore === undefined ? undefined : { restore }) };
@@ -71,7 +71,7 @@ export class RaftNode<C, R, Q = C, A = R> {
     return this.host.events;
   }
 
-  /** As `RaftGroup.write`. */
+  /** See `RaftGroup.write`. */
   write(command: C, options?: ApplyOptions): Promise<WriteResult<R>>;
   write(command: C, options: CommitOptions): Promise<WriteResult<undefined>>;
   write(command: C, options?: WriteOptions): Promise<WriteResult<R | undefined>>;
@@ -95,48 +95,48 @@ export class RaftNode<C, R, Q = C, A = R> {
     return this.#group.session('close', session, options);
   }
 
-  /** As `RaftGroup.read`, but returns only the value. */
+  /** Like `RaftGroup.read`, but returns only the value. */
   async read(query: Q, options?: ReadOptions): Promise<A> {
     return (await this.readAt(query, options)).value;
   }
 
-  /** As `read`, but also returns the applied index at which the query ran. */
+  /** Like `read`, but also returns the applied index at which the query ran. */
   async readAt(query: Q, options?: ReadOptions): Promise<ReadResult<A>> {
     const { index, value } = await this.#group.read(this.#codec.query.encode(query), options);
     return { index, value: this.#codec.answer.decode(value) };
   }
 
-  /** As `RaftGroup.takeSnapshot`. */
+  /** See `RaftGroup.takeSnapshot`. */
   takeSnapshot(): Promise<TakenSnapshot> {
     return this.#group.takeSnapshot();
   }
 
-  /** As `RaftGroup.readSnapshot`. */
+  /** See `RaftGroup.readSnapshot`. */
   readSnapshot(signal: AbortSignal): AsyncIterable<SnapshotPart> {
     return this.#group.readSnapshot(signal);
   }
 
-  /** As `RaftGroup.changeMembership`. */
+  /** See `RaftGroup.changeMembership`. */
   changeMembership(changes: readonly MemberChange[], options?: ChangeOptions): Promise<ChangedMembership> {
     return this.#group.changeMembership(changes, options);
   }
 
-  /** As `RaftGroup.transferLeadership`. */
+  /** See `RaftGroup.transferLeadership`. */
   transferLeadership(target?: NodeId, options?: CallerOptions): Promise<TransferredLeadership> {
     return this.#group.transferLeadership(target, options);
   }
 
-  /** As `RaftGroup.tune`; by the names of settings, such as `compaction.entries`. */
+  /** See `RaftGroup.tune`. The keys are setting names, such as `compaction.entries`. */
   tune(settings: Readonly<Record<string, SettingValue>>, options?: TuneOptions): Promise<Setting[]> {
     return this.#group.tune(new Map(Object.entries(settings)), options);
   }
 
-  /** As `RaftGroup.getConfig`. */
+  /** See `RaftGroup.getConfig`. */
   getConfig(): Setting[] {
     return this.#group.getConfig();
   }
 
-  /** As `RaftGroup.raiseClusterVersion`. */
+  /** See `RaftGroup.raiseClusterVersion`. */
   raiseClusterVersion(version: number, options?: TuneOptions): Promise<ChangedMembership> {
     return this.#group.raiseClusterVersion(version, options);
   }
@@ -145,17 +145,17 @@ export class RaftNode<C, R, Q = C, A = R> {
     return this.#group.status();
   }
 
-  /** As `RaftHost.shutdown`. */
+  /** See `RaftHost.shutdown`. */
   shutdown(): Promise<void> {
     return this.host.shutdown();
   }
 
-  /** As `RaftHost.close`. */
+  /** See `RaftHost.close`. */
   close(): Promise<void> {
     return this.host.close();
   }
 
-  /** As `shutdown`. */
+  /** Same as `shutdown`. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.host.shutdown();
   }

@@ -1,7 +1,7 @@
 import type { GroupId, NodeId } from '../model/ids.js';
 import type { Clock } from './clock.js';
 
-/** What a group offers to the background work of its app on this node: see `RaftApp.attachToHost`. */
+/** The interface that a group offers to its app's background work on this node: see `RaftApp.attachToHost`. */
 export interface AppHost {
   readonly node: NodeId;
   readonly group: GroupId;

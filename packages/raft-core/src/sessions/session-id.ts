@@ -1,4 +1,4 @@
-/** A group that is recovered while its clients run goes on at the next multiple of this term. Restores skip less. */
+/** A group recovered while its clients run resumes at the next term that is a multiple of this. Restores skip less. */
 export const RECOVERY_TERMS = 2 ** 40;
 const IDS_PER_RECOVERY = 2 ** 44;
 /** The recovery count wraps here, so that ids remain safe integers. */

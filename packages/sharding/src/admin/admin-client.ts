@@ -71,7 +71,7 @@ export class AdminClient {
     return new ServiceView(map, reports);
   }
 
-  /** As `view`, with every change of the map that was made before the call. */
+  /** Like `view`, but reflects every map change made before the call. */
   async currentView(): Promise<ServiceView> {
     const { epoch } = await this.map();
     const view = await this.view();

@@ -71,7 +71,7 @@ function progressText({ round, next, targetBytes = 0 }: Partial<MoveProgress> = 
   return `: round ${round + 1}${at}, the target has ${sizeText(targetBytes)}`;
 }
 
-/** What is worth knowing, but no problem. */
+/** Informational lines that do not indicate a problem. */
 function noteLines({ map, hosts }: ServiceHealth): string[] {
   const learners = hosts.filter(({ learnerOf }) => learnerOf.length > 0);
   return [

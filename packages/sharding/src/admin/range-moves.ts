@@ -112,8 +112,8 @@ export class RangeMoves {
 }
 
 /**
- * The directory responds with any move of the same range, whatever its target. It has to go on doing so, because
- * released builds apply the same log.
+ * The directory responds with any move of the same range, whatever its target. It must keep doing so, because released
+ * builds apply the same log.
  * @throws {AppError} with `appCode` `BUSY` if the range is moving with another goal.
  */
 function checkSameGoal(map: ShardMap, { range, to }: MoveRequest): void {

@@ -63,7 +63,7 @@ export async function renewHost(host: string, deps: RenewalDeps): Promise<boolea
         await forEach(repairable, maxChanges, end.signal, (id) =>
           attempt(id, (ended) => reconcileGroup(view, id, deps, isOwn, ended)),
         );
-      // Only in the first round: later, a host that is down may already have its new directory.
+      // Unbind only in the first round: later, a host that is down may already have its new directory.
       else if (round === 0)
         await forEach(repairable, Infinity, end.signal, (id) =>
           attempt(id, (ended) => unbind(view, id, host, deps, ended)),

@@ -11,7 +11,7 @@ import type { AdminCallOptions, AdminClient } from './admin-client.js';
 import { hasLearner, planLearners } from './learners.js';
 import { UnfinishedPlanError } from './unfinished-plan.js';
 
-/** Plans on which hosts the replicas should be, and brings them there. `ShardAdmin` describes the calls. */
+/** Plans the placement of replicas on hosts, and moves them there. `ShardAdmin` documents the methods. */
 export class ReplicaPlans {
   readonly #client: AdminClient;
 

@@ -44,7 +44,7 @@ export class ShardAdmin implements AsyncDisposable {
     return this.#client.bootstrapped(options);
   }
 
-  /** What the hosts report now. It needs only one host that responds, and no majority of any group. */
+  /** The current health, as the hosts report it. Needs only one responding host, and no majority of any group. */
   async health(): Promise<ServiceHealth> {
     return healthOf(await this.#client.view());
   }

@@ -3,7 +3,7 @@ import type { ShardClient } from '../client/shard-client.js';
 import { BACKUP_HEAD, encodeShard } from './backup-format.js';
 import { readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
 
-/** What `raftctl snapshot info` shows as the group. */
+/** The group id that `raftctl snapshot info` shows. */
 const ALL_SHARDS = groupId('all-shards');
 
 /** Bytes of the backup, with the header of the snapshot that they come from. */

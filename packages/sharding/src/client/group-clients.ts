@@ -13,7 +13,7 @@ import type { KeyRange } from '../keys/key-range.js';
 import { addressesOf } from './host-maps.js';
 import { SharedConnections } from './shared-connections.js';
 
-/** What all clients of groups have in common. */
+/** The options shared by all group clients. */
 export type GroupClientOptions = Omit<RaftClientOptions, 'endpoints' | 'group'>;
 
 interface Entry {

@@ -69,7 +69,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
     }));
   }
 
-  /** The oldest timers, effects and cron runs that have failed for good, at most 100. */
+  /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
   async failures(options?: ShardReadOptions): Promise<Failure[]> {
     let oldest: Failure[] = [];
     for await (const part of this.#queryEachShard<EncodedFailure[]>('failures', '', options))

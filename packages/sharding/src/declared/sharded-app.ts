@@ -9,16 +9,16 @@ export type ShardKeys<A extends DeclaredApp> = {
   readonly [N in keyof Functions<A>]: (input: InputOf<Functions<A>[N], A['input'], N>) => string;
 };
 
-/** What `shardApp` returns. The next version may reuse its keys, as in `{ ...sharded.keys, more }`. */
+/** The result of `shardApp`. The next version may reuse its keys, as in `{ ...sharded.keys, more }`. */
 export interface ShardedApp<A extends DeclaredApp> {
   readonly app: A;
   readonly keys: ShardKeys<A>;
 }
 
 /**
- * Says which shard key each command and query of an app has. A call with the key `K` can use the rows `K` and
- * `[K, ...]` of all tables, and its timers and effects belong to `K`.
- * @throws {InvalidArgumentError} if a key is missing, or if the state has something else than empty tables.
+ * Declares the shard key of each command and query of an app. A call with the key `K` can use the rows `K` and `[K,
+ * ...]` of all tables, and its timers and effects belong to `K`.
+ * @throws {InvalidArgumentError} if a key is missing, or if the state has anything other than empty tables.
  */
 export function shardApp<A extends DeclaredApp>(app: A, keys: NoInfer<ShardKeys<A>>): ShardedApp<A> {
   checkShardable(app);

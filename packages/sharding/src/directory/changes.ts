@@ -12,7 +12,7 @@ export type MapChange =
   | { readonly type: 'withStores'; readonly change: HostsChange; readonly stores: Readonly<Record<string, string>> }
   /** Drains the host, or ends its drain. */
   | { readonly type: 'drain'; readonly id: string; readonly isLeaving: boolean }
-  /** The host is gone for good. No group is on it. */
+  /** The host is permanently gone. No group is on it. */
   | { readonly type: 'forget'; readonly id: string }
   /** A range goes to another group: to the one that is named, or to a new one on these hosts. */
   | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & ExpectedEpoch)
@@ -55,7 +55,7 @@ export type ReconcilerChange =
       readonly fields: Pick<ShardMap, 'id' | 'first' | 'directory' | 'replicas' | 'moves'>;
       readonly edits: readonly MapEdit[];
     }
-  /** As `move` to a new group, but the service may undo it by itself. */
+  /** Like `move` to a new group, but the service may undo it automatically. */
   | { readonly type: 'split'; readonly range: KeyRange; readonly to: readonly string[]; readonly expected: number };
 
 /** Sets one row of a table of the map. Without a value, it deletes the row. The key of a shard is its first key. */
@@ -73,7 +73,7 @@ export interface SeenMember {
   readonly isVoter: boolean;
 }
 
-/** Changes that bring hosts into the map. */
+/** Changes that add hosts to the map. */
 export type HostsChange =
   /** Bootstraps the map: one group on these hosts has all keys, and the directory is on them too. */
   | {

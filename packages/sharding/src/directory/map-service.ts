@@ -31,7 +31,7 @@ export interface Survey {
 export interface MapServiceDeps {
   /** The newest map that the host has seen. */
   known(): Promise<ShardMap>;
-  /** As `known`, or an inferred map if that is newer. */
+  /** Like `known`, but returns an inferred map if that is newer. */
   routes(): Promise<ShardMap>;
   /** Only for directory leaders that run an older build. */
   leads(): LedGroups;
@@ -74,7 +74,7 @@ export function fetchMap(client: Pick<RaftClient, 'call'>, address?: string): Pr
   return callHost<ShardMap>(client, 'Known', address);
 }
 
-/** As `fetchMap`, but the map may be inferred. */
+/** Like `fetchMap`, but the map may be inferred. */
 export function fetchRoutes(client: Caller, address: string, timeout?: number): Promise<ShardMap> {
   return callHost<ShardMap>(client, 'Known', address, timeout === undefined ? {} : { timeout }, ACCEPTS_INFERRED);
 }

@@ -73,7 +73,7 @@ export interface ShardMap {
   readonly policy?: Partial<ShardPolicy> | undefined;
   /** The stores of the last hosts that were forgotten. A host with one of them does not join again. */
   readonly forgotten?: readonly string[] | undefined;
-  /** Keys at which the service has split shards by itself. It merges shards only there. */
+  /** Keys at which the service has split shards automatically. It merges shards only at these keys. */
   readonly automaticSplits?: readonly Key[] | undefined;
   /** By group: the ids of the members that a recovery has removed, because their hosts were declared lost. */
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
@@ -103,7 +103,7 @@ export interface ShardMap {
   readonly replicas: number;
 }
 
-/** In an inferred map: stands for the groups of the ranges that no leader has reported. */
+/** In an inferred map, the placeholder group for ranges that no leader has reported. */
 export const UNKNOWN_GROUP = 'unknown';
 
 export const EMPTY_MAP: ShardMap = {

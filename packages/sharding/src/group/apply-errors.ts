@@ -7,9 +7,9 @@ const ENGINE_ERRORS = [TypeError, ReferenceError, RangeError, SyntaxError, URIEr
 const OUT_OF_MEMORY = /call stack|allocation/i;
 
 /**
- * What to throw for an error of `apply`: an `AppError`, which goes to the writer. If this host is out of memory or
- * stack, others may have applied the command. That error stays as it is, and stops the group here.
- * @param outcome `unknown` if changes before the throw may have stayed.
+ * Converts an error from `apply` to an `AppError`, which goes to the writer. If this host is out of memory or stack,
+ * other hosts may have applied the command, so that error is returned unchanged and stops the group here.
+ * @param outcome `unknown` if changes made before the throw may remain.
  */
 export function applyError(error: unknown, index: number, outcome: 'not_applied' | 'unknown', warn: Warn): Error {
   if (error instanceof AppError || (error instanceof RangeError && OUT_OF_MEMORY.test(error.message))) return error;

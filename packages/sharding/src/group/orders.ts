@@ -106,9 +106,9 @@ export interface MoveStatus {
   readonly coming?: IncomingStatus | undefined;
   /** Whether a copy is left that has to be swept. */
   readonly isUnswept: boolean;
-  /** What it serves, unless `halted.isForced`: then it only claims these ranges. */
+  /** The ranges that the group serves. If `halted.isForced`, it only claims them. */
   readonly held: readonly KeyRange[];
-  /** Only between `halt` and `settle`: the range of the move that it has stopped in, if any. */
+  /** Set only between `halt` and `settle`. `range` is the range of the interrupted move, if any. */
   readonly halted?: { readonly range?: KeyRange | undefined; readonly isForced?: true } | undefined;
   /** The group's last recovery, even after it has ended. */
   readonly recovery?: RecoveryRecord | undefined;

@@ -77,7 +77,7 @@ export type Position = { readonly mark: number } | { readonly move: number };
 
 /** Whether a group can serve a watch of some keys from a position. */
 export type WatchCoverage =
-  /** It has all changes after `after`: including future ones or, if keys have left, up to their departure. */
+  /** The group has all changes after `after`: including future ones or, if keys have left, up to their departure. */
   | { readonly type: 'here'; readonly after: number; readonly gone?: (KeyRange & Departure) | undefined }
   /** This replica has not reached the position yet. */
   | { readonly type: 'later' }

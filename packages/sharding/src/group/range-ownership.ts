@@ -32,7 +32,7 @@ const SWEEP_BYTES = 256 * 1024;
 interface OutgoingMove {
   readonly range: KeyRange;
   readonly round: number;
-  /** What this round copies. */
+  /** The ranges that this round copies. */
   readonly copied: readonly KeyRange[];
   readonly isReleased: boolean;
 }

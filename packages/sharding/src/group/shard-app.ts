@@ -26,7 +26,7 @@ import { openShardSnapshot, shardSnapshot } from './shard-snapshot.js';
 import { NOT_HERE } from './not-here.js';
 
 export interface ShardAppOptions {
-  /** What a new group serves. The first group serves everything, and all others nothing: their keys come by moves. */
+  /** The keys that a new group serves: all for the first group, and none for others, which get theirs by moves. */
   readonly begins: 'with everything' | 'with nothing';
 }
 

@@ -90,7 +90,7 @@ export interface TypedShardableApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q,
   keysOfQuery(query: Q): Keys;
 }
 
-/** As `typedApp`, for an app whose state can be split. @throws {InvalidArgumentError} */
+/** Like `typedApp`, but for an app whose state can be split. @throws {InvalidArgumentError} */
 export function partedApp<C, R, Q, A>(
   app: TypedShardableApp<C, R, Q, A>,
   codec: AppCodec<C, R, Q, A>,

@@ -18,7 +18,7 @@ const MAX_INSPECTIONS = 4;
 
 type KnownHost = readonly [id: string, address: string];
 
-/** As JSON in the data directory. */
+/** The note, stored as JSON in the data directory. */
 interface Stored {
   readonly map?: string | undefined;
   /** The host has seen the service without a map, and the map has no policy yet. */
@@ -37,7 +37,7 @@ interface Stored {
 
 type NotingHost = Pick<RaftHost, 'id' | 'storeId' | 'note' | 'writeNote' | 'groups' | 'listGroups'>;
 
-/** What a host stores about its service: which map it follows, and where other hosts are. */
+/** A host's stored record of its service: which map it follows, and where other hosts are. */
 export class HostNote {
   readonly #host: NotingHost;
   #stored: Stored;
@@ -166,7 +166,7 @@ export class HostNote {
     const next = { ...this.#stored, ...changes };
     const text = JSON.stringify(next);
     if (text === JSON.stringify(this.#stored)) return;
-    // A full disk fails this only once, so that the host goes on to delete obsolete replicas.
+    // On a full disk this update fails only once, so that the host can still delete obsolete replicas.
     this.#stored = next;
     await this.#host.writeNote(text);
   }

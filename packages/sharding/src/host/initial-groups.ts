@@ -94,7 +94,7 @@ export class InitialGroups {
     return host.events.on('peerUp', ({ peer }) => onPeer(peer));
   }
 
-  /** Ends the automatic bootstrap of both groups for good, because `peer` belongs to a service that exists. */
+  /** Permanently cancels the automatic bootstrap of both groups, because `peer` belongs to an existing service. */
   cancelBootstrap(peer: NodeId): void {
     const { host, initial, members, first, warn } = this.#options;
     const groups = [first, DIRECTORY].flatMap((id) => this.#group(id) ?? []);

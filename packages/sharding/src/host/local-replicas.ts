@@ -34,9 +34,9 @@ export interface LocalReplicasOptions {
     'id' | 'storeId' | 'groups' | 'listGroups' | 'createGroup' | 'startGroup' | 'removeGroup'
   >;
   readonly groupOptions: (group: string) => GroupOptions;
-  /** What the replica on this host has applied. */
+  /** The move status that the replica on this host has applied. */
   readonly ownStanding: (group: string) => MoveStatus | undefined;
-  /** These query the leader of a group. The first two are linearizable. */
+  /** The next three functions query the leader of a group. The first two are linearizable. */
   readonly standing: (map: ShardMap, group: string) => Promise<MoveStatus>;
   readonly members: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
   readonly recentMembers: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
@@ -94,7 +94,7 @@ export class LocalReplicas {
     }
   }
 
-  /** Begins no more changes, and waits for those that run. */
+  /** Stops starting changes, and waits for those in progress. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.all(this.#running.values());

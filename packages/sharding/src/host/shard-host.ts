@@ -57,7 +57,7 @@ export class ShardHost implements AsyncDisposable {
     return this.host.id;
   }
 
-  /** As `ShardRuntime.monitor`. */
+  /** See `ShardRuntime.monitor`. */
   monitor(): ShardMonitor {
     return this.#runtime.monitor();
   }

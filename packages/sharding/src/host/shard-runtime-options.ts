@@ -14,7 +14,7 @@ import type { CoordinatorTimes } from '../moves/move-coordinator.js';
 import type { HostQuota } from '../survey/reports.js';
 
 export interface ShardRuntimeOptions {
-  /** As in `RaftHost`: whether this host bootstraps the service. */
+  /** Whether this host bootstraps the service, as in `RaftHost`. */
   readonly initial: 'new' | 'existing';
   /**
    * The initial hosts, the same list on each. They all get the directory and the first group. A host that joins

@@ -150,7 +150,7 @@ export class ShardRuntime implements AsyncDisposable {
   #ownGroups(): readonly string[] | undefined {
     if (this.#running === undefined) return undefined;
     const { host, directory, agent, note } = this.#running;
-    // A host that does not follow the map, or has only an inferred one, goes on with the groups that it has.
+    // A host that does not follow the map, or has only an inferred one, continues with its current groups.
     if (agent.problem !== undefined || (note.hasSeenMap && directory.recent.isInferred === true))
       return [...host.groups.keys()];
     return settledGroups(directory.committed, host.id) ?? groupsBeforeMap(host, this.#options.first ?? 'main');

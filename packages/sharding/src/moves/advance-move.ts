@@ -25,7 +25,7 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveDe
   let previous: string | undefined;
   while (!signal.aborted) {
     const step = nextStep(move, source, target);
-    // Only a sweep takes several equal orders. Any other step that comes again had no effect.
+    // Only a sweep needs several identical orders. If any other step repeats, it had no effect.
     const current = JSON.stringify(step);
     if (current === previous && !(step.type === 'order' && step.order === 'sweep'))
       throw new UnavailableError(`move ${id} makes no progress in phase ${move.phase}`, 'not_applied');

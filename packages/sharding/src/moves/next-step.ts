@@ -7,7 +7,7 @@ const MAX_LAST_ROUND_RANGES = 256;
 /** After this many rounds the move switches anyway: if writes outpace the copy, more rounds do not help. */
 const MAX_ROUNDS = 12;
 
-/** What is to be done next for a move. */
+/** The next step of a move. */
 export type MoveStep =
   | { readonly type: 'order'; readonly to: 'source'; readonly order: 'leave' | 'keep' | 'sweep' }
   | { readonly type: 'order'; readonly to: 'target'; readonly order: 'come' | 'sweep' }
@@ -73,7 +73,7 @@ export function nextStep(
       if (leaving !== undefined || source.isUnswept) return { type: 'order', to: 'source', order: 'sweep' };
       return { type: 'phase', phase: 'done' };
     case 'cancel':
-      // Also for a group that has not seen the move, so that a delayed order to begin it has no effect.
+      // Even a group that has not seen the move gets its order, so that a delayed order to begin has no effect.
       if (source.last < id || leaving !== undefined) return { type: 'order', to: 'source', order: 'keep' };
       if (target.last < id || coming !== undefined || target.isUnswept)
         return { type: 'order', to: 'target', order: 'sweep' };

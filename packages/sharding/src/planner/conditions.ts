@@ -6,7 +6,7 @@ const MAX_FILL = 0.9;
 
 /** The observed state of hosts and groups, which the map does not have. */
 export interface Conditions {
-  /** Hosts that do not respond. They get nothing, and keep what they have. */
+  /** Hosts that do not respond. They keep their replicas, but get no new ones. */
   readonly down: ReadonlySet<string>;
   /** Hosts whose replicas are to be rebuilt elsewhere. */
   readonly dead: ReadonlySet<string>;

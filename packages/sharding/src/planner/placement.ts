@@ -21,7 +21,7 @@ interface Group {
   readonly weight: number;
   /** In the order of their ids. */
   hosts: string[];
-  /** Hosts that it cannot go to: those that it leaves, and, if the map has no id, all that it has left. */
+  /** Hosts that the group cannot move to: those it is leaving and, if the map has no id, all that it has left. */
   readonly left: Set<string>;
   readonly bytes: number;
   /** See `Conditions`. */

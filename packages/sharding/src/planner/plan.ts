@@ -25,7 +25,7 @@ export function plan(map: ShardMap, weights: GroupWeights = new Map()): PlannedC
   return planWith(map, NOTHING_KNOWN, weights);
 }
 
-/** As `plan`. Nothing goes to a host that is down or full, and groups without a majority stay as they are. */
+/** Like `plan`, but nothing moves to a host that is down or full, and groups without a majority stay unchanged. */
 export function planWith(map: ShardMap, conditions: Conditions, weights: GroupWeights = new Map()): PlannedChange[] {
   return planChanges(new Placement(map, weights, conditions), map.replicas);
 }

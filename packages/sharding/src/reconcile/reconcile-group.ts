@@ -9,7 +9,9 @@ import type { GroupState } from '../survey/reports.js';
 import type { ServiceView } from '../survey/service-view.js';
 import { nextGroupStep } from './group-step.js';
 
-/** Milliseconds that a change of members may take before the map is read again. The next attempt goes on from there. */
+/**
+ * Milliseconds that a membership change may take before the map is read again. The next attempt resumes from there.
+ */
 const CHANGE_TIMEOUT = 600_000;
 
 export interface ReconcilerClients {

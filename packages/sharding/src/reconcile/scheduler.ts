@@ -22,7 +22,7 @@ export interface WantedSplit {
 }
 
 export interface Schedule {
-  /** They concern different groups. Make them in this order, and only on the map that they were made for. */
+  /** Changes to different groups. Apply them in this order, and only to the map that they were planned for. */
   readonly changes: readonly MapChange[];
   readonly splits: readonly WantedSplit[];
   readonly conditions: Conditions;

@@ -5,7 +5,7 @@ import { KeySet } from '../keys/key-set.js';
 
 export interface Assignment {
   readonly shards: readonly Shard[];
-  /** What each group is to serve. A group that has to wait for the recovery of another one is left out. */
+  /** The ranges that each group will serve. A group that must wait for another group's recovery is omitted. */
   readonly held: ReadonlyMap<string, readonly KeyRange[]>;
   /** The moves that wait for a group without a majority. All other moves end. */
   readonly moves: readonly Move[];

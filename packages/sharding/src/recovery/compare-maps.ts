@@ -110,12 +110,14 @@ async function compareWith(client: RaftClient, address: string, options: Compare
       if (map.id === other.id && map.epoch > other.epoch) await callRecovery(client, address, 'Learn', map, TIMEOUT);
     }
   } catch (error) {
-    // That host is down or has an older build, or this one closes.
+    // The other host is down or has an older build, or this host is closing.
     if (!(error instanceof RaftError)) throw error;
   }
 }
 
-/** It deletes nothing: `LocalReplicas` does, once the recovered group confirms the removal. */
+/**
+ * Stops the replicas declared lost. `LocalReplicas` deletes them only once the recovered group confirms the removal.
+ */
 async function stopLost(lostMembers: ShardMap['lostMembers'], { host, warn }: CompareMapsOptions): Promise<void> {
   const lost = new Map(Object.entries(lostMembers ?? {}));
   const replicas = [...host.groups.values()].filter(({ id, consensusState }) =>

@@ -45,7 +45,7 @@ function forkMap(map: ShardMap, host: ForkedHost, id: string): ShardMap {
     epoch,
     forked: epoch,
     lostMembers: undefined,
-    // Without its target, a move cannot go on, and its source would wait for it.
+    // Without its target, a move cannot continue, and its source would wait for it.
     moves: map.moves.filter(({ target }) => host.groups.has(target)),
     hosts: { [host.id]: { address, store, zone: map.hosts[host.id]?.zone } },
     groups: Object.fromEntries([...names].map((name) => [name, forkGroup(map, name, host)])),

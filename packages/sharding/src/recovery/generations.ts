@@ -1,4 +1,4 @@
-/** What a host stores about recoveries of the directory. Each recovery begins a generation. */
+/** A host's stored record of directory recoveries. Each recovery begins a generation. */
 export interface HostGenerations {
   /** The highest generation that the host knows to have begun. The directory of an earlier one has been replaced. */
   readonly latest: number;

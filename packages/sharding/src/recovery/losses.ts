@@ -31,7 +31,7 @@ export interface GroupLoss {
   readonly members: readonly NodeId[];
 }
 
-/** What is left of a service. */
+/** The state of a service after a loss of hosts. */
 export interface Losses {
   /** The hosts that respond, and were not removed from the service. */
   readonly hosts: readonly HostState[];

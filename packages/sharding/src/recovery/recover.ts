@@ -37,7 +37,7 @@ const TIMEOUT = 60_000;
 const START_POLL = 100;
 
 export interface RecoveryOptions {
-  /** The hosts whose data directories are lost for good. They may run again with empty ones. */
+  /** The hosts whose data directories are permanently lost. They may run again with empty ones. */
   readonly hosts: readonly string[];
   /** Recover only this group. Default: every group that has lost its majority. */
   readonly group?: string | undefined;
@@ -154,7 +154,7 @@ class Recovery {
     const { client, groups, endpoints, timeout, clock } = this.#deps;
     const query = directoryCodec.query.encode({});
     const silent = new Set<string>();
-    // Only this inspection waits for dead hosts, so the states of the later ones are of about one moment.
+    // Only this inspection waits for dead hosts, so each later one sees all hosts at about the same time.
     await findHosts(client, endpoints, silent);
     const deadline = clock.now() + timeout;
     for (let before: ShardMap[] = []; ; ) {

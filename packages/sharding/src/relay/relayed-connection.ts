@@ -103,7 +103,7 @@ function bytesOf(item: StreamItem): Uint8Array {
   return item.bytes;
 }
 
-/** Not a generator, whose `return` would wait for the next message. */
+/** Avoids a generator, whose `return` would wait for the next message. */
 function prepend(first: Uint8Array, messages: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   return {
     [Symbol.asyncIterator]() {

@@ -49,7 +49,7 @@ export interface MoveProgress extends Move {
 
 /** The state of a sharded service, by what its hosts report. */
 export interface ServiceHealth {
-  /** It may be old if the directory is unavailable. */
+  /** The map may be stale if the directory is unavailable. */
   readonly map: ShardMap;
   readonly hosts: readonly HostHealth[];
   readonly groups: readonly GroupHealth[];
@@ -105,7 +105,7 @@ function groupHealth(view: ServiceView, id: string, replicas: number): GroupHeal
   return { id, state, isHalted, leader: leader && hostOfReplica(leader), live, missing, wanted, bytes: view.bytes(id) };
 }
 
-/** The log of a group decides what it serves. The map and the reports are of different moments, so keys may move. */
+/** A group's log decides which keys it serves. The map and the reports differ in age, so keys may have moved. */
 function unservedParts(view: ServiceView, shard: ShardRange): ShardRange[] {
   if (!view.isAvailable(shard.group)) return [shard];
   const standing = view.leader(shard.group)?.standing;

@@ -19,7 +19,7 @@ export interface ReportSources {
   readonly isExcluded: boolean;
 }
 
-/** It reads only local state, so it wakes no group that is at rest. */
+/** Builds the report from local state only, so that no group at rest is woken. */
 export async function hostReport(sources: ReportSources): Promise<HostReport> {
   const { host, clock, appOf, sizes, quota, problem, mapId, isExcluded } = sources;
   const replicas: ReplicaReport[] = [];

@@ -46,11 +46,11 @@ export interface ReplicaReport {
   readonly calls: number;
   /** Undefined for the directory, and on a host with an older build. */
   readonly standing?: MoveStatus | undefined;
-  /** Only at a leader. */
+  /** Set only on a leader. */
   readonly leadership?: GroupState | undefined;
 }
 
-/** What a leader knows of its group. */
+/** The state of a group, as its leader sees it. */
 export interface GroupState {
   readonly membership: MembershipStatus;
   readonly clusterVersion: number;

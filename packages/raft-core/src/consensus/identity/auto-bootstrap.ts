@@ -94,7 +94,8 @@ export function onOtherCluster(s: ConsensusState, peer: NodeId): void {
 
 /**
  * The cluster at the address of `peer` began with some of the same members. If this group was bootstrapped without
- * `peer`, it is likely to be the second one, and stops. Not for good: `peer` may only have been started wrongly.
+ * `peer`, it is probably the second cluster, and stops. The stop is not permanent, because `peer` may just have been
+ * started incorrectly.
  */
 export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
   // A member that is being renewed is unbound too, but it is no voter then.

@@ -3,9 +3,9 @@ import { requestSnapshotIfNeeded } from './snapshots.js';
 import type { ConsensusState } from '../state.js';
 
 /**
- * A replica whose state differs from the majority's (rule 23). Its log is right, so it goes on voting and logging. But
- * its app counts as having no state, and it offers no snapshot, until the snapshot of a leader has replaced that state.
- * The notes record it, because a replay need not find the difference again.
+ * Handles a replica whose state differs from the majority's (rule 23). Its log is correct, so it keeps voting and
+ * logging. But its app counts as having no state, and it offers no snapshot, until a leader's snapshot has replaced
+ * that state. The notes record the divergence, because a replay might not detect it again.
  */
 export function onDiverged(s: ConsensusState, index: number, mark: number, expected: number): void {
   s.divergence = { index, needed: s.commitIndex, mark, expected, isAsking: false, isReplaced: false };

@@ -10,7 +10,7 @@ import type { GroupReads } from '../group/group-reads.js';
 import type { GroupWrites } from '../group/group-writes.js';
 import type { HostServices } from '../host/host-services.js';
 
-/** What `Attachment` needs of its group. */
+/** The dependencies that a group provides to `Attachment`. */
 export interface AttachmentDeps {
   readonly group: GroupId;
   readonly host: HostServices;

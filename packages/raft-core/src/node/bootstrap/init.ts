@@ -40,7 +40,7 @@ export interface InitOptions {
   readonly members: readonly MemberOption[];
   /** The name of the cluster or app. Initial members with different names are refused. */
   readonly name?: string | undefined;
-  /** It stays open, for the host. */
+  /** The storage is left open for the host. */
   readonly storage: RaftStorage;
   /** Creates the transport that listens at the node's address during the wait. It is closed before the host starts. */
   readonly transport: () => Transport | Promise<Transport>;
@@ -56,8 +56,8 @@ export interface InitOptions {
   /** Called once the node listens, if it has to wait and no member has a cluster. */
   readonly onWaiting?: (() => void) | undefined;
   /**
-   * Called if the node does not join a member's cluster, because that may be an earlier attempt to restore. The error
-   * says what to do. The node goes on waiting.
+   * Called if the node does not join a member's cluster, because that cluster may be an earlier restore attempt. The
+   * error says what to do. The node keeps waiting.
    */
   readonly onConflict?: ((error: IdentityMismatchError) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -112,7 +112,7 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   return await new InitWaiter(options, clock, { ...own, clusterId: options.clusterId }).run(store);
 }
 
-/** Whether the group has members without stores, and an empty log. It would bootstrap by itself. */
+/** Whether the group has members without stores, and an empty log. Such a group would bootstrap automatically. */
 function awaitsAutoBootstrap({ lastIndex, snapshot: { configuration } }: StoredGroup): boolean {
   return (
     lastIndex === 0 && configuration.voters.length > 0 && configuration.voters.every(({ store }) => store === undefined)

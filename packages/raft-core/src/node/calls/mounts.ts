@@ -90,7 +90,7 @@ export class Mounts {
     return { [Symbol.asyncIterator]: () => this.#iterate(service, context, handle) };
   }
 
-  /** Not a generator: its `return` would wait for an item that is still being made. */
+  /** Avoids a generator, whose `return` would wait for an item that is still being produced. */
   #iterate(
     service: string,
     context: CallContext,

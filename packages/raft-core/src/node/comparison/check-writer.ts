@@ -104,7 +104,7 @@ export class CheckWriter {
     const hasMajority = (of: Digest['kind']): boolean =>
       digests.some(({ kind, support }) => kind === of && support === 'majority');
     if (firstCommand !== Infinity) this.#resultsLackMajority = !hasMajority('results');
-    // An app that returns the time has equal states and disputed results for ever, so its back-off must go on.
+    // An app that returns the time has equal states and disputed results forever, so its backoff must continue.
     if (hasMajority('state')) {
       if (!this.#resultsLackMajority) this.#rechecks = 0;
     } else if (this.#lastMarkHasState || this.#needsStateCheck(digests)) this.#scheduleRecheck();
@@ -140,7 +140,7 @@ export class CheckWriter {
     this.#isStateWanted = true;
   }
 
-  /** Appends what is due. The group calls it between its steps. */
+  /** Appends any entries that are due. The group calls this between its steps. */
   update(): void {
     const flush = this.#flush;
     if (flush !== undefined && !this.#keepsFlushing(flush.index)) flush.end();
@@ -157,8 +157,8 @@ export class CheckWriter {
   }
 
   /**
-   * A follower asks for a check after each snapshot that it installs. The entries of that check could make the leader
-   * compact what another follower needs after its own snapshot, and so on for ever. So an idle group waits.
+   * A follower requests a check after each snapshot that it installs. That check's entries could make the leader
+   * compact entries that another follower needs after its own snapshot, and so on forever. So an idle group waits.
    */
   get #isFollowerFetching(): boolean {
     const { leadership, options } = this.#deps.consensus.state;

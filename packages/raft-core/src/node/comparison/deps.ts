@@ -7,7 +7,7 @@ import type { Applier } from '../group/applier.js';
 import type { HostServices } from '../host/host-services.js';
 import type { GroupSnapshots } from '../snapshots/group-snapshots.js';
 
-/** What the comparison needs of its group. */
+/** The dependencies that a group provides to the comparison. */
 export interface ComparisonDeps {
   readonly group: GroupId;
   readonly host: HostServices;

@@ -5,7 +5,7 @@ import { type Digest, fingerprint } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
 import type { ReplicaDigests } from './replica-digests.js';
 
-/** What a comparison has found. */
+/** A difference found by a comparison. */
 export interface Finding {
   readonly kind: Digest['kind'];
   /** The first index at which the replicas may differ. */
@@ -134,7 +134,7 @@ export class Divergence {
     if (consensus.state.divergence !== divergence) return;
     await snapshots.keepDivergedState();
     if (consensus.state.divergence !== divergence) return;
-    // Code that differs for good diverges after each repair.
+    // A replica whose code is permanently different diverges again after each repair.
     const { retryMin, retryMax } = snapshots.options;
     if (host.now() - this.#repairedAt > 2 * retryMax) this.#repairs = 0;
     this.#repairAt = host.now() + (this.#repairs === 0 ? 0 : backoff({ min: retryMin, max: retryMax }, this.#repairs));

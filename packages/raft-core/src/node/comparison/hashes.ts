@@ -31,7 +31,7 @@ interface OpenObject {
   openArrays: number;
 }
 
-/** What `hashResponse` knows of the bytes that it has read. */
+/** The state of `hashResponse` after the bytes read so far. */
 interface HashState {
   readonly hash: number;
   readonly object: OpenObject | undefined;
@@ -40,7 +40,7 @@ interface HashState {
 }
 
 const START: HashState = { hash: FNV_BASIS, object: undefined, isInString: false, isEscaped: false };
-/** Hashing so many bytes of a response takes about a millisecond. */
+/** Hashing this many bytes of a response takes about a millisecond. */
 export const STEP_BYTES = 256 * 1024;
 
 /**

@@ -4,9 +4,8 @@ import type { Digest } from './check-entry.js';
 import { avalanche, hashResponse, hashResponseInSteps } from './hashes.js';
 
 /**
- * A digest of results as a snapshot stores it. A replica that begins with the snapshot goes on from there, so it has a
- * digest that is comparable with those of the others at the next mark.
- * `firstCommand` is 0 if the digest has no command.
+ * A digest of results as a snapshot stores it. A replica that starts from the snapshot continues this digest, so it is
+ * comparable with the other replicas' digests at the next mark. `firstCommand` is 0 if the digest has no command.
  */
 export type StoredResults = readonly [format: number, after: number, firstCommand: number, sum: number];
 

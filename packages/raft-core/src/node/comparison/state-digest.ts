@@ -8,7 +8,7 @@ const PART_BYTES = 256 * 1024;
 
 export interface StateDigestOptions {
   readonly clock: Clock;
-  /** Whether the work goes on in the next turn of the event loop, and not after a pause. */
+  /** Whether the work resumes in the next turn of the event loop, rather than after a pause. */
   readonly isUrgent: () => boolean;
   readonly isCancelled: () => boolean;
 }

@@ -14,7 +14,7 @@ export interface DiskWriterHandlers {
   onWritten(group: GroupId, write: number): void;
   /** The group's hard state as of write number `write` is durable, ahead of entries that wait for disk space. */
   onHardState(group: GroupId, write: number): void;
-  /** The storage has failed for good. No pending write will ever be confirmed. */
+  /** The storage has failed permanently. No pending write will ever be confirmed. */
   onFailed(error: StorageFailedError): void;
   onFull(full: boolean): void;
   /** Entries were refused for lack of disk space. Called again after each failed retry. */

@@ -25,8 +25,8 @@ export interface ForcedRecovery {
 }
 
 /**
- * The one write that makes a stopped replica the only member of its group. All others are removed, also those that
- * survive: the new entries have a term that no election has given out, so no older log may be compared with this one.
+ * The single write that makes a stopped replica the only member of its group. All others are removed, even survivors:
+ * the new entries have a term that no election produced, so no older log may be compared with this one.
  * @throws {UnavailableError} if the log has changed.
  */
 export function recoveryWrite(

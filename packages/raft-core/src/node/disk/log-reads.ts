@@ -18,7 +18,7 @@ export class LogReads {
     this.#group = group;
   }
 
-  /** As `RaftStorage.read`. */
+  /** See `RaftStorage.read`. */
   async read(from: number, to: number, maxBytes: number): Promise<EntryBatch> {
     this.#inFlight.push(from);
     try {

@@ -44,7 +44,7 @@ export class PendingWrite {
     return this.#last;
   }
 
-  /** What it adds to the log. */
+  /** The number of entries and bytes that this write adds to the log. */
   get size(): { readonly entries: number; readonly bytes: number } {
     let entries = 0;
     let bytes = 0;

@@ -9,7 +9,7 @@ import {
 import type { HardState } from '../../model/state.js';
 import type { GroupWrite, RaftStorage, StoredGroup, StoredState } from '../../ports/storage.js';
 
-/** What the groups of a host need of its storage after the start. */
+/** The storage methods that a host's groups use after startup. */
 export type GroupStorage = Pick<RaftStorage, 'write' | 'read' | 'noteCommit' | 'removeGroup'>;
 
 function withVote(hardState: HardState, rename: (member: NodeId) => NodeId): HardState {
@@ -28,7 +28,7 @@ function fromStored(stored: StoredGroup, group: GroupId): StoredGroup {
  */
 export class ReplicaStorage implements GroupStorage {
   readonly #storage: RaftStorage;
-  /** Only numbers above 0. */
+  /** The replica number of each group, if it is above 0. */
   readonly #numbers = new Map<GroupId, number>();
 
   constructor(storage: RaftStorage) {
@@ -36,8 +36,8 @@ export class ReplicaStorage implements GroupStorage {
   }
 
   /**
-   * Takes the numbers from what the storage has loaded, and returns that with plain ids. A group that has returned is
-   * not among the removed ones.
+   * Records the replica numbers in the loaded state, and returns that state with plain group ids. A group that has
+   * returned to this host is not listed as removed.
    * @throws {CorruptionError} if the storage has a replica that is not the newest of its group.
    */
   adopt(stored: StoredState): StoredState {
@@ -65,7 +65,7 @@ export class ReplicaStorage implements GroupStorage {
     return this.#numbers.size === 0 ? 0 : (this.#numbers.get(group) ?? 0);
   }
 
-  /** Only while the storage has no replica of the group. */
+  /** Call this only while the storage has no replica of the group. */
   setNumber(group: GroupId, replica: number): void {
     if (replica === 0) this.#numbers.delete(group);
     else this.#numbers.set(group, replica);

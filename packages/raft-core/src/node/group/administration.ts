@@ -51,7 +51,7 @@ function addressesOf(changes: readonly ConfigurationChange[]): string[] {
   });
 }
 
-/** What `Administration` needs of its group. */
+/** The dependencies that a group provides to `Administration`. */
 export interface AdministrationDeps {
   readonly host: Pick<HostServices, 'clock' | 'checkAddress'>;
   readonly consensus: Consensus;
@@ -82,7 +82,7 @@ export class Administration {
       for (const address of addressesOf(changes)) this.#deps.host.checkAddress(address);
       const id = ++this.#lastCallId;
       const { clock } = this.#deps.host;
-      // A change goes on after its caller has gone, but only until another one is requested.
+      // A change continues after its caller has left, but only until another one is requested.
       const running = this.#deps.consensus.state.leadership?.change?.id;
       const supersedes = running !== undefined && !this.#changes.has(running) ? running : undefined;
       const fail = (error: RaftError): void => {

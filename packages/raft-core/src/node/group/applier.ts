@@ -154,7 +154,7 @@ export class Applier {
     this.#notifyIdle();
   }
 
-  /** Applies what is committed, as far as it can without waiting. */
+  /** Applies as many committed entries as it can without waiting. */
   run(): void {
     const deps = this.#deps;
     const deadline = deps.clock.now() + SLICE_MS;

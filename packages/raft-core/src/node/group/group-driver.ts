@@ -561,7 +561,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
       if (this.consensus.isAtRest) this.host.logMemory.rests(this);
       return effects;
     } catch (error) {
-      // A broken invariant: the group must not go on.
+      // An invariant is broken, so the group must stop.
       this.stop(asRaftError(error, 'consensus failed'));
       return undefined;
     }

@@ -14,7 +14,7 @@ import type { HostServices } from '../host/host-services.js';
 import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from './read-queue.js';
 import { SLICE_MS, stepUntil } from '../app/steps.js';
 
-/** What `GroupReads` needs of its group. */
+/** The dependencies that a group provides to `GroupReads`. */
 export interface ReadDeps {
   readonly group: GroupId;
   readonly host: HostServices;

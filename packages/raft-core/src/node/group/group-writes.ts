@@ -41,7 +41,7 @@ import { SessionCapacity } from './session-capacity.js';
 
 const DISK_FULL_MESSAGE = 'the disk of the leader is full: make room, or wait for compaction';
 
-/** What `GroupWrites` needs of its group. */
+/** The dependencies that a group provides to `GroupWrites`. */
 export interface WriteDeps {
   readonly group: GroupId;
   readonly host: HostServices;

@@ -273,7 +273,7 @@ export class RaftGroup {
     });
   }
 
-  /** @internal Ends the automatic bootstrap of this replica for good, because `peer` shows that the group exists. */
+  /** @internal Permanently cancels this replica's automatic bootstrap, because `peer` shows that the group exists. */
   cancelBootstrap(peer: NodeId): void {
     this.#driver.step({ type: 'olderCluster', now: this.#driver.host.now(), peer });
   }

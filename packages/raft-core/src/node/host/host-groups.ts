@@ -42,10 +42,10 @@ import { divergedOwnerOf } from '../snapshots/diverged-state.js';
 export interface HostedGroup {
   readonly id: GroupId;
   /**
-   * - `running`: it takes part.
-   * - `failed`: it has stopped by itself (see `RaftGroup.failure`). `RaftHost.startGroup` tries again.
-   * - `stopped`: its data waits for `RaftHost.startGroup`.
-   * - `removing`: it goes, and never runs here again.
+   * - `running`: the replica participates in its group.
+   * - `failed`: it has stopped on an error (see `RaftGroup.failure`). `RaftHost.startGroup` tries again.
+   * - `stopped`: its data is kept for `RaftHost.startGroup`.
+   * - `removing`: it is being removed, and never runs here again.
    */
   readonly state: 'running' | 'failed' | 'stopped' | 'removing';
   /** @internal See `NewGroupOptions.replica`. Absent: 0. */
@@ -61,7 +61,7 @@ export interface GroupCallOptions {
   readonly whileListening?: boolean;
 }
 
-/** What the groups need of their host. */
+/** The dependencies that a host provides to its groups. */
 export interface GroupsDeps {
   readonly options: CheckedHostOptions;
   readonly services: HostServices;

@@ -447,7 +447,7 @@ export class RaftHost {
     return driver;
   }
 
-  /** The groups that run, and those that have failed. It changes as groups come and go. */
+  /** The running and failed groups. The map changes as groups come and go. */
   get groups(): ReadonlyMap<GroupId, RaftGroup> {
     return this.#groups.running;
   }
@@ -482,8 +482,9 @@ export class RaftHost {
   }
 
   /**
-   * Starts a group that was stopped, that has failed, or that this host was started without. It goes on from its data.
-   * @param options with an app that no other group uses.
+   * Starts a group that was stopped, that has failed, or that this host was started without. The group resumes from
+   * its stored data.
+   * @param options Must have an app that no other group uses.
    * @throws {GroupNotFoundError | GroupExistsError | GroupRemovedError}
    */
   startGroup(id: GroupId | string, options: GroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {
@@ -501,9 +502,9 @@ export class RaftHost {
   }
 
   /**
-   * @internal Unsafe: makes this replica the only member of a group that has lost its majority for good. Its whole log
-   * becomes committed. One write does it, so a crash leaves the replica as it was, or recovered.
-   * @param newOptions Gives the options with which the group starts again.
+   * @internal Unsafe: makes this replica the only member of a group that has permanently lost its majority. Its entire
+   * log becomes committed. This takes a single write, so a crash leaves the replica either unchanged or recovered.
+   * @param newOptions Returns the options with which the group restarts.
    * @throws {GroupNotFoundError | UnavailableError}
    */
   recoverGroup(id: string, recovery: ForcedRecovery, newOptions: () => GroupOptions): Promise<void> {
@@ -671,7 +672,7 @@ export class RaftHost {
     }
   }
 
-  /** As `shutdown`. */
+  /** Same as `shutdown`. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.shutdown();
   }

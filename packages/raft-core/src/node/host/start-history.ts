@@ -89,8 +89,8 @@ async function writeHistory(storage: RaftStorage, history: StoreNotes): Promise<
 }
 
 /**
- * Makes a stopped node's store the newest of its copies: it starts again, and its peers accept it.
- * @returns Whether any group had stopped for good.
+ * Makes a stopped node's store the newest of its copies, so that the node can restart and its peers accept it.
+ * @returns Whether any group had stopped permanently.
  */
 export async function trustStore(storage: RaftStorage, random: () => number): Promise<boolean> {
   if (storage.writeNotes === undefined) throw new InvalidArgumentError('this storage keeps no history of its starts');

@@ -13,7 +13,7 @@ import type { StoredResults } from '../comparison/result-digest.js';
 import type { Events, HostEvents } from '../events.js';
 import type { LogReads } from '../disk/log-reads.js';
 
-/** What snapshots and the comparison of replicas must know of each other: see `Comparison`. */
+/** The interface between snapshots and replica comparison: see `Comparison`. */
 export interface SnapshotComparison {
   /** Defined while the replica has diverged. Its snapshots are not served then. */
   readonly refusal: RaftError | undefined;
@@ -22,7 +22,7 @@ export interface SnapshotComparison {
   installed(index: number, results: StoredResults | undefined): void;
 }
 
-/** What the snapshot components need of their group. */
+/** The dependencies that a group provides to its snapshot components. */
 export interface SnapshotDeps {
   readonly group: GroupId;
   readonly owner: SnapshotOwner;

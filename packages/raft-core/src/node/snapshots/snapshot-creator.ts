@@ -19,7 +19,7 @@ export interface TakenSnapshot {
 }
 
 interface Waiter {
-  /** It is satisfied by a snapshot at this index or a later one. */
+  /** A snapshot at this index or a later one satisfies the request. */
   readonly index: number;
   readonly resolve: (taken: TakenSnapshot) => void;
   readonly reject: (error: RaftError) => void;

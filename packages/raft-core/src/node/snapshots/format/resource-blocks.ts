@@ -29,7 +29,7 @@ export type BlockKind = (typeof BlockKind)[keyof typeof BlockKind];
 
 export interface Block {
   readonly kind: BlockKind;
-  /** A view into what was read. */
+  /** A view into the bytes that were read. */
   readonly payload: Uint8Array;
 }
 

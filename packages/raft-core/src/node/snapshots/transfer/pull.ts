@@ -10,7 +10,7 @@ import type { SnapshotWriter } from '../../../ports/snapshots.js';
 const WINDOW = 8;
 /** A chunk is requested again after this long without any chunk arriving. */
 const RETRANSMIT_MS = 1_000;
-/** That timeout doubles up to this limit, so that a slow link is not flooded with duplicates. */
+/** The retransmission timeout doubles up to this limit, so that a slow link is not flooded with duplicates. */
 const MAX_RETRANSMIT_MS = 8_000;
 
 export interface PullSource {
