@@ -61,6 +61,6 @@ export function bridgeLimits(overrides: Partial<BridgeLimits> = {}): BridgeLimit
 /** @throws {InvalidArgumentError} */
 export function bridgeTimings(overrides: Partial<BridgeTimings> = {}): BridgeTimings {
   const timings = withDefaults(DEFAULT_BRIDGE_TIMINGS, overrides);
-  for (const [name, value] of Object.entries(timings)) checkInteger(name, value, 1, 2 ** 31 - 1);
+  for (const [name, value] of Object.entries({ ...timings })) checkInteger(name, value, 1, 2 ** 31 - 1);
   return timings;
 }

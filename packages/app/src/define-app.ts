@@ -179,7 +179,7 @@ function checkedPrevious(manifest: Manifest, { previous, migrate }: Definition):
   if (migrate === undefined && changed.length > 0)
     throw new InvalidArgumentError(
       `version ${version} of ${name} needs migrate, because these fields of the state have changed: ` +
-        `${changed.join(', ')}`,
+        changed.join(', '),
     );
   return old;
 }

@@ -205,7 +205,7 @@ export class ClusterIdentity {
       `this cluster began with ${first.map((member) => member.id).join(', ')}, ` +
         'and the option members adds no node to it. ' +
         'If you have not done so, run: ' +
-        `${added.map((member) => `raftctl add ${member.id} ${member.address}`).join('; ')}`,
+        added.map((member) => `raftctl add ${member.id} ${member.address}`).join('; '),
     );
     return this.#existing(id);
   }
