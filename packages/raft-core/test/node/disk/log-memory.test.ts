@@ -55,7 +55,7 @@ describe('the log cache', () => {
     const owner = new Owner();
     owner.cachedLogBytes = 1_000;
     memory.changed(owner);
-    expect(owner).to.include({ cachedLogBytes: 1_000, asked: 0 });
+    expect(owner).to.include({ cachedLogBytes: 1_000, callCount: 0 });
   });
 
   it('no longer counts a stopped group', () => {
