@@ -1,9 +1,9 @@
 import type { Store } from './state/store.js';
 
 /** History keeps this fraction of the quota even in a full store, so that watches and paged ranges can continue. */
-const KEPT_HISTORY = 1 / 20;
+const KEPT_HISTORY_FRACTION = 1 / 20;
 /** A store is full if less than this fraction of the quota is available, and less than `FULL_BYTES`. */
-const FULL_PART = 1 / 100;
+const FULL_FRACTION = 1 / 100;
 const FULL_BYTES = 2 * 2 ** 20;
 /** That fraction of a small quota is less than an ordinary put, so a store is also full if such a put does not fit. */
 const SMALL_PUT_BYTES = 8 * 2 ** 10;
@@ -26,7 +26,7 @@ export function useOf(store: Store, quota: number): QuotaUse {
 
 /** Bytes of history that a leader compacts before it refuses a put. */
 export function spareHistory({ quota, history }: QuotaUse): number {
-  return Math.max(0, history - Math.ceil(quota * KEPT_HISTORY));
+  return Math.max(0, history - Math.ceil(quota * KEPT_HISTORY_FRACTION));
 }
 
 /** Bytes that only deletes can free. */
@@ -43,7 +43,7 @@ export function availableBytes(use: QuotaUse): number {
 export function isFull(use: QuotaUse): boolean {
   // The half keeps an empty store from being full.
   const least = Math.min(SMALL_PUT_BYTES, use.quota / 2);
-  return availableBytes(use) < Math.max(least, Math.min(use.quota * FULL_PART, FULL_BYTES));
+  return availableBytes(use) < Math.max(least, Math.min(use.quota * FULL_FRACTION, FULL_BYTES));
 }
 
 /** A warning for the operator; undefined if there is enough free space. */

@@ -15,9 +15,9 @@ import { KEY_BYTES } from './state/store.js';
  */
 const HEAP_SHARE = 1 / 6;
 /** The fraction of the heap that the state may use. The remainder is for the node itself and uncollected garbage. */
-const HEAP_PART = 1 / 2;
+const HEAP_FRACTION = 1 / 2;
 /** The fraction of the heap that leases may use. They are entirely on the heap. */
-const LEASES_PART = 1 / 4;
+const LEASES_FRACTION = 1 / 4;
 /** An admitted command that is not applied keeps its reservation for one to two such periods. */
 const RESERVATION_PERIOD_MS = 10_000;
 
@@ -27,7 +27,7 @@ const PROCESS_BYTES = 128 * 2 ** 20;
  * The fraction of memory for requests, responses, the log's cache and uncollected garbage. The amount is capped at the
  * sum of their limits.
  */
-const BUFFERS_PART = 1 / 4;
+const BUFFERS_FRACTION = 1 / 4;
 /** Even the smallest container can store something. */
 const MIN_DEFAULT_BYTES = 16 * 2 ** 20;
 
@@ -40,7 +40,7 @@ function allowedMemory(): number {
 
 /** The bytes that the default quota leaves for buffers, in a process that may use `memoryBytes`. */
 export function bufferBytes(memoryBytes = allowedMemory()): number {
-  return Math.min(memoryBytes * BUFFERS_PART, MAX_BUDGET_BYTES);
+  return Math.min(memoryBytes * BUFFERS_FRACTION, MAX_BUDGET_BYTES);
 }
 
 /**
@@ -62,13 +62,13 @@ export function defaultQuotaBytes(): number {
 
 /** The largest quota that fits the heap of this process, in bytes. */
 export function heapQuotaBytes(): number {
-  return (getHeapStatistics().heap_size_limit * HEAP_PART) / HEAP_SHARE;
+  return (getHeapStatistics().heap_size_limit * HEAP_FRACTION) / HEAP_SHARE;
 }
 
 /** A warning if the quota may need a larger heap; otherwise undefined. */
 export function heapWarning(quotaBytes: number): string | undefined {
   if (quotaBytes <= heapQuotaBytes()) return undefined;
-  const needed = Math.ceil((quotaBytes * HEAP_SHARE) / HEAP_PART / 2 ** 20);
+  const needed = Math.ceil((quotaBytes * HEAP_SHARE) / HEAP_FRACTION / 2 ** 20);
   return (
     `a quota of ${mebibytes(quotaBytes)} MiB may need a larger heap than Node.js has: ` +
     `start it with NODE_OPTIONS=--max-old-space-size=${needed}`
@@ -123,7 +123,7 @@ export class Quota {
 
   /** @throws {AppError} with the code `QUOTA_EXCEEDED` if the heap cannot hold another lease. */
   admitLease(leases: number): void {
-    const limit = getHeapStatistics().heap_size_limit * LEASES_PART;
+    const limit = getHeapStatistics().heap_size_limit * LEASES_FRACTION;
     if ((leases + 1) * LEASE_BYTES <= limit) return;
     throw new AppError(
       QUOTA_EXCEEDED,

@@ -2,12 +2,12 @@ import { type QuotaUse, spareHistory } from '../machine/quota-use.js';
 import type { StoreHistory } from './store-history.js';
 
 /** One compaction frees this fraction of the quota, so that not every put needs one. */
-const STEP_PART = 1 / 32;
+const STEP_FRACTION = 1 / 32;
 /** The leader walks through the changes that it compacts, and must not block for long. */
 const MAX_STEP_BYTES = 8 * 2 ** 20;
 
 export function stepBytes(quota: number): number {
-  return Math.min(quota * STEP_PART, MAX_STEP_BYTES);
+  return Math.min(quota * STEP_FRACTION, MAX_STEP_BYTES);
 }
 
 /**

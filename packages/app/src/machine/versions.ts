@@ -23,7 +23,7 @@ export function wrongCode(message: string): AppError {
   return new AppError('WRONG_CODE', message);
 }
 
-const START_ANEW = 'During development, you may delete the data folder instead';
+const RESET_HINT = 'During development, you may delete the data folder instead';
 
 /**
  * The rules for a version that the log has put in force.
@@ -49,13 +49,13 @@ export function rulesFor(latest: Version, inForce: Manifest): Version {
   if (lacking.length > 0)
     throw wrongCode(
       `version ${version} of ${name} has the commands ${lacking.join(', ')}, and this code lacks them: ` +
-        `deploy code that has them. To remove a command, declare a new version. ${START_ANEW}`,
+        `deploy code that has them. To remove a command, declare a new version. ${RESET_HINT}`,
     );
   const changed = changedFields(inForce, rules.manifest);
   if (changed.length > 0)
     throw wrongCode(
       `the state of ${name} has changed without a new version, in ${changed.join(', ')}: ` +
-        `restore version ${version}, and declare a new version with previous and migrate. ${START_ANEW}`,
+        `restore version ${version}, and declare a new version with previous and migrate. ${RESET_HINT}`,
     );
   return rules;
 }

@@ -78,7 +78,7 @@ export class Call implements AttemptOwner {
   /** The link of the last attempt. */
   #link: Link | undefined;
   #ended: AttemptCallback | undefined;
-  #pause: { readonly timer: Timer; readonly goOn: () => void } | undefined;
+  #pause: { readonly timer: Timer; readonly resume: () => void } | undefined;
   #session: Session | undefined;
   /** The sequence number in the session. */
   #sequence = 0;
@@ -176,9 +176,9 @@ export class Call implements AttemptOwner {
   }
 
   /** Calls back after `delay`, unless the call is settled first. */
-  pause(clock: Clock, delay: number, goOn: () => void): void {
+  pause(clock: Clock, delay: number, resume: () => void): void {
     const timer = clock.setTimer(delay, () => this.resume());
-    this.#pause = { timer, goOn };
+    this.#pause = { timer, resume };
   }
 
   /** Ends the pause, if there is one. */
@@ -186,7 +186,7 @@ export class Call implements AttemptOwner {
     const pause = this.#pause;
     this.#pause = undefined;
     pause?.timer.cancel();
-    pause?.goOn();
+    pause?.resume();
   }
 
   resolve(response: ServiceResponse): void {

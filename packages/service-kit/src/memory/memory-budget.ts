@@ -15,14 +15,14 @@ const MAX_VIEW_RATIO = 5;
  */
 const LEFT_FREE = { responses: 1 / 4, requests: 1 / 8, nativeRequests: 0 } as const;
 /** The budget is short if less than this fraction of it is available for responses. */
-const SHORT_PART = 1 / 16;
+const SHORTAGE_FRACTION = 1 / 16;
 /**
- * While the budget is short, an account has this many milliseconds to release `DRAINED_PART` of its evictable bytes.
+ * While the budget is short, an account has this many milliseconds to release `DRAIN_FRACTION` of its evictable bytes.
  */
 export const DRAIN_MS = 5_000;
-const DRAINED_PART = 1 / 8;
+const DRAIN_FRACTION = 1 / 8;
 /** Closing a connection that holds less than this fraction of a share would hardly help. */
-const EVICTED_PART = 1 / 64;
+const MIN_EVICTION_FRACTION = 1 / 64;
 
 /** The memory of one server. Each connection has accounts with it: for requests, and for responses. */
 export class MemoryBudget {
@@ -43,7 +43,7 @@ export class MemoryBudget {
 
   /** Positive if the budget is short. */
   get #missingBytes(): number {
-    return this.bytes * (LEFT_FREE.responses + SHORT_PART) - this.free;
+    return this.bytes * (LEFT_FREE.responses + SHORTAGE_FRACTION) - this.free;
   }
 
   /** Called after an account has grown. If the budget stays short, stalled connections are closed. */
@@ -51,7 +51,7 @@ export class MemoryBudget {
     if (this.#isChecking || this.#missingBytes <= 0) return;
     this.#isChecking = true;
     const goals = new Map(
-      Array.from(this.holders, (each) => [each, each.released + each.evictableBytes() * DRAINED_PART]),
+      Array.from(this.holders, (each) => [each, each.released + each.evictableBytes() * DRAIN_FRACTION]),
     );
     setTimeout(() => {
       this.#isChecking = false;
@@ -67,7 +67,7 @@ export class MemoryBudget {
     missing += this.share / 2;
     const sized = stalled.map((account) => ({ account, bytes: account.evictableBytes() }));
     for (const { account, bytes } of sized.sort((a, b) => b.bytes - a.bytes)) {
-      if (missing <= 0 || bytes < this.share * EVICTED_PART) return;
+      if (missing <= 0 || bytes < this.share * MIN_EVICTION_FRACTION) return;
       missing -= bytes;
       account.evict?.();
     }

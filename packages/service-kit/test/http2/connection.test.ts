@@ -46,7 +46,7 @@ function connect(respond: (stream: Http2Stream) => void = () => undefined) {
     closed: () => undefined,
     onFault: (error) => expect.fail(String(error)),
   });
-  return { socket, heard: received, written };
+  return { socket, received, written };
 }
 
 /** The frame types in one write. */
@@ -60,7 +60,7 @@ const REQUEST = headerBlock([[':path', '/']]);
 
 describe('an HTTP/2 connection', () => {
   it('ignores input after a protocol error, although the socket is still open', () => {
-    const { socket, heard: received } = connect();
+    const { socket, received } = connect();
     socket.emit('data', Buffer.concat([PREFACE, bytesOf([FrameType.Headers, Flag.EndHeaders, REQUEST])]));
     socket.emit('data', bytesOf([FrameType.Data, 0, Buffer.from('before')]));
     socket.emit('data', bytesOf([FrameType.PushPromise, 0, Buffer.alloc(4)]));

@@ -6,7 +6,7 @@ import type { Store } from './store.js';
 
 /** The approximate heap bytes that a deleted key uses until the response with its previous value is sent. */
 const RETURNED_KEY_BYTES = 1024;
-const HEAP_PART = 1 / 8;
+const HEAP_FRACTION = 1 / 8;
 
 /**
  * Keeps a delete out of the log if its previous values would fill the heap. Every member builds them, also after each
@@ -16,7 +16,7 @@ const HEAP_PART = 1 / 8;
 export function checkReturnedKeys(operation: Operation, store: Store, heapBytes?: number): void {
   const count = returnedKeys(operation, store);
   if (count <= MAX_TXN_KEYS) return;
-  const limit = Math.floor(((heapBytes ?? getHeapStatistics().heap_size_limit) * HEAP_PART) / RETURNED_KEY_BYTES);
+  const limit = Math.floor(((heapBytes ?? getHeapStatistics().heap_size_limit) * HEAP_FRACTION) / RETURNED_KEY_BYTES);
   if (count <= limit) return;
   throw new InvalidArgumentError(
     `a delete can return at most ${Math.max(limit, MAX_TXN_KEYS)} keys with this heap, not ${count}: ` +

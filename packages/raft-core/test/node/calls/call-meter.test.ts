@@ -20,12 +20,12 @@ function setUp() {
     resolve: (value: string) => void ends.push(value),
     reject: ({ code }: RaftError) => void ends.push(code),
   };
-  return { clock, told: reported, state, meter, ends, settle };
+  return { clock, reported, state, meter, ends, settle };
 }
 
 describe('a meter of calls', () => {
   it('reports the latencies of successful calls in batches, and failures at once', async () => {
-    const { clock, told: reported, meter, ends, settle } = setUp();
+    const { clock, reported, meter, ends, settle } = setUp();
     const first = meter.begin(settle);
     await clock.advance(5);
     const second = meter.begin(settle);
@@ -44,7 +44,7 @@ describe('a meter of calls', () => {
   });
 
   it('does not measure calls that start without a listener', () => {
-    const { told: reported, state, meter, ends, settle } = setUp();
+    const { reported, state, meter, ends, settle } = setUp();
     state.watched = false;
     const call = meter.begin(settle);
     state.watched = true;
@@ -55,7 +55,7 @@ describe('a meter of calls', () => {
   });
 
   it('counts a call once if it times out before it completes', async () => {
-    const { clock, told: reported, meter, ends, settle } = setUp();
+    const { clock, reported, meter, ends, settle } = setUp();
     const late = bounded(clock, { timeout: 10 }, 'unknown', meter.begin(settle));
     const inTime = bounded(clock, { timeout: 10 }, 'unknown', meter.begin(settle));
     inTime.resolve('1');

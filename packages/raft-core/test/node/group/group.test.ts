@@ -133,7 +133,7 @@ async function leader() {
     await agree();
   }
   expect(group.status()).to.include({ role: 'leader' });
-  return { ...started, say: inject, agree };
+  return { ...started, inject, agree };
 }
 
 /** Tracks a call's result. */
@@ -349,7 +349,7 @@ describe('a group', () => {
   });
 
   it('resolves writes that were committed before it lost leadership, and fails the others as unknown', async () => {
-    const { clock, app, host, group, say: inject, agree } = await leader();
+    const { clock, app, host, group, inject, agree } = await leader();
     let go = (): void => undefined;
     app.busy = new Promise((resolve) => {
       go = resolve;

@@ -183,11 +183,11 @@ describe('time-sliced applying', () => {
       new SessionTable(DEFAULT_GROUP_SETTINGS),
     );
     applier.committed(6);
-    return { applier, told: reported };
+    return { applier, reported };
   }
 
   it('keeps the app busy until the last step of a long batch', async () => {
-    const { applier, told: reported } = applierOf(() => work(35, [payload, payload]));
+    const { applier, reported } = applierOf(() => work(35, [payload, payload]));
     let isIdle = false;
     for (let turn = 1; turn <= 4; turn++) {
       const begun = now;
@@ -205,7 +205,7 @@ describe('time-sliced applying', () => {
   });
 
   it('stops the group with the first command of the batch if a step fails', () => {
-    const { applier, told: reported } = applierOf(function* () {
+    const { applier, reported } = applierOf(function* () {
       yield* work(15, undefined);
       throw new Error('broken');
     });

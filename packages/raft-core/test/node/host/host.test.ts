@@ -60,7 +60,7 @@ async function follower(transport = new TestTransport()) {
   expect(group.status()).to.include({ role: 'follower', leader: 'b' });
   const requested = (): string[] =>
     transport.sent.filter(({ message }) => message.type === 'preVoteRequest').map(({ to }) => to);
-  return { clock, transport, host, group, hear: receive, asked: requested };
+  return { clock, transport, host, group, receive, requested };
 }
 
 describe('the role that a request needs', () => {
@@ -92,7 +92,7 @@ describe('the role that a request needs', () => {
 
 describe('a host', () => {
   it('resets its timer when the connection to the leader closes, without any other input', async () => {
-    const { clock, transport, host, asked: requested } = await follower();
+    const { clock, transport, host, requested } = await follower();
     transport.handlers?.onPeerDown(leader, 'the connection broke');
     await clock.settle();
     await clock.advance(DEFAULT_CONSENSUS_OPTIONS.closedConnectionSpread);
@@ -121,7 +121,7 @@ describe('a host', () => {
   });
 
   it('J3: processes received messages before it checks a timeout', async () => {
-    const { clock, host, group, hear: receive, asked: requested } = await follower();
+    const { clock, host, group, receive, requested } = await follower();
     const { deadline } = group;
     // The message is pending when the timer fires, and is processed in the same turn.
     setImmediate(receive);

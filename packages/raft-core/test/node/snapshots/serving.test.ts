@@ -55,12 +55,12 @@ function setUp() {
           : `${to} ${message.type}`,
       );
   };
-  return { place: bucket, clock, serving, pull, said: takeSent, sent, failures };
+  return { bucket, clock, serving, pull, takeSent, sent, failures };
 }
 
 describe('serving a resource', () => {
   it('responds to a pull with the requested bytes and their checksum', async () => {
-    const { place: bucket, pull, clock, sent } = setUp();
+    const { bucket, pull, clock, sent } = setUp();
     bucket.pieceBytes = 1000;
     for (const [offset, length] of [
       [0, MAX_CHUNK_BYTES],
@@ -79,13 +79,13 @@ describe('serving a resource', () => {
   });
 
   it('sends at most one chunk per pull', async () => {
-    const { pull, said: takeSent } = setUp();
+    const { pull, takeSent } = setUp();
     pull(0, 2 ** 40);
     expect(await takeSent()).to.deep.equal([`b 0+${String(MAX_CHUNK_BYTES)}`]);
   });
 
   it('S4: signals the end of a resource, so that a peer does not pull beyond it forever', async () => {
-    const { pull, said: takeSent, failures } = setUp();
+    const { pull, takeSent, failures } = setUp();
     pull(RESOURCE.length, 100);
     pull(RESOURCE.length + 1, 100);
     pull(2 ** 50, 100);
@@ -94,7 +94,7 @@ describe('serving a resource', () => {
   });
 
   it('refuses tags that are not its own, and reads nothing for them', async () => {
-    const { place: bucket, pull, said: takeSent } = setUp();
+    const { bucket, pull, takeSent } = setUp();
     pull(0, 100, 'foreign');
     pull(0, 100, '../../etc/passwd');
     pull(0, 100, '');
@@ -103,7 +103,7 @@ describe('serving a resource', () => {
   });
 
   it('reports one of its own resources as gone', async () => {
-    const { place: bucket, pull, said: takeSent, failures } = setUp();
+    const { bucket, pull, takeSent, failures } = setUp();
     bucket.committed.delete('own');
     pull(0, 100);
     expect(await takeSent()).to.deep.equal(['b snapshotGone']);
@@ -111,7 +111,7 @@ describe('serving a resource', () => {
   });
 
   it('does not respond on a transient read error, and keeps serving', async () => {
-    const { place: bucket, pull, said: takeSent, failures } = setUp();
+    const { bucket, pull, takeSent, failures } = setUp();
     bucket.before = () => Promise.reject(new SnapshotStoreError('busy', { retryable: true }));
     pull(0, 100);
     expect(await takeSent()).to.deep.equal([]);
@@ -123,7 +123,7 @@ describe('serving a resource', () => {
   });
 
   it('S10: reads one chunk at a time, and keeps a bounded number of pulls', async () => {
-    const { place: bucket, pull, said: takeSent, clock } = setUp();
+    const { bucket, pull, takeSent, clock } = setUp();
     const reads: (() => void)[] = [];
     bucket.before = (call) => (call === 'read' ? new Promise((resolve) => reads.push(resolve)) : undefined);
     for (let i = 0; i < 1000; i++) pull(i, 1, 'own', nodeId(`n${String(i % 70)}`));
@@ -138,7 +138,7 @@ describe('serving a resource', () => {
   });
 
   it('S10: does not let one peer crowd out the others', async () => {
-    const { place: bucket, pull, said: takeSent, clock } = setUp();
+    const { bucket, pull, takeSent, clock } = setUp();
     let go: (() => void) | undefined;
     bucket.before = (call) =>
       call === 'read'
@@ -157,7 +157,7 @@ describe('serving a resource', () => {
   });
 
   it('S10: reads once for a pull that is repeated while it is queued', async () => {
-    const { place: bucket, pull, said: takeSent, clock } = setUp();
+    const { bucket, pull, takeSent, clock } = setUp();
     let go: (() => void) | undefined;
     bucket.before = (call) =>
       call === 'read'
@@ -175,7 +175,7 @@ describe('serving a resource', () => {
   });
 
   it('sends nothing after it has stopped, even for a read in flight', async () => {
-    const { place: bucket, serving, pull, said: takeSent, failures } = setUp();
+    const { bucket, serving, pull, takeSent, failures } = setUp();
     bucket.before = () => new Promise(() => undefined);
     pull(0, 100);
     pull(100, 100);

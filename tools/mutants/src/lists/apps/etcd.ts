@@ -130,8 +130,8 @@ export const ETCD: readonly Mutant[] = [
     'a-small-connection-is-evicted',
     HEALTHY,
     'memory/memory-budget',
-    'this.share * EVICTED_PART',
-    '0 * EVICTED_PART',
+    'this.share * MIN_EVICTION_FRACTION',
+    '0 * MIN_EVICTION_FRACTION',
   ),
   kit(
     'idle-streams-count-as-stalled',

@@ -104,9 +104,9 @@ export class OwnerQueue {
   }
 
   /** Whether an entry still exists. It is deleted with its lease. */
-  async check({ key, since }: QueueEntry): Promise<{ readonly revision: number; readonly isThere: boolean }> {
+  async check({ key, since }: QueueEntry): Promise<{ readonly revision: number; readonly exists: boolean }> {
     const { revision, first } = await kv.first(this.#deps, { key });
-    return { revision, isThere: first?.create_revision === since };
+    return { revision, exists: first?.create_revision === since };
   }
 
   /** Waits until something in the queue has changed since a revision. */

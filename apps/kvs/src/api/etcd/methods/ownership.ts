@@ -18,8 +18,8 @@ export async function lock(
   const queue = new OwnerQueue(deps, name);
   const entry = await queue.enter(lease ?? 0, NO_VALUE);
   await queue.wait(entry);
-  const { revision, isThere } = await queue.check(entry);
-  if (!isThere) throw etcdError('sessionExpired');
+  const { revision, exists } = await queue.check(entry);
+  if (!exists) throw etcdError('sessionExpired');
   return { revision, body: { key: entry.key } };
 }
 
@@ -38,9 +38,9 @@ export async function campaign(
   const queue = new OwnerQueue(deps, name);
   const entry = await queue.enter(lease ?? 0, value ?? NO_VALUE);
   await queue.wait(entry);
-  const { revision, isThere } = await queue.check(entry);
+  const { revision, exists } = await queue.check(entry);
   // etcd reports success here, although another candidate may lead.
-  if (!isThere) throw etcdError('notElected');
+  if (!exists) throw etcdError('notElected');
   return {
     revision,
     body: { leader: { name: name ?? NO_VALUE, key: entry.key, rev: entry.since, lease: entry.lease } },
