@@ -39,7 +39,7 @@ describe('golden files', () => {
       expect(createGolden('v2', cases, folder)).to.deep.equal(['error']);
       expect(readFileSync(file, 'utf8')).to.equal('00\n');
       expect([...readGolden('v2', 'error', folder)]).to.deep.equal([...(cases['error']?.bytes ?? [])]);
-      expect(() => createGolden('../v3', cases, folder)).to.throw(/no version/);
+      expect(() => createGolden('../v3', cases, folder)).to.throw(/not a version/);
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
