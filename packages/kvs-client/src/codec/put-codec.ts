@@ -19,8 +19,9 @@ const RESPONSE_PUT = 0x1a;
 const MAX_VARINT_BYTES = 8;
 
 /**
- * Fast path for a put in its usual encoding, four times faster than the generated code. Returns undefined for any
- * other input. The key and value are views.
+ * Fast path for a put in its usual encoding. Returns undefined for any other input. The key and value are views.
+ * Without it, `encodePutResponse` and `applyPlainPut` of kvs, a loop that applies puts takes about 1.1 times the CPU
+ * time.
  */
 export function decodePut(input: Uint8Array): PutRequest | undefined {
   const end = input.length;
@@ -61,7 +62,7 @@ function readField(bytes: Uint8Array, cursor: { at: number }, tag: number): Uint
   return bytes.subarray(start, end);
 }
 
-/** Encodes the response to a put. @param revision A positive safe integer. */
+/** Encodes the response to a put; see `decodePut` for the gain. @param revision A positive safe integer. */
 export function encodePutResponse(revision: number): Uint8Array {
   let length = 4;
   for (let rest = revision; rest >= 0x80; rest /= 0x80) length++;

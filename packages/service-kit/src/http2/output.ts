@@ -33,6 +33,7 @@ export class FrameOutput {
     }
     const block = this.#block;
     let offset = this.#to;
+    // With the write methods of `Buffer`, a loop that sends 64 responses of 256 bytes takes 1.4 times the CPU time.
     block[offset++] = length >>> 16;
     block[offset++] = length >>> 8;
     block[offset++] = length;

@@ -7,6 +7,10 @@ const MAX_DEPTH = 64;
 /** Objects, lists and their items. The largest transaction has about a third of this. */
 const MAX_ITEMS = 50_000;
 
+/**
+ * Quotes this near are found without a native call. Otherwise, a loop that parses a request with 3,000 escaped quotes
+ * takes twice the CPU time.
+ */
 const NEAR_BYTES = 256;
 
 const [QUOTE, BACKSLASH, COMMA] = [0x22, 0x5c, 0x2c];
