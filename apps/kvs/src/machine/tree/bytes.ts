@@ -55,44 +55,31 @@ export function commonLength(a: Part, b: Part): number {
   return at;
 }
 
-/** Up to this many bits, integer operations suffice, and V8 needs no floating point. */
-const SMALL_BITS = 28;
-
 /**
  * Reads a base-128 varint of up to 2^53 - 1, as in Protocol Buffers. It takes `varintLength` bytes. The bytes come
  * from the state itself, so they are not validated.
  */
 export function readVarint(bytes: Uint8Array, start: number): number {
-  let at = start;
-  let small = 0;
-  for (let shift = 0; shift < SMALL_BITS; shift += 7) {
+  let value = 0;
+  for (let at = start, scale = 1; at < bytes.length; scale *= 0x80) {
     const byte = bytes[at++] as number;
-    small |= (byte & 0x7f) << shift;
-    if (byte < 0x80) return small;
+    value += (byte & 0x7f) * scale;
+    if (byte < 0x80) return value;
   }
-  return small + readVarint(bytes, at) * 2 ** SMALL_BITS;
+  throw new RangeError('the varint is truncated');
 }
 
-/** The largest integer of 31 bits. */
-const MAX_SMALL = 0x7fff_ffff;
-
 export function varintLength(value: number): number {
-  if (value < 0x4000) return value < 0x80 ? 1 : 2;
-  if (value < 0x1000_0000) return value < 0x20_0000 ? 3 : 4;
-  return 4 + varintLength(Math.floor(value / 2 ** SMALL_BITS));
+  let length = 1;
+  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) length++;
+  return length;
 }
 
 /** Writes a non-negative safe integer. @returns the end offset. */
 export function writeVarint(bytes: Uint8Array, start: number, value: number): number {
   let at = start;
-  let small = value;
-  // Divide only until the value fits bit operations. Most values do at once, and then V8 needs no floating point.
-  if (value > MAX_SMALL) {
-    let remaining = value;
-    for (; remaining > MAX_SMALL; remaining = Math.floor(remaining / 0x80)) bytes[at++] = (remaining % 0x80) | 0x80;
-    small = remaining;
-  }
-  for (; small >= 0x80; small >>>= 7) bytes[at++] = (small & 0x7f) | 0x80;
-  bytes[at++] = small;
+  let rest = value;
+  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes[at++] = (rest % 0x80) | 0x80;
+  bytes[at++] = rest;
   return at;
 }

@@ -20,10 +20,7 @@ export const ORIGIN_BYTES = 6;
 
 /** The number of the change that wrote the version that ends at `end`. */
 export function readChangeNumber(bytes: Buffer, end: number): number {
-  const at = end - ORIGIN_BYTES;
-  const low = (bytes[at] as number) | ((bytes[at + 1] as number) << 8) | ((bytes[at + 2] as number) << 16);
-  const high = (bytes[at + 3] as number) | ((bytes[at + 4] as number) << 8) | ((bytes[at + 5] as number) << 16);
-  return (low >> 1) + high * 0x80_0000;
+  return Math.floor(bytes.readUIntLE(end - ORIGIN_BYTES, ORIGIN_BYTES) / 2);
 }
 
 /** False if the version is a tombstone. */
@@ -32,15 +29,7 @@ export function readExists(bytes: Buffer, end: number): boolean {
 }
 
 function writeOrigin(bytes: Buffer, at: number, change: number, exists: boolean): void {
-  const origin = 2 * change + (exists ? 1 : 0);
-  const high = Math.floor(origin / 0x100_0000);
-  const low = origin - high * 0x100_0000;
-  bytes[at] = low;
-  bytes[at + 1] = low >>> 8;
-  bytes[at + 2] = low >>> 16;
-  bytes[at + 3] = high;
-  bytes[at + 4] = high >>> 8;
-  bytes[at + 5] = high >>> 16;
+  bytes.writeUIntLE(2 * change + (exists ? 1 : 0), at, ORIGIN_BYTES);
 }
 
 /** The fields of a `Version` that locate its origin. */
