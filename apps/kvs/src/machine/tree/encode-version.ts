@@ -12,7 +12,9 @@ export interface Span extends Part {
 
 /** The buffer for small versions. Each is copied out before the next one is encoded. */
 const scratch = Buffer.allocUnsafeSlow(MAX_INLINE_BYTES);
-/** Views of `scratch`, by length: copying an entire array is several times faster than copying a part. */
+/**
+ * Views of `scratch`, by length. Without them, a loop that loads a snapshot takes 1.0 to 1.1 times the CPU time.
+ */
 const scratches = new Array<Buffer | undefined>(MAX_INLINE_BYTES + 1).fill(undefined);
 
 /** Enough for the changes of forty years, at a hundred thousand in a second. */
