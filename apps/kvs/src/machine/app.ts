@@ -85,7 +85,7 @@ export interface KvsAppNode {
   /** The error for a command that has to wait for this higher cluster version. */
   refusal(version: number): RaftError;
   /** Compacts history for a put that exceeds the quota by `missing` bytes. Returns whether that frees enough. */
-  makeRoom?(missing: number): boolean;
+  freeSpace?(missing: number): boolean;
 }
 
 /** The key-value store as the app of a Raft group. */
@@ -121,7 +121,7 @@ export class KvsApp implements RaftApp {
       throw new InvalidArgumentError(`quotaBytes must be a positive integer, not ${quotaBytes}`);
     this.#maxValueBytes = maxValueBytes;
     const warn = options.onWarning ?? ((text: string) => process.emitWarning(text, { code: 'KVS_QUOTA' }));
-    this.#quota = new Quota(quotaBytes, (missing) => this.#node?.makeRoom?.(missing) ?? false);
+    this.#quota = new Quota(quotaBytes, (missing) => this.#node?.freeSpace?.(missing) ?? false);
     this.#warnings = new QuotaWarnings(warn);
     this.#othersBytes = options.othersBytes ?? (() => 0);
     this.#onChange = options.onChange ?? (() => undefined);

@@ -43,7 +43,7 @@ export class KvsService implements Disposable {
       app.attach({
         leases,
         refusal: (version) => neededVersion.refusal(version),
-        makeRoom: (missing) =>
+        freeSpace: (missing) =>
           quotaBytes !== undefined && compactForQuota([history], useOf(app.store, quotaBytes), missing),
       });
     }

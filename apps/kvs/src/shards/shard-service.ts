@@ -167,7 +167,7 @@ export class ShardService {
         checkpoint: () => leases.checkpoint(),
       },
       refusal: (version) => neededVersion.refusal(version),
-      makeRoom: (missing) => this.#freeSpace(missing),
+      freeSpace: (missing) => this.#freeSpace(missing),
     });
     this.stateChanged(group.id);
   }

@@ -108,7 +108,7 @@ describe('a stream that is opened before the node is ready', () => {
     const reader: EtcdSink = { send: () => true, end: () => undefined, fail: (error) => log.push(error.message) };
     const opened: EtcdStreamHandler = {
       receive: (request) => log.push(request),
-      heardAll: () => log.push('heardAll'),
+      inputEnded: () => log.push('inputEnded'),
       drained: () => log.push('drained'),
       end: () => log.push('end'),
     };
@@ -127,12 +127,12 @@ describe('a stream that is opened before the node is ready', () => {
     const { stream, log, become } = waiting();
     stream.receive({ limit: 1 });
     stream.receive({ limit: 2 });
-    stream.heardAll?.();
+    stream.inputEnded?.();
     expect(log).to.deep.equal([]);
     await become();
     stream.drained();
     stream.end();
-    expect(log).to.deep.equal(['open', { limit: 1 }, { limit: 2 }, 'heardAll', 'drained', 'end']);
+    expect(log).to.deep.equal(['open', { limit: 1 }, { limit: 2 }, 'inputEnded', 'drained', 'end']);
   });
 
   it('is never opened if its client has gone, or if the node does not get ready', async () => {

@@ -37,7 +37,7 @@ export interface ResponderOptions {
   /** While this returns true, a path without a route gets 503 instead of 404: its route may still be mounted. */
   readonly isStarting?: () => boolean;
   /** Builds the response for an `HttpError`, including the server's own. Default: the message as plain text. */
-  readonly errorAnswer?: (error: HttpError) => HttpResponse;
+  readonly errorResponse?: (error: HttpError) => HttpResponse;
   /**
    * Sees each request first, and returns more headers for its response. With it, `OPTIONS` gets 200 at any path.
    * @throws {HttpError} to refuse the request.
@@ -98,7 +98,7 @@ export class Responder {
   failure(error: unknown, method: string): RawHttpResponse {
     const httpError = error instanceof HttpError ? error : new HttpError(500, 'internal error');
     if (httpError !== error) this.#options.onError?.(error);
-    const result = this.#options.errorAnswer?.(httpError) ?? {
+    const result = this.#options.errorResponse?.(httpError) ?? {
       status: httpError.status,
       body: `${httpError.message}\n`,
     };

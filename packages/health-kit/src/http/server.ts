@@ -75,7 +75,7 @@ export class HttpServer implements AsyncDisposable {
   #closed: Promise<void> | undefined;
 
   private constructor(options: HttpServerOptions) {
-    const { routes, tls, maxConnections, onHttp2, onWebSocket, errorAnswer, cors } = options;
+    const { routes, tls, maxConnections, onHttp2, onWebSocket, errorResponse, cors } = options;
     const common = { ...LIMITS, ...(onWebSocket && { IncomingMessage: WebSocketOnlyMessage }) };
     this.#responder = new Responder(routes, options);
     this.#isTls = tls !== undefined;
@@ -112,7 +112,7 @@ export class HttpServer implements AsyncDisposable {
         }
       });
     // This event also fires for failed TLS handshakes, which get no response.
-    if (errorAnswer !== undefined) this.#server.on('clientError', (error, socket) => this.#refuse(error, socket));
+    if (errorResponse !== undefined) this.#server.on('clientError', (error, socket) => this.#refuse(error, socket));
     this.#server.maxConnections = maxConnections ?? DEFAULT_MAX_CONNECTIONS;
     // Never drop headers silently. `maxHeaderSize` bounds their total size.
     this.#server.maxHeadersCount = 0;

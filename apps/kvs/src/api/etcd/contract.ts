@@ -63,7 +63,7 @@ export interface EtcdSink {
 export interface EtcdStreamHandler {
   receive(request: object): void;
   /** The client has half-closed the stream: it sends no more requests, but still reads. */
-  heardAll?(): void;
+  inputEnded?(): void;
   drained(): void;
   /** The caller has gone. */
   end(): void;

@@ -72,7 +72,7 @@ function streaming(service: EtcdService, stream: EtcdStream): GrpcStreamMethod {
       });
       return {
         receive: (message) => handler.receive(decodeRequest(requestName, request, message)),
-        inputEnded: () => handler.heardAll?.(),
+        inputEnded: () => handler.inputEnded?.(),
         drained: () => handler.drained(),
         end: () => handler.end(),
       };

@@ -30,7 +30,7 @@ export class ServerStream<Q extends object> implements EtcdStreamHandler, Respon
   }
 
   /** A stream without a request, which the gateway allows, counts as having an empty one. */
-  heardAll(): void {
+  inputEnded(): void {
     this.receive({});
   }
 

@@ -139,7 +139,7 @@ export class EtcdServer implements AsyncDisposable {
       onHttp2: (socket) => grpc.accept(socket, { maxBodyBytes, respond: (request) => http.respond(request) }),
       onWebSocket: (request, head) => webSockets.accept(request, head),
       cors: (request) => checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(request.headers)),
-      errorAnswer: httpFailure,
+      errorResponse: httpFailure,
       onError: onFault,
     });
     security.onTls((renewed) => {

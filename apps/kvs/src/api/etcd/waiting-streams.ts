@@ -31,7 +31,7 @@ export class WaitingStreams {
       // `open` may have failed the stream, before there was a handler to end.
       if (stream.hasEnded) opened.end();
       for (const request of release()) if (!stream.hasEnded) opened.receive(request);
-      if (stream.hasAllRequests && !stream.hasEnded) opened.heardAll?.();
+      if (stream.hasAllRequests && !stream.hasEnded) opened.inputEnded?.();
     };
     ready
       .then(() => (stream.hasEnded ? undefined : begin()))
@@ -49,9 +49,9 @@ export class WaitingStreams {
         stream.bytes += bytes;
         held.push(request);
       },
-      heardAll: () => {
+      inputEnded: () => {
         stream.hasAllRequests = true;
-        opened?.heardAll?.();
+        opened?.inputEnded?.();
       },
       drained: () => opened?.drained(),
       end: () => {

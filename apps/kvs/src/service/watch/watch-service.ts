@@ -35,7 +35,7 @@ export interface GroupStream {
   /** The group does not run here any more, or its replica waits for a repair. */
   fail(error: Error): void;
   /** Only for a store with shards; see `WatchStream`. */
-  place?(hasSameRanges: boolean): void;
+  checkCoverage?(hasSameRanges: boolean): void;
 }
 
 /** The additional dependencies of a shard's watches. */
@@ -108,7 +108,7 @@ export class WatchService {
   ): Required<Pick<ShardedKvsAppOptions, 'onChange' | 'onCompaction' | 'onServing'>> {
     const { hub, streams } = this.#add(id, store, deps);
     const checkCoverage = (hasSameRanges: boolean): void => {
-      for (const stream of streams) stream.place?.(hasSameRanges);
+      for (const stream of streams) stream.checkCoverage?.(hasSameRanges);
     };
     return {
       onChange: () => {

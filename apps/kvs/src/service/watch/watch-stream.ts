@@ -100,7 +100,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
    * Checks again which changes the shard can deliver to each watch.
    * @param hasSameRanges True if only the revision has advanced, and the shard's ranges are unchanged.
    */
-  place(hasSameRanges: boolean): void {
+  checkCoverage(hasSameRanges: boolean): void {
     for (const watch of [...this.#watches.values()]) if (!hasSameRanges || watch.isWaiting) watch.checkCoverage();
   }
 

@@ -52,7 +52,7 @@ describe("etcd's keep-alive stream", () => {
     const { stream, seen } = open();
     const ids = Array.from({ length: 50_000 }, (_, i) => (i % 5_000) - 1);
     for (const ID of ids) stream.receive({ ID });
-    stream.heardAll();
+    stream.inputEnded();
     await until(() => seen.ends.length > 0, 'the stream ends');
     expect(seen.ends).to.deep.equal(['ok']);
     expect(seen.responses.map(({ ID, TTL }) => [ID, TTL]).join()).to.equal(ids.map((id) => [id, nativeId(id)]).join());
@@ -63,7 +63,7 @@ describe("etcd's keep-alive stream", () => {
     const { stream, seen } = open();
     seen.capacity = 10;
     for (let ID = 1; ID <= 2_000; ID++) stream.receive({ ID });
-    stream.heardAll();
+    stream.inputEnded();
     for (let turn = 0; turn < 20; turn++) await nextTurn();
     expect([seen.responses.length, seen.calls.length, seen.ends.length]).to.deep.equal([10, 1, 0]);
     seen.capacity = Infinity;

@@ -84,7 +84,7 @@ async function serveStream(service: EtcdService, stream: EtcdStream, request: Ht
     if (caller.gone.aborted) throw etcdError('stopped');
     const call = new JsonStream(service, stream, caller);
     call.receive(() => requests);
-    call.heardAll();
+    call.inputEnded();
     // The status lets `curl -f` detect a failed backup. Other streams may be idle for long, so they begin now.
     const refused = stream.name === 'Snapshot' ? await call.firstError : undefined;
     if (refused !== undefined) return failure(refused);

@@ -72,8 +72,8 @@ export class JsonStream implements EtcdSink {
   }
 
   /** The client sends no more requests. */
-  heardAll(): void {
-    if (this.#state === 'open') this.#handler?.heardAll?.();
+  inputEnded(): void {
+    if (this.#state === 'open') this.#handler?.inputEnded?.();
   }
 
   send(response: object): boolean {

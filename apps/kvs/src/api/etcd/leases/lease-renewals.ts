@@ -48,7 +48,7 @@ export class LeaseRenewals implements EtcdStreamHandler {
     this.#start();
   }
 
-  heardAll(): void {
+  inputEnded(): void {
     this.#hasAllRequests = true;
     this.#start();
   }
