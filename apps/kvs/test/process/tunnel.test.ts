@@ -54,7 +54,7 @@ describe('a client that reaches only a tunnel to one node', function () {
   });
 
   it('does so without forwarding, at a node with no replica and at one with some', async () => {
-    await using store = await ShardedStore.found(['n1'], 2);
+    await using store = await ShardedStore.bootstrap(['n1'], 2);
     const { admin, fleet } = store;
     await store.waitForShards(2);
     await admin.configure({ balanceAfter: 3_600_000 });

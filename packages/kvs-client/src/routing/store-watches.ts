@@ -22,7 +22,7 @@ export class StoreWatches {
   constructor(client: RoutedClient, group: string, shards: () => ShardClient, clock: Clock) {
     this.#client = client;
     this.#group = group;
-    this.#firstGroup = new WatchCalls(client.raft, clock, group, () => client.calls.hasShards);
+    this.#firstGroup = new WatchCalls(client.raft, clock, group, { hasShards: () => client.calls.hasShards });
     this.#shardWatches = { groups: new GroupWatches(shards, clock), clock };
   }
 

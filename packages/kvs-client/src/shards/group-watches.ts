@@ -1,6 +1,6 @@
 import { type Clock, ClosedError, RaftError } from '@lolraft/raft-core';
 import { GROUP_ELSEWHERE, type ShardClient } from '@lolraft/sharding/client';
-import { WatchCalls } from '../watch/watch-calls.js';
+import { CALLER_ERRORS, WatchCalls, type WatchedCluster } from '../watch/watch-calls.js';
 import type { FeedOptions, WatchFeed } from '../watch/watch-feed.js';
 
 export function isGone(error: unknown): error is RaftError {
@@ -27,6 +27,8 @@ export class GroupWatches {
   readonly #shards: () => ShardClient;
   readonly #clock: Clock;
   readonly #entries = new Map<string, Promise<GroupStream>>();
+  /** Outlives the streams, because a restored cluster may have groups of the same names. */
+  readonly #cluster: WatchedCluster = {};
   #isClosed = false;
 
   constructor(shards: () => ShardClient, clock: Clock) {
@@ -71,11 +73,17 @@ export class GroupWatches {
     }
   }
 
-  /** Whether the map has the group. True if the map cannot be read. */
+  /**
+   * Whether the map has the group. True while the map cannot be read.
+   * @throws {RaftError} if a retry cannot help, as after a restore of the cluster.
+   */
   async exists(group: string): Promise<boolean> {
     const map = await this.#shards()
       .map()
-      .catch(() => undefined);
+      .catch((error: unknown) => {
+        if (error instanceof RaftError && !CALLER_ERRORS.has(error.code)) return undefined;
+        throw error;
+      });
     return map === undefined || Object.hasOwn(map.groups, group);
   }
 
@@ -85,7 +93,7 @@ export class GroupWatches {
         group,
         (client) =>
           new Promise<void>((end, fail) => {
-            const calls = new WatchCalls(client, this.#clock, group);
+            const calls = new WatchCalls(client, this.#clock, group, { cluster: this.#cluster });
             const leave = (error?: RaftError): void => {
               calls.close();
               if (error === undefined) end();

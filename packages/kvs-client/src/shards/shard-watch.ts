@@ -86,7 +86,7 @@ export class ShardWatch implements ChangeSource {
           this.follow(partsAfterMove(part, error));
           return;
         }
-        const fatal = await this.#fatalErrorOf(part, error);
+        const fatal = await this.#fatalErrorOf(part, error).catch((mapError: unknown) => mapError);
         if (fatal !== undefined) this.#fail(fatal);
       }
       const pause = backoff(BACKOFF, failures + 1, () => this.#deps.clock.random());

@@ -15,6 +15,6 @@ export class KeysMoved extends Error {
 export function noRevisions(): NotOnShardsError {
   return new NotOnShardsError(
     'these keys are in several shards, each of which counts its own revisions: watch from now on, ' +
-      'or use listAndWatch to read the keys and watch them from there',
+      'or only keys of one shard. In a program, listAndWatch reads the keys and watches them from there',
   );
 }

@@ -33,7 +33,7 @@ const SLOW_BACKOFF = { min: SLOW_MS, max: 16_000 };
 const STAY_MS = 10_000;
 
 /** Errors that every node would return, so a retry is pointless. */
-const CALLER_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+export const CALLER_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'IDENTITY_MISMATCH',
   'INVALID_ARGUMENT',
   'PERMISSION_DENIED',
@@ -41,6 +41,17 @@ const CALLER_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 ]);
 /** Errors that are fatal only if every node returns one. */
 const HOST_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['GROUP_NOT_FOUND', 'METHOD_NOT_FOUND', 'PROTOCOL']);
+
+/** The cluster of the first stream. The positions of the watches are revisions of that one. */
+export interface WatchedCluster {
+  id?: string;
+}
+
+interface WatchCallsOptions {
+  /** Whether other calls have found shards. This group may have no node left to report that. */
+  readonly hasShards?: () => boolean;
+  readonly cluster?: WatchedCluster;
+}
 
 /**
  * Multiplexes a client's watches on one stream from one node. If the node fails or loses its leader, each watch
@@ -59,16 +70,20 @@ export class WatchCalls {
   #isRunning = false;
   #isRefreshing = false;
   #isSharded = false;
-  /** The cluster of the first stream. The positions of the watches are revisions of that one. */
-  #cluster: string | undefined;
+  readonly #cluster: WatchedCluster;
   /** Nodes in a row that knew no leader. */
   #leaderless = 0;
   /** Round-robin counter that selects the address of the next stream. */
   #nextAddress: number;
   readonly #closed = new AbortController();
 
-  /** @param hasShards Whether other calls have found shards. This group may have no node left to report that. */
-  constructor(raft: RaftClient, clock: Clock, group: string, hasShards: () => boolean = () => false) {
+  constructor(
+    raft: RaftClient,
+    clock: Clock,
+    group: string,
+    { hasShards = () => false, cluster = {} }: WatchCallsOptions = {},
+  ) {
+    this.#cluster = cluster;
     this.#hasShards = hasShards;
     this.#raft = raft;
     this.#clock = clock;
@@ -209,10 +224,10 @@ export class WatchCalls {
    */
   async #checkCluster(address: string, signal: AbortSignal): Promise<void> {
     const { clusterId } = await this.#raft.status(address, { timeout: STATUS_MS, signal });
-    this.#cluster ??= clusterId;
-    if (clusterId === this.#cluster) return;
+    this.#cluster.id ??= clusterId;
+    if (clusterId === this.#cluster.id) return;
     throw new IdentityMismatchError(
-      `${address} now belongs to cluster ${clusterId}, not to ${this.#cluster}, as after a restore or a recovery: ` +
+      `${address} now belongs to cluster ${clusterId}, not to ${this.#cluster.id}, as after a restore or a recovery: ` +
         'create a new client, read the keys again, and watch from there',
     );
   }

@@ -1,4 +1,5 @@
-import { type KeyValue, type KvsClient, StaleTokenError } from '@lolraft/kvs-client';
+import { type KeyValue, KvsClient, StaleTokenError } from '@lolraft/kvs-client';
+import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readdirSync } from 'node:fs';
@@ -27,7 +28,7 @@ describe('the backup of a store with shards', function () {
 
   it('is one file with everything, taken while clients write, shards are split and merged, and a node is killed', async () => {
     const ids = ['n1', 'n2', 'n3'];
-    await using store = await ShardedStore.found(ids, 4);
+    await using store = await ShardedStore.bootstrap(ids, 4);
     const { admin, client, fleet } = store;
     await store.waitForShards(4);
     const lease = await client.leases.grant(600_000);
@@ -108,8 +109,30 @@ describe('the backup of a store with shards', function () {
     }
   });
 
+  it('ends the watch of a shard if another cluster without that shard takes the address', async () => {
+    await using old = await ShardedStore.bootstrap(['n1'], 1);
+    await using next = await ShardedStore.bootstrap(['m1'], 1);
+    for (const store of [old, next]) await store.waitForShards(1);
+    await old.admin.split('m');
+    let { address } = old.fleet.node('n1');
+    const ws = new WsClientTransport();
+    await using client = new KvsClient({
+      transport: { connect: (_, options) => ws.connect(address, options) },
+      endpoints: [address],
+    });
+    const watch = client.watch({ key: 'z' });
+    await watch.started();
+    const changes = watch[Symbol.asyncIterator]();
+    await old.client.put('z', '1');
+    expect(await changes.next()).to.include({ done: false });
+
+    ({ address } = next.fleet.node('m1'));
+    await old.fleet.kill('n1');
+    expect(await failure(changes.next())).to.include({ code: 'IDENTITY_MISMATCH' });
+  });
+
   it('fails with the name of a shard that has no leader, and leaves no file', async () => {
-    await using store = await ShardedStore.found(['n1'], 1);
+    await using store = await ShardedStore.bootstrap(['n1'], 1);
     const { admin, fleet } = store;
     await store.waitForShards(1);
     await fleet.join('n2', ['n1']);

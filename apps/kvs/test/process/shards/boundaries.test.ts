@@ -6,7 +6,7 @@ describe('a store whose shard boundaries are strings that encode no key', functi
   this.timeout(120_000);
 
   it('serves ranges, lists and watches over them', async () => {
-    await using store = await ShardedStore.found(['n1'], 1);
+    await using store = await ShardedStore.bootstrap(['n1'], 1);
     const { admin, client } = store;
     await store.waitForShards(1);
     const keys = ['a', 'a日', 'b', '日本'];

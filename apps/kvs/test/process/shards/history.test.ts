@@ -10,7 +10,7 @@ describe('the history of a store with shards', function () {
   this.timeout(300_000);
 
   it('is kept by each shard since its last move, until it is compacted or too old', async () => {
-    await using store = await ShardedStore.found(['n1'], 2);
+    await using store = await ShardedStore.bootstrap(['n1'], 2);
     const { admin, client, fleet } = store;
     await store.waitForShards(2);
     const valueAt = async (revision: number): Promise<string> =>
@@ -97,7 +97,7 @@ describe('the history of a store with shards', function () {
   });
 
   it('lets a range read continue while the store gets shards: every key comes once', async () => {
-    await using store = await ShardedStore.found(['n1'], 1);
+    await using store = await ShardedStore.bootstrap(['n1'], 1);
     const { admin, client } = store;
     await store.waitForShards(1);
     const keys = Array.from('abcdefgh');

@@ -10,7 +10,7 @@ describe('leases of a store with shards', function () {
   this.timeout(600_000);
 
   it('keep their keys in all shards while they are renewed, wherever keys and leases move, and delete them then', async () => {
-    await using store = await ShardedStore.found(['n1', 'n2', 'n3'], 4);
+    await using store = await ShardedStore.bootstrap(['n1', 'n2', 'n3'], 4);
     const { admin, client, fleet } = store;
     const early = await client.leases.hold(5_000);
     await Promise.all(KEYS.map((key) => client.put(`${key}/early`, 'v', { lease: early })));
@@ -78,7 +78,7 @@ describe('leases of a store with shards', function () {
   });
 
   it('expire in each shard that owns some, and accept no guarded put then', async () => {
-    await using store = await ShardedStore.found(['n1'], 2);
+    await using store = await ShardedStore.bootstrap(['n1'], 2);
     const { admin, client } = store;
     await store.waitForShards(2);
     const ids = [1, 2 ** 52 + 1, 2 ** 52 + 2];
@@ -98,7 +98,7 @@ describe('leases of a store with shards', function () {
   });
 
   it('spread over shards if their renewals make one busy', async () => {
-    await using store = await ShardedStore.found(['n1'], 1);
+    await using store = await ShardedStore.bootstrap(['n1'], 1);
     const { admin, client, fleet } = store;
     await store.waitForShards(1);
     await fleet.join('n2', ['n1']);

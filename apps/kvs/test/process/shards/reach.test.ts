@@ -24,7 +24,7 @@ describe('a new client of a store with shards', function () {
   this.timeout(120_000);
 
   it('reaches a healthy shard while the first group and the directory are down', async () => {
-    await using store = await ShardedStore.found(['n1'], 1);
+    await using store = await ShardedStore.bootstrap(['n1'], 1);
     const { admin, fleet } = store;
     await store.waitForShards(1);
     const { address } = await fleet.join('n2', ['n1']);

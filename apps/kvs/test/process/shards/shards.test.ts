@@ -19,7 +19,7 @@ describe('kvs serve --shards', function () {
 
   for (const ids of [['n1'], ['n1', 'n2', 'n3']])
     it(`serves the same client and commands on ${ids.length} node${ids.length > 1 ? 's' : ''}, also after a restart`, async () => {
-      await using store = await ShardedStore.found(ids, 6);
+      await using store = await ShardedStore.bootstrap(ids, 6);
       const { client, fleet } = store;
       // The store is still being split into shards.
       await Promise.all(KEYS.map((key) => client.put(key, `value of ${key}`)));
@@ -60,7 +60,7 @@ describe('kvs serve --shards', function () {
     });
 
   it('refuses what no shard can do by itself, and names the shards of a transaction over several', async () => {
-    await using store = await ShardedStore.found(['n1'], 2);
+    await using store = await ShardedStore.bootstrap(['n1'], 2);
     const { client } = store;
     const { shards } = await store.waitForShards(2);
     const crossing = await failure(client.txn([], [putKey('0', ''), putKey('z', '')]));
@@ -100,7 +100,7 @@ describe('kvs serve --shards', function () {
   });
 
   it('gives a new node its share, and serves clients that know only that node', async () => {
-    await using store = await ShardedStore.found(['n1', 'n2', 'n3'], 4);
+    await using store = await ShardedStore.bootstrap(['n1', 'n2', 'n3'], 4);
     const { admin, client, fleet } = store;
     await Promise.all(KEYS.map((key) => client.put(key, key)));
     await store.waitForShards(4);

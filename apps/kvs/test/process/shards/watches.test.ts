@@ -8,7 +8,7 @@ describe('watches of a store with shards', function () {
   this.timeout(600_000);
 
   it('deliver each acknowledged change of a key once and in order, while keys move and nodes are killed', async () => {
-    await using store = await ShardedStore.found(['n1', 'n2', 'n3'], 3);
+    await using store = await ShardedStore.bootstrap(['n1', 'n2', 'n3'], 3);
     const { admin, client } = store;
     const keys = ['1', '5', 'a', 'f', 'm', 'mm', 'n', 'z'];
     // The store is still being split into shards.

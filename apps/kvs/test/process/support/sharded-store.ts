@@ -21,7 +21,7 @@ export class ShardedStore implements AsyncDisposable {
     this.#restore = withEnvironment({ KVS_ENDPOINTS: endpoints.join(), KVS_TIMEOUT: '60s' });
   }
 
-  static async found(ids: readonly string[], shards: number): Promise<ShardedStore> {
+  static async bootstrap(ids: readonly string[], shards: number): Promise<ShardedStore> {
     return new ShardedStore(await Fleet.bootstrap(ids, ids.length + 1, ['--shards', String(shards)]), ids);
   }
 
