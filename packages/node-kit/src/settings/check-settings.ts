@@ -108,7 +108,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError(
       join === undefined
         ? `node ${id} is not among the members, so listen must say where it listens`
-        : 'listen must say where a node that joins listens',
+        : 'with join and without members, listen must say where the node listens',
     );
   const [tlsCert, tlsKey] = [pathOf(raw, 'tlsCert'), pathOf(raw, 'tlsKey')];
   if ((tlsCert === undefined) !== (tlsKey === undefined))

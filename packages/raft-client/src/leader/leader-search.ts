@@ -203,7 +203,11 @@ export class LeaderSearch {
   #learn(link: Link, status: NodeStatus): string | undefined {
     this.#cluster ??= { id: status.clusterId, address: link.address };
     if (status.clusterId !== this.#cluster.id)
-      throw new IdentityMismatchError(`${link.address} belongs to another cluster than ${this.#cluster.address}`);
+      throw new IdentityMismatchError(
+        link.address === this.#cluster.address
+          ? `${link.address} now belongs to another cluster, as after a restore or a recovery: create a new client`
+          : `${link.address} belongs to another cluster than ${this.#cluster.address}`,
+      );
     this.#options.addresses.learnMembers(status.membership);
     const leads = status.role === 'leader' && status.failure === undefined;
     if (!leads && status.leader === undefined) {

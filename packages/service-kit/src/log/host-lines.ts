@@ -53,8 +53,8 @@ export const HOST_LINES = [
   line(
     'latecomer',
     'warn',
-    'this data directory is new to a cluster that already exists: it waits for a leader. If the peer has an ' +
-      'earlier attempt to restore a backup, stop all nodes, and start each with an empty data directory',
+    'this data directory is new to a cluster that already exists: it waits for a leader. If this node has lost ' +
+      'its disk, run "raftctl renew" for it. If you are restoring a backup, see docs/runbooks/backup-and-restore.md',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),

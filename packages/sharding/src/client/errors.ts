@@ -12,8 +12,8 @@ export class CrossShardError extends InvalidArgumentError {
     const [first, second] = shards.map((shard) => `${shard.group} (keys from ${describeRange(shard)})`);
     const more = shards.length > 2 ? `, and ${shards.length - 2} more` : '';
     super(
-      `one call cannot be about keys of several shards, and these are in ${first} and ${second}${more}: ` +
-        'make a call for each, or move the range into one',
+      `one call cannot span several shards, and its keys are in ${first} and ${second}${more}: ` +
+        'make one call for each shard, or merge the shards',
     );
     this.shards = shards;
   }

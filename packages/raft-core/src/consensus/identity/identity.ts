@@ -148,7 +148,7 @@ function storeRefusedError({ identity: { node } }: ConsensusState, why: string, 
       'and read docs/runbooks/damaged-directory.md. ' +
       `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, ` +
       `start ${node} with an empty directory ` +
-      `and --join in place of --members (in an app, join: true; with the manual bootstrap, its usual command). If ` +
+      `and --join added to its command (in an app, join: true; with the manual bootstrap, its usual command). If ` +
       `the command has ended before, start ${node} and run it again (for a voter, with --voter). With shards, one ` +
       'command repairs all groups of the node. With --groups, each group needs its own, with --group',
     isOldCopy,
