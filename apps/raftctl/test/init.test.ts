@@ -259,7 +259,7 @@ describe('raftctl init', () => {
     await Promise.all(IDS.map(stateOf));
     await cluster.stop('n3');
     await start('n3', { restore });
-    expect((await cluster.ctl(['init'])).err).to.include('run "raftctl replace" for n3');
+    expect((await cluster.ctl(['init'])).err).to.include('run "raftctl renew" for n3');
     await cluster.json(['replace', 'n3']);
     expect(await stateOf('n3')).to.include('kept');
   });

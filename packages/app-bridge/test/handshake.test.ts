@@ -87,7 +87,11 @@ describe('the handshake of a bridge', () => {
     await refusedWith(frame(FrameType.done, 0, hello()), RefusalCode.protocol, 'hello');
     await refusedWith(frame(FrameType.hello, 1, hello()), RefusalCode.protocol, 'hello');
     await refusedWith(frame(FrameType.hello, 0, hello().subarray(0, 11)), RefusalCode.protocol, 'ends before');
-    await refusedWith(frame(FrameType.hello, 0, Buffer.concat([hello(), hello()])), RefusalCode.protocol, 'goes on');
+    await refusedWith(
+      frame(FrameType.hello, 0, Buffer.concat([hello(), hello()])),
+      RefusalCode.protocol,
+      'after its last field',
+    );
     await refusedWith(
       Buffer.concat([frame(FrameType.hello, 0, hello()), Buffer.alloc(1)]),
       RefusalCode.protocol,

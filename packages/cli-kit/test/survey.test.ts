@@ -147,7 +147,7 @@ describe('a status survey', () => {
     const peers = [{ ...peer, versions: undefined, oldCopy: true, replication: undefined }];
     const nodes = client({ 'ws://n1:1': status('n1', { role: 'leader' }), 'ws://n2:1': status('n2', { peers }) });
     const table = statusTable(await survey(nodes, ['ws://n1:1']));
-    expect(table).to.match(/^n3 .* unreachable .* its data directory is an old copy: run "raftctl replace n3"$/m);
+    expect(table).to.match(/^n3 .* unreachable .* its data directory is an old copy: run "raftctl renew n3"$/m);
     const leaderless = statusTable(await survey(client({ 'ws://n2:1': status('n2', { peers }) }), ['ws://n2:1']));
     expect(leaderless).to.include('its data directory is an old copy: read docs/runbooks/damaged-directory.md');
   });

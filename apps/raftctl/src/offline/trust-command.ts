@@ -7,7 +7,7 @@ The node must not run. At its next start the other nodes accept this directory, 
 It does not bring back a directory that the cluster has replaced by another one.
 
 If another copy has acknowledged writes that this directory lacks, they can be lost. If you are not sure, and the other
-nodes have a leader, use "raftctl replace" and an empty directory instead.
+nodes have a leader, use "raftctl renew" and an empty directory instead.
 `;
 
 export function trustCommand(calls: Calls): Command {

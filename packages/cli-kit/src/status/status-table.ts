@@ -42,7 +42,7 @@ function oldCopies(responses: readonly NodeResponse[]): ReadonlySet<NodeId> {
 
 function oldCopyNote(id: NodeId | undefined, best: NodeStatus | undefined): string {
   // `replace` needs a leader.
-  const advice = best?.role !== 'leader' ? 'read docs/runbooks/damaged-directory.md' : `run "raftctl replace ${id}"`;
+  const advice = best?.role !== 'leader' ? 'read docs/runbooks/damaged-directory.md' : `run "raftctl renew ${id}"`;
   return `its data directory is an old copy: ${advice}`;
 }
 

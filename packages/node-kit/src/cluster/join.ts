@@ -129,6 +129,7 @@ export function logWaiting(host: RaftHost, { join, members: named }: Settings, l
     if (membership.members.length > 0) continue;
     const groupFlag = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
     const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${members.join()}`;
-    log.info({ group }, `waits to be added to the cluster: ${command}`);
+    const ifMember = `if this node is a member that lost its disk: raftctl renew ${member}${groupFlag}`;
+    log.info({ group, hint: ifMember }, `waits to be added to the cluster: ${command}`);
   }
 }

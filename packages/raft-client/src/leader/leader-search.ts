@@ -204,9 +204,8 @@ export class LeaderSearch {
     this.#cluster ??= { id: status.clusterId, address: link.address };
     if (status.clusterId !== this.#cluster.id)
       throw new IdentityMismatchError(
-        link.address === this.#cluster.address
-          ? `${link.address} now belongs to another cluster, as after a restore or a recovery: create a new client`
-          : `${link.address} belongs to another cluster than ${this.#cluster.address}`,
+        `${link.address} belongs to cluster ${status.clusterId}, but this client found ${this.#cluster.id} at ` +
+          `${this.#cluster.address} before. Check the endpoints; after a restore or a recovery, create a new client`,
       );
     this.#options.addresses.learnMembers(status.membership);
     const leads = status.role === 'leader' && status.failure === undefined;

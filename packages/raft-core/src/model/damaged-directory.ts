@@ -8,7 +8,7 @@ export function damageAdvice(node = 'ID'): string {
   return (
     'If more than one node is damaged or has lost its directory, remove nothing: ' +
     'see docs/runbooks/damaged-directory.md. ' +
-    `If it is this one alone: move the directory away, run \`raftctl replace ${node}\`, and meanwhile start the node ` +
+    `If it is this one alone: move the directory away, run \`raftctl renew ${node}\`, and meanwhile start the node ` +
     'with an empty directory, and with `--join` and the address of another member (in an app, `join: true`). ' +
     'If the command has ended before the node is up, run it again (for a voter, with `--voter`). ' +
     'Do not start it with what is left, nor with an older copy: both may break promises that it has made.'

@@ -341,7 +341,7 @@ export interface PeerStatus {
   readonly connected: boolean;
   /** The cluster versions that the peer supported when it last connected. Undefined if it never has. */
   readonly versions: VersionRange | undefined;
-  /** The peer's data directory is rejected, because this node has seen a later start of it. Use `raftctl replace`. */
+  /** The peer's data directory is rejected, because this node has seen a later start of it. Use `raftctl renew`. */
   readonly oldCopy?: boolean;
   /** Undefined if the responding node is not the leader. */
   readonly replication:

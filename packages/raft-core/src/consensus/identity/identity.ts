@@ -146,11 +146,12 @@ function storeRefusedError({ identity: { node } }: ConsensusState, why: string, 
   return new StoreRefusedError(
     `${why}. If other nodes have lost their directories too, remove nothing, ` +
       'and read docs/runbooks/damaged-directory.md. ' +
-      `Otherwise stop ${node} and run "raftctl replace ${node}". While that waits, ` +
+      `Otherwise stop ${node} and run "raftctl renew ${node}". While that waits, ` +
       `start ${node} with an empty directory ` +
       `and --join added to its command (in an app, join: true; with the manual bootstrap, its usual command). If ` +
       `the command has ended before, start ${node} and run it again (for a voter, with --voter). With shards, one ` +
-      'command repairs all groups of the node. With --groups, each group needs its own, with --group',
+      'command repairs all groups of the node, and automatic management repairs an empty directory by itself: ' +
+      'check "raftctl status" first. With --groups, each group needs its own, with --group',
     isOldCopy,
   );
 }

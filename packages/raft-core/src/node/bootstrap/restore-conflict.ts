@@ -39,7 +39,7 @@ export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMi
   const origin = restored === '' || isSameBackup ? '' : `, which did not begin with the backup of ${id}`;
   const keep = isBound
     ? `start ${id} without the backup`
-    : `run "raftctl ${member === undefined ? 'add' : 'replace'}" for ${id} once the cluster has a leader`;
+    : `run "raftctl ${member === undefined ? 'add' : 'renew'}" for ${id} once the cluster has a leader`;
   // The advice that deletes nothing comes first.
   return new IdentityMismatchError(
     `${peer.id} still has the data of cluster ${peer.clusterId}${origin}. So ${id} restores nothing, and waits. ` +
