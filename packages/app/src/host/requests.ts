@@ -111,7 +111,7 @@ export class Requests {
   #stamp(operation: Operation, input?: string): Uint8Array {
     const { rules, classApp, latest } = this.#machine;
     const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
-    // V8 takes several microseconds to add properties after a spread.
+    // With a spread instead, a loop of commands takes 1.2 times the CPU time.
     return encodeMessage(Object.assign({}, operation, { now: this.#date(), seed: this.#seed, init }), input);
   }
 

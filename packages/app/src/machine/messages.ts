@@ -110,7 +110,7 @@ export function encodeMessage(header: object, input = ''): Uint8Array {
   return bytes;
 }
 
-/** Under load, consecutive messages have the same header. Caching it saves a tenth of a command's time. */
+/** Under load, consecutive messages have the same header. Caching it saves 4 to 8% in a loop of commands. */
 let last: { readonly text: string; readonly header: unknown } | undefined;
 
 /** The header must not be changed. @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */

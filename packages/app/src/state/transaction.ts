@@ -82,7 +82,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * The last fields that were decoded, if none of them is an object. Most commands change only rows, and neither decode
- * nor encode the fields then. That saves a quarter of their time: see `npm run bench -- --app`.
+ * nor encode the fields then. That saves about 7% of their time: see `npm run bench -- --app`.
  */
 let lastFlat: { readonly text: string; readonly fields: Fields } | undefined;
 

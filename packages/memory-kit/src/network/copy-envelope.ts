@@ -7,27 +7,8 @@ export function copyEnvelope({ group, message }: PeerEnvelope): PeerEnvelope {
 
 function copyMessage(message: PeerMessage): PeerMessage {
   switch (message.type) {
-    // Frequent types are copied field by field: a spread over objects of many shapes is much slower.
-    case 'append': {
-      if (message.seat !== undefined) return { ...message, entries: message.entries?.copy() };
-      const { type, term, prevIndex, prevTerm, commit, entries } = message;
-      return { type, term, prevIndex, prevTerm, commit, entries: entries?.copy() };
-    }
-    case 'appendReply': {
-      if (!message.accepted) return { ...message };
-      const { type, term, accepted, matchIndex } = message;
-      return { type, term, accepted, matchIndex };
-    }
-    case 'heartbeat': {
-      if (message.seat !== undefined || message.rest !== undefined) return { ...message };
-      const { type, term, commit, round } = message;
-      return { type, term, commit, round };
-    }
-    case 'heartbeatReply': {
-      const { type, term, round, electionTimeoutMin, lacksState, rests } = message;
-      if (electionTimeoutMin === undefined || lacksState !== undefined || rests !== undefined) return { ...message };
-      return { type, term, round, electionTimeoutMin };
-    }
+    case 'append':
+      return { ...message, entries: message.entries?.copy() };
     case 'hostBeat':
       return { ...message, awake: [...message.awake] };
     case 'peerRequest':

@@ -11,20 +11,10 @@ export function majority(size: number): number {
   return Math.floor(size / 2) + 1;
 }
 
-/** Scratch array for `majorityValue`. A leader calls it several times per turn, so it must not allocate. */
-const values: number[] = [];
-
 function majorityValue(members: readonly { readonly id: NodeId }[], value: (id: NodeId) => number): number {
   if (members.length === 0) return Infinity;
-  let count = 0;
-  for (const { id } of members) {
-    // Insertion sort, descending: there are few voters.
-    const x = value(id);
-    let at = count++;
-    for (; at > 0 && (values[at - 1] as number) < x; at--) values[at] = values[at - 1] as number;
-    values[at] = x;
-  }
-  return values[majority(count) - 1] as number;
+  const descending = members.map(({ id }) => value(id)).sort((a, b) => b - a);
+  return descending[majority(members.length) - 1] as number;
 }
 
 /**

@@ -67,10 +67,9 @@ export function findMember(configuration: Configuration, id: NodeId): Member | u
   );
 }
 
-/** Finds a member without allocating, because this runs for every message. */
+/** The member with this id, if the list has it. */
 export function memberIn(list: readonly Member[], id: NodeId): Member | undefined {
-  for (const member of list) if (member.id === id) return member;
-  return undefined;
+  return list.find((member) => member.id === id);
 }
 
 /** The configuration of a joining node, until a leader sends it the log. */

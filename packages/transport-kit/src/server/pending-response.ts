@@ -2,8 +2,6 @@ import type { QueryRequest, ResponseEnd, ServiceResponse } from '@lolraft/raft-c
 import { runIsolated } from '../run-isolated.js';
 import type { ServedCall } from './served-call.js';
 
-const SETTLED = Promise.resolve();
-
 /**
  * The settled calls of a connection. A handler responds in the middle of its own work, so responses are collected and
  * delivered together in a microtask.
@@ -17,8 +15,7 @@ export class ResponseQueue {
   }
 
   add(pending: PendingResponse): void {
-    // Node's `queueMicrotask` costs several times as much.
-    if (this.#settled.push(pending) === 1) void SETTLED.then(this.#deliverAll);
+    if (this.#settled.push(pending) === 1) queueMicrotask(this.#deliverAll);
   }
 
   readonly #deliverAll = (): void => {

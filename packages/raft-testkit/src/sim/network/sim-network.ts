@@ -78,8 +78,6 @@ export class SimNetwork {
   readonly #stations: (Station | undefined)[];
   readonly #connections = new Map<number, Connection>();
   readonly #dialling: boolean[];
-  /** Cached dial callbacks, indexed by `a * n + b`. During a long partition, dialling is the most frequent event. */
-  readonly #dials: (() => void)[] = [];
   /** The number of the cut for each cut link, by `from * n + to`; 0 for the others. */
   readonly #cuts: number[];
   #cutNumber = 0;
@@ -154,10 +152,10 @@ export class SimNetwork {
     const key = this.#key(a, b);
     if (this.#dialling[key] === true || this.#connections.get(key)?.open === true) return;
     this.#dialling[key] = true;
-    const dialled = (this.#dials[a * this.#size + b] ??= () => {
+    const dialled = (): void => {
       this.#dialling[key] = false;
       this.#dialled(a, b, key);
-    });
+    };
     this.#kernel.quietly(this.#random.between(this.settings.dialMin, this.settings.dialMax), dialled);
   }
 
@@ -383,14 +381,6 @@ export class SimNetwork {
       return false;
     }
     const sent = this.#holds.size === 0 ? envelopes : envelopes.filter((each) => !this.#isHeld(from, peer, to, each));
-    const [first] = sent;
-    if (first === undefined) return true;
-    // Fast path: usually all messages have the same class.
-    const priority = classOf(first.message);
-    if (sent.every(({ message }) => classOf(message) === priority)) {
-      this.#transmit(connection, own, priority, this.#wire.transmit(from.identity.node, sent));
-      return true;
-    }
     for (const each of CLASSES) {
       const some = sent.filter(({ message }) => classOf(message) === each);
       if (some.length > 0) this.#transmit(connection, own, each, this.#wire.transmit(from.identity.node, some));
