@@ -83,8 +83,8 @@ export const TURNS: readonly Mutant[] = [
     'responses-are-sent-from-within-the-core',
     'no handler is called from within another',
     'server/pending-response',
-    'void SETTLED.then(this.#deliverAll);',
-    'void [SETTLED, this.#deliverAll()];',
+    'queueMicrotask(this.#deliverAll);',
+    'this.#deliverAll();',
   ),
   proto(
     'an-inner-message-stays-where-a-longer-one-began',
