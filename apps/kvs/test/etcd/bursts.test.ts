@@ -17,8 +17,10 @@ import { type Served, serveKvs, skipWithout } from './support/servers.js';
 
 const PROTO = fileURLToPath(new URL('../../../proto/etcdserverpb/rpc.proto', import.meta.url));
 const SIZE = 1_000_000;
-/** Their responses are more than the 128 MiB that a connection may hold. */
-const CALLS = 180;
+/** With the largest budget, a busy machine cannot send a burst within the 30 s that a JSON request may take. */
+const SMALL_CONTAINER = new URL('data:text/javascript,process.constrainedMemory=()=>2**29');
+/** Their responses are more than the 32 MiB that a connection may hold in that container. */
+const CALLS = 60;
 
 interface Responses {
   readonly Put: proto.PutResponse.$Properties;
@@ -42,7 +44,7 @@ describe('more responses at once than a connection may hold', () => {
 
   before(async function () {
     skipWithout(this, 'etcdctl');
-    kvs = await serveKvs(1);
+    kvs = await serveKvs(1, [], { preloads: [SMALL_CONTAINER] });
     const definitions = loadSync(PROTO, { keepCase: true });
     const client = (name: string): Client => {
       const Service = makeGenericClientConstructor(definitions[`etcdserverpb.${name}`] as ServiceDefinition, name);
