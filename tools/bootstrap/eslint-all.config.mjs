@@ -11,12 +11,21 @@ const { fileNames, options } = ts.parseJsonConfigFileContent(
   ts.sys,
   path.dirname(file),
 );
-const program = ts.createProgram(fileNames, { ...options, paths: sourcesByName(projectFolders()) });
+const paths = sourcesByName(projectFolders());
+// Projects for browsers have a second program, because the DOM's types replace globals of Node, such as `fetch`.
+const usesDom = (name) => /^tools[\\/](book|playground)[\\/]/.test(path.relative(root, name));
+const programs = [
+  ts.createProgram(
+    fileNames.filter((name) => !usesDom(name)),
+    { ...options, paths },
+  ),
+  ts.createProgram(fileNames.filter(usesDom), { ...options, paths, lib: [...options.lib, 'lib.dom.d.ts'] }),
+];
 
 export default [
   ...config,
   {
     files: ['**/*.ts'],
-    languageOptions: { parserOptions: { projectService: false, programs: [program] } },
+    languageOptions: { parserOptions: { projectService: false, programs } },
   },
 ];
