@@ -37,6 +37,8 @@ function fault(from, target) {
   const to = file === '' ? from : path.posix.join(path.posix.dirname(from), decodeURI(file));
   if (!existsSync(path.join(root, to))) return `${from}: there is no ${target}`;
   if (anchor === undefined || anchor === '' || !to.endsWith('.md')) return undefined;
+  // The build of the book checks the names of scenes.
+  if (to === 'docs/playground.md' && anchor.startsWith('scene=')) return undefined;
   return anchorsOf(read(to)).has(anchor) ? undefined : `${from}: ${to} has no heading #${anchor}`;
 }
 
