@@ -1,1 +1,1 @@
-export {};
+export { Playground } from './view/playground.js';

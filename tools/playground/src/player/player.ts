@@ -1,0 +1,249 @@
+import { shallowReactive } from 'vue';
+import type { Action, Frame, NodeName } from '../model.js';
+import { EngineCallError, EngineWorker } from './engine-worker.js';
+
+/** The choices of speed, as real milliseconds for one simulated millisecond. */
+export const SLOWDOWNS = [400, 200, 100, 50, 25, 10, 4, 1];
+export const DEFAULT_SLOWDOWN = 50;
+
+/** At the default speed, a scene reaches its next step within this real time. */
+const MAX_TRANSITION_MS = 5000;
+const READING_MS_PER_CHARACTER = 45;
+/** On a slow device, time slows down instead of jumping. */
+const MAX_FRAME_MS = 100;
+const MAX_FILE_MIB = 4;
+
+export interface PlayerState {
+  frame: Frame | undefined;
+  /** `toNextStep` pauses at the next step of the scene. */
+  playback: 'paused' | 'playing' | 'toNextStep';
+  slowdown: number;
+  /** The name of a node, or the id of a message. */
+  selected: NodeName | number | undefined;
+  /** The URL hash of the state after the last command. */
+  link: string | undefined;
+  /** The target of a seek in progress. */
+  seekingTo: number | undefined;
+  pendingCommands: number;
+  /** `fatal`: the worker is gone. */
+  notice: { readonly level: 'info' | 'error' | 'fatal'; readonly text: string } | undefined;
+}
+
+type Command = (engine: EngineWorker) => Promise<Frame | undefined>;
+
+/** Drives an engine in real time, and holds the state that the view draws. Failures appear in `state.notice`. */
+export class Player {
+  readonly state = shallowReactive<PlayerState>({
+    frame: undefined,
+    playback: 'paused',
+    slowdown: DEFAULT_SLOWDOWN,
+    selected: undefined,
+    link: undefined,
+    seekingTo: undefined,
+    pendingCommands: 0,
+    notice: undefined,
+  });
+  #engine: EngineWorker | undefined;
+  #queue: Promise<void> = Promise.resolve();
+  #pendingOpens = 0;
+  #requestedLink = '';
+  #isVisible = false;
+  #isAnimating = false;
+  #readingUntil = 0;
+
+  /** Opens a URL hash. Only a new cluster plays at once: other links are meant to show one moment. */
+  open(link: string): void {
+    this.#requestedLink = link;
+    this.#load(async (engine) => {
+      const frame = await engine.call('open', link);
+      if (/^(seed=\d+)?$/.test(link) && !prefersReducedMotion()) this.#play('playing');
+      return frame;
+    });
+  }
+
+  openFile(file: File): void {
+    this.#load(async (engine) => {
+      if (file.size > MAX_FILE_MIB * 2 ** 20) {
+        throw new EngineCallError('REFUSED', `${file.name} exceeds ${MAX_FILE_MIB} MiB. Choose a file of lol-sim.`);
+      }
+      return engine.call('openFile', await file.text());
+    });
+  }
+
+  /** Starts a new worker after a failure, at the last known state. */
+  retry(): void {
+    this.open(this.state.link ?? this.#requestedLink);
+  }
+
+  togglePlay(): void {
+    if (this.state.playback !== 'paused') void this.pause();
+    else if (this.state.frame?.halted === undefined) this.#play('playing');
+  }
+
+  /** Resolves when `state.link` describes the paused state. */
+  pause(): Promise<void> {
+    this.state.playback = 'paused';
+    return this.#command(async () => undefined);
+  }
+
+  step(direction: 1 | -1): void {
+    this.state.playback = 'paused';
+    // A held key repeats faster than a long run can go back.
+    if (this.state.pendingCommands < 3) void this.#command((engine) => engine.call('step', direction));
+  }
+
+  /** Goes to a simulated time. A seek that has not started yet gives way to a later one. */
+  seek(time: number): void {
+    this.state.playback = 'paused';
+    this.state.seekingTo = time;
+    const isLatest = (): boolean => this.state.seekingTo === time;
+    void this.#command(async (engine) => (isLatest() ? engine.call('seek', time) : undefined)).then(() => {
+      if (isLatest()) this.state.seekingTo = undefined;
+    });
+  }
+
+  /** Plays to the next step of the scene, or jumps there if time is running already. */
+  nextSceneStep(): void {
+    const next = this.state.frame?.scene?.steps.find(({ at }) => at > this.position);
+    if (next === undefined) return;
+    if (this.state.playback === 'paused' && !prefersReducedMotion()) this.#play('toNextStep');
+    else this.seek(next.at);
+  }
+
+  previousSceneStep(): void {
+    const previous = this.state.frame?.scene?.steps.findLast(({ at }) => at < this.position);
+    if (previous !== undefined) this.seek(previous.at);
+  }
+
+  /** The simulated time that is shown, or about to be shown. */
+  get position(): number {
+    return this.state.seekingTo ?? this.state.frame?.now ?? 0;
+  }
+
+  act(action: Action): void {
+    void this.#command(async (engine) => {
+      const { frame, refusal } = await engine.call('act', action);
+      if (refusal !== undefined) this.state.notice = { level: 'error', text: refusal };
+      return frame;
+    });
+  }
+
+  showGroup(group: string): void {
+    void this.#command((engine) => engine.call('showGroup', group));
+  }
+
+  /** Selecting a message pauses, because it would arrive before one could read it. */
+  select(selected: NodeName | number): void {
+    this.state.selected = selected;
+    if (typeof selected === 'number') void this.pause();
+  }
+
+  /** Time passes only while the view is visible. */
+  setVisible(isVisible: boolean): void {
+    this.#isVisible = isVisible;
+    void this.#animate();
+  }
+
+  /** Ends the worker and cancels all commands. */
+  close(): void {
+    this.state.playback = 'paused';
+    this.#engine?.close();
+    this.#engine = undefined;
+  }
+
+  #load(open: Command): void {
+    // A long run cannot be interrupted in any other way.
+    if (this.#pendingOpens > 0) {
+      this.close();
+      this.state.frame = undefined;
+    }
+    this.state.playback = 'paused';
+    try {
+      this.#engine ??= new EngineWorker();
+    } catch (error) {
+      this.#report(error);
+      return;
+    }
+    this.#pendingOpens++;
+    void this.#command(async (engine) => {
+      const frame = await open(engine);
+      this.state.selected = undefined;
+      return frame;
+    }).then(() => this.#pendingOpens--);
+  }
+
+  /** Runs a command of the user, and updates the link. */
+  async #command(command: Command): Promise<void> {
+    this.state.pendingCommands++;
+    await this.#enqueue(async (engine) => {
+      this.state.notice = undefined;
+      this.state.frame = (await command(engine)) ?? this.state.frame;
+      this.state.link = await engine.call('link');
+    });
+    this.state.pendingCommands--;
+  }
+
+  #enqueue(task: (engine: EngineWorker) => Promise<void>): Promise<void> {
+    const engine = this.#engine;
+    this.#queue = this.#queue
+      .then(() => (engine !== undefined && engine === this.#engine ? task(engine) : undefined))
+      .catch((error: unknown) => this.#report(error));
+    return this.#queue;
+  }
+
+  #report(error: unknown): void {
+    const { code, message } = error instanceof EngineCallError ? error : new EngineCallError('FAILED', String(error));
+    if (code === 'CLOSED') return;
+    this.state.playback = 'paused';
+    if (code === 'REFUSED') {
+      this.state.notice = { level: 'error', text: message };
+      return;
+    }
+    this.close();
+    this.state.frame = undefined;
+    this.state.notice = { level: 'fatal', text: `The simulator stopped: ${message}` };
+  }
+
+  #play(playback: 'playing' | 'toNextStep'): void {
+    this.state.playback = playback;
+    this.state.notice = undefined;
+    this.#readingUntil = 0;
+    void this.#animate();
+  }
+
+  async #animate(): Promise<void> {
+    if (this.#isAnimating) return;
+    this.#isAnimating = true;
+    let before = performance.now();
+    while (this.#isVisible && this.state.playback !== 'paused') {
+      // Browsers deliver no animation frames to a hidden tab.
+      await new Promise(requestAnimationFrame);
+      const now = performance.now();
+      const elapsed = Math.min(now - before, MAX_FRAME_MS);
+      before = now;
+      if (now >= this.#readingUntil) await this.#enqueue((engine) => this.#advance(engine, elapsed));
+    }
+    this.#isAnimating = false;
+  }
+
+  async #advance(engine: EngineWorker, elapsed: number): Promise<void> {
+    const { frame: before, playback, slowdown } = this.state;
+    if (before === undefined || playback === 'paused') return;
+    const frame = await engine.call('advance', (elapsed / slowdown) * sceneSpeedup(before));
+    this.state.frame = frame;
+    const reached = frame.scene?.step === before.scene?.step ? undefined : frame.scene?.steps[frame.scene.step];
+    if (frame.halted !== undefined || (reached !== undefined && playback === 'toNextStep')) void this.pause();
+    else if (reached !== undefined)
+      this.#readingUntil = performance.now() + reached.text.length * READING_MS_PER_CHARACTER;
+  }
+}
+
+function sceneSpeedup({ scene }: Frame): number {
+  const [from, to] = scene?.steps.slice(scene.step) ?? [];
+  if (from === undefined || to === undefined) return 1;
+  return Math.max(1, ((to.at - from.at) * DEFAULT_SLOWDOWN) / MAX_TRANSITION_MS);
+}
+
+function prefersReducedMotion(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}

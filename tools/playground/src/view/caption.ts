@@ -1,0 +1,59 @@
+import { h, type VNode, type VNodeChild } from 'vue';
+import type { Frame, SceneView } from '../model.js';
+import type { Player } from '../player/player.js';
+import { button, formatTime, hint, row } from './elements.js';
+
+/** Says what the drawing shows: the step of a scene, a replay, or a violation. */
+export function caption(player: Player, frame: Frame): VNode {
+  const { scene, violation } = frame;
+  const content =
+    scene !== undefined && violation === undefined ? sceneCaption(player, frame, scene) : runCaption(player, frame);
+  return h('div', { class: ['pg-caption', { 'is-violation': violation !== undefined }] }, content);
+}
+
+function sceneCaption(player: Player, frame: Frame, { steps, step }: SceneView): VNodeChild[] {
+  const isLast = step === steps.length - 1;
+  // All sentences share one grid cell, so the longest sets the height and the buttons never move.
+  const sentences = steps.map(({ text, at }, index) =>
+    h('p', { class: { 'is-past': frame.now > at }, 'aria-hidden': index !== step }, text),
+  );
+  return [
+    h('div', { class: 'pg-sentence' }, sentences),
+    row('Steps of the scene', [
+      hint(`${step + 1} of ${steps.length}`),
+      button('Previous', () => player.previousSceneStep(), { disabled: frame.now <= frame.start }),
+      isLast
+        ? button('Again', () => player.seek(frame.start))
+        : button(player.state.playback === 'paused' ? 'Next' : 'Skip', () => player.nextSceneStep(), {
+            class: 'is-primary',
+          }),
+    ]),
+  ];
+}
+
+function runCaption(player: Player, { replay, violation, halted, seed, end }: Frame): VNodeChild[] {
+  const advice =
+    player.state.playback === 'paused'
+      ? 'Time is paused. Play or step to see what happens next.'
+      : 'Write a value, then select the leader and kill it.';
+  return [
+    h('div', { class: 'pg-summary' }, [
+      violation &&
+        h('p', { role: 'alert' }, [
+          h('b', `Violation of ${violation.rule} at ${formatTime(violation.at)}: `),
+          violation.what,
+        ]),
+      h('p', replay?.text ?? halted ?? advice),
+    ]),
+    replay === undefined && hint(`seed ${seed}`),
+    replay !== undefined &&
+      replay.groups.length > 1 &&
+      row('Groups', [
+        hint('Group'),
+        replay.groups.map((group) =>
+          button(group, () => player.showGroup(group), { 'aria-pressed': group === replay.group }),
+        ),
+      ]),
+    replay?.fails && button('Go to the violation', () => player.seek(end), { disabled: violation !== undefined }),
+  ];
+}
