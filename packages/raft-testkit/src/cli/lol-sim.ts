@@ -8,6 +8,7 @@ import { decodeReplay, encodeReplay } from '../sim/scenarios/scenario-json.js';
 import { shrink } from '../sim/shrink.js';
 import { steadyScenario } from '../sim/scenarios/steady-scenario.js';
 import { readOptions, USAGE, type SimOptions } from './options.js';
+import { playgroundLink } from './playground-link.js';
 import { Progress } from './progress.js';
 import { Summary } from './summary.js';
 
@@ -25,6 +26,15 @@ function describeFailure({ seed, violation }: SeedResult): string {
   return violation === undefined
     ? `seed ${seed} passed`
     : `seed ${seed} FAILED: ${violation.rule}, at ${violation.at.toFixed(3)} ms: ${violation.what}`;
+}
+
+async function printLink(result: SeedResult, options: SimOptions): Promise<void> {
+  print(`  to step through it, with "npm run book" running: ${await playgroundLink(result, options)}`);
+}
+
+/** The JSON field with the link to a failed run. */
+async function linkField(result: SeedResult, options: SimOptions): Promise<{ link?: string }> {
+  return result.violation === undefined ? {} : { link: await playgroundLink(result, options) };
 }
 
 function version(): string {
@@ -48,11 +58,12 @@ async function runAll(options: SimOptions, run: RunOptions): Promise<number> {
     const result = await runNumber(seed, options, run);
     summary.add(result);
     if (json) {
-      print(JSON.stringify(result));
+      print(JSON.stringify({ ...result, ...(await linkField(result, options)) }));
     } else if (result.violation !== undefined) {
       print(describeFailure(result));
       print(`  to see all its events: lol-sim --seed ${seed}${replayFlags} --trace`);
       print(`  to find a smaller run: lol-sim --seed ${seed}${replayFlags} --shrink`);
+      await printLink(result, options);
     } else if (trace) {
       print(`seed ${seed} passed, trace ${result.hash}`);
     }
@@ -64,7 +75,12 @@ async function runAll(options: SimOptions, run: RunOptions): Promise<number> {
 
 async function runOne(options: SimOptions, file: string, run: RunOptions): Promise<number> {
   const result = await runScenario(decodeReplay(readFileSync(file, 'utf8')), run);
-  print(options.json ? JSON.stringify(result) : `${describeFailure(result)}, trace ${result.hash}`);
+  if (options.json) {
+    print(JSON.stringify({ ...result, ...(await linkField(result, options)) }));
+  } else {
+    print(`${describeFailure(result)}, trace ${result.hash}`);
+    if (result.violation !== undefined) await printLink(result, options);
+  }
   return result.violation === undefined ? 0 : 1;
 }
 
@@ -87,7 +103,7 @@ async function runShrink(options: SimOptions, run: RunOptions): Promise<number> 
   const out = options.out ?? `lol-sim-${first.seed}.json`;
   writeFileSync(out, encodeReplay(shrunk));
   if (options.json) {
-    print(JSON.stringify({ ...shrunk, file: out }));
+    print(JSON.stringify({ ...shrunk, file: out, ...(await linkField(shrunk.result, options)) }));
   } else {
     const { nodes, groups, clients, duration } = shrunk.scenario;
     print(describeFailure(shrunk.result));
@@ -96,6 +112,7 @@ async function runShrink(options: SimOptions, run: RunOptions): Promise<number> 
         `${first.inputs} inputs became ${shrunk.result.inputs} in ${shrunk.runs} runs`,
     );
     print(`  to see all its events: lol-sim --scenario ${out} --trace`);
+    await printLink(shrunk.result, options);
   }
   return 1;
 }

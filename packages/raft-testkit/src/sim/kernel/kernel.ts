@@ -1,3 +1,4 @@
+import { eventLoop } from './event-loop.js';
 import { EventQueue, type SimEvent } from './event-queue.js';
 import { SimRandom } from './random.js';
 import { Trace } from './trace.js';
@@ -26,23 +27,11 @@ const YIELD_EVERY_STEPS = 20_000;
 const READY = Promise.resolve();
 
 /**
- * `process` is not imported, so that the rest of this package can be bundled for browsers. The simulator itself needs
- * Node.
- */
-const { process: node } = globalThis as { readonly process?: { readonly nextTick: (run: () => void) => void } };
-
-/** Calls `run` once the microtask queue is empty. */
-function afterMicrotasks(run: () => void): void {
-  if (node === undefined) throw new Error('the simulator runs in Node only');
-  node.nextTick(run);
-}
-
-/**
  * The discrete-event scheduler. It runs one event at a time, together with all microtasks that the event causes. A
  * host's end-of-turn callbacks run after all events of the same simulated time.
  *
- * Each step runs in a microtask. After a step that ran host code, the kernel waits for `process.nextTick`, which fires
- * when no microtask is left, however long the promise chains are. Other steps are followed by the next one at once.
+ * Each step runs in a microtask. After a step that ran host code, the kernel waits until no microtask is left,
+ * however long the promise chains are. Other steps are followed by the next one at once.
  */
 export class Kernel {
   readonly random: SimRandom;
@@ -57,6 +46,11 @@ export class Kernel {
   #hasMicrotasks = false;
   /** Messages, timers, completed writes and client calls that reached a host. */
   inputs = 0;
+  /**
+   * @internal Called between steps, and must not change the run. `isSettled`: nothing more happens at this simulated
+   * time. If it throws, `run` rejects.
+   */
+  observer: ((isSettled: boolean) => void) | undefined;
 
   constructor(seed: number, listener?: (line: string) => void) {
     this.random = new SimRandom(seed);
@@ -117,14 +111,15 @@ export class Kernel {
    * Returns whether `done` became true.
    */
   run(done: () => boolean, limit: number): Promise<boolean> {
+    const loop = eventLoop();
     return new Promise((resolve, reject) => {
       const resume = (): void => {
         try {
           this.#inspectTouched();
           const end = this.#advance(done, limit);
           if (end !== undefined) resolve(end);
-          else if (this.#steps % YIELD_EVERY_STEPS === 0) setImmediate(tick);
-          else afterMicrotasks(tick);
+          else if (this.#steps % YIELD_EVERY_STEPS === 0) loop.afterTasks(tick);
+          else loop.afterMicrotasks(tick);
         } catch (error) {
           reject(error instanceof Error ? error : new Error(String(error)));
         }
@@ -134,7 +129,7 @@ export class Kernel {
       const tick = (): void => {
         void READY.then(resume);
       };
-      afterMicrotasks(tick);
+      loop.afterMicrotasks(tick);
     });
   }
 
@@ -146,6 +141,7 @@ export class Kernel {
       if (done()) return true;
       const next = this.queue.next;
       const turn = next > this.#now ? this.#turns.shift() : undefined;
+      this.observer?.(turn === undefined && next > this.#now);
       if (turn === undefined && next > limit) {
         this.#now = Math.max(this.#now, limit);
         return done();

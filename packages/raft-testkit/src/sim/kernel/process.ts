@@ -36,6 +36,11 @@ export class SimProcess {
     return this.kernel.now < this.#blockedUntil;
   }
 
+  /** @internal Whether it is blocked for longer than a busy turn takes. */
+  get paused(): boolean {
+    return this.kernel.now + this.#settings.turnMax < this.#blockedUntil;
+  }
+
   /** When the event loop last finished a turn, and so sent its queued messages. */
   get lastTurnAt(): number {
     return this.#lastTurnAt;

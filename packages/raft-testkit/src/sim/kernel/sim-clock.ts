@@ -59,6 +59,11 @@ export class SimClock implements Clock {
     return this.#last;
   }
 
+  /** @internal The true time at which this clock reads `local`, unless it jumps or changes its rate. */
+  trueTimeOf(local: number): number {
+    return this.#since + (local - this.#base) / this.#rate;
+  }
+
   random(): number {
     return this.#random.unit();
   }

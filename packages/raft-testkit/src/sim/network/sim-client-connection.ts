@@ -31,6 +31,13 @@ interface Side {
   input(run: () => void): void;
 }
 
+/** @internal The request or the response of a unary call, as it sets out. */
+export interface CallMessage {
+  readonly call: ServiceRequest['type'];
+  readonly part: 'request' | 'response' | 'error';
+  readonly arrivesAt: number;
+}
+
 /** The network path from a client to one incarnation of a node. */
 export interface Path {
   readonly kernel: Kernel;
@@ -41,6 +48,7 @@ export interface Path {
   /** Draws the one-way delay of a message, in simulated milliseconds. */
   delay(): number;
   readonly silence: number;
+  onMessage(message: CallMessage): void;
 }
 
 /**
@@ -90,6 +98,12 @@ export class SimClientConnection implements ClientConnection {
     });
   }
 
+  #sendOfCall(call: CallMessage['call'], part: CallMessage['part'], arrive: () => void): void {
+    const to = part === 'request' ? 'node' : 'client';
+    this.#send(to, arrive);
+    if (!this.#lost) this.#path.onMessage({ call, part, arrivesAt: this.#last[to] });
+  }
+
   #lose(): void {
     this.#lost = true;
     const { kernel, client, node, silence, address } = this.#path;
@@ -111,16 +125,16 @@ export class SimClientConnection implements ClientConnection {
       const call = this.#begin(request, options, reject);
       if (call === undefined) return;
       const copy = copyRequest(request);
-      this.#send('node', () => {
+      this.#sendOfCall(copy.type, 'request', () => {
         const { handlers } = this.#path.node.serving;
         if (handlers === undefined) return;
         const served = this.#serve(call, options);
         const handle = async (): Promise<ServiceResponse> => handlers.onCall(copy, served);
-        const respond = (run: () => void): void => {
+        const respond = (part: 'response' | 'error', run: () => void): void => {
           this.#served.delete(served);
           served.finish();
           if (this.#path.node.process.alive)
-            this.#send('client', () => {
+            this.#sendOfCall(copy.type, part, () => {
               if (call.finish()) run();
             });
         };
@@ -128,13 +142,13 @@ export class SimClientConnection implements ClientConnection {
           (response) => {
             // Other responses are freshly created and need no copy.
             const copied = 'value' in response ? copyResponse(response) : response;
-            respond(() => {
+            respond('response', () => {
               resolve(copied);
             });
           },
           (error: unknown) => {
             const failure = this.#failure(error, served);
-            respond(() => {
+            respond('error', () => {
               reject(failure);
             });
           },

@@ -3,7 +3,7 @@ import { onAbort, withDefaults } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import { SimProcess } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';
-import { SimClientConnection, type Path } from './sim-client-connection.js';
+import { SimClientConnection, type CallMessage, type Path } from './sim-client-connection.js';
 import { SimClock, type ClockSettings } from '../kernel/sim-clock.js';
 import type { SimCluster } from '../sim-cluster.js';
 
@@ -37,6 +37,8 @@ export class SimClient implements ClientTransport {
   readonly #random: SimRandom;
   readonly #cuts = new Set<number>();
   readonly #connections = new Set<SimClientConnection>();
+  /** @internal Called for each message of a unary call to or from `node`. */
+  onMessage: ((node: string, message: CallMessage) => void) | undefined;
 
   constructor(cluster: SimCluster, settings: Partial<ClientSettings> = {}) {
     const { kernel } = cluster;
@@ -129,6 +131,7 @@ export class SimClient implements ClientTransport {
       isCut: () => this.#cuts.has(index),
       delay: () => this.#delay(),
       silence: this.#settings.silence,
+      onMessage: (message) => this.onMessage?.(node.id, message),
     };
   }
 

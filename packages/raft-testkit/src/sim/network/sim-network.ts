@@ -46,6 +46,15 @@ interface Held {
   readonly envelope: PeerEnvelope;
 }
 
+/** @internal Messages that travel together. */
+export interface Packet {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly arrivesAt: number;
+  /** A message that is removed before the arrival is lost. */
+  envelopes: readonly PeerEnvelope[];
+}
+
 /** Messages that a test holds back. */
 export interface Hold {
   /** The number of held messages. */
@@ -88,6 +97,8 @@ export class SimNetwork {
   onSend: (from: Station, to: NodeId, envelope: PeerEnvelope) => void = () => undefined;
   /** @internal Called before `at` gives up its connection to `former` for another process with the same node id. */
   onDisplace: (at: Station, former: Station, next: Station) => void = () => undefined;
+  /** @internal Called for each packet that sets out. */
+  onPacket: ((packet: Packet) => void) | undefined;
 
   constructor(kernel: Kernel, ids: readonly NodeId[], settings: NetworkSettings) {
     this.#kernel = kernel;
@@ -425,8 +436,12 @@ export class SimNetwork {
       this.#arrive(at + this.#delay(), from, other, this.#wire.transmit(from.identity.node, envelopes));
   }
 
-  #arrive(at: number, from: Station, end: End, envelopes: readonly PeerEnvelope[]): void {
+  #arrive(at: number, from: Station, end: End, sent: readonly PeerEnvelope[]): void {
+    const packet: Packet = { from: from.identity.node, to: end.station.identity.node, arrivesAt: at, envelopes: sent };
+    this.onPacket?.(packet);
     this.#kernel.queue.add(at, () => {
+      const { envelopes } = packet;
+      if (envelopes.length === 0) return;
       if (end.closed || this.isCut(from.index, end.station.index)) {
         this.#dropped(from, end.station.index, envelopes);
         return;

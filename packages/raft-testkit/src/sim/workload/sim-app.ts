@@ -54,6 +54,11 @@ export class SimApp implements RaftApp {
     return this.#state.isCorrupt;
   }
 
+  /** @internal The value of a register. Unlike `query`, it is not checked as a read. */
+  peek(key: number): number {
+    return this.#state.valueOf(key);
+  }
+
   /** Changes the state outside of the log. */
   corrupt(): void {
     this.#state.corrupt();
