@@ -18,7 +18,7 @@ export const MAX_VALUE = 999;
  * - `restart` starts a node from its disk, and kills it first if it runs.
  * - `timeout` makes its election timer expire now.
  * - `wipe` restarts it with an empty disk. The cluster refuses it until `replace` accepts the new disk.
- * - `add` starts a spare or removed node and makes it a voter.
+ * - `add` makes a spare node or a learner a voter. A removed node cannot return.
  * - `isolate` cuts its links to all nodes, and `reconnect` heals them.
  */
 export const NODE_ACTIONS = [
@@ -163,7 +163,7 @@ export interface ActionResult {
   readonly refusal: string | undefined;
 }
 
-export type PlaygroundErrorCode = 'BAD_LINK' | 'BAD_FILE' | 'BAD_ARGUMENT' | 'NOT_OPEN';
+export type PlaygroundErrorCode = 'BAD_LINK' | 'BAD_FILE' | 'BAD_ARGUMENT' | 'NOT_OPEN' | 'SCENE_FAILED';
 
 /**
  * `createEngine()` of `engine/index.ts` returns one. Calls run in their order, one at a time. They reject with a

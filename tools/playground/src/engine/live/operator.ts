@@ -1,0 +1,135 @@
+import { findMember } from '@lolraft/raft-core';
+import type { SimCluster, SimNode } from '@lolraft/raft-testkit';
+import type { Action, NodeActionType, NodeName } from '../../model.js';
+import type { Recorder } from '../recording/recorder.js';
+import { addressOf, Requests } from './requests.js';
+import { MAX_TIME } from './settings.js';
+
+/** Milliseconds between checks whether a node with a new disk may start. */
+const POLL_INTERVAL = 20;
+
+/** Requests record their own events. */
+const EVENTS: Partial<Record<NodeActionType, string>> = {
+  kill: 'is killed',
+  restart: 'restarts',
+  pause: 'is paused',
+  resume: 'resumes',
+  timeout: 'times out',
+  isolate: 'is isolated',
+  reconnect: 'is reconnected',
+  wipe: 'restarts with an empty disk',
+};
+
+/** Carries out actions that `refusalOf` allows. */
+export class Operator {
+  readonly #cluster: SimCluster;
+  readonly #recorder: Recorder;
+  readonly #requests: Requests;
+
+  constructor(cluster: SimCluster, recorder: Recorder) {
+    this.#cluster = cluster;
+    this.#recorder = recorder;
+    this.#requests = new Requests(cluster, recorder);
+  }
+
+  perform(action: Action): void {
+    const recorder = this.#recorder;
+    if (action.type === 'write') {
+      this.#requests.write(action.value, action.node);
+    } else if (action.type === 'read') {
+      this.#requests.read(action.node);
+    } else if (action.type === 'healAll') {
+      recorder.addEvent('All links are healed');
+      this.#cluster.network.healAll();
+    } else if (action.type === 'drop') {
+      for (const { id, from, to, text } of recorder.traffic.inFlight())
+        if (id === action.message) recorder.addEvent(`Dropped from ${from} to ${to}: ${text}`);
+      recorder.traffic.drop(action.message);
+    } else if ('a' in action) {
+      recorder.addEvent(`The link between ${action.a} and ${action.b} is ${action.type === 'cut' ? 'cut' : 'healed'}`);
+      this.#setLink(action.type, this.#node(action.a), this.#node(action.b));
+    } else {
+      const event = EVENTS[action.type];
+      if (event !== undefined) recorder.addEvent(`${action.node} ${event}`);
+      this.#performAt(action.type, this.#node(action.node));
+    }
+  }
+
+  #performAt(type: NodeActionType, node: SimNode): void {
+    const { id } = node;
+    switch (type) {
+      case 'kill':
+        return node.crash();
+      case 'restart':
+        return restart(node);
+      case 'pause':
+        return node.process?.block(2 * MAX_TIME);
+      case 'resume':
+        return node.process?.resume();
+      case 'timeout':
+        return expireTimer(node);
+      case 'snapshot':
+        return this.#requests.snapshot(id);
+      case 'isolate':
+        return this.#setLinks('cut', node);
+      case 'reconnect':
+        return this.#setLinks('heal', node);
+      case 'wipe':
+        node.loseDisk();
+        // As with `--join`. Otherwise wiped nodes could bootstrap a second cluster, which the invariants do not model.
+        node.begins = 'joins';
+        return node.start();
+      case 'replace':
+        return this.#renew(node);
+      case 'add':
+        if (node.group(0)?.failure !== undefined) node.crash();
+        node.start();
+        return this.#requests.change(`add ${id}`, { type: 'add', id, address: addressOf(id), role: 'voter' });
+      case 'remove':
+        return this.#requests.change(`remove ${id}`, { type: 'remove', id });
+    }
+  }
+
+  /** Follows docs/membership.md: renews the member, and restarts it once the cluster has unbound its lost disk. */
+  #renew(node: SimNode): void {
+    const { kernel } = this.#cluster;
+    let isPending = true;
+    this.#requests.change(`accept the new disk of ${node.id}`, { type: 'renew', id: node.id }, () => {
+      isPending = false;
+    });
+    const poll = (): void => {
+      const leader = this.#cluster.leader()?.group(0)?.consensusState;
+      const member = leader && findMember(leader.configuration, node.id);
+      const isAccepted = member !== undefined && (member.store ?? node.disk.store) === node.disk.store;
+      // A follower that still has the former configuration may refuse the node once more.
+      if (isAccepted && (node.process === undefined || node.group(0)?.failure !== undefined)) restart(node);
+      if (isPending) kernel.after(POLL_INTERVAL, poll);
+    };
+    poll();
+  }
+
+  #setLinks(change: 'cut' | 'heal', node: SimNode): void {
+    for (const { id, status } of this.#recorder.timeline.last.nodes)
+      if (status !== 'spare' && id !== node.id) this.#setLink(change, node, this.#node(id));
+  }
+
+  #setLink(change: 'cut' | 'heal', a: SimNode, b: SimNode): void {
+    this.#cluster.network[change](a.index, b.index);
+    this.#cluster.network[change](b.index, a.index);
+  }
+
+  #node(name: NodeName): SimNode {
+    return this.#cluster.node(this.#cluster.nodes.findIndex(({ id }) => id === name));
+  }
+}
+
+function restart(node: SimNode): void {
+  node.crash();
+  node.start();
+}
+
+/** Moves the node's clock to its election deadline. Without leases, safety does not depend on clocks. */
+function expireTimer(node: SimNode): void {
+  const deadline = node.group(0)?.consensusState.electionAt;
+  if (deadline !== undefined) node.clock?.jump(Math.max(0, deadline - node.clock.now()));
+}

@@ -1,0 +1,122 @@
+import { RaftClient } from '@lolraft/raft-client';
+import { type ClientTransport, type MemberChange, RaftError, UnavailableError } from '@lolraft/raft-core';
+import { decodeValue, encodeCommand, SimClient, type SimCluster } from '@lolraft/raft-testkit';
+import type { NodeName, RequestView } from '../../model.js';
+import { REGISTER } from '../recording/node-reader.js';
+import type { Recorder } from '../recording/recorder.js';
+import { DELAY } from './settings.js';
+
+/** Milliseconds. */
+const CALL_TIMEOUT = 1_500;
+const CHANGE_TIMEOUT = 3_000;
+
+export function addressOf(node: NodeName): string {
+  return `sim:${node}`;
+}
+
+/** Makes the user's requests with real clients, and records their results. */
+export class Requests {
+  readonly #cluster: SimCluster;
+  readonly #recorder: Recorder;
+  readonly #process: SimClient;
+  /** By the only node that the client can reach. */
+  readonly #clients = new Map<NodeName | undefined, RaftClient>();
+  #lastId = 0;
+
+  constructor(cluster: SimCluster, recorder: Recorder) {
+    this.#cluster = cluster;
+    this.#recorder = recorder;
+    this.#process = new SimClient(cluster, DELAY);
+    recorder.traffic.watch(this.#process);
+  }
+
+  write(value: number, node: NodeName | undefined): void {
+    const ledger = this.#cluster.ledger(0);
+    this.#begin('write', `write x = ${value}`, node, async (client) => {
+      const { index } = await client.write(encodeCommand(this.#cluster.put(REGISTER, value)));
+      ledger.acknowledged = Math.max(ledger.acknowledged, index);
+      return `committed as entry ${index}`;
+    });
+  }
+
+  read(node: NodeName | undefined): void {
+    const ledger = this.#cluster.ledger(0);
+    const { acknowledged } = ledger;
+    this.#begin('read', 'read x', node, async (client) => {
+      const { index, value } = await client.read(Uint8Array.of(REGISTER));
+      if (index < acknowledged) ledger.violate('stale read', `a read at ${index} after a write at ${acknowledged}`);
+      return `x = ${decodeValue(value)}`;
+    });
+  }
+
+  snapshot(node: NodeName): void {
+    this.#begin('admin', 'take a snapshot', node, async (client) => {
+      const { index } = await client.takeSnapshot(addressOf(node));
+      return `up to entry ${index}`;
+    });
+  }
+
+  /** `onEnd` is called after a success and after a failure. */
+  change(text: string, change: MemberChange, onEnd?: () => void): void {
+    this.#begin('admin', text, undefined, async (client) => {
+      const { index } = await client.changeMembership([change], { timeout: CHANGE_TIMEOUT }).finally(onEnd);
+      return `committed as entry ${index}`;
+    });
+  }
+
+  #begin(
+    kind: RequestView['kind'],
+    what: string,
+    node: NodeName | undefined,
+    call: (client: RaftClient) => Promise<string>,
+  ): void {
+    const { kernel } = this.#cluster;
+    const text = node === undefined ? what : `${what} at ${node}`;
+    const request = { id: ++this.#lastId, kind, text, startedAt: kernel.now };
+    const end = (status: RequestView['status'], result: string): void =>
+      this.#recorder.setRequest({ ...request, endedAt: kernel.now, status, result });
+    this.#recorder.setRequest({ ...request, endedAt: undefined, status: 'pending', result: '' });
+    this.#recorder.addEvent(`The client requests: ${text}`);
+    this.#process.run(() => {
+      call(this.#client(node)).then(
+        (result) => end('ok', result),
+        (error: unknown) => {
+          if (!(error instanceof RaftError)) kernel.escaped(error);
+          else
+            end(
+              kind === 'read' || error.outcome === 'not_applied' ? 'failed' : 'unknown',
+              error.message.replaceAll('sim:', ''),
+            );
+        },
+      );
+    });
+  }
+
+  #client(node: NodeName | undefined): RaftClient {
+    const client =
+      this.#clients.get(node) ??
+      new RaftClient({
+        transport: node === undefined ? this.#process : onlyTo(node, this.#process),
+        endpoints: node === undefined ? this.#cluster.nodes.map(({ id }) => addressOf(id)) : [addressOf(node)],
+        clock: this.#process.clock,
+        group: this.#cluster.ledger(0).group,
+        timeout: CALL_TIMEOUT,
+        silence: 300,
+        backoff: { min: 60, max: 200 },
+        maxDials: this.#cluster.nodes.length,
+        // A session would add entries of its own, and its retries would hide what becomes of a single write.
+        session: false,
+      });
+    this.#clients.set(node, client);
+    return client;
+  }
+}
+
+function onlyTo(node: NodeName, transport: ClientTransport): ClientTransport {
+  return {
+    connect: (address, options) =>
+      address === addressOf(node)
+        ? transport.connect(address, options)
+        : Promise.reject(new UnavailableError(`this client reaches only ${node}`, 'not_applied')),
+  };
+}
