@@ -6,11 +6,13 @@ import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
 import { appFolders, root } from './projects.mjs';
 
-/** @param {string} folder of the tool, below tools/ */
-export function runTool(folder) {
+/**
+ * @param {string} folder of the tool, below tools/
+ * @param {{ needsApps?: boolean }} options whether the tool runs the commands of the apps
+ */
+export function runTool(folder, { needsApps = true } = {}) {
   installIfNeeded();
-  // The apps too: most tools run their commands.
-  const status = build([path.join(root, 'tools', folder), ...appFolders()]);
+  const status = build([path.join(root, 'tools', folder), ...(needsApps ? appFolders() : [])]);
   if (status !== 0) process.exit(status);
   const main = path.join(root, 'tools', folder, 'dist/src/main.js');
   const child = spawn(process.execPath, ['--enable-source-maps', main, ...process.argv.slice(2)], { stdio: 'inherit' });

@@ -1,0 +1,97 @@
+import ts from 'typescript';
+import { documentationOf } from './comments.js';
+import { signatureOf } from './signature.js';
+import { type Export, publicDeclarations, type Surface } from './surface.js';
+
+const NAMED_TYPE = ts.SymbolFlags.Class | ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias;
+
+export function apiRoute(module: string): string {
+  return `api/${module.replace('@lolraft/', '').replaceAll('/', '-')}`;
+}
+
+/** Writes the reference of one module as Markdown. Anchors are the exact names, since some differ only in case. */
+export class ModulePage {
+  readonly #surface: Surface;
+  readonly #exports: readonly Export[];
+  /** The URL of each symbol that has a section in the reference. */
+  readonly #links = new Map<ts.Symbol, { readonly name: string; readonly url: string }>();
+  /** Types that public signatures use, but that no module exports. */
+  readonly #unexported = new Map<string, ts.Symbol>();
+
+  constructor(surface: Surface, module: string) {
+    this.#surface = surface;
+    this.#exports = surface.modules.get(module) ?? [];
+    // This module comes last, so that a link stays on the page if it can.
+    for (const [other, exports] of [...surface.modules, [module, this.#exports] as const])
+      for (const { name, symbol, deprecation } of exports)
+        if (deprecation === undefined) this.#links.set(symbol, { name, url: `/${apiRoute(other)}.md#${name}` });
+  }
+
+  render(): string {
+    const blocks: string[] = [];
+    const deprecated: string[] = [];
+    for (const { name, symbol, deprecation } of this.#exports) {
+      if (deprecation === undefined) blocks.push(`## ${name}`, ...this.#section(symbol));
+      else
+        deprecated.push(
+          `- \`${name}\`: ${documentationOf(deprecation).replace('**Deprecated:**', '').replaceAll(/\s+/g, ' ')}`,
+        );
+    }
+    if (this.#unexported.size > 0)
+      blocks.push('## Other types', 'The signatures above use these types. They cannot be imported.');
+    // The loop also visits the types that these sections add.
+    for (const [name, symbol] of this.#unexported) blocks.push(`### ${name}`, ...this.#section(symbol));
+    if (deprecated.length > 0) blocks.push('## Deprecated names', deprecated.join('\n'));
+    return blocks.filter((block) => block !== '').join('\n\n');
+  }
+
+  #section(symbol: ts.Symbol): string[] {
+    const { checker } = this.#surface;
+    if (symbol.flags & ts.SymbolFlags.Module)
+      return [
+        `A namespace with ${checker
+          .getExportsOfModule(symbol)
+          .map(({ name }) => `\`${name}\``)
+          .join(', ')}.`,
+      ];
+
+    const used = new Set<ts.Symbol>();
+    const describe = (node: ts.Declaration): string[] => {
+      const { text, references } = signatureOf(checker, node);
+      for (const reference of references) used.add(reference);
+      return [`\`\`\`\`ts\n${text}\n\`\`\`\``, documentationOf(node)];
+    };
+    const blocks = publicDeclarations(symbol).flatMap(describe);
+    const members = this.#membersOf(symbol).flatMap(describe);
+    if (members.length > 0) blocks.push('<div class="api-members">', ...members, '</div>');
+    const links = [...used].flatMap((reference) => (reference === symbol ? [] : (this.#linkTo(reference) ?? [])));
+    return links.length === 0 ? blocks : [...blocks, `See ${links.join(', ')}.`];
+  }
+
+  /** The members of a class or interface, with those that it inherits from a type that has no section. */
+  #membersOf(symbol: ts.Symbol): ts.Declaration[] {
+    if (!(symbol.flags & (ts.SymbolFlags.Class | ts.SymbolFlags.Interface))) return [];
+    const { checker } = this.#surface;
+    const own = [...(symbol.exports?.values() ?? []), ...(symbol.members?.values() ?? [])];
+    const all = [...own, ...checker.getDeclaredTypeOfSymbol(symbol).getProperties()];
+    return [...new Set(all.flatMap(publicDeclarations))].filter((node) => {
+      if (!ts.isClassElement(node) && !ts.isTypeElement(node)) return false;
+      const owner = checker.getTypeAtLocation(node.parent).symbol;
+      return owner === symbol || !this.#links.has(owner);
+    });
+  }
+
+  #linkTo(symbol: ts.Symbol): string | undefined {
+    const link = this.#links.get(symbol);
+    if (link !== undefined) return `[\`${link.name}\`](${link.url})`;
+    const { name, flags } = symbol;
+    const [declaration] = publicDeclarations(symbol);
+    if (!(flags & NAMED_TYPE) || declaration === undefined || this.#surface.internal.has(symbol)) return undefined;
+    const isNameTaken =
+      (this.#unexported.get(name) ?? symbol) !== symbol || this.#exports.some((each) => each.name === name);
+    // A class that is not exported is an implementation detail, and would pull in many more.
+    if (isNameTaken || ts.isClassDeclaration(declaration)) return undefined;
+    this.#unexported.set(name, symbol);
+    return `[\`${name}\`](#${name})`;
+  }
+}

@@ -1,0 +1,74 @@
+import path from 'node:path';
+import ts from 'typescript';
+import { hasTag } from './comments.js';
+import { resolveAlias } from './signature.js';
+
+export interface Export {
+  readonly name: string;
+  readonly symbol: ts.Symbol;
+  /** The export or declaration that has the tag `@deprecated`. */
+  readonly deprecation?: ts.Node | undefined;
+}
+
+export interface Surface {
+  readonly checker: ts.TypeChecker;
+  /** The public exports of each importable name, in the order of its source. */
+  readonly modules: ReadonlyMap<string, readonly Export[]>;
+  /** The symbols that some module exports as internal. */
+  readonly internal: ReadonlySet<ts.Symbol>;
+}
+
+/** Reads the exports of these entries, which map importable names to source files below `root`. */
+export function readSurface(root: string, entries: ReadonlyMap<string, string>): Surface {
+  const files = [...entries].map(([name, file]) => [name, path.join(root, file)] as const);
+  const program = ts.createProgram(
+    files.map(([, file]) => file),
+    {
+      strict: true,
+      target: ts.ScriptTarget.ESNext,
+      module: ts.ModuleKind.NodeNext,
+      lib: ['lib.esnext.d.ts'],
+      types: ['node'],
+      paths: Object.fromEntries(files.map(([name, file]) => [name, [file]])),
+    },
+  );
+  const checker = program.getTypeChecker();
+  const modules = new Map<string, Export[]>();
+  const internal = new Set<ts.Symbol>();
+  for (const [name, file] of files) {
+    const source = program.getSourceFile(file);
+    const module = source && checker.getSymbolAtLocation(source);
+    if (module === undefined) throw new Error(`${file}, the entry of ${name}, is not a module`);
+    const exports: Export[] = [];
+    for (const exported of checker.getExportsOfModule(module)) {
+      const symbol = resolveAlias(checker, exported);
+      const chain = exportChain(checker, exported);
+      if (name.endsWith('/internal') || chain.some((node) => hasTag(node, 'internal'))) internal.add(symbol);
+      else if (symbol.declarations?.some(isOwn) === true)
+        exports.push({ name: exported.name, symbol, deprecation: chain.find((node) => hasTag(node, 'deprecated')) });
+    }
+    if (exports.length > 0) modules.set(name, exports);
+  }
+  return { checker, modules, internal };
+}
+
+/** Whether a node is in this repository, and not in a dependency. */
+export function isOwn(node: ts.Node): boolean {
+  return !node.getSourceFile().fileName.includes('/node_modules/');
+}
+
+/** Each export between an entry and the declaration, and then the declaration. Any of them may have a tag. */
+function exportChain(checker: ts.TypeChecker, symbol: ts.Symbol): ts.Node[] {
+  const next = symbol.flags & ts.SymbolFlags.Alias ? checker.getImmediateAliasedSymbol(symbol) : undefined;
+  return [...(symbol.declarations?.slice(0, 1) ?? []), ...(next === undefined ? [] : exportChain(checker, next))];
+}
+
+/** The declarations of a symbol that users see: none that is private, internal, or the implementation of overloads. */
+export function publicDeclarations(symbol: ts.Symbol): ts.Declaration[] {
+  const all = symbol.declarations ?? [];
+  const isImplementation = (node: ts.Node): boolean =>
+    all.length > 1 && ts.isFunctionLike(node) && !ts.isAccessor(node) && 'body' in node && node.body !== undefined;
+  const isPrivate = (node: ts.Declaration): boolean =>
+    symbol.name.startsWith('#') || (ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Private) !== 0;
+  return all.filter((node) => isOwn(node) && !isImplementation(node) && !isPrivate(node) && !hasTag(node, 'internal'));
+}
