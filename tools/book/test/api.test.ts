@@ -1,0 +1,79 @@
+import { expect } from 'chai';
+import { apiReference } from '../src/api/reference.js';
+import { Repository } from '../src/repository.js';
+import { useFolders } from './support/folder.js';
+
+const ENTRY = `
+export { open, Store, hiddenAtDeclaration } from './store.js';
+/** @internal */
+export { hiddenAtExport } from './store.js';
+export {
+  /** @deprecated Use \`open\`. */
+  open as create,
+} from './store.js';
+`;
+const STORE = `
+type Options = {
+  /** In milliseconds. */
+  timeout: number;
+  /** @internal */
+  hiddenOption: number;
+};
+/** Opens <name>. @throws {RangeError} if it is empty. */
+export function open(name: string): Store;
+export function open(options: Options): Store;
+export function open(hiddenImplementation: unknown): Store { return new Store(); }
+class Base {
+  /** Releases it. */
+  close(): void {}
+}
+export class Store extends Base {
+  #hiddenField = 1;
+  private hiddenPrivate = 1;
+  size = 0;
+  /** @internal */
+  hiddenMethod(): void {}
+  async get(key: string): Promise<string> { return 'hiddenBody'; }
+}
+/** @internal */
+export const hiddenAtDeclaration = 1;
+export const hiddenAtExport = 1;
+`;
+
+describe('the API reference', () => {
+  const folderWith = useFolders();
+  let page = '';
+  before(() => {
+    const manifest = { name: '@lolraft/p', description: 'P.', exports: { '.': { types: './dist/src/index.d.ts' } } };
+    const root = folderWith({
+      'packages/p/package.json': JSON.stringify(manifest),
+      'packages/p/src/index.ts': ENTRY,
+      'packages/p/src/store.ts': STORE,
+    });
+    page = apiReference(new Repository(root)).pages.find(({ route }) => route === 'api/p')!.markdown;
+  });
+
+  it('omits what is internal or private', () => {
+    expect(page).not.to.include('hidden');
+  });
+
+  it('shows overloads with their comments and errors', () => {
+    expect(page).to.include('function open(name: string): Store\n').and.include('function open(options: Options)');
+    expect(page).to.include('Opens &lt;name>.\n\n**Throws** `RangeError` if it is empty.');
+  });
+
+  it('shows own and inherited members', () => {
+    for (const text of ['\nsize: number\n', '\nget(key: string): Promise<string>\n', 'Releases it.'])
+      expect(page).to.include(text);
+  });
+
+  it('links the types of a signature, also those that are not exported', () => {
+    expect(page).to.include('See [`Store`](/api/p.md#Store), [`Options`](#Options).').and.include('In milliseconds.');
+  });
+
+  it('lists deprecated names without a section', () => {
+    expect(page)
+      .to.match(/- `create`: +Use `open`/)
+      .and.not.include('## create');
+  });
+});
