@@ -163,7 +163,7 @@ export class SimClientConnection implements ClientConnection {
         const stream: MemoryStream<StreamItem> = new MemoryStream({
           onOver: () => call?.finish(),
           onFault: (error) => this.#failure(error, undefined),
-          copy: structuredClone,
+          copy: (item) => structuredClone(item),
         });
         const call = this.#begin(request, options, (error) => {
           stream.fail(error);

@@ -96,6 +96,8 @@ export class Operator {
     let isPending = true;
     this.#requests.change(`accept the new disk of ${node.id}`, { type: 'renew', id: node.id }, () => {
       isPending = false;
+      // From here on, a stop of the node breaks an invariant again.
+      if (node.group(0)?.consensusState.seated === true) node.lost = false;
     });
     const poll = (): void => {
       const leader = this.#cluster.leader()?.group(0)?.consensusState;

@@ -93,11 +93,13 @@ export class Requests {
   }
 
   #client(node: NodeName | undefined): RaftClient {
+    const members = this.#recorder.timeline.last.nodes.filter(({ membership }) => membership !== 'none');
+    const endpoints = node === undefined ? members.map(({ id }) => addressOf(id)) : [addressOf(node)];
     const client =
       this.#clients.get(node) ??
       new RaftClient({
         transport: node === undefined ? this.#process : onlyTo(node, this.#process),
-        endpoints: node === undefined ? this.#cluster.nodes.map(({ id }) => addressOf(id)) : [addressOf(node)],
+        endpoints,
         clock: this.#process.clock,
         group: this.#cluster.ledger(0).group,
         timeout: CALL_TIMEOUT,
@@ -107,6 +109,7 @@ export class Requests {
         // A session would add entries of its own, and its retries would hide what becomes of a single write.
         session: false,
       });
+    client.setEndpoints(endpoints);
     this.#clients.set(node, client);
     return client;
   }
@@ -117,6 +120,11 @@ function onlyTo(node: NodeName, transport: ClientTransport): ClientTransport {
     connect: (address, options) =>
       address === addressOf(node)
         ? transport.connect(address, options)
-        : Promise.reject(new UnavailableError(`this client reaches only ${node}`, 'not_applied')),
+        : Promise.reject(
+            new UnavailableError(
+              `${node} is not an active leader, and this client reaches no other node`,
+              'not_applied',
+            ),
+          ),
   };
 }
