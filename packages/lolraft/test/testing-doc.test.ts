@@ -19,9 +19,13 @@ describe('docs/testing.md', () => {
   before(() => {
     // Inside of the package, so that `lolraft` resolves.
     folder = mkdtempSync(fileURLToPath(new URL('../doc-', import.meta.url)));
-    const compilerOptions = { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext };
-    for (const [, name = '', text = ''] of page.matchAll(/^```ts\n\/\/ (\S+)\.ts\n(.*?)^```/gms))
-      writeFileSync(path.join(folder, `${name}.js`), ts.transpileModule(text, { compilerOptions }).outputText);
+    const compilerOptions = {
+      target: ts.ScriptTarget.ES2022,
+      module: ts.ModuleKind.ESNext,
+      rewriteRelativeImportExtensions: true,
+    };
+    for (const [, name = '', text = ''] of page.matchAll(/^```ts\n\/\/ (\S+)\.mts\n(.*?)^```/gms))
+      writeFileSync(path.join(folder, `${name}.mjs`), ts.transpileModule(text, { compilerOptions }).outputText);
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -30,12 +34,12 @@ describe('docs/testing.md', () => {
       '--input-type=module',
       '--eval',
       `import { start } from 'lolraft';
-       import { shop } from './shop.js';
+       import { shop } from './shop.mjs';
        const node = await start({ id: 'n1', members: { n1: 'ws://127.0.0.1:0' }, app: shop });
        await node.commands.place(1);
        await node.close();`,
     );
-    const output = await node('--test', '--test-reporter=tap', 'shop.test.js', 'deploy.test.js');
+    const output = await node('--test', '--test-reporter=tap', 'shop.test.mjs', 'deploy.test.mjs');
     expect(output).to.include('# pass 3').and.include('1 of 1 commands were compared');
   });
 
@@ -61,7 +65,7 @@ describe('docs/testing.md', () => {
       '--eval',
       `import { mock } from 'node:test';
        import { testCluster } from 'lolraft/testing';
-       import { shop } from './shop.js';
+       import { shop } from './shop.mjs';
        mock.timers.enable();
        const cluster = await testCluster(shop);
        const stock = cluster.watch.stock();

@@ -9,6 +9,7 @@ import { SERVICE_METHODS } from '@lolraft/raft-wire';
 import { freePortRange } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
+import { openingOf } from './support/pages/opening.js';
 import { linkPrograms, ROOT } from './support/shell.js';
 
 const DOC = readFileSync(fileURLToPath(new URL('docs/security.md', ROOT)), 'utf8');
@@ -38,7 +39,9 @@ describe('docs/security.md', function () {
   });
 
   it('sets a cluster up, and changes its certificates and tokens, as it is written', async () => {
-    const block = /## A cluster with certificates and tokens\n[\s\S]*?```sh\n([\s\S]*?)```/.exec(DOC)?.[1] ?? '';
+    const block = openingOf('docs/security.md')
+      .map(({ text }) => text)
+      .join('');
     const base = (await freePortRange(3)) - 1;
     const script = block.replaceAll(/\b700(\d)\b/g, (_, n: string) => String(base + Number(n)));
     const env = { ...process.env, PATH: `${folder}:${process.env['PATH'] ?? ''}` };

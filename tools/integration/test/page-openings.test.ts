@@ -1,0 +1,107 @@
+import { spawnSync } from 'node:child_process';
+import { expect } from 'chai';
+import { after, afterEach, before, beforeEach, describe, it } from 'mocha';
+import { openingOf, statedOutput } from './support/pages/opening.js';
+import { ReaderProject } from './support/pages/reader-project.js';
+
+/** Pages that start what they need, and state their results in `# prints` comments. */
+const SELF_CONTAINED = [
+  'docs/apps.md',
+  'docs/background.md',
+  'docs/testing.md',
+  'docs/deploying.md',
+  'docs/class-apps.md',
+  'docs/comparison.md',
+  'docs/durability.md',
+  'docs/sharding.md',
+  'packages/sharding/README.md',
+];
+
+describe('the opening of a page', function () {
+  this.timeout(300_000);
+  let project: ReaderProject;
+
+  describe('in an empty project', () => {
+    beforeEach(() => {
+      project = new ReaderProject();
+    });
+    afterEach(() => project.remove());
+
+    it('fails the test if a command fails, or prints something else', async () => {
+      for (const script of ['false\necho a # prints "a"', 'echo 1 # prints "2"', 'true # prints "2", keeps running']) {
+        const [{ status }] = await Promise.allSettled([project.run(script)]);
+        expect(status, script).to.equal('rejected');
+      }
+    });
+
+    for (const page of SELF_CONTAINED)
+      it(`${page} prints what it states`, async () => {
+        expect(openingOf(page).flatMap(({ text }) => statedOutput(text))).to.have.length.above(0);
+        await project.follow(page);
+      });
+
+    it('docs/etcd.md serves etcdctl', async function () {
+      if (spawnSync('etcdctl', ['version']).error !== undefined) {
+        console.log('      skipped: etcdctl must be installed');
+        this.skip();
+      }
+      expect(await project.follow('docs/etcd.md')).to.include('OK\ngreeting\nhello\n');
+    });
+  });
+
+  describe('with the cluster of apps/lock/README.md', () => {
+    before(async () => {
+      project = new ReaderProject();
+      await project.follow('apps/lock/README.md');
+      await project.run(
+        'for port in 8001 8002 8003; do until curl -sf 127.0.0.1:$port/readyz; do sleep 0.1; done; done',
+      );
+    });
+    after(() => project.remove());
+
+    // Not with kvs, which raises the version of a new cluster by itself.
+    it('docs/upgrade.md raises the version', async () => {
+      expect(await project.follow('docs/upgrade.md')).to.match(/has version 1\b.*has version 5\b/s);
+    });
+
+    it('docs/lock.md holds and releases a lock', async () => {
+      expect(await project.follow('docs/lock.md'))
+        .to.include('"current":true')
+        .and.include('"left":0')
+        .and.not.include('"code"');
+    });
+  });
+
+  describe('with the cluster of apps/kvs/README.md', () => {
+    before(async () => {
+      project = new ReaderProject();
+      await project.follow('apps/kvs/README.md');
+      await project.run('until raftctl status; do sleep 0.1; done');
+    });
+    after(() => project.remove());
+
+    it('docs/metrics.md reads a metric of each node', async () => {
+      expect((await project.follow('docs/metrics.md')).match(/lol_raft_has_leader.* 1$/gm)).to.have.length(3);
+    });
+
+    it('docs/tuning.md changes a setting', async () => {
+      expect(await project.follow('docs/tuning.md')).to.match(/^compaction\.entries +50000\b/m);
+    });
+
+    it('apps/raftctl/README.md transfers leadership', async () => {
+      expect(await project.follow('apps/raftctl/README.md')).to.match(/\bn2 .* leader /);
+    });
+
+    it('docs/membership.md adds a voter, and removes it', async () => {
+      expect((await project.follow('docs/membership.md')).match(/^n\d .*voter/gm)).to.have.length(4);
+      expect(await project.run('raftctl members --as-file')).not.to.include('"n4"');
+    });
+
+    // Last, because it stops the cluster.
+    it('docs/guarantees.md distinguishes a stored write from one without effect', async () => {
+      await project.follow('docs/guarantees.md');
+      await project.stop();
+      await project.run('node --import tsx write.mts # prints "not stored"');
+    });
+  });
+});
