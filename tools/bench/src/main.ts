@@ -1,9 +1,11 @@
 import { diskWarning, UsageError } from '@lolraft/tool-process-kit';
+import { failureText } from './errors.js';
 import { etcdVersion } from './etcd/etcd-cluster.js';
 import { appRows } from './modes/app-rows.js';
 import { benchmark } from './modes/benchmark.js';
 import { core } from './modes/core.js';
 import { failover } from './modes/failover.js';
+import { flame } from './modes/flame.js';
 import { goClient } from './modes/go-client.js';
 import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
@@ -15,7 +17,7 @@ import { soak } from './modes/soak.js';
 import { start } from './modes/start.js';
 import { state } from './modes/state.js';
 import { watchers } from './modes/watchers.js';
-import { parseOptions, USAGE, type BenchOptions, type TargetName } from './options.js';
+import { DEFAULT_PROFILE_FOLDER, parseOptions, USAGE, type BenchOptions, type TargetName } from './options.js';
 
 /** The requested targets that are installed. @throws {UsageError} if there are none. */
 function available(options: BenchOptions): TargetName[] {
@@ -29,8 +31,12 @@ function available(options: BenchOptions): TargetName[] {
 }
 
 async function main(): Promise<void> {
+  // npm runs a script in the root of the checkout, but paths are relative to where the user typed the command.
+  const { npm_lifecycle_event: script, INIT_CWD: typedIn } = process.env;
+  if (script === 'bench' && typedIn !== undefined) process.chdir(typedIn);
   const options = parseOptions(process.argv.slice(2));
   if (options === 'help') print(USAGE);
+  else if (options.flame !== undefined) await flame(options.flame, options.profile ?? DEFAULT_PROFILE_FOLDER);
   else if (options.core) await core(options);
   else if (options.state !== undefined) state(options, options.state);
   else {
@@ -61,6 +67,6 @@ for (const [signal, code] of [
 
 main().catch((error: unknown) => {
   if (error instanceof UsageError) logProgress(`${error.message}\n\n${USAGE}`);
-  else logProgress(error instanceof Error ? (error.stack ?? error.message) : String(error));
+  else logProgress(failureText(error));
   process.exitCode = error instanceof UsageError ? 2 : 1;
 });

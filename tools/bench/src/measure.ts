@@ -1,7 +1,9 @@
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { agreedLeader, type Cluster, type ClusterNode } from './cluster/cluster.js';
+import { BenchError, failureText } from './errors.js';
 import { profilingFlags } from './profile/flags.js';
+import type { TimeWindow } from './profile/window.js';
 import { machineBusy, processUsage, type ProcessUsage } from './cluster/usage.js';
 import type { LatencySummary } from './load/latencies.js';
 import type { Workload } from './load/workload.js';
@@ -22,6 +24,8 @@ export interface Measurement {
   readonly concurrency: number;
   /** Milliseconds. */
   readonly elapsed: number;
+  /** When the load was measured, by `monotonicTime`. */
+  readonly window: TimeWindow;
   readonly operations: number;
   /** Operations per second. */
   readonly throughput: number;
@@ -67,14 +71,20 @@ export async function measure(
     addresses: [leader, ...followers].map(({ address }) => address),
     connections: Math.min(workload.concurrency, connections ?? CONNECTIONS[cluster.target]),
     workload,
+    compiled: cluster.compiled,
   };
-  const { result, cpu, rss } = await runWorker(job, profile, {
+  const { result, window, cpu, rss } = await runWorker(job, profile, {
     begin: () => {
       sample(before);
     },
     end: () => {
       sample(after);
     },
+  }).catch((error: unknown) => {
+    // Only the nodes have the stack of a command that threw.
+    const log = cluster.logTail?.(leader.id) ?? '';
+    if (log === '') throw error;
+    throw new BenchError('LOAD_FAILED', `${failureText(error)}\n\nThe log of ${leader.id} ends with:\n${log}`);
   });
   const used = (node: ClusterNode): ResourceUse => {
     const [from, to] = [before.get(node), after.get(node)];
@@ -86,6 +96,7 @@ export async function measure(
     target: cluster.target,
     concurrency: workload.concurrency,
     elapsed: result.elapsed,
+    window,
     operations: result.operations,
     throughput: (result.operations * 1000) / result.elapsed,
     latency: result.latency,
@@ -107,6 +118,9 @@ async function runWorker(
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     execArgv: [...process.execArgv, ...(profile === undefined ? [] : profilingFlags(profile))],
   });
+  // A worker in an endless loop would not notice that this process has ended.
+  const kill = (): boolean => worker.kill('SIGKILL');
+  process.prependOnceListener('exit', kill);
   const exited = new Promise<void>((resolve) => {
     worker.once('exit', () => {
       resolve();
@@ -119,19 +133,20 @@ async function runWorker(
     return await new Promise((resolve, reject) => {
       worker.once('error', reject);
       worker.once('exit', (code, signal) => {
-        reject(new Error(`the client ended (${signal ?? String(code)}) without a result`));
+        reject(new BenchError('LOAD_FAILED', `the client ended (${signal ?? String(code)}) without a result`));
       });
       worker.on('message', (message: WorkerMessage) => {
         if (message.type === 'result') resolve(message);
-        else if (message.type === 'failed') reject(new Error(`the client failed: ${message.message}`));
+        else if (message.type === 'failed') reject(new BenchError('LOAD_FAILED', `client: ${message.message}`));
         else on[message.type]();
       });
       worker.send(job);
     });
   } finally {
     // The worker normally exits after sending its result.
-    const timer = setTimeout(() => worker.kill('SIGKILL'), WORKER_END_MS);
+    const timer = setTimeout(kill, WORKER_END_MS);
     await exited;
     clearTimeout(timer);
+    process.off('exit', kill);
   }
 }

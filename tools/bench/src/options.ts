@@ -6,6 +6,9 @@ export type StorageName = 'rocksdb' | 'wal' | 'memory';
 export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
+export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
+const MAX_FLAME_FILES = 32;
+
 export interface BenchOptions {
   /** The systems to measure, one after another. */
   readonly targets: readonly TargetName[];
@@ -30,6 +33,10 @@ export interface BenchOptions {
   readonly json: boolean;
   /** Where CPU profiles of the servers go; undefined: none are taken. */
   readonly profile: string | undefined;
+  /** If set, measures the app and the requests that this file exports. */
+  readonly module: string | undefined;
+  /** If set, only draws these .cpuprofile files. */
+  readonly flame: readonly string[] | undefined;
   /** Bench raft-core alone, within this process. */
   readonly core: boolean;
   /** If set, runs full load for this many minutes, and fails on any election. */
@@ -74,13 +81,15 @@ export const USAGE = `npm run bench -- [options]
   --reads SHARE              share of reads, 0 to 1 (0)
   --read-level LEVEL         linearizable or local (linearizable); local reads of etcd are its "serializable" ones
   --duration SECONDS         length of the measurement (10)
-  --warmup SECONDS           load before it, with at least 64 outstanding (2; with --app 15)
+  --warmup SECONDS           load before it, with at least 64 outstanding (2; with --app or --module 15)
   --clients N                connections of the client (kvs 1, etcd 8)
   --rounds N                 repetitions; targets alternate within each (2)
   --keys N                   different keys (10000)
   --data DIR                 where the servers keep their data (a folder for temporary files)
   --json                     results as one JSON document
-  --profile[=DIR]            kvs, or --app, with --cpu-prof: writes the profiles to DIR and sums up the leader's
+  --profile [DIR]            writes a flame graph and CPU profiles of kvs, --app, --module or --core (bench-profile)
+  --module FILE              your own app: FILE exports app and request (docs/profiling.md); 64 calls outstanding
+  --flame FILE...            measures nothing: draws these .cpuprofile files as a flame graph
   --core                     raft-core alone: three nodes in this process, over memory
   --storage wal|rocksdb      the log storage of kvs (wal)
   --memory                   kvs with its log in memory: what the disk costs
@@ -115,6 +124,8 @@ const OPTIONS = {
   data: { type: 'string' },
   json: { type: 'boolean' },
   profile: { type: 'string' },
+  module: { type: 'string' },
+  flame: { type: 'string', multiple: true },
   core: { type: 'boolean' },
   storage: { type: 'string' },
   memory: { type: 'boolean' },
@@ -138,13 +149,38 @@ function storageOf(name: string): StorageName {
   throw new UsageError(`--storage must be rocksdb or wal, not ${name}`);
 }
 
+/** The only options that have an effect together with `--module` and with `--flame`. */
+const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
+  module: ['profile', 'app', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  flame: ['profile'],
+};
+
+function checkCombination(names: readonly string[]): void {
+  for (const [mode, allowed] of Object.entries(COMPATIBLE)) {
+    const other = names.find((name) => name !== mode && !allowed.includes(name));
+    if (names.includes(mode) && other !== undefined) throw new UsageError(`--${other} does not work with --${mode}`);
+  }
+}
+
+/** Rewrites what `parseArgs` cannot express: the optional value of `--profile`, and the list after `--flame`. */
+function normalize(args: readonly string[]): string[] {
+  let option = '';
+  return args.map((arg, i) => {
+    if (!arg.startsWith('-')) return option === '--flame' && args[i - 1] !== option ? `--flame=${arg}` : arg;
+    option = arg;
+    return arg === '--profile' && (args[i + 1] ?? '-').startsWith('-') ? '--profile=' : arg;
+  });
+}
+
 /** @throws {UsageError} that says which option is wrong. */
 export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
-  const values = parseOptionsOnly(
-    args.map((arg) => (arg === '--profile' ? '--profile=' : arg)),
-    OPTIONS,
-  );
+  const values = parseOptionsOnly(normalize(args), OPTIONS);
   if (values.help === true) return 'help';
+  checkCombination(Object.keys(values));
+  if ((values.flame?.length ?? 0) > MAX_FLAME_FILES)
+    throw new UsageError(`--flame takes at most ${MAX_FLAME_FILES} files`);
+  const hasModule = values.module !== undefined;
+  const isApp = values.app === true || hasModule;
   const level = values['read-level'] ?? 'linearizable';
   if (level !== 'linearizable' && level !== 'local') {
     throw new UsageError(`--read-level must be linearizable or local, not ${level}`);
@@ -152,8 +188,10 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const number = (name: string, text: string | undefined, fallback: number, range: Range): number =>
     text === undefined ? fallback : numberIn(`--${name}`, text, range);
   return {
-    targets: targetsOf(values.target ?? 'both').map((name) => (values.app === true && name === 'kvs' ? 'app' : name)),
-    concurrency: (values.concurrency ?? (values.app === true ? '64,256' : '1,16,64,256'))
+    targets: targetsOf(values.target ?? (hasModule ? 'kvs' : 'both')).map((name) =>
+      isApp && name === 'kvs' ? 'app' : name,
+    ),
+    concurrency: (values.concurrency ?? (hasModule ? '64' : isApp ? '64,256' : '1,16,64,256'))
       .split(',')
       .map((text) => numberIn('--concurrency', text, { min: 1, max: 100_000, whole: true })),
     valueBytes: number('value-size', values['value-size'], 256, { min: 0, max: 1024 * 1024, whole: true }),
@@ -161,7 +199,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     readLevel: level,
     duration: number('duration', values.duration, 10, { min: 0.1, max: 86_400 }),
     // `start` sets no flags of V8, unlike kvs, so Node 20 takes longer to optimize its code.
-    warmup: number('warmup', values.warmup, values.app === true ? 15 : 2, { min: 0, max: 3_600 }),
+    warmup: number('warmup', values.warmup, isApp ? 15 : 2, { min: 0, max: 3_600 }),
     clients:
       values.clients === undefined
         ? undefined
@@ -170,7 +208,9 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     keys: number('keys', values.keys, 10_000, { min: 1, max: 10_000_000, whole: true }),
     data: values.data,
     json: values.json === true,
-    profile: values.profile === undefined ? undefined : values.profile === '' ? 'bench-profile' : values.profile,
+    profile: values.profile === '' ? DEFAULT_PROFILE_FOLDER : values.profile,
+    module: values.module,
+    flame: values.flame,
     core: values.core === true,
     idleElections:
       values['idle-elections'] === undefined

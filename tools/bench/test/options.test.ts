@@ -60,6 +60,13 @@ describe('options', () => {
     expect(parse('--overview').overview).to.equal(true);
   });
 
+  it('take a module, or profiles to draw, and refuse options that would have no effect', () => {
+    expect(parse('--profile', '--module', 'a.ts')).to.deep.include({ targets: ['app'], concurrency: [64] });
+    expect(parse('--flame', 'a', 'b', '--profile', 'out')).to.deep.include({ flame: ['a', 'b'], profile: 'out' });
+    expect(() => parse('--module', 'a.ts', '--reads', '1')).to.throw('--reads does not work with --module');
+    expect(() => parse('--flame', ...Array<string>(33).fill('a'))).to.throw('at most 32');
+  });
+
   it('take a folder for profiles, or choose one', () => {
     expect(parse().profile).to.equal(undefined);
     expect(parse('--state', '1000000').state).to.equal(1_000_000);

@@ -1,22 +1,44 @@
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePorts, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
+import type { Cluster } from '../cluster/cluster.js';
 import { Servers } from '../cluster/servers.js';
 import { KvsCluster, type KvsClusterOptions, profileFile } from '../kvs/kvs-cluster.js';
+import { prepareModule } from '../module/prepare.js';
 import { profilingFlags } from '../profile/flags.js';
 
 const NODE = fileURLToPath(new URL('node.js', import.meta.url));
+const LOG_LINES = 12;
 
-/** Three processes of a declared app under `start`. */
-export async function startApp({ data, profile }: Omit<KvsClusterOptions, 'storage'>): Promise<KvsCluster> {
+export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
+  /** The path of a user's module. Undefined means the benchmark's own app. */
+  readonly module?: string | undefined;
+}
+
+/** Compiled modules by path, so that all clusters of a run measure the same code. */
+const prepared = new Map<string, string>();
+
+/** Three processes of an app under `start`. */
+export async function startApp({ data, profile, module }: AppClusterOptions): Promise<Cluster> {
+  if (module !== undefined && !prepared.has(module)) prepared.set(module, await prepareModule(module));
+  const compiled = module === undefined ? undefined : prepared.get(module);
   const folder = makeDataFolder(data, 'app');
   const members = (await freePorts(3)).map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}` }));
   const addresses = JSON.stringify(Object.fromEntries(members.map(({ id, address }) => [id, address])));
   const launch = (id: string): Promise<ServerProcess> => {
     const own = path.join(folder.path, id);
     const flags = profile === undefined ? [] : profilingFlags(profileFile(profile, id));
-    return ServerProcess.start(`app ${id}`, process.execPath, [...flags, NODE, id, own, addresses], `${own}.log`);
+    const node = [NODE, id, own, addresses];
+    const args = compiled === undefined ? node : ['--enable-source-maps', ...node, compiled];
+    return ServerProcess.start(`app ${id}`, process.execPath, [...flags, ...args], `${own}.log`);
   };
   const servers = await Servers.start({ members, launch, signal: 'SIGTERM', onStopped: () => folder.remove() });
-  return new KvsCluster(servers, 'app');
+  const logTail = (id: string): string =>
+    readFileSync(path.join(folder.path, `${id}.log`), 'utf8')
+      .trimEnd()
+      .split('\n')
+      .slice(-LOG_LINES)
+      .join('\n');
+  return Object.assign(new KvsCluster(servers, 'app'), { compiled, logTail });
 }

@@ -17,6 +17,10 @@ export interface NodeView {
 export interface Cluster {
   readonly target: TargetName;
   readonly nodes: readonly ClusterNode[];
+  /** The folder of the user's compiled module, if the nodes run one. */
+  readonly compiled?: string | undefined;
+  /** The last lines of a node's output. */
+  logTail?(id: string): string;
   /** One view per node, in the order of `nodes`. Undefined for a node that does not respond. */
   views(): Promise<readonly (NodeView | undefined)[]>;
   /** Stops one node and waits for its exit. Keeps its data. */

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorMessage } from '@lolraft/raft-core/internal';
+import { ends } from '@lolraft/tool-process-kit';
 import type { BenchClient } from './client.js';
 import type { ReadLevel } from '../options.js';
 import { Latencies, type LatencySummary } from './latencies.js';
@@ -44,10 +45,29 @@ export async function preload(client: BenchClient, operations: Operations): Prom
 export async function closedLoop(client: BenchClient, workload: Workload, window: WindowListener): Promise<LoadResult> {
   const operations = new Operations(workload);
   if (workload.reads > 0) await preload(client, operations);
-  const warm = new Lanes(client, operations, workload.readLevel, Math.max(workload.concurrency, WARMUP_CONCURRENCY));
+  const call = keyValueCall(client, operations, workload.readLevel);
+  return measureCalls(call, workload, window, Math.max(workload.concurrency, WARMUP_CONCURRENCY));
+}
+
+/** Makes one request, and resolves with its response. */
+export type Call = () => Promise<unknown>;
+
+export function keyValueCall(client: BenchClient, operations: Operations, readLevel: ReadLevel): Call {
+  return () =>
+    operations.isRead() ? client.get(operations.key(), readLevel) : client.put(operations.key(), operations.value());
+}
+
+/** The closed loop of `closedLoop`, for any kind of request. */
+export async function measureCalls(
+  call: Call,
+  workload: Workload,
+  window: WindowListener,
+  warmupConcurrency: number,
+): Promise<LoadResult> {
+  const warm = new Lanes(call, warmupConcurrency);
   await pause(workload.warmup);
   await warm.end();
-  const lanes = new Lanes(client, operations, workload.readLevel, workload.concurrency);
+  const lanes = new Lanes(call, workload.concurrency);
   await pause(Math.min(SETTLE_MS, workload.warmup));
   window.onBegin();
   const startedAt = performance.now();
@@ -68,24 +88,13 @@ export class Lanes {
   readonly errors: Record<string, number> = {};
   /** Receives the latencies. Undefined outside the measured window. */
   latencies: Latencies | undefined;
-  readonly #client: BenchClient;
-  readonly #operations: Operations;
-  readonly #readLevel: ReadLevel;
+  readonly #call: Call;
   readonly #lanes: Promise<void>[];
   #ended = false;
 
-  constructor(client: BenchClient, operations: Operations, readLevel: ReadLevel, count: number) {
-    this.#client = client;
-    this.#operations = operations;
-    this.#readLevel = readLevel;
+  constructor(call: Call, count: number) {
+    this.#call = call;
     this.#lanes = Array.from({ length: count }, () => this.#lane());
-  }
-
-  #call(): Promise<unknown> {
-    const operations = this.#operations;
-    return operations.isRead()
-      ? this.#client.get(operations.key(), this.#readLevel)
-      : this.#client.put(operations.key(), operations.value());
   }
 
   async #lane(): Promise<void> {
@@ -108,6 +117,6 @@ export class Lanes {
   /** Stops starting calls, and resolves when the outstanding calls have finished. */
   async end(): Promise<void> {
     this.#ended = true;
-    await Promise.all(this.#lanes);
+    await ends(Promise.all(this.#lanes), 'a request of the load');
   }
 }

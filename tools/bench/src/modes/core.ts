@@ -1,12 +1,17 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import path from 'node:path';
+import { processGraph } from '../flame/call-tree.js';
+import type { Run } from '../flame/model.js';
+import { writeFlamePage } from '../flame/write-page.js';
 import { closedLoop, type LoadResult } from '../load/closed-loop.js';
 import type { BenchOptions } from '../options.js';
+import { makeProfileFolder, readProfile } from '../profile/files.js';
 import { profileReport } from '../profile/profile-report.js';
+import { loadSummary } from '../report/report.js';
 import { significant, table } from '../report/table.js';
 import { workloadOf } from '../run.js';
-import { print } from './output.js';
+import { logProgress, print } from './output.js';
 import { CoreCluster } from '../core/core-cluster.js';
 
 interface CoreResult extends LoadResult {
@@ -53,7 +58,6 @@ export async function measureCore(options: BenchOptions, concurrency: number): P
 
 async function writeProfile(session: Session, folder: string, name: string): Promise<string> {
   const { profile } = await session.post('Profiler.stop');
-  mkdirSync(folder, { recursive: true });
   const file = path.join(folder, name);
   writeFileSync(file, JSON.stringify(profile));
   return file;
@@ -61,10 +65,25 @@ async function writeProfile(session: Session, folder: string, name: string): Pro
 
 /** Benchmarks raft-core alone, in this process, and profiles it if requested. */
 export async function core(options: BenchOptions): Promise<void> {
+  if (options.profile !== undefined) makeProfileFolder(options.profile);
   const results: CoreResult[] = [];
   for (const concurrency of options.concurrency) {
     for (let round = 0; round < options.rounds; round++) results.push(await measureCore(options, concurrency));
   }
+  printResults(results, options);
+  if (options.profile === undefined) return;
+  // Each round replaces the profile of the round before.
+  const runs = results.filter((_, i) => (i + 1) % options.rounds === 0).map(flameRun);
+  const url = await writeFlamePage(options.profile, { title: 'raft-core', runs });
+  (options.json ? logProgress : print)(`\nFlame graph: ${url}`);
+}
+
+function flameRun(result: CoreResult): Run {
+  const processes = result.profile === undefined ? [] : [processGraph('three nodes', readProfile(result.profile))];
+  return { name: `${result.concurrency} outstanding`, summary: loadSummary(result), processes };
+}
+
+function printResults(results: readonly CoreResult[], options: BenchOptions): void {
   if (options.json) {
     print(JSON.stringify({ results }, undefined, 2));
     return;

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { KvsBenchClient } from '../kvs/kvs-client.js';
 import { startKvs } from '../kvs/kvs-cluster.js';
-import { Lanes } from '../load/closed-loop.js';
+import { keyValueCall, Lanes } from '../load/closed-loop.js';
 import { Operations } from '../load/workload.js';
 import type { BenchOptions } from '../options.js';
 import { failOver, type FailOver, type Failure } from '../outage/fail-over.js';
@@ -26,7 +26,10 @@ export async function failover(options: BenchOptions, times: number): Promise<vo
   const addresses = cluster.nodes.map(({ address }) => address);
   const client = new KvsBenchClient(addresses, options.clients ?? 1);
   const concurrency = Math.max(...options.concurrency);
-  const lanes = new Lanes(client, new Operations({ ...options, concurrency }), options.readLevel, concurrency);
+  const lanes = new Lanes(
+    keyValueCall(client, new Operations({ ...options, concurrency }), options.readLevel),
+    concurrency,
+  );
   const results: FailOver[] = [];
   try {
     for (let n = 1; n <= times; n++) {

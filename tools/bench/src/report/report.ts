@@ -51,7 +51,17 @@ export function windowLine(m: Measurement): string {
   );
 }
 
-function workloadLine({ reads, readLevel, valueBytes, duration, rounds, storage }: BenchOptions): string {
+/** The throughput and latency of a profiled window, for the head of its flame graph. */
+export function loadSummary(m: Pick<Measurement, 'concurrency' | 'throughput' | 'latency'>): string {
+  return (
+    `${significant(m.throughput)} requests/s with ${m.concurrency} outstanding, ` +
+    `p50 ${significant(m.latency.p50)} ms, p99 ${significant(m.latency.p99)} ms`
+  );
+}
+
+function workloadLine({ reads, readLevel, valueBytes, duration, rounds, storage, module }: BenchOptions): string {
+  const setting = `three nodes and the client on this machine; ${rounds} x ${duration} s each`;
+  if (module !== undefined) return `requests of ${module}, ${setting}`;
   const what =
     reads === 0
       ? 'puts'
@@ -59,7 +69,7 @@ function workloadLine({ reads, readLevel, valueBytes, duration, rounds, storage 
         ? `${readLevel} reads`
         : `${Math.round(reads * 100)}% ${readLevel} reads, the rest puts`;
   return (
-    `${what} of ${valueBytes} B, three nodes and the client on this machine; ${rounds} x ${duration} s each` +
+    `${what} of ${valueBytes} B, ${setting}` +
     (storage === 'rocksdb' ? '' : `; kvs keeps its log in ${storage === 'wal' ? 'storage-wal' : 'memory'}`)
   );
 }

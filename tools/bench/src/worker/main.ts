@@ -1,6 +1,8 @@
 // The load generator. It runs in a separate process, so that its CPU time can be measured.
-import { closedLoop } from '../load/closed-loop.js';
-import { openClient } from '../load/open-client.js';
+import { failureText } from '../errors.js';
+import { closedLoop, type LoadResult, type WindowListener } from '../load/closed-loop.js';
+import { runModuleLoad } from '../module/module-load.js';
+import { monotonicTime } from '../profile/window.js';
 import type { Job, WorkerMessage } from './job.js';
 
 const MICROSECONDS = 1e6;
@@ -14,25 +16,35 @@ function cpuSeconds(): number {
   return (user + system) / MICROSECONDS;
 }
 
-async function run(job: Job): Promise<void> {
+async function load(job: Job, listener: WindowListener): Promise<LoadResult> {
+  if (job.compiled !== undefined) return runModuleLoad(job.compiled, job.addresses, job.workload, listener);
+  // Imported here, so that the client of a user's app loads only the user's copy of lolraft.
+  const { openClient } = await import('../load/open-client.js');
   const client = await openClient(job.target, job.addresses, job.connections);
   try {
-    let cpuAtStart = 0;
-    let cpu = 0;
-    const result = await closedLoop(client, job.workload, {
-      onBegin: () => {
-        cpuAtStart = cpuSeconds();
-        send({ type: 'begin' });
-      },
-      onEnd: () => {
-        cpu = cpuSeconds() - cpuAtStart;
-        send({ type: 'end' });
-      },
-    });
-    send({ type: 'result', result, cpu, rss: process.memoryUsage.rss() });
+    return await closedLoop(client, job.workload, listener);
   } finally {
     await client.close();
   }
+}
+
+async function run(job: Job): Promise<void> {
+  const window = { from: 0, to: 0 };
+  let cpuAtStart = 0;
+  let cpu = 0;
+  const result = await load(job, {
+    onBegin: () => {
+      window.from = monotonicTime();
+      cpuAtStart = cpuSeconds();
+      send({ type: 'begin' });
+    },
+    onEnd: () => {
+      window.to = monotonicTime();
+      cpu = cpuSeconds() - cpuAtStart;
+      send({ type: 'end' });
+    },
+  });
+  send({ type: 'result', result, window, cpu, rss: process.memoryUsage.rss() });
 }
 
 // Also fires if the parent process dies.
@@ -40,7 +52,7 @@ process.once('disconnect', () => process.exit());
 process.once('message', (job: Job) => {
   run(job)
     .catch((error: unknown) => {
-      send({ type: 'failed', message: error instanceof Error ? (error.stack ?? error.message) : String(error) });
+      send({ type: 'failed', message: failureText(error) });
     })
     .finally(() => {
       process.disconnect();

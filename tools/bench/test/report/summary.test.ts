@@ -8,6 +8,7 @@ function measurement(target: TargetName, concurrency: number, throughput: number
     target,
     concurrency,
     elapsed: 1000,
+    window: { from: 0, to: 1 },
     operations: throughput,
     throughput,
     latency: { mean: p50, p50, p99: p50 * 3, p999: p50 * 5, max: p50 * 10 },

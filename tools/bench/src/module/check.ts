@@ -1,0 +1,11 @@
+// Loads a compiled module once, and exits with 1 if that fails. Argument: its folder.
+import { failureText } from '../errors.js';
+import { loadModule } from './load.js';
+
+try {
+  await loadModule(process.argv[2] ?? '');
+  // The module may have started timers.
+  process.exit(0);
+} catch (error) {
+  process.stderr.write(failureText(error), () => process.exit(1));
+}
