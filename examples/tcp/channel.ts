@@ -1,4 +1,4 @@
-// Frames over a TCP socket, for the transport in ../own-transport.ts: the length, a letter for the kind, the bytes.
+// Frames over a TCP socket: the length, a letter for the kind, the bytes.
 import type { Socket } from 'node:net';
 import { remoteOf, type Channel, type ChannelEvents, type CloseCode } from '@lolraft/transport-kit';
 
@@ -50,6 +50,7 @@ export class TcpChannel implements Channel {
       if (kind === FRAME) this.#events?.onFrame(body);
       else if (kind === PING) this.#send(PONG);
       else if (kind === CLOSE) {
+        if (length < 2) return this.#events?.onViolation('a close frame has no code');
         // The side that closes first gives the reason. The other side confirms, and closes.
         if (this.isOpen) this.#end = { code: body.readUInt16LE(), reason: body.toString('utf8', 2) };
         this.isOpen = false;

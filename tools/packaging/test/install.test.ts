@@ -69,17 +69,17 @@ describe('packages in an empty project', () => {
   for (const composition of COMPOSITIONS)
     it(`${composition.packages.join(', ')}: the counter from its parts compiles and counts`, () => counts(composition));
 
-  it('the node of docs/packages.md keeps its snapshots in a bucket, and counts on after a restart', async () => {
+  it('the node of docs/composing.md keeps its snapshots in a bucket, and counts on after a restart', async () => {
     using project = new Project({
       S3_ENDPOINT: `http://127.0.0.1:${String(bucket?.port)}`,
       AWS_ACCESS_KEY_ID: 'testkey',
       AWS_SECRET_ACCESS_KEY: 'testsecret',
       AWS_EC2_METADATA_DISABLED: 'true',
     });
-    await project.sh(shellBlocks('Compose a node')[0]);
+    await project.sh(shellBlocks('Compose a node', 'docs/composing.md')[0]);
     const installed = readdirSync(project.path('node_modules/@lolraft'));
     expect(installed).to.include('snapshot-s3').and.not.include('storage-rocksdb').and.not.include('transport-grpc');
-    project.write('node.mts', (await programsOf('docs/packages.md')).get('node.mts') ?? '');
+    project.write('node.mts', (await programsOf('docs/composing.md')).get('node.mts') ?? '');
     expect(compileIn(project.folder, ['node.mts'], { target: ts.ScriptTarget.ES2023 })).to.equal('');
 
     const hasSnapshots = async (): Promise<boolean> => {
