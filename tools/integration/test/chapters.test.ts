@@ -69,7 +69,9 @@ describe('the programs of the chapters', function () {
   it('the README of raft-client calls the counter of examples/parts.ts', async () => {
     // The example computes its ports, and the project replaces only literal ones.
     await save(listingOf('parts.ts').replaceAll(/7000 \+ ([^}]+)/g, '[7001, 7002, 7003][$1 - 1]'));
-    await project.run('for id in n1 n2 n3; do node --import tsx parts.ts $id & done; wait # prints "leads", keeps running');
+    await project.run(
+      'for id in n1 n2 n3; do node --import tsx parts.ts $id & done; wait # prints "leads", keeps running',
+    );
     const output = await project.follow('packages/raft-client/README.md');
     expect(Number(/the counter is (\d+)/.exec(output)?.[1])).to.be.at.least(5);
   });
