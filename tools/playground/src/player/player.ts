@@ -11,7 +11,8 @@ const MAX_TRANSITION_MS = 5000;
 const READING_MS_PER_CHARACTER = 45;
 /** On a slow device, time slows down instead of jumping. */
 const MAX_FRAME_MS = 100;
-const MAX_FILE_MIB = 4;
+/** A larger file is not read at all. The engine has the exact limit. */
+const MAX_FILE_MIB = 1;
 
 export interface PlayerState {
   frame: Frame | undefined;
@@ -64,7 +65,7 @@ export class Player {
   openFile(file: File): void {
     this.#load(async (engine) => {
       if (file.size > MAX_FILE_MIB * 2 ** 20) {
-        throw new EngineCallError('REFUSED', `${file.name} exceeds ${MAX_FILE_MIB} MiB. Choose a file of lol-sim.`);
+        throw new EngineCallError('REFUSED', `${file.name} is too large. Choose a file that lol-sim --shrink wrote.`);
       }
       return engine.call('openFile', await file.text());
     });
@@ -88,7 +89,7 @@ export class Player {
 
   step(direction: 1 | -1): void {
     this.state.playback = 'paused';
-    // A held key repeats faster than a long run can go back.
+    // A held key repeats faster than a slow device can step.
     if (this.state.pendingCommands < 3) void this.#command((engine) => engine.call('step', direction));
   }
 

@@ -49,7 +49,7 @@ export const ClientForm = defineComponent(
 );
 
 export function describeRequest({ text, status, result }: RequestView): string {
-  return `${text}: ${result === '' ? status : result}`;
+  return `${text} → ${result === '' ? status : result}`;
 }
 
 /** Newest first. */

@@ -28,7 +28,8 @@ const SLOTS: readonly ActionSlot[] = [
   ['timeout'],
   ['snapshot'],
   ['wipe', 'replace'],
-  ['remove', 'add'],
+  ['add'],
+  ['remove'],
 ];
 
 /** The state of the selected node or message, and what one can do to it. */

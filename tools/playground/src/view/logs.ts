@@ -1,8 +1,10 @@
-import { computed, defineComponent, h, onMounted, ref, type VNode, watch } from 'vue';
+import { computed, defineComponent, h, onMounted, onUnmounted, ref, type VNode, watch } from 'vue';
 import type { EntryView, NodeView } from '../model.js';
 import { hasStarted, termStyle } from './elements.js';
 
-const MIN_COLUMNS = 6;
+/** Widths in pixels, as in logs.css: a cell, and the columns for name and commit index together. */
+const CELL_WIDTH = 42;
+const LABELS_WIDTH = 92;
 const KIND_LABELS = { command: '', noop: 'no-op', configuration: 'conf', other: '·' };
 
 type Log = Pick<NodeView, 'id' | 'role' | 'status' | 'log' | 'lastIndex' | 'commit' | 'snapshot'>;
@@ -16,7 +18,9 @@ export const Logs = defineComponent(
       const next = props.nodes.filter(hasStarted).map(logOf);
       return previous !== undefined && JSON.stringify(previous) === JSON.stringify(next) ? previous : next;
     });
-    const content = computed(() => table(logs.value));
+    const minColumns = ref(0);
+    const content = computed(() => table(logs.value, minColumns.value));
+    let observer: ResizeObserver | undefined;
     let isAtEnd = true;
 
     function follow(): void {
@@ -28,7 +32,14 @@ export const Logs = defineComponent(
       isAtEnd = scrollLeft + clientWidth >= scrollWidth - 4;
     });
     watch(logs, follow, { flush: 'post' });
-    onMounted(follow);
+    onMounted(() => {
+      observer = new ResizeObserver(() => {
+        minColumns.value = Math.floor(((scroller.value?.clientWidth ?? 0) - LABELS_WIDTH) / CELL_WIDTH);
+        follow();
+      });
+      if (scroller.value !== undefined) observer.observe(scroller.value);
+    });
+    onUnmounted(() => observer?.disconnect());
     return () => h('section', { class: 'pg-logs', ref: scroller, tabindex: 0, 'aria-label': 'Logs' }, [content.value]);
   },
   { props: ['nodes'] },
@@ -39,22 +50,22 @@ function logOf({ id, role, status, log, lastIndex, commit, snapshot }: NodeView)
 }
 
 /** The indexes that some node shows. Logs can be thousands of entries apart, so there may be gaps. */
-function columnsOf(logs: readonly Log[]): number[] {
+function columnsOf(logs: readonly Log[], minColumns: number): number[] {
   const indexes = logs.flatMap(({ log, snapshot }) => [snapshot?.index ?? 0, ...log.map(({ index }) => index)]);
   const columns = [...new Set(indexes)].filter((index) => index > 0).sort((a, b) => a - b);
-  while (columns.length < MIN_COLUMNS) columns.push((columns.at(-1) ?? 0) + 1);
+  while (columns.length < minColumns) columns.push((columns.at(-1) ?? 0) + 1);
   return columns;
 }
 
-function table(logs: readonly Log[]): VNode {
-  const columns = columnsOf(logs);
+function table(logs: readonly Log[], minColumns: number): VNode {
+  const columns = columnsOf(logs, minColumns);
   const titles = columns.map((index, at) => (index === (columns[at - 1] ?? 0) + 1 ? `${index}` : `…${index}`));
   return h('table', [
     h(
       'thead',
       h(
         'tr',
-        ['Log', ...titles, '', 'commit'].map((title) => h('th', { scope: 'col' }, title)),
+        ['Log', ...titles, 'commit'].map((title) => h('th', { scope: 'col' }, title)),
       ),
     ),
     h(
@@ -84,7 +95,6 @@ function logRow(node: Log, columns: readonly number[]): VNode {
         snapshotCell(snapshot, compacted),
       ),
     ...cells,
-    h('td', { class: 'pg-filler' }),
     h('td', node.status === 'down' ? 'down' : commit),
   ]);
 }

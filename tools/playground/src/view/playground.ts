@@ -22,7 +22,7 @@ import { Legend } from './legend.js';
 import { Logs } from './logs.js';
 import { ring } from './ring.js';
 import { handleShortcut, timeControls } from './time-controls.js';
-import { embedHeader, sharing, toolbar } from './toolbar.js';
+import { embedHeader, sharing, Toolbar } from './toolbar.js';
 
 /**
  * Without props, the full playground, which reads and writes `location.hash`. With `scene` and `href` (the URL of the
@@ -63,13 +63,13 @@ export const Playground = defineComponent(
 
 function fullLayout(player: Player): VNodeChild[] {
   const { frame } = player.state;
-  if (frame === undefined)
-    return [toolbar(player), placeholder(player), h('div', { class: 'pg-bar' }, sharing(player))];
+  const toolbar = h(Toolbar, { player, current: frame?.scene?.id });
+  if (frame === undefined) return [toolbar, placeholder(player), h('div', { class: 'pg-bar' }, sharing(player))];
   const isReplay = frame.mode === 'replay';
   return [
-    toolbar(player),
+    toolbar,
     caption(player, frame),
-    h('div', { class: 'pg-stage' }, [
+    h('div', { class: ['pg-stage', { 'is-replay': isReplay }] }, [
       ring(player, frame),
       h(Logs, { nodes: frame.nodes }),
       inspector(player, frame),

@@ -65,7 +65,7 @@ function nodeSymbol(player: Player, frame: Frame, node: NodeView, at: Point): VN
     h('circle', { class: 'pg-track', r: TIMER_RADIUS }),
     timer && timerArc(1 - progress(frame.now, timer.from, timer.until)),
     h('circle', { class: 'pg-disc', r: NODE_RADIUS }),
-    role === 'leader' && h('path', { d: CROWN, transform: 'translate(0 2)' }),
+    role === 'leader' && h('path', { d: CROWN }),
     h('text', { class: 'pg-name', y: 2 }, id),
     h('text', { class: 'pg-term', y: 16 }, `term ${term}`),
     h('text', { class: 'pg-role', y: at.y < 0 ? -48 : 57 }, nodeState(node)),

@@ -6,18 +6,27 @@ import { button, row } from './elements.js';
 const MAX_RANDOM_SEED = 9999;
 
 /** Chooses what runs: a new cluster or a scene. */
-export function toolbar(player: Player): VNode {
-  const current = player.state.frame?.scene?.id;
+export function Toolbar({ player, current }: { player: Player; current: string | undefined }): VNode {
   return row(
     'Scenes',
     [
       button('New cluster', () => player.open(`seed=${1 + Math.floor(Math.random() * MAX_RANDOM_SEED)}`)),
       SCENES.map(({ id, title }) =>
-        button(title, () => player.open(`scene=${id}`), { 'aria-pressed': id === current }),
+        button(title, () => player.open(`scene=${id}`), {
+          'aria-pressed': id === current,
+          onVnodeUpdated: id === current ? reveal : undefined,
+        }),
       ),
     ],
     'pg-toolbar pg-tabs',
   );
+}
+
+Toolbar.props = ['player', 'current'];
+
+/** On a phone, the toolbar scrolls. `scrollIntoView` would move the page too. */
+function reveal({ el }: VNode): void {
+  if (el instanceof HTMLElement) el.parentElement?.scrollTo({ left: el.offsetLeft - el.offsetHeight });
 }
 
 export function embedHeader(player: Player, scene: string, href: string): VNode {
