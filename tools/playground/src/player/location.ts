@@ -4,7 +4,7 @@ import type { Player } from './player.js';
 /** Safari throws after 100 changes of the history in 30 seconds. */
 const WRITE_DELAY_MS = 350;
 
-/** Opens the run in `location.hash`, and keeps the hash up to date. Calls `onNavigate` when a link opens another run. */
+/** Opens the run in `location.hash`, and updates the hash. Calls `onNavigate` when a link opens another run. */
 export function useLocationHash(player: Player, onNavigate: () => void): void {
   let timer: number | undefined;
 
