@@ -90,10 +90,12 @@ describe('the programs of the chapters', function () {
       await client.send(new CreateBucketCommand({ Bucket: 'backups' }));
       await follow(
         openingOf('packages/snapshot-s3/README.md'),
-        `export S3_ENDPOINT=${endpoint} AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_EC2_METADATA_DISABLED=true`,
+        `export S3_ENDPOINT=${endpoint} AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
+         export AWS_EC2_METADATA_DISABLED=true`,
       );
       const { Contents } = await client.send(new ListObjectsV2Command({ Bucket: 'backups', Prefix: 'raft/' }));
-      expect(Contents).to.have.length(1);
+      // There may be two, because the node takes another snapshot when it closes.
+      expect(Contents?.[0]?.Key).to.match(/^raft\/\w+\/main\/n1\/\w+\/\d+-\d+-\w+$/);
     } finally {
       client.destroy();
       await server.stop();
