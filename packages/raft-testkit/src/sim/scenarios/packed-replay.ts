@@ -1,9 +1,9 @@
 import { decodeReplay, encodeReplay, type Replay } from './scenario-json.js';
 
-/** A real replay has about 5 KB. */
+/** @internal A real replay has about 5 KB. */
 export const MAX_REPLAY_BYTES = 64 * 1024;
 
-/** Encodes a replay for a URL: JSON, compressed, in base64url. */
+/** @internal Encodes a replay for a URL: JSON, compressed, in base64url. */
 export async function packReplay(replay: Replay): Promise<string> {
   const json = JSON.stringify(JSON.parse(encodeReplay(replay)));
   const bytes = await readAll(new Blob([json]).stream().pipeThrough(new CompressionStream('deflate')));
@@ -13,7 +13,10 @@ export async function packReplay(replay: Replay): Promise<string> {
     .replaceAll('=', '');
 }
 
-/** @throws {Error} if the text is not from `packReplay`, or expands to more than `MAX_REPLAY_BYTES`. */
+/**
+ * @internal
+ * @throws {Error} if the text is not from `packReplay`, or expands to more than `MAX_REPLAY_BYTES`.
+ */
 export async function unpackReplay(text: string): Promise<Replay> {
   const packed = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0));
   const bytes = await readAll(new Blob([packed]).stream().pipeThrough(new DecompressionStream('deflate')));

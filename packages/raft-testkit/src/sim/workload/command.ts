@@ -39,7 +39,7 @@ function getU32(bytes: Uint8Array, at: number): number {
   return ((byte(0) << 24) | (byte(1) << 16) | (byte(2) << 8) | byte(3)) >>> 0;
 }
 
-/** `padding` makes commands of many sizes. */
+/** @internal `padding` makes commands of many sizes. */
 export function encodeCommand(command: SimCommand, padding = 0): Uint8Array {
   const bytes = new Uint8Array(COMMAND_BYTES + padding);
   bytes[0] = command.op === 'put' ? 1 : 2;
@@ -51,6 +51,7 @@ export function encodeCommand(command: SimCommand, padding = 0): Uint8Array {
   return bytes;
 }
 
+/** @internal */
 export function decodeCommand(bytes: Uint8Array): SimCommand {
   return {
     op: bytes[0] === 1 ? 'put' : 'cas',
@@ -80,10 +81,12 @@ export function encodeValue(value: number): Uint8Array {
   return bytes;
 }
 
+/** @internal */
 export function decodeValue(bytes: Uint8Array): number {
   return getU32(bytes, 0);
 }
 
+/** @internal */
 export function describeCommand({ op, key, value, expected, id }: SimCommand): string {
   return op === 'put' ? `put k${key}=${value} (#${id})` : `cas k${key} ${expected}->${value} (#${id})`;
 }

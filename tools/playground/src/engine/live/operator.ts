@@ -59,34 +59,46 @@ export class Operator {
     const { id } = node;
     switch (type) {
       case 'kill':
-        return node.crash();
+        node.crash();
+        break;
       case 'restart':
-        return restart(node);
+        restart(node);
+        break;
       case 'pause':
-        return node.process?.block(2 * MAX_TIME);
+        node.process?.block(2 * MAX_TIME);
+        break;
       case 'resume':
-        return node.process?.resume();
+        node.process?.resume();
+        break;
       case 'timeout':
-        return expireTimer(node);
+        expireTimer(node);
+        break;
       case 'snapshot':
-        return this.#requests.snapshot(id);
+        this.#requests.snapshot(id);
+        break;
       case 'isolate':
-        return this.#setLinks('cut', node);
+        this.#setLinks('cut', node);
+        break;
       case 'reconnect':
-        return this.#setLinks('heal', node);
+        this.#setLinks('heal', node);
+        break;
       case 'wipe':
         node.loseDisk();
         // As with `--join`. Otherwise wiped nodes could bootstrap a second cluster, which the invariants do not model.
         node.begins = 'joins';
-        return node.start();
+        node.start();
+        break;
       case 'replace':
-        return this.#renew(node);
+        this.#renew(node);
+        break;
       case 'add':
         if (node.group(0)?.failure !== undefined) node.crash();
         node.start();
-        return this.#requests.change(`add ${id}`, { type: 'add', id, address: addressOf(id), role: 'voter' });
+        this.#requests.change(`add ${id}`, { type: 'add', id, address: addressOf(id), role: 'voter' });
+        break;
       case 'remove':
-        return this.#requests.change(`remove ${id}`, { type: 'remove', id });
+        this.#requests.change(`remove ${id}`, { type: 'remove', id });
+        break;
     }
   }
 

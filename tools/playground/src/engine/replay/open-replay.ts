@@ -67,5 +67,5 @@ function describeResult({ seed, violation, hash }: SeedResult, expected: string 
       ? `Seed ${seed} of lol-sim does not fail with this build.`
       : `Seed ${seed} of lol-sim breaks the rule "${violation.rule}" at ${violation.at.toFixed(3)} ms.`;
   if (expected === undefined || expected === hash) return outcome;
-  return `${outcome} The run differs from the one that lol-sim saw. To see that one, serve the book from the same code.`;
+  return `${outcome} The run differs from the one that lol-sim saw. To see it, serve the book from the same code.`;
 }
