@@ -1,7 +1,7 @@
 import { h, type VNode, type VNodeChild } from 'vue';
 import type { Frame, SceneView } from '../model.js';
 import type { Player } from '../player/player.js';
-import { button, formatTime, hint, row } from './elements.js';
+import { button, hint, row } from './elements.js';
 
 /** Says what the drawing shows: the step of a scene, a replay, or a violation. */
 export function caption(player: Player, frame: Frame): VNode {
@@ -38,11 +38,7 @@ function runCaption(player: Player, { replay, violation, halted, seed, end }: Fr
       : 'Write a value, then select the leader and kill it.';
   return [
     h('div', { class: 'pg-summary' }, [
-      violation &&
-        h('p', { role: 'alert' }, [
-          h('b', `Violation of ${violation.rule} at ${formatTime(violation.at)}: `),
-          violation.what,
-        ]),
+      violation && h('p', { role: 'alert' }, [h('b', `Violation of ${violation.rule}: `), violation.what]),
       h('p', replay?.text ?? halted ?? advice),
     ]),
     replay === undefined && hint(`seed ${seed}`),
