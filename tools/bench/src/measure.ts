@@ -40,7 +40,8 @@ export interface Measurement {
 
 const WORKER = fileURLToPath(new URL('worker/main.js', import.meta.url));
 
-const WORKER_END_MS = 5_000;
+/** Includes the time in which the worker writes its profile. */
+const WORKER_END_MS = 30_000;
 
 /**
  * Default connection counts. kvs sends one frame per event loop iteration and connection; etcd serves connections in

@@ -32,11 +32,14 @@ export interface Cluster {
 }
 
 const LEADER_TIMEOUT_MS = 30_000;
+/** For nodes that first load a user's module, which may take a minute by itself. */
+const MODULE_LEADER_TIMEOUT_MS = 120_000;
 const POLL_MS = 50;
 
 /** Waits until all nodes agree on a leader, and returns it. */
 export async function agreedLeader(cluster: Cluster): Promise<ClusterNode> {
-  const until = performance.now() + LEADER_TIMEOUT_MS;
+  const timeout = cluster.compiled === undefined ? LEADER_TIMEOUT_MS : MODULE_LEADER_TIMEOUT_MS;
+  const until = performance.now() + timeout;
   for (;;) {
     const views = await cluster.views();
     const leader = views[0]?.leader;
@@ -45,7 +48,7 @@ export async function agreedLeader(cluster: Cluster): Promise<ClusterNode> {
       const node = cluster.nodes.find(({ id }) => id === leader);
       if (node !== undefined) return node;
     }
-    if (performance.now() > until) throw new Error(`${cluster.target}: no leader in ${LEADER_TIMEOUT_MS / 1000} s`);
+    if (performance.now() > until) throw new Error(`${cluster.target}: no leader in ${timeout / 1000} s`);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }

@@ -62,11 +62,14 @@ describe('the chapter on performance analysis', function () {
       expect(await page.locator('g[name=ownerOf] title').first().textContent()).to.include('ownerOf users.ts:4:');
       const client = readProfile(path.join(project.folder, 'bench-profile/4-client.cpuprofile'));
       const times = selfTimes(client);
-      const urls = client.nodes
-        .filter(({ id }) => times.has(id))
-        .map(({ callFrame }) => callFrame.url)
-        .join();
-      expect(urls).to.include('/node_modules/@lolraft/raft-client/').and.not.to.include('node:internal/modules/esm');
+      // The nodes of a profile cover the life of the process, and its samples only the window.
+      const from = (part: string): number[] =>
+        client.nodes.filter(({ callFrame }) => callFrame.url.includes(part)).map(({ id }) => id);
+      expect(from('/node_modules/@lolraft/raft-client/')).not.to.be.empty;
+      expect(from('/packages/raft-client/')).to.be.empty;
+      const startup = from('node:internal/modules/esm');
+      expect(startup).not.to.be.empty;
+      expect(startup.filter((id) => times.has(id))).to.be.empty;
     });
 
     it('draws the profile of a running process', async () => {
