@@ -37,7 +37,7 @@ export { exitOnOutputError, print, processTerminal } from './terminal.js';
 /** @internal */
 export { isHealthy, responseToJson, statusTable } from './status/status-table.js';
 /** @internal */
-export { survey, type NodeResponse, type StatusClient, type Survey } from './status/survey.js';
+export { survey, type NodeResponse, type StatusClient, type Survey } from '@lolraft/raft-core/internal';
 /** @internal */
 export { bytesFromJson } from './json-bytes.js';
 /** @internal */
@@ -61,7 +61,7 @@ export {
 export type {
   /** @deprecated Use `NodeResponse`. */
   NodeResponse as NodeAnswer,
-} from './status/survey.js';
+} from '@lolraft/raft-core/internal';
 export {
   /** @deprecated Use `exitOnOutputError`. */
   exitOnOutputError as endWithReader,

@@ -5,6 +5,10 @@ export type { Barrier } from './health/catch-up.js';
 export type { Check, CheckResult } from './health/check.js';
 export type { Placement } from './health/placement.js';
 
+// The status page.
+export { StatusPage, type StatusPageOptions } from './status/status-page.js';
+export { groupStatusSource, type StatusCaller } from './status/group-source.js';
+
 // The HTTP server.
 export { HttpServer, type HttpServerOptions } from './http/server.js';
 export {

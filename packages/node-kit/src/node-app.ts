@@ -7,6 +7,7 @@ import type {
   RaftHost,
   StoredState,
 } from '@lolraft/raft-core';
+import type { StatusSource } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { ClientMemory } from '@lolraft/transport-kit';
 import type { TlsOptions } from '@lolraft/transport-kit';
@@ -83,6 +84,11 @@ export interface Composition {
   readonly notes?: readonly Check[];
   /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
   placement?(): Placement;
+  /**
+   * With `placedGroup`: what the status page shows. Default: the members of the groups that the node runs.
+   * @param showsKeys False if the node restricts who may read data. The page is exempt from that restriction.
+   */
+  statusSource?(showsKeys: boolean): StatusSource;
   /**
    * Called once the node has started.
    * @param http Undefined if the node serves nothing over HTTP.

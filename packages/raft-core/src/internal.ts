@@ -35,3 +35,14 @@ export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';
 export { DeadlineHeap, type DeadlineItem } from './internal/deadline-heap.js';
 export { TimeSlicer } from './internal/time-slicer.js';
+export { survey, type NodeResponse, type StatusClient, type Survey } from './status/survey.js';
+export {
+  clustersOf,
+  oldCopies,
+  oldCopyNote,
+  REFUSED_BUT_RUNNING,
+  replicationOf,
+  serverNotes,
+} from './status/findings.js';
+export type { ClusterReport, MemberRow, MoveRow, Problem, Severity, ShardRow, StatusSource } from './status/report.js';
+export { diskFullProblem, divergenceProblem, lagProblems } from './status/problems.js';

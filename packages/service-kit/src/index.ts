@@ -32,6 +32,8 @@ export {
   type HealthOptions,
   healthRoutes,
   type Placement,
+  StatusPage,
+  groupStatusSource,
 } from '@lolraft/health-kit';
 export { MetricsPage } from './metrics/metrics-page.js';
 export { createLog, LOG_LEVELS, type LogLevel, type LogOptions } from './log/logger.js';

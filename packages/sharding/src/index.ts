@@ -29,6 +29,7 @@ export type { AdminCallOptions } from './admin/admin-client.js';
 export { UnfinishedPlanError, type LeftChange } from './admin/unfinished-plan.js';
 export type { ShardMetrics } from './monitor/shard-metrics.js';
 export type { ShardMonitor } from './monitor/shard-monitor.js';
+export type { ShardStatusOptions } from './monitor/status-source.js';
 export type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from './survey/health.js';
 export type { HostQuota } from './survey/reports.js';
 export type { RecoveryOptions, RecoveryResult } from './recovery/recover.js';

@@ -1,4 +1,11 @@
-import { type LocalCluster, LocalFailure, type LocalNode, nodeTable, seconds } from '@lolraft/node-kit/local';
+import {
+  type LocalCluster,
+  LocalFailure,
+  type LocalNode,
+  nodeTable,
+  seconds,
+  statusPageList,
+} from '@lolraft/node-kit/local';
 import { RaftClient } from '@lolraft/raft-client';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
 import { NumberedWrites } from './numbered-writes.js';
@@ -41,7 +48,7 @@ class Demo {
         return `leader ${this.#leader().id}`;
       },
     );
-    console.log(`\n${nodeTable(cluster.nodes)}\n`);
+    console.log(`\n${nodeTable(cluster.nodes)}\n\n${statusPageList(cluster)}\n`);
     await this.#steps.run(`${writes} keys are written, ${PARALLEL} at a time`, async () => {
       await this.#writes.many(writes, PARALLEL);
       check(this.#writes.acknowledged === writes, `only ${this.#writes.acknowledged} were acknowledged`);

@@ -20,6 +20,7 @@ export interface DemoOptions extends LocalOptions {
   /** The number of keys that the demo writes before it kills a node. */
   readonly writes: number;
   readonly keep: boolean;
+  readonly stay: boolean;
 }
 
 /** Exits the process on `--help` or invalid arguments. */
@@ -35,6 +36,7 @@ export function parseOptions(args: readonly string[]): DemoOptions {
       1000,
     )
     .option('--keep', 'demo: keep its folder', false)
+    .option('--stay', 'demo and shards: keep the nodes and their status pages running until Ctrl-C', false)
     .parse(args, { from: 'user' })
     .opts<DemoOptions>();
 }

@@ -18,10 +18,15 @@ export async function runScenario(
     throw new LocalFailure('the demo restarts nodes, which needs durable storage: leave out --storage');
   const folder =
     options.data === undefined ? mkdtempSync(path.join(tmpdir(), 'lol-demo-')) : path.resolve(options.data);
-  const cluster = await LocalCluster.open(app, folder, options, {
-    onStatus: () => undefined,
-    onExit: () => undefined,
-  });
+  const cluster = await LocalCluster.open(
+    app,
+    folder,
+    { ...options, statusPage: true },
+    {
+      onStatus: () => undefined,
+      onExit: () => undefined,
+    },
+  );
   let interrupted: NodeJS.Signals | undefined;
   const interruption = new Promise<never>((_, reject) => {
     onEndingSignal(
@@ -38,6 +43,11 @@ export async function runScenario(
   let failure: LocalFailure | undefined;
   try {
     await Promise.race([scenario(cluster, (close) => cleanups.push(close)), interruption]);
+    if (options.stay) {
+      console.log('\nThe nodes keep running. Ctrl-C ends all.');
+      // All checks have passed, so the signal is no failure now.
+      await Promise.allSettled([interruption]);
+    }
   } catch (error) {
     failure = error instanceof LocalFailure ? error : new LocalFailure(String(error), { cause: error });
   }

@@ -1,5 +1,12 @@
 import { KvsClient } from '@lolraft/kvs-client';
-import { findFreePorts, type LocalApp, type LocalCluster, LOOPBACK, NodeProcess } from '@lolraft/node-kit/local';
+import {
+  findFreePorts,
+  type LocalApp,
+  type LocalCluster,
+  LOOPBACK,
+  NodeProcess,
+  statusPageList,
+} from '@lolraft/node-kit/local';
 import { RaftClient } from '@lolraft/raft-client';
 import { ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import path from 'node:path';
@@ -44,6 +51,7 @@ async function runSteps(
     await cluster.start();
     return undefined;
   });
+  console.log(`\n${statusPageList(cluster)}\n\nWith --stay, the nodes keep running after the last step.\n`);
   const counters = new Counters(client, KEYS);
   const writesSince = (before: number): string => `${counters.acknowledged - before} writes meanwhile`;
   await steps.run(`they split the keys into ${SHARDS} shards, while ${KEYS.length} clients write`, async () => {

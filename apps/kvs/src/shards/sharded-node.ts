@@ -187,6 +187,7 @@ export function composeSharded(
   return {
     metrics: () => [...(quota.metrics?.() ?? []), runtime.monitor().metrics],
     placement: () => runtime.monitor().placement,
+    statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? 'bytes' : 'hidden' }),
     notes: [...(quota.notes ?? []), { name: 'shards', problem: () => runtime.problem }],
     group: (id) => runtime.storedGroups(id),
     placedGroup: (id) => runtime.storedGroups(id),

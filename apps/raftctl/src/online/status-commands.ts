@@ -1,5 +1,6 @@
 import { EXIT, isHealthy as isGroupHealthy, responseToJson, statusTable, table } from '@lolraft/cli-kit';
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
+import { replicationOf } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
@@ -11,25 +12,6 @@ import { surveyNodes, requireResponse } from './nodes.js';
 import { type Status, statusOf } from './service-nodes.js';
 
 const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
-
-/** A member's replication state. `match` and `lag` are known only from a leader's status. */
-interface Replication {
-  readonly match: number | undefined;
-  readonly lag: number | undefined;
-  readonly connected: boolean | undefined;
-}
-
-function replicationOf({ id: self, role, lastIndex, peers }: NodeStatus, id: string): Replication {
-  if (id === self)
-    return {
-      match: role === 'leader' ? lastIndex : undefined,
-      lag: role === 'leader' ? 0 : undefined,
-      connected: true,
-    };
-  const peer = peers.find((each) => each.id === id);
-  const match = peer?.replication?.matchIndex;
-  return { match, lag: match === undefined ? undefined : Math.max(0, lastIndex - match), connected: peer?.connected };
-}
 
 function memberRow(status: NodeStatus, { id, role, address, store, priority }: MemberStatus): string[] {
   const { match, lag, connected } = replicationOf(status, id);

@@ -1,7 +1,15 @@
 import type { NodeId, NodeStatus } from '@lolraft/raft-core';
+import {
+  clustersOf,
+  type NodeResponse,
+  oldCopies,
+  oldCopyNote,
+  REFUSED_BUT_RUNNING,
+  serverNotes,
+  type Survey,
+} from '@lolraft/raft-core/internal';
 import { memberRole, membershipLines } from './membership-text.js';
 import { peerLines } from './peer-table.js';
-import type { NodeResponse, Survey } from './survey.js';
 import { table } from '../table.js';
 
 const HEADER = [
@@ -10,9 +18,6 @@ const HEADER = [
 ];
 /** Enough of a store's id to tell two apart. */
 const STORE_DIGITS = 8;
-/** A node that is refused runs on only if it refuses the others too. Either side may have the originals. */
-const REFUSED_BUT_RUNNING =
-  'another node considers its data directory an old copy: remove nothing, and read docs/runbooks/damaged-directory.md';
 
 /** Formats one row per node, then the membership, then the leader's replication progress. */
 export function statusTable({ answers, best }: Survey): string {
@@ -24,26 +29,6 @@ export function statusTable({ answers, best }: Survey): string {
   const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
   const warning = clusters.size > 1 ? [`the nodes belong to different clusters: ${named.join('; ')}`] : [];
   return [rows, ...warning, ...lines, ...(best === undefined ? [] : peerLines(best))].join('\n');
-}
-
-/** The nodes that have responded, by their cluster. */
-function clustersOf(responses: readonly NodeResponse[]): Map<string, NodeId[]> {
-  const clusters = new Map<string, NodeId[]>();
-  for (const { id, clusterId } of responses.flatMap((response) => ('status' in response ? response.status : [])))
-    clusters.set(clusterId, [...(clusters.get(clusterId) ?? []), id]);
-  return clusters;
-}
-
-/** Members whose data directory a peer refuses. Most of them stop at once, so only their peers can report why. */
-function oldCopies(responses: readonly NodeResponse[]): ReadonlySet<NodeId> {
-  const peers = responses.flatMap((response) => ('status' in response ? response.status.peers : []));
-  return new Set(peers.flatMap(({ id, oldCopy }) => (oldCopy === true ? id : [])));
-}
-
-function oldCopyNote(id: NodeId | undefined, best: NodeStatus | undefined): string {
-  // `replace` needs a leader.
-  const advice = best?.role !== 'leader' ? 'read docs/runbooks/damaged-directory.md' : `run "raftctl renew ${id}"`;
-  return `its data directory is an old copy: ${advice}`;
 }
 
 function row(response: NodeResponse, best: NodeStatus | undefined, refused: ReadonlySet<NodeId>): string[] {
@@ -91,11 +76,6 @@ function row(response: NodeResponse, best: NodeStatus | undefined, refused: Read
 
 function diskNote({ disk }: NodeStatus): string {
   return disk === undefined || disk.state === 'ok' ? '' : `the disk is ${disk.state}`;
-}
-
-/** A server's warnings about its certificates, access file and app. */
-function serverNotes({ settings }: NodeStatus): string[] {
-  return settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));
 }
 
 /** The JSON form: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */

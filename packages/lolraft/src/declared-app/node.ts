@@ -5,6 +5,7 @@ import type { NodeHealth } from '../node/monitoring.js';
 import { logOf, type NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
 import { appMetrics } from './metrics.js';
+import { appNotes } from './notes.js';
 
 export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOptions, 'cluster'> {
   /** The result of `defineApp`. */
@@ -67,6 +68,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
     wantsSnapshotOnClose: () => node.raft.status().appliedIndex > 0,
     metrics: appMetrics(() => app.localStatus()),
+    notes: appNotes(() => app.localStatus()),
   });
   try {
     await loaded(node.raft);

@@ -1,4 +1,14 @@
-import { Health, healthRoutes, HttpServer, isPassed, type Barrier } from '@lolraft/health-kit';
+import {
+  groupStatusSource,
+  Health,
+  healthRoutes,
+  HttpServer,
+  isPassed,
+  StatusPage,
+  type Barrier,
+  type StatusCaller,
+  type StatusPageOptions,
+} from '@lolraft/health-kit';
 import { RaftError, type ErrorCode, type MountedService, type RaftHost } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
@@ -37,9 +47,14 @@ export class Monitoring {
   #metrics: CountedMetrics | undefined;
   #http: HttpServer | undefined;
   readonly #sources: readonly MetricSource[];
+  readonly #page: StatusPage | undefined;
 
-  /** @param sources the metrics of the app. */
-  constructor(sources: readonly MetricSource[]) {
+  /**
+   * @param sources the metrics of the app.
+   * @param page Undefined if the status page is off.
+   */
+  constructor(sources: readonly MetricSource[], page?: StatusPageOptions) {
+    this.#page = page && new StatusPage({ ...page, health: this.#health });
     this.#sources = sources;
   }
 
@@ -51,6 +66,7 @@ export class Monitoring {
       routes: [
         ...healthRoutes(this.#health),
         { method: 'GET', path: '/metrics', handle: () => ({ status: 200, type, body: this.metrics() }) },
+        ...(this.#page === undefined ? [] : [this.#page.route]),
       ],
       onError: (error) => log(`a request for health or metrics failed: ${errorMessage(error)}`),
     });
@@ -67,8 +83,9 @@ export class Monitoring {
   }
 
   /** Call it once the host has started. */
-  watchHealth(host: RaftHost): void {
+  watchHealth(host: RaftHost, caller: StatusCaller): void {
     this.#health.attach(host, barrier);
+    this.#page?.attach(host, groupStatusSource(host, caller));
   }
 
   health(): NodeHealth {
@@ -92,6 +109,7 @@ export class Monitoring {
   async close(): Promise<void> {
     this.#health[Symbol.dispose]();
     this.#metrics?.[Symbol.dispose]();
+    this.#page?.[Symbol.dispose]();
     await this.#http?.close();
   }
 }

@@ -61,6 +61,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly restore?: string;
   /** Serves `/livez`, `/readyz` and `/metrics`: on this port of the loopback interface, or on `host:port`. */
   readonly http?: number | string;
+  /** Serves a web page at `/status` of `http`, to all who may read `/metrics`. Default: false. */
+  readonly statusPage?: boolean;
   /**
    * Timeout in milliseconds of calls that have none of their own. Without this option it is 10,000, except that calls
    * made before this node has seen its first leader wait until the cluster is up.
@@ -120,6 +122,7 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
   services: true,
   restore: true,
   http: true,
+  statusPage: true,
   timeout: true,
   consensus: true,
   compaction: true,
@@ -149,6 +152,10 @@ export function checkStartOptions(options: NodeOptions & { readonly app: unknown
     throw new InvalidArgumentError('restore must be the path of a file from "raftctl snapshot save"');
   if (timeout !== undefined && !(Number.isFinite(timeout) && timeout > 0))
     throw new InvalidArgumentError(`timeout must be a number of milliseconds above 0, not ${timeout}`);
+  if (options.statusPage !== undefined && typeof options.statusPage !== 'boolean')
+    throw new InvalidArgumentError('statusPage must be true or false');
+  if (options.statusPage === true && options.http === undefined)
+    throw new InvalidArgumentError('statusPage needs http, which says where to serve it, such as http: 9464');
   if ((transport === undefined) !== (clientTransport === undefined))
     throw new InvalidArgumentError('transport and clientTransport go together: give both, or neither');
   if (bootstrap === 'manual' && typeof transport === 'object')

@@ -1,3 +1,4 @@
+import type { Check } from '@lolraft/health-kit';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   RaftNode,
@@ -46,6 +47,8 @@ export interface AppLifecycle {
   wantsSnapshotOnClose?(): boolean;
   /** Metrics of the app, beside those of the node. */
   readonly metrics?: MetricSource;
+  /** Problems of the app, for the status page. */
+  readonly notes?: readonly Check[];
 }
 
 /**
@@ -60,7 +63,8 @@ export async function startNode<C, R, Q, A>(
   const log = logOf(options);
   const network = networkOf(options);
   const stores = await openStores(options, network.id);
-  const monitoring = new Monitoring(lifecycle.metrics === undefined ? [] : [lifecycle.metrics]);
+  const page = options.statusPage === true ? { node: network.id, notes: lifecycle.notes ?? [] } : undefined;
+  const monitoring = new Monitoring(lifecycle.metrics === undefined ? [] : [lifecycle.metrics], page);
   const identity = new ClusterIdentity(options, network, stores.name);
   const release = async (): Promise<void> => {
     await Promise.all([
@@ -79,7 +83,7 @@ export async function startNode<C, R, Q, A>(
     await release();
     throw error;
   }
-  monitoring.watchHealth(raft.host);
+  monitoring.watchHealth(raft.host, { transport: network.clientTransport, credential: options.credential });
   const client = clientOf(raft, network, options);
   // A snapshot would make a divergence permanent. Without one, a replay with the correct code may still repair it.
   let hasDiverged = raft.status().divergence !== undefined;

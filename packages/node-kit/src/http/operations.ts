@@ -8,6 +8,7 @@ import {
   type HttpTls,
   MetricsPage,
   type Route,
+  StatusPage,
 } from '@lolraft/service-kit';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
@@ -17,8 +18,10 @@ import type { Composition } from '../node-app.js';
 import type { FileProblems } from '../serve/security.js';
 import type { Settings } from '../settings/settings.js';
 
-/** A node's HTTP server for health and metrics. */
+/** A node's HTTP server for health, metrics and the status page. */
 export class Operations {
+  /** Undefined if the page is off. */
+  readonly statusPage: StatusPage | undefined;
   readonly #health: Health;
   /** The list that `#health` reads. The app's notes are added once there is an app. */
   readonly #notes: Check[];
@@ -33,7 +36,9 @@ export class Operations {
     metrics: MetricsPage,
     http: HttpServer,
     tls: Settings['httpTls'],
+    statusPage: StatusPage | undefined,
   ) {
+    this.statusPage = statusPage;
     this.#health = health;
     this.#notes = notes;
     this.#metrics = metrics;
@@ -43,7 +48,7 @@ export class Operations {
 
   /** Returns undefined if `httpListen` is not set. @throws {InvalidArgumentError} */
   static async open(
-    { httpListen, httpTls }: Settings,
+    { id, httpListen, httpTls, statusPage }: Settings,
     tls: TlsOptions | undefined,
     files: FileProblems,
     log: Logger,
@@ -52,20 +57,22 @@ export class Operations {
     const notes: Check[] = [{ name: 'files', problem: () => files.text }];
     const health = new Health({ notes });
     const metrics = new MetricsPage();
+    const page = statusPage === true ? new StatusPage({ node: id, health }) : undefined;
     let operations: Operations | undefined = undefined;
     const http = await HttpServer.start({
       // Avoid 404 before the routes are mounted: in an app's API, it means that a key or a lease does not exist.
       isStarting: () => operations === undefined || !operations.#hasAllRoutes,
       listen: httpListen,
       maxConnections: connectionLimits().http,
-      routes: [...healthRoutes(health), metrics.route],
+      routes: [...healthRoutes(health), metrics.route, ...(page === undefined ? [] : [page.route])],
       onError: (error) => {
         log.error({ err: error }, 'a request over HTTP failed');
       },
       ...(httpTls === 'off' || tls === undefined ? undefined : { tls: httpsOf(tls, httpTls === 'mutual') }),
     });
     log.info({ url: http.url }, 'health and metrics');
-    operations = new Operations(health, notes, metrics, http, httpTls);
+    if (page !== undefined) log.info({ url: `${http.url}${page.route.path}` }, 'status page');
+    operations = new Operations(health, notes, metrics, http, httpTls, page);
     return operations;
   }
 
@@ -106,6 +113,7 @@ export class Operations {
   async close(): Promise<void> {
     this.#health[Symbol.dispose]();
     this.#metrics[Symbol.dispose]();
+    this.statusPage?.[Symbol.dispose]();
     await this.#http.close();
   }
 }

@@ -19,6 +19,8 @@ export { findFreePorts, isFree, LOOPBACK } from './ports.js';
 export { onEndingSignal } from './signals.js';
 /** @internal */
 export { killLine, nodeTable, seconds } from './text.js';
+/** @internal */
+export { statusPageList } from './text.js';
 
 // Former names.
 export {

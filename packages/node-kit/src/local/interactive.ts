@@ -5,7 +5,7 @@ import type { LocalApp } from './local-app.js';
 import type { LocalOptions } from './options.js';
 import { onEndingSignal } from './signals.js';
 import { EventReporter } from './event-reporter.js';
-import { clock, instructions, nodeCount, nodeTable, seconds } from './text.js';
+import { clock, instructions, nodeCount, nodeTable, seconds, statusPageList } from './text.js';
 
 /** Starts the cluster, and prints its events until the user stops it. Resolves with the exit code. */
 export async function runInteractive(app: LocalApp, options: LocalOptions): Promise<number> {
@@ -14,7 +14,12 @@ export async function runInteractive(app: LocalApp, options: LocalOptions): Prom
     console.log(`${clock()}  ${text}`);
   });
   // Default ports only on a terminal: clusters that scripts start concurrently would race for them.
-  const cluster = await LocalCluster.open(app, folder, { ...options, usualPorts: process.stdin.isTTY }, reporter);
+  const cluster = await LocalCluster.open(
+    app,
+    folder,
+    { ...options, usualPorts: process.stdin.isTTY, statusPage: true },
+    reporter,
+  );
   const ended = new Promise<void>((resolve) => {
     onEndingSignal(
       () => {
@@ -33,6 +38,7 @@ export async function runInteractive(app: LocalApp, options: LocalOptions): Prom
       reporter.begin(cluster);
       console.log(`\nready after ${seconds(performance.now() - startedAt)}\n`);
       console.log(nodeTable(cluster.nodes));
+      console.log(`\n${statusPageList(cluster)}`);
       console.log(`\n${instructions(cluster)}\n`);
       const restart = (): void => void reporter.restart();
       process.on('SIGUSR2', restart);

@@ -10,7 +10,7 @@ import { LocalFailure } from './local-failure.js';
 import { describeExit, type Exit, NodeProcess } from './node-process.js';
 import { NodeWatch } from './node-watch.js';
 import type { LocalOptions } from './options.js';
-import { isFree } from './ports.js';
+import { findHttpPorts, isFree, LOOPBACK } from './ports.js';
 
 const STOP_GRACE = 5_000;
 const START_TIMEOUT_MS = 30_000;
@@ -61,6 +61,8 @@ export class LocalCluster {
   readonly #lock: FolderLock;
   readonly #events: LocalEvents;
   readonly #nodes: Node[];
+  /** The HTTP address of each node. Empty without status pages. */
+  #http: readonly string[] = [];
   #stopping: Promise<void> | undefined;
 
   private constructor(app: LocalApp, folder: string, plan: ClusterPlan, lock: FolderLock, events: LocalEvents) {
@@ -84,7 +86,13 @@ export class LocalCluster {
     }
     const lock = FolderLock.take(folder);
     try {
-      return new LocalCluster(app, folder, await planCluster(folder, options), lock, events);
+      const plan = await planCluster(folder, options);
+      const cluster = new LocalCluster(app, folder, plan, lock, events);
+      if (options.statusPage === true) {
+        const base = await findHttpPorts(plan.nodes, options.usualPorts === true);
+        cluster.#http = plan.nodes.map((_, i) => `${LOOPBACK}:${base + i}`);
+      }
+      return cluster;
     } catch (error) {
       lock.release();
       throw error;
@@ -97,6 +105,11 @@ export class LocalCluster {
 
   get endpoints(): string[] {
     return this.#nodes.map(({ address }) => address);
+  }
+
+  /** The URL of each node's status page. Empty without the option `statusPage`. */
+  get statusPages(): string[] {
+    return this.#http.map((address) => `http://${address}/status`);
   }
 
   node(id: string): LocalNode {
@@ -157,9 +170,11 @@ export class LocalCluster {
     const dataDir = path.join(folder, id);
     // A directory may have been converted since it was made.
     const storage = plan.storage === 'memory' || !existsSync(dataDir) ? ['--storage', plan.storage] : [];
+    const http = this.#http[this.#nodes.indexOf(node)];
     const args = [
       ...['--id', id, '--members', members, ...storage],
       ...['--data-dir', dataDir, '--cluster-name', 'local', '--cluster-token', plan.token],
+      ...(http === undefined ? [] : ['--http-listen', http, '--status-page', 'true']),
       ...(this.app.flags?.(this.#nodes.indexOf(node)) ?? []),
     ];
     const process = await NodeProcess.start(this.app.program, args, node.logFile);

@@ -12,6 +12,8 @@ export interface LocalOptions {
   readonly basePort: number | undefined;
   /** Whether a new cluster uses the client commands' default ports, if they are free. */
   readonly usualPorts?: boolean;
+  /** Whether each node serves its status page. Default: no. */
+  readonly statusPage?: boolean;
   /** Default: the storage of the folder's existing cluster, or `DEFAULT_STORAGE`. */
   readonly storage: StorageKind | undefined;
 }

@@ -40,3 +40,12 @@ export async function findUsualPorts(count: number, usual = DEFAULT_PORT): Promi
   const free = await Promise.all(Array.from({ length: count }, (_, n) => isFree(usual + n)));
   return free.every(Boolean) ? usual : findFreePorts(count);
 }
+
+const USUAL_HTTP_PORT = 9_464;
+
+/** The first of consecutive free HTTP ports, one for each node. The nodes' own ports are not bound yet. */
+export async function findHttpPorts(nodes: readonly { readonly port: number }[], isUsual: boolean): Promise<number> {
+  const count = nodes.length;
+  const base = await (isUsual ? findUsualPorts(count, USUAL_HTTP_PORT) : findFreePorts(count));
+  return nodes.some(({ port }) => port >= base && port < base + count) ? findHttpPorts(nodes, false) : base;
+}

@@ -33,6 +33,12 @@ export function nodeTable(nodes: readonly LocalNode[]): string {
     .join('\n');
 }
 
+/** Lists the page of every node, because the user is about to kill one of them. */
+export function statusPageList({ nodes, statusPages }: LocalCluster): string {
+  const lines = statusPages.map((url, i) => `  ${url}   (${nodes[i]?.id ?? ''})`);
+  return `Open a status page in a browser. Each shows the whole cluster:\n\n${lines.join('\n')}`;
+}
+
 export function killLine({ process }: LocalNode): string {
   return `kill -9 ${String(process?.pid)}`;
 }

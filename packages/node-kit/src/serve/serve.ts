@@ -17,7 +17,7 @@ import {
   type Transport,
 } from '@lolraft/raft-core';
 import { parseStoredGroupName } from '@lolraft/raft-core/internal';
-import { drainHost, logHost } from '@lolraft/service-kit';
+import { drainHost, groupStatusSource, logHost } from '@lolraft/service-kit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import type { Logger } from 'pino';
@@ -129,6 +129,12 @@ export async function serve<Own extends object>(
       onTls: (renew) => void renewals.push(renew),
       warn: (text) => log.warn(text),
     });
+    if (operations?.statusPage !== undefined) {
+      const peers = new AnyClientTransport(secrets.tls);
+      renewals.push((tls) => peers.reload(tls));
+      const source = composition.statusSource?.(!access.hasPolicy && !requiresCertificate);
+      operations.statusPage.attach(host, source ?? groupStatusSource(host, { transport: peers }));
+    }
     operations?.started();
     logHost(host, log);
     logWaiting(host, settings, log);

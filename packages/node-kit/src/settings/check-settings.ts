@@ -144,6 +144,9 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
   const httpTls = choice(raw, 'httpTls', 'off', HTTP_TLS);
   if (httpTls !== 'off' && tlsCert === undefined) throw new InvalidArgumentError('httpTls needs tlsCert and tlsKey');
   if (httpTls === 'mutual' && raw['tlsCa'] === undefined) throw new InvalidArgumentError('httpTls mutual needs tlsCa');
+  const statusPage = choice(raw, 'statusPage', 'false', ['true', 'false']) === 'true';
+  if (statusPage && httpListen === undefined)
+    throw new InvalidArgumentError('statusPage needs httpListen, which says where to serve it');
   return {
     ...appSettings,
     id,
@@ -183,6 +186,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     forward: choice(raw, 'forward', 'false', ['true', 'false']) === 'true',
     httpListen,
     httpTls,
+    statusPage,
     drainDelay: integer(raw, 'drainDelay', 0, 600_000, 0),
     drainTimeout: integer(raw, 'drainTimeout', DEFAULT_DRAIN_TIMEOUT, 600_000, 0),
     shutdownTimeout: integer(raw, 'shutdownTimeout', DEFAULT_SHUTDOWN_TIMEOUT, 3_600_000),

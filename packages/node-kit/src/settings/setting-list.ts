@@ -195,6 +195,11 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     description: 'serve them over TLS: to everyone, or only to callers with a certificate of --tls-ca (default: off)',
   },
   {
+    key: 'statusPage',
+    flag: '--status-page <true|false>',
+    description: 'serve a web page at /status of --http-listen, to all who may read /metrics (default: false)',
+  },
+  {
     key: 'drainDelay',
     flag: '--drain-delay <ms>',
     description: 'after SIGTERM, keep serving for this long, but report "not ready" (default: 0)',

@@ -61,6 +61,8 @@ export interface Settings {
   /** Where health and metrics are served; undefined: nowhere. */
   readonly httpListen: string | undefined;
   readonly httpTls: (typeof HTTP_TLS)[number];
+  /** Whether `httpListen` serves `/status` too. Absent: no. */
+  readonly statusPage?: boolean;
   /**
    * Shutdown timings in milliseconds: `drainDelay` is how long the node keeps serving after it reports "not ready",
    * `drainTimeout` limits the wait for open calls, and `shutdownTimeout` limits the entire shutdown.

@@ -10,7 +10,7 @@ const RUNBOOK = 'docs/runbooks/losing-a-majority.md';
 /** Lays rows out as columns. */
 type Table = (rows: string[][]) => string;
 
-function sizeText(bytes: number): string {
+export function sizeText(bytes: number): string {
   const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
   return power === 0 ? `${Math.round(bytes)} B` : `${(bytes / 1024 ** power).toFixed(1)} ${'KMG'[power - 1] ?? ''}iB`;
 }
@@ -72,7 +72,7 @@ function progressText({ round, next, targetBytes = 0 }: Partial<MoveProgress> = 
 }
 
 /** Informational lines that do not indicate a problem. */
-function noteLines({ map, hosts }: ServiceHealth): string[] {
+export function noteLines({ map, hosts }: ServiceHealth): string[] {
   const learners = hosts.filter(({ learnerOf }) => learnerOf.length > 0);
   return [
     ...learners.map(({ id, learnerOf }) => `${id} is a learner of ${namesText(learnerOf)}`),
@@ -82,7 +82,7 @@ function noteLines({ map, hosts }: ServiceHealth): string[] {
   ];
 }
 
-function policyLines(map: ShardMap): string[] {
+export function policyLines(map: ShardMap): string[] {
   if (map.isInferred === true)
     return ['this map is made from the reports of the shards, and may lack groups and hosts'];
   if (policyOf(map).automatic) return [];
@@ -92,36 +92,51 @@ function policyLines(map: ShardMap): string[] {
 
 /** @internal Problems and advice for an operator. Empty if all hosts and all replicas of shards work. */
 export function problemsOf(health: ServiceHealth): string[] {
-  const { map, hosts, unserved } = health;
-  const used = usedGroups(health);
+  const { hosts, unserved } = health;
   const down = hosts.filter(({ problem }) => problem !== undefined);
-  const missing = new Map<string, string[]>();
-  for (const { id, missing: replicas } of used)
-    for (const { host, problem } of replicas) {
-      if (down.some((each) => each.id === host)) continue;
-      const line = `on ${host}: ${problem}`;
-      missing.set(line, [...(missing.get(line) ?? []), id]);
-    }
-  const isDirectoryDown = used.some(({ id, state }) => id === map.directory && state === 'unavailable');
   return [
     ...unserved.map(
       (shard) => `the keys from ${describeRange(shard)} are not served: ${whyUnserved(health, shard.group)}`,
     ),
-    ...(isDirectoryDown ? ['the directory is unavailable: the map may be old, and cannot change'] : []),
+    ...directoryLines(health),
     ...down.map(({ id, problem = '', isExcluded }) =>
-      isExcluded
-        ? problem
-        : `${id} is down (${problem}): start ` +
-          `it${map.hosts[id]?.isLost === true ? ' with an empty directory' : ''}${isDirectoryDown ? '' : `, or "raftctl remove ${id}"`}`,
+      isExcluded ? problem : `${id} is down (${problem}): ${downAdvice(health, id)}`,
     ),
-    ...[...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`),
+    ...missingLines(health),
     ...shortageLines(health),
     ...recoveryAdvice(health),
     ...haltedLines(health),
   ];
 }
 
-function whyUnserved({ groups, moves }: ServiceHealth, id: string): string {
+function isDirectoryDown({ map, groups }: ServiceHealth): boolean {
+  return groups.some(({ id, state }) => id === map.directory && state === 'unavailable');
+}
+
+export function directoryLines(health: ServiceHealth): string[] {
+  return isDirectoryDown(health) ? ['the directory is unavailable: the map may be old, and cannot change'] : [];
+}
+
+/** What to do about a host that is down. */
+export function downAdvice(health: ServiceHealth, id: string): string {
+  const start = health.map.hosts[id]?.isLost === true ? 'start it with an empty directory' : 'start it';
+  return isDirectoryDown(health) ? start : `${start}, or "raftctl remove ${id}"`;
+}
+
+/** For replicas that do not work, though their hosts are up. */
+export function missingLines(health: ServiceHealth): string[] {
+  const down = health.hosts.filter(({ problem }) => problem !== undefined);
+  const missing = new Map<string, string[]>();
+  for (const { id, missing: replicas } of usedGroups(health))
+    for (const { host, problem } of replicas) {
+      if (down.some((each) => each.id === host)) continue;
+      const line = `on ${host}: ${problem}`;
+      missing.set(line, [...(missing.get(line) ?? []), id]);
+    }
+  return [...missing].map(([line, ids]) => `no working replica of ${namesText(ids)} ${line}`);
+}
+
+export function whyUnserved({ groups, moves }: ServiceHealth, id: string): string {
   if (id === UNKNOWN_GROUP) return 'no group with a leader has them';
   const group = groups.find((each) => each.id === id);
   if (group === undefined || group.state === 'unavailable') return `${id} is unavailable`;
@@ -131,7 +146,7 @@ function whyUnserved({ groups, moves }: ServiceHealth, id: string): string {
   return `${id} does not have them. If that lasts, "raftctl recover" looks for them (read ${RUNBOOK})`;
 }
 
-function haltedLines({ groups }: ServiceHealth): string[] {
+export function haltedLines({ groups }: ServiceHealth): string[] {
   const halted = groups.filter(({ isHalted }) => isHalted).map(({ id }) => id);
   if (halted.length === 0) return [];
   return [
@@ -140,12 +155,13 @@ function haltedLines({ groups }: ServiceHealth): string[] {
 }
 
 /** A group without keys is new, or about to be removed. */
-function usedGroups({ map, groups }: ServiceHealth): GroupHealth[] {
-  return groups.filter(({ id }) => id === map.directory || map.shards.some(({ group }) => group === id));
+export function usedGroups({ map, groups }: ServiceHealth): GroupHealth[] {
+  const used = new Set([map.directory, ...map.shards.map(({ group }) => group)]);
+  return groups.filter(({ id }) => used.has(id));
 }
 
 /** For groups that have too few members, even if all of those work. */
-function shortageLines(health: ServiceHealth): string[] {
+export function shortageLines(health: ServiceHealth): string[] {
   const { map } = health;
   const short = usedGroups(health).filter(({ live, missing, wanted }) => live.length + missing.length < wanted);
   if (short.length === 0 || map.isInferred === true) return [];
@@ -173,7 +189,7 @@ export function recoveryAdvice(health: ServiceHealth): string[] {
   ];
 }
 
-function namesText(ids: readonly string[]): string {
+export function namesText(ids: readonly string[]): string {
   return ids.length > MAX_NAMES
     ? `${ids.slice(0, MAX_NAMES).join(', ')} and ${ids.length - MAX_NAMES} more`
     : ids.join(', ');

@@ -146,7 +146,7 @@ export function shardsWith(map: Pick<ShardMap, 'shards'>, keys: readonly KeyRang
 }
 
 /** The last shard that begins at `key` or before it. */
-function lastFrom(shards: readonly Shard[], key: Key): number {
+export function lastFrom(shards: readonly Shard[], key: Key): number {
   let low = 0;
   let high = shards.length;
   while (high - low > 1) {

@@ -1,7 +1,9 @@
 import { type MountingHostOptions, RaftHost } from '@lolraft/raft-core';
+import type { StatusSource } from '@lolraft/raft-core/internal';
 import { restoreOptions } from '../backup/restore-options.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
+import type { ShardStatusOptions } from '../monitor/status-source.js';
 import { ShardRuntime } from './shard-runtime.js';
 import type { HostCallOptions, ShardRuntimeOptions } from './shard-runtime-options.js';
 
@@ -60,6 +62,11 @@ export class ShardHost implements AsyncDisposable {
   /** See `ShardRuntime.monitor`. */
   monitor(): ShardMonitor {
     return this.#runtime.monitor();
+  }
+
+  /** See `ShardRuntime.statusSource`. */
+  statusSource(options?: ShardStatusOptions): StatusSource {
+    return this.#runtime.statusSource(options);
   }
 
   /** Transfers the host's leaderships, and shuts it down. Idempotent. */

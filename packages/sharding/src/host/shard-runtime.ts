@@ -7,6 +7,7 @@ import {
   systemClock,
   UnavailableError,
 } from '@lolraft/raft-core';
+import type { StatusSource } from '@lolraft/raft-core/internal';
 import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
@@ -20,6 +21,7 @@ import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
+import { shardStatusSource, type ShardStatusOptions } from '../monitor/status-source.js';
 import { MoveCoordinator, COORDINATOR_TIMES } from '../moves/move-coordinator.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { compareMaps } from '../recovery/compare-maps.js';
@@ -145,6 +147,14 @@ export class ShardRuntime implements AsyncDisposable {
     this.#monitor ??= new SurveyMonitor({ ...sources, clock, intervalPerHost, onTrouble });
     if (this.#running !== undefined && this.#closing === undefined) this.#monitor.start();
     return this.#monitor;
+  }
+
+  /**
+   * What a `StatusPage` of `@lolraft/health-kit` shows of the service. It wakes no quiescent shard.
+   * @throws {InvalidArgumentError}
+   */
+  statusSource(options: ShardStatusOptions = {}): StatusSource {
+    return shardStatusSource(() => this.#reports.survey(), options);
   }
 
   #ownGroups(): readonly string[] | undefined {

@@ -34,6 +34,8 @@ export interface ReplicaReport {
   readonly failure?: string | undefined;
   /** Why the replica applies nothing until it gets another replica's snapshot. It still votes. */
   readonly stateProblem?: string | undefined;
+  /** How the replica differs from others, even if it still serves. Absent on a host with an older build. */
+  readonly divergence?: string | undefined;
   /** Whether it is fetching or installing a snapshot. */
   readonly isLoading?: boolean | undefined;
   readonly term: number;
@@ -64,7 +66,7 @@ export function replicaReport(status: NodeStatus): ReplicaReport {
   const { group, id, failure, term, lastIndex, appliedIndex, snapshot, membership, clusterVersion, role } = status;
   const leadership = role === 'leader' ? { membership, clusterVersion } : undefined;
   const isLoading = snapshot.activity === 'fetching' || snapshot.activity === 'installing' || undefined;
-  const state = { stateProblem: stateProblemOf(status), isLoading };
+  const state = { stateProblem: stateProblemOf(status), isLoading, divergence: status.divergence?.message };
   return { group, id, failure, ...state, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };
 }
 

@@ -1,4 +1,6 @@
-import { type NodeId, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { RaftError } from '../model/errors.js';
+import type { NodeId } from '../model/ids.js';
+import type { NodeStatus } from '../model/service.js';
 
 /** A client that can request the status of a specific node. */
 export interface StatusClient {

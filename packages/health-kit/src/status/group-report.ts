@@ -1,0 +1,177 @@
+import type { ErrorCode, MemberStatus, NodeStatus, RaftError } from '@lolraft/raft-core';
+import {
+  type ClusterReport,
+  diskFullProblem,
+  divergenceProblem,
+  lagProblems,
+  type MemberRow,
+  oldCopies,
+  oldCopyNote,
+  type Problem,
+  REFUSED_BUT_RUNNING,
+  replicationOf,
+  serverNotes,
+  type Survey,
+} from '@lolraft/raft-core/internal';
+
+/** A member with its response. It has neither status nor error if the survey has missed it. */
+interface Member extends MemberStatus {
+  readonly status: NodeStatus | undefined;
+  readonly error: RaftError | undefined;
+}
+
+/** Errors of a node that runs, but does not give its status. */
+const REFUSALS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNAUTHENTICATED', 'PERMISSION_DENIED', 'OVERLOADED']);
+const DAMAGED = 'read docs/runbooks/damaged-directory.md';
+
+/**
+ * Describes one group by the responses of its members.
+ * @param own The status of the node that serves the page.
+ * @param group Its name, if the page shows several groups.
+ */
+export function groupReport(own: NodeStatus, { answers, best: found }: Survey, group?: string): ClusterReport {
+  const best = found?.clusterId === own.clusterId ? found : own;
+  const statuses = answers.flatMap((response) => ('status' in response ? response.status : []));
+  const failures = answers.flatMap((response) => ('error' in response ? response : []));
+  const members = best.membership.members.map((member) => ({
+    ...member,
+    status: statuses.find(({ id }) => id === member.id),
+    error: failures.find(({ id }) => id === member.id)?.error,
+  }));
+  const refused = oldCopies(answers);
+  // A leader notices the loss of its majority only after an election timeout.
+  const leader = hasMajority(members) ? leaderOf(best, members) : undefined;
+  const suffix = group === undefined ? '' : ` in group ${group}`;
+  const ofGroup = [
+    ...availabilityProblems(own, members, leader),
+    ...members.flatMap((member) =>
+      refused.has(member.id) ? oldCopyProblem(member, best) : replicaProblems(member, best),
+    ),
+  ];
+  const responding = members.filter(({ status, error }) => status !== undefined || isRefusal(error));
+  return {
+    problems: [
+      ...ofGroup.map((problem) => ({ ...problem, text: problem.text + suffix })),
+      ...members.flatMap(nodeProblems),
+    ],
+    summary: [
+      ['Leader', leader ?? 'none known'],
+      ['Members responding', `${responding.length} of ${members.length}`],
+      ['Term', String(best.term)],
+      ['Commit index', best.commitIndex.toLocaleString('en-US')],
+    ],
+    notes: best.membership.joint || best.membership.catchingUp.length > 0 ? ['a change of members is under way'] : [],
+    members: members.map((member) => ({ ...rowOf(member, best), group })),
+  };
+}
+
+function isRefusal(error: RaftError | undefined): boolean {
+  return error !== undefined && REFUSALS.has(error.code);
+}
+
+function stateOf({ status, error }: Member): MemberRow['state'] {
+  if (status === undefined) return error === undefined || isRefusal(error) ? 'unknown' : 'down';
+  if (status.failure !== undefined) return 'stopped';
+  if (status.divergence !== undefined) return 'differs';
+  return status.disk?.state === 'full' ? 'disk full' : 'up';
+}
+
+function mayRun(member: Member): boolean {
+  return !['down', 'stopped'].includes(stateOf(member));
+}
+
+/** A joint configuration needs a majority of its old voters, and one of its new voters. */
+function hasMajority(members: readonly Member[]): boolean {
+  return ['outgoing', 'incoming'].every((half) => {
+    const voters = members.filter(({ role }) => role === 'voter' || role === half);
+    return 2 * voters.filter(mayRun).length > voters.length;
+  });
+}
+
+/** Followers name their leader for a while after it has died or stepped down. */
+function leaderOf(best: NodeStatus, members: readonly Member[]): string | undefined {
+  const named = members.find(({ id }) => id === best.leader);
+  return named !== undefined && mayRun(named) && (named.status?.role ?? 'leader') === 'leader' ? named.id : undefined;
+}
+
+function rowOf(member: Member, best: NodeStatus): MemberRow {
+  const { id, address, role, status } = member;
+  const current = status?.role === 'preCandidate' ? 'candidate' : status?.role;
+  const { lag, match } = replicationOf(best, id);
+  return {
+    id,
+    address,
+    state: stateOf(member),
+    role: role === 'voter' || current === 'leader' ? current : role,
+    // A new leader knows nothing about the log of a member that it has not reached.
+    lag: match === 0 ? status && Math.max(0, best.lastIndex - status.lastIndex) : lag,
+    applied: status?.appliedIndex,
+    version: status?.build?.version,
+  };
+}
+
+function availabilityProblems(own: NodeStatus, members: readonly Member[], leader: string | undefined): Problem[] {
+  if (!members.some(({ id }) => id === own.id)) {
+    const advice = `open the page of a member. A new node waits for "raftctl add ${own.id} ADDRESS"`;
+    return [{ severity: 'unknown', text: `${own.id} is not a member`, advice }];
+  }
+  if (!hasMajority(members))
+    return [
+      {
+        severity: 'error',
+        text: `${own.id} reaches no majority`,
+        detail: 'either the cluster is unavailable, or this node is cut off from it',
+        advice:
+          'start the other nodes, or repair the network. If they are lost, read docs/runbooks/losing-a-majority.md',
+      },
+    ];
+  const advice = 'an election takes seconds. If this lasts, check the network between the nodes, and read their logs';
+  return leader === undefined ? [{ severity: 'error', text: 'no leader is known', advice }] : [];
+}
+
+function oldCopyProblem({ id, status }: Member, best: NodeStatus): Problem {
+  const advice = status === undefined ? oldCopyNote(id, best) : REFUSED_BUT_RUNNING;
+  return { severity: 'error', text: `${id} is refused by its peers`, advice };
+}
+
+/** Omits the messages of failures, because those of an app may quote a command. */
+function replicaProblems(member: Member, best: NodeStatus): Problem[] {
+  const { id, store, status } = member;
+  if (status === undefined) return [];
+  const error = (text: string, advice: string): Problem[] => [{ severity: 'error', text: `${id} ${text}`, advice }];
+  const warning = (text: string, advice: string): Problem[] => [{ severity: 'warning', text: `${id} ${text}`, advice }];
+  if (status.clusterId !== best.clusterId) return error('belongs to another cluster', DAMAGED);
+  if (status.failure !== undefined) return error('has stopped', 'read why in its log, or in "raftctl status"');
+  if (status.divergence !== undefined) return [divergenceProblem(id, status.divergence.message)];
+  if ((store ?? status.storeId) !== status.storeId) return error('has another data directory', DAMAGED);
+  if (status.snapshot.activity === 'unreadable') return error('cannot read its snapshot', DAMAGED);
+  if (best.role === 'leader' && (status.leader !== best.id || replicationOf(best, id).connected === false))
+    return warning('does not follow the leader', `if this lasts, check the network between ${id} and ${best.id}`);
+  if (status.snapshot.failure !== undefined) return warning('has a failed snapshot', 'read why in its log');
+  return lagProblems(id, Math.max(rowOf(member, best).lag ?? 0, status.commitIndex - status.appliedIndex));
+}
+
+/** The problems that are the same for all groups of a node. */
+function nodeProblems(member: Member): Problem[] {
+  const { id, status, error } = member;
+  if (stateOf(member) === 'down') {
+    const advice = 'start it, or check the network. If it is lost, read docs/runbooks/replacing-a-dead-node.md';
+    return [{ severity: 'error', text: `${id} is down`, detail: error?.message, advice }];
+  }
+  if (status === undefined) {
+    const advice =
+      error === undefined || error.code === 'OVERLOADED'
+        ? 'if this lasts, run "raftctl status"'
+        : 'open its own page, or give the nodes certificates, by which they may read each other (docs/security.md)';
+    return [{ severity: 'unknown', text: `${id} has not given its status`, detail: error?.message, advice }];
+  }
+  const problems = serverNotes(status).map((note): Problem => ({ severity: 'warning', text: `${id}: ${note}` }));
+  if (status.disk?.state === 'full') problems.push(diskFullProblem(id));
+  if (status.disk?.state === 'slow')
+    problems.push({
+      severity: 'warning',
+      text: `the disk of ${id} is slow`,
+      advice: 'check what else uses its volume',
+    });
+  return problems;
+}

@@ -1,0 +1,94 @@
+import {
+  type ClientConnection,
+  type ClientTransport,
+  type GroupId,
+  type NodeStatus,
+  ProtocolError,
+  type RaftHost,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { onAbort, type Problem, raceAbort, type StatusSource, survey } from '@lolraft/raft-core/internal';
+import { groupReport } from './group-report.js';
+
+/** How a node requests the status of the other members. With an access policy, it needs the role `read`. */
+export interface StatusCaller {
+  readonly transport: ClientTransport;
+  readonly credential?: string | undefined;
+}
+
+/** Each group costs one request for each member. */
+const MAX_GROUPS = 64;
+const TOO_MANY: Problem = {
+  severity: 'unknown',
+  text: `only the first ${MAX_GROUPS} groups of this node are checked`,
+  advice: 'run "raftctl status --group NAME" for the others',
+};
+const NO_GROUP: Problem = { severity: 'unknown', text: 'this node runs no group', advice: 'open the page of a member' };
+
+/** What a `StatusPage` shows of a host without shards: the survey of `raftctl status`, for each of its groups. */
+export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusSource {
+  return async (signal) => {
+    const groups = [...host.groups.values()];
+    if (groups.length === 0) return { problems: [NO_GROUP], summary: [], members: [] };
+    using peers = new PeerConnections(caller, signal);
+    const reports = await Promise.all(
+      groups.slice(0, MAX_GROUPS).map(async (group) => {
+        const own = group.status();
+        // The node may be unable to dial its own address, or lack the right to call itself.
+        const status = (address: string, { timeout }: { readonly timeout: number }): Promise<NodeStatus> =>
+          address === host.address ? Promise.resolve(own) : peers.status(address, group.id, timeout);
+        return groupReport(own, await survey({ status }, [host.address]), groups.length > 1 ? group.id : undefined);
+      }),
+    );
+    if (reports.length === 1 && reports[0] !== undefined) return reports[0];
+    return {
+      problems: [...reports.flatMap(({ problems }) => problems), ...(groups.length > MAX_GROUPS ? [TOO_MANY] : [])],
+      summary: [['Groups', String(groups.length)]],
+      members: reports.flatMap(({ members }) => members),
+    };
+  };
+}
+
+/** The connections of one survey, which all groups share. So none stays open while nobody views the page. */
+class PeerConnections implements Disposable {
+  readonly #caller: StatusCaller;
+  readonly #connections = new Map<string, Promise<ClientConnection>>();
+  readonly #end = new AbortController();
+  readonly #stopListening: () => void;
+
+  constructor(caller: StatusCaller, signal: AbortSignal) {
+    this.#caller = caller;
+    this.#stopListening = onAbort(signal, () => this.#close());
+  }
+
+  /** @param timeout Milliseconds, including the time to connect. @throws {RaftError} */
+  async status(address: string, group: GroupId, timeout: number): Promise<NodeStatus> {
+    const { transport, credential } = this.#caller;
+    const connecting = this.#connections.get(address) ?? transport.connect(address, { signal: this.#end.signal });
+    this.#connections.set(address, connecting);
+    const signal = AbortSignal.timeout(timeout);
+    try {
+      const connection = await raceAbort(connecting, signal);
+      const response = await connection.call(
+        { type: 'status', group },
+        { signal, ...(credential !== undefined && { credential }) },
+      );
+      if (response.type !== 'status') throw new ProtocolError(`${address} has not responded with its status`);
+      return response.status;
+    } catch (error) {
+      if (!signal.aborted) throw error;
+      throw new UnavailableError(`${address} has not responded within ${timeout} ms`, 'not_applied', error);
+    }
+  }
+
+  #close(): void {
+    this.#end.abort();
+    // `status` has reported the connections that failed.
+    void Promise.allSettled([...this.#connections.values()].map(async (connecting) => (await connecting).close()));
+  }
+
+  [Symbol.dispose](): void {
+    this.#stopListening();
+    this.#close();
+  }
+}

@@ -1,0 +1,68 @@
+import { type Clock, waitFor } from '@lolraft/raft-core';
+import { type ClusterReport, errorMessage, type StatusSource } from '@lolraft/raft-core/internal';
+
+/** Milliseconds: between surveys, for which requests wait for a survey, and after which a result is not shown. */
+const INTERVAL = 1_000;
+const WAIT = 1_000;
+const MAX_AGE = 10_000;
+
+export interface SurveyResult {
+  /** Undefined if no recent survey has ended. */
+  readonly report: ClusterReport | undefined;
+  /** False while a newer survey is overdue. */
+  readonly isCurrent: boolean;
+}
+
+/** Surveys on demand, one at a time and at most once a second, whatever the number of viewers. */
+export class SharedSurvey implements Disposable {
+  readonly #source: StatusSource;
+  readonly #clock: Clock;
+  readonly #end = new AbortController();
+  #latest: ClusterReport | undefined;
+  #endedAt = -Infinity;
+  /** Set while a survey runs. Resolves when the survey ends or is overdue. */
+  #waiting: Promise<void> | undefined;
+
+  constructor(source: StatusSource, clock: Clock) {
+    this.#source = source;
+    this.#clock = clock;
+  }
+
+  /** Resolves within a second, even if nodes hang. */
+  async read(): Promise<SurveyResult> {
+    if (this.#waiting === undefined && this.#age >= INTERVAL) {
+      const ended = new AbortController();
+      this.#waiting = waitFor(this.#clock, WAIT, ended.signal);
+      void this.#survey().then((report) => {
+        this.#latest = report;
+        this.#endedAt = this.#clock.now();
+        this.#waiting = undefined;
+        ended.abort();
+      });
+    }
+    await this.#waiting;
+    return { report: this.#age < MAX_AGE ? this.#latest : undefined, isCurrent: this.#waiting === undefined };
+  }
+
+  get #age(): number {
+    return this.#clock.now() - this.#endedAt;
+  }
+
+  async #survey(): Promise<ClusterReport> {
+    try {
+      return await this.#source(this.#end.signal);
+    } catch (error) {
+      const text = 'this node cannot survey the cluster';
+      const advice = 'open the page of another node, or run "raftctl status"';
+      return {
+        problems: [{ severity: 'unknown', text, detail: errorMessage(error), advice }],
+        summary: [],
+        members: [],
+      };
+    }
+  }
+
+  [Symbol.dispose](): void {
+    this.#end.abort();
+  }
+}

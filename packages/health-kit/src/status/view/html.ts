@@ -1,0 +1,31 @@
+/** Markup that is safe to send. Construct it directly only from text that no user can influence. */
+export class Html {
+  readonly markup: string;
+
+  constructor(markup: string) {
+    this.markup = markup;
+  }
+}
+
+/** `false` and `undefined` give nothing. */
+export type Content = Html | string | number | false | undefined | readonly Content[];
+
+const MAX_TEXT = 2_000;
+
+/** A template that escapes and truncates each inserted string. Attribute values must be in quotes. */
+export function html(parts: TemplateStringsArray, ...values: readonly Content[]): Html {
+  return new Html(parts.map((part, i) => part + markupOf(values[i])).join(''));
+}
+
+function markupOf(content: Content): string {
+  if (content === undefined || content === false) return '';
+  if (content instanceof Html) return content.markup;
+  return typeof content === 'object' ? content.map(markupOf).join('') : escapeText(String(content));
+}
+
+/** Control and format characters are spelled out: they are invisible, or reorder the text around them. */
+function escapeText(text: string): string {
+  return (text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}…` : text)
+    .replace(/[\p{Cc}\p{Cf}\p{Cs}]/gu, (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`)
+    .replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+}

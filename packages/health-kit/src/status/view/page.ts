@@ -1,0 +1,136 @@
+import { createHash } from 'node:crypto';
+import type { ClusterReport, Problem, Severity } from '@lolraft/raft-core/internal';
+import { type Chart, POINT_MS, POINTS } from '../activity.js';
+import { renderChart } from './chart.js';
+import { type Content, Html, html } from './html.js';
+import { refresh } from './refresh.js';
+import { STYLE } from './style.js';
+import { memberTable, moveTable, shardTable } from './tables.js';
+
+export interface PageContent {
+  readonly node: string;
+  readonly cluster: string | undefined;
+  readonly report: ClusterReport;
+  readonly charts: readonly Chart[];
+  /** Which rows of long tables to show, from 1. */
+  readonly page: number;
+  readonly time: Date;
+}
+
+const ROWS_PER_PAGE = 50;
+const MAX_PROBLEMS = 20;
+const WORST_FIRST: readonly Severity[] = ['error', 'warning', 'unknown'];
+
+/** A browser normalizes line ends before it computes the hash. */
+const script = (): string => `(${refresh.toString().replaceAll('\r', '')})(window)`;
+
+/** Allows only the page's own script and style, and requests to its own origin. */
+export function pageHeaders(): Record<string, string> {
+  const hash = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+  return {
+    'content-security-policy':
+      `default-src 'none'; script-src ${hash(script())}; style-src ${hash(STYLE)}; connect-src 'self'; ` +
+      "img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+    'referrer-policy': 'no-referrer',
+  };
+}
+
+/** The page names no path, so it works under any prefix. `main` always has the same children, as `refresh` needs. */
+export function renderPage({ node, cluster, report, charts, page: wanted, time }: PageContent): string {
+  const { summary, members, shards = [], moves = [], notes = [] } = report;
+  const problems = WORST_FIRST.flatMap((level) => report.problems.filter(({ severity }) => severity === level));
+  const headline = headlineOf(problems);
+  const pages = Math.max(...[members, shards, moves].map(pageCount));
+  const page = Math.min(wanted, pages);
+  const facts = summary.map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
+  return html`<!doctype html>
+<html lang="en">
+<head>
+  <meta charset="utf-8">
+  <meta name="viewport" content="width=device-width, initial-scale=1">
+  <title>${headline} · ${node} · lol</title>
+  <link rel="icon" href="data:,">
+  <style>${new Html(STYLE)}</style>
+  <noscript><meta http-equiv="refresh" content="5"></noscript>
+</head>
+<body>
+<main id="lol-status">
+  <header>
+    <span><b>lol</b> cluster <code>${cluster?.slice(0, 8)}</code> as seen by <b>${node}</b></span>
+    <small>updated ${time.toISOString().slice(0, 19).replace('T', ' ')} UTC</small>
+  </header>
+  <div id="lost" class="banner error" role="alert">
+    <h1>No connection to ${node}</h1>
+    <p>The data below is out of date. This page keeps trying. Other nodes may still serve their pages.</p>
+    <small id="reason"></small>
+  </div>
+  <div id="paused" class="banner unknown"><h1>Updating…</h1></div>
+  <div id="headline" class="banner ${problems[0]?.severity ?? 'ok'}"><h1>${headline}</h1></div>
+  <section id="problems">${problemList(problems)}</section>
+  <section id="summary">${facts.length > 0 && html`<dl>${facts}</dl>`}${notes.slice(0, MAX_PROBLEMS).map(noteOf)}</section>
+  <section id="members">${memberTable(rowsOf(members, page), node)}</section>
+  <section id="charts">${chartList(charts, node)}</section>
+  <section id="moves">${moveTable(rowsOf(moves, page))}</section>
+  <section id="shards">${shardTable(rowsOf(shards, page))}</section>
+  <section>${pages > 1 && pageLinks(page, pages)}</section>
+</main>
+<script>${new Html(script())}</script>
+</body>
+</html>`.markup;
+}
+
+function headlineOf(problems: readonly Problem[]): string {
+  if (problems.length === 0) return 'Healthy';
+  if (problems.every(({ severity }) => severity === 'unknown')) return 'Health unknown';
+  return problems.length === 1 ? '1 problem' : `${problems.length} problems`;
+}
+
+function problemList(problems: readonly Problem[]): Content {
+  const items = problems.slice(0, MAX_PROBLEMS).map(
+    ({ severity, text, detail, advice }) => html`<li>
+      <span class="badge ${severity}">${severity}</span>
+      <div>
+        <b>${text}</b>
+        ${detail && html`<p><small>${detail}</small></p>`}
+        ${advice && html`<p>What to do: ${withCommands(advice)}.</p>`}
+      </div>
+    </li>`,
+  );
+  const more = problems.length - items.length;
+  return (
+    items.length > 0 && html`<ul>${items}</ul>${more > 0 && noteOf(`"raftctl status" shows more; ${more} are omitted`)}`
+  );
+}
+
+function noteOf(text: string): Html {
+  return html`<p class="note">Note: ${withCommands(text)}.</p>`;
+}
+
+/** Messages have their commands in double quotes. */
+function withCommands(text: string): Content {
+  return text.split(/"(raftctl [^"]*)"/).map((part, i) => (i % 2 === 0 ? part : html`<kbd>${part}</kbd>`));
+}
+
+function chartList(charts: readonly Chart[], node: string): Content {
+  if (charts.length === 0) return undefined;
+  return html`<h2>Activity of ${node} <small>last ${(POINTS * POINT_MS) / 60_000} minutes</small></h2>
+    <div>${charts.map(renderChart)}</div>`;
+}
+
+function pageCount(rows: readonly unknown[]): number {
+  return Math.max(1, Math.ceil(rows.length / ROWS_PER_PAGE));
+}
+
+/** A table with fewer pages stays at its last one. */
+function rowsOf<Row>(rows: readonly Row[], page: number): Row[] {
+  const end = Math.min(page, pageCount(rows)) * ROWS_PER_PAGE;
+  return rows.slice(end - ROWS_PER_PAGE, end);
+}
+
+function pageLinks(page: number, pages: number): Html {
+  return html`<nav aria-label="Pages">
+    ${page > 1 && html`<a href="?page=${page - 1}#shards">Previous</a>`}
+    <span>Page ${page} of ${pages}</span>
+    ${page < pages && html`<a href="?page=${page + 1}#shards">Next</a>`}
+  </nav>`;
+}

@@ -1,0 +1,12 @@
+import type { AppStatus } from '@lolraft/app';
+import type { Check } from '@lolraft/health-kit';
+
+/** The problems of a declared app. They omit the app's error messages, which may contain data. */
+export function appNotes(statusOf: () => AppStatus): Check[] {
+  const migration = 'the last migration has failed, so the old version stays in force: read the log of the leader';
+  const tasks = 'timers, effects or cron runs have failed permanently: retry or dismiss them (docs/background.md)';
+  return [
+    { name: 'migration', problem: () => (statusOf().upgradeError === undefined ? undefined : migration) },
+    { name: 'tasks', problem: () => (statusOf().failures === 0 ? undefined : tasks) },
+  ];
+}

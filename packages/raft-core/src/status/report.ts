@@ -1,0 +1,66 @@
+// What the status page shows. The page is in health-kit and one source is in sharding, and neither imports the other.
+// All strings are plain text. None may contain values, secrets, or the error messages of an app.
+
+/** `unknown`: the node lacks the information to say that all is well. */
+export type Severity = 'error' | 'warning' | 'unknown';
+
+export interface Problem {
+  readonly severity: Severity;
+  readonly text: string;
+  /** Such as the error of a connection. */
+  readonly detail?: string | undefined;
+  /** What to do. Absent if `text` says it. */
+  readonly advice?: string | undefined;
+}
+
+/** A member of a group, or a host of a sharded service. Fields are undefined if they are unknown or do not apply. */
+export interface MemberRow {
+  readonly id: string;
+  readonly address: string;
+  readonly state: 'up' | 'down' | 'stopped' | 'differs' | 'disk full' | 'unknown';
+  /** Set only if the node has several groups without shards. */
+  readonly group?: string | undefined;
+  readonly role?: string | undefined;
+  /** Entries behind the leader. */
+  readonly lag?: number | undefined;
+  readonly applied?: number | undefined;
+  readonly zone?: string | undefined;
+  readonly quota?: string | undefined;
+  readonly version?: string | undefined;
+}
+
+export interface ShardRow {
+  readonly group: string;
+  /** The first key. Undefined if keys are hidden. */
+  readonly from: string | undefined;
+  readonly state: 'healthy' | 'under-replicated' | 'unavailable';
+  readonly leader: string | undefined;
+  readonly hosts: string;
+  readonly replicas: string | undefined;
+  readonly size: string | undefined;
+}
+
+/** Keys that move between groups, or replicas that move between hosts. */
+export interface MoveRow {
+  readonly what: string;
+  readonly source: string;
+  readonly target: string;
+  readonly progress: string;
+}
+
+export interface ClusterReport {
+  /** Empty only if the cluster is known to be healthy. */
+  readonly problems: readonly Problem[];
+  /** Names of the node's own health checks that `problems` already covers. */
+  readonly coveredChecks?: readonly string[];
+  readonly summary: readonly (readonly [label: string, value: string])[];
+  /** Facts that need no action. */
+  readonly notes?: readonly string[];
+  readonly members: readonly MemberRow[];
+  /** The least healthy ones come first. */
+  readonly shards?: readonly ShardRow[];
+  readonly moves?: readonly MoveRow[];
+}
+
+/** Surveys a cluster. It settles within seconds, even if nodes hang. `signal` aborts when the page is disposed. */
+export type StatusSource = (signal: AbortSignal) => Promise<ClusterReport>;

@@ -1,0 +1,143 @@
+import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
+import {
+  type ClusterReport,
+  lagProblems,
+  type MemberRow,
+  type MoveRow,
+  type Problem,
+  type ShardRow,
+  type StatusSource,
+} from '@lolraft/raft-core/internal';
+import { noteLines, policyLines, sizeText } from '../admin/health-text.js';
+import type { Survey } from '../directory/map-service.js';
+import { groupOf, lastFrom } from '../directory/shard-map.js';
+import type { Key } from '../keys/key-range.js';
+import { healthOf, type HostHealth, type ServiceHealth } from '../survey/health.js';
+import type { Reports } from '../survey/reports.js';
+import { ServiceView } from '../survey/service-view.js';
+import { quotaText, statusProblems } from './status-problems.js';
+
+export interface ShardStatusOptions {
+  /**
+   * How the page shows the keys at which shards begin. They come from your data, so the default is `hidden`. `bytes`
+   * is for keys of `keyOfBytes`.
+   */
+  readonly keys?: 'hidden' | 'text' | 'bytes';
+}
+
+type KeyFormat = NonNullable<ShardStatusOptions['keys']>;
+
+const MAX_KEY_LENGTH = 48;
+const WORST_FIRST: readonly ShardRow['state'][] = ['unavailable', 'under-replicated', 'healthy'];
+const NO_MAP: Problem = {
+  severity: 'unknown',
+  text: 'this host has no shard map yet',
+  advice: 'start the other hosts, and check that this one can reach them',
+};
+
+/** @throws {InvalidArgumentError} */
+export function shardStatusSource(survey: () => Promise<Survey>, options: ShardStatusOptions): StatusSource {
+  checkOptionNames('statusSource', options, { keys: true }, { only: true });
+  const { keys = 'hidden' } = options;
+  if (!['hidden', 'text', 'bytes'].includes(keys))
+    throw new InvalidArgumentError(`keys must be 'hidden', 'text' or 'bytes', not ${JSON.stringify(keys)}`);
+  return async () => reportOf(await survey(), keys);
+}
+
+function reportOf({ map, reports }: Survey, keys: KeyFormat): ClusterReport {
+  if (map.epoch === 0) return { problems: [NO_MAP], summary: [], members: [] };
+  const view = new ServiceView(map, withoutAppErrors(reports));
+  const health = healthOf(view);
+  const members = health.hosts.map((host) => hostRow(view, host));
+  const shards = shardRows(health, keys);
+  const moves = moveRows(health, keys);
+  return {
+    problems: [...statusProblems(view, health), ...members.flatMap(({ id, lag }) => lagProblems(id, lag))],
+    coveredChecks: ['quota'],
+    summary: [
+      ['Hosts up', `${members.filter(({ state }) => state !== 'down').length} of ${members.length}`],
+      ['Shards available', `${shards.filter(({ state }) => state !== 'unavailable').length} of ${shards.length}`],
+      ['Directory leader', health.groups.find(({ id }) => id === map.directory)?.leader ?? 'none known'],
+      ['Moves', String(moves.length)],
+    ],
+    notes: [...noteLines(health), ...policyLines(map)],
+    members,
+    shards,
+    moves,
+  };
+}
+
+/** The error with which an app has stopped a replica may quote a command. */
+function withoutAppErrors(reports: Reports): Reports {
+  const redact = (report: Reports[string]): Reports[string] =>
+    'failure' in report
+      ? report
+      : { ...report, replicas: report.replicas.map((each) => ({ ...each, failure: each.failure && 'see its log' })) };
+  return Object.fromEntries(Object.entries(reports).map(([id, report]) => [id, redact(report)]));
+}
+
+function hostRow(view: ServiceView, { id, leaders, replicas, quota, isDiskFull }: HostHealth): MemberRow {
+  const { address = '', zone, isLeaving } = view.map.hosts[id] ?? {};
+  const report = view.host(id);
+  if (report === undefined) return { id, address, zone, state: 'down' };
+  const lags = report.replicas.flatMap(({ group, appliedIndex, failure }) => {
+    const leader = view.leader(group);
+    return leader === undefined || failure !== undefined ? [] : leader.appliedIndex - appliedIndex;
+  });
+  const differs = report.replicas.some(({ divergence }) => divergence !== undefined);
+  return {
+    id,
+    address,
+    zone,
+    state: differs ? 'differs' : isDiskFull ? 'disk full' : 'up',
+    role: `leads ${leaders} of ${replicas}${isLeaving === true ? ', drained' : ''}`,
+    lag: lags.length === 0 ? undefined : Math.max(0, ...lags),
+    quota: quota && quotaText(quota),
+  };
+}
+
+function shardRows({ map, groups, unserved }: ServiceHealth, keys: KeyFormat): ShardRow[] {
+  const byId = new Map(groups.map((group) => [group.id, group]));
+  const unavailable = new Set(unserved.map(({ from }) => map.shards[lastFrom(map.shards, from)]?.from));
+  const rows = map.shards.map(({ from, group }): ShardRow => {
+    const health = byId.get(group);
+    return {
+      group,
+      from: keyText(from, keys),
+      state: health === undefined || unavailable.has(from) ? 'unavailable' : health.state,
+      leader: health?.leader,
+      hosts: groupOf(map, group)?.hosts.join(', ') ?? '',
+      replicas: health && `${health.live.length} of ${health.wanted}`,
+      size: health === undefined || health.live.length === 0 ? undefined : sizeText(health.bytes),
+    };
+  });
+  return WORST_FIRST.flatMap((wanted) => rows.filter(({ state }) => state === wanted));
+}
+
+/** Omits the key that a move copies next: over time, that would list the keys of the range. */
+function moveRows({ map, moves }: ServiceHealth, keys: KeyFormat): MoveRow[] {
+  const ofKeys = moves.map(({ id, range, source, target, phase, round, targetBytes }) => {
+    const from = keyText(range.from, keys);
+    const progress =
+      round === undefined ? phase : `${phase}, round ${round + 1}, the target has ${sizeText(targetBytes)}`;
+    return { what: `move ${id}${from === undefined ? '' : `: keys from ${from}`}`, source, target, progress };
+  });
+  const ofReplicas = Object.entries(map.groups).flatMap(([id, { hosts, wanted }]) =>
+    wanted === undefined
+      ? []
+      : {
+          what: `replicas of ${id}`,
+          source: hosts.join(', '),
+          target: wanted.join(', '),
+          progress: 'changing members',
+        },
+  );
+  return [...ofKeys, ...ofReplicas];
+}
+
+function keyText(key: Key, format: KeyFormat): string | undefined {
+  if (format === 'hidden') return undefined;
+  const start = key.slice(0, MAX_KEY_LENGTH).replace(/["\\]/g, '\\$&');
+  const hex = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
+  return `"${format === 'bytes' ? start.replace(/[^ -~]/g, hex) : start}"${key.length > MAX_KEY_LENGTH ? '…' : ''}`;
+}
