@@ -50,6 +50,15 @@ class Start {
     if (!found()) throw new Error(`it ended without printing ${String(text)}:\n${this.output}`);
   }
 
+  /** Waits until each status page that it has printed has this markup. */
+  async servesPagesWith(markup: string): Promise<void> {
+    const urls = this.output.match(/http:\S+\/status/g) ?? [];
+    expect(urls, this.output).to.have.length(3);
+    expect(this.over, this.output).to.equal(false);
+    for (const url of urls)
+      await until(async () => (await (await fetch(url)).text()).includes(markup), `${url} has ${markup}`);
+  }
+
   /** The last leader that the output has named. */
   get leader(): string | undefined {
     const last = [...this.output.matchAll(/ (n\d) leads, in term/g)].at(-1)?.[1];
@@ -110,7 +119,10 @@ describe('the local cluster', function () {
   });
 
   it('the demo of shards gives a new node its share', async () => {
-    const demo = start('--shards');
+    const demo = start('--shards', '--stay');
+    await until(() => demo.over || demo.output.includes('Ctrl-C ends all'), 'the demo has run', 280_000);
+    await demo.servesPagesWith('<b>n4</b>');
+    demo.kill('SIGINT');
     expect(await demo.exited, demo.output).to.equal(0);
     expect(demo.output)
       .to.include('everything held')
@@ -120,6 +132,7 @@ describe('the local cluster', function () {
   it('Ctrl-C stops all nodes with exit code 0, and a restart keeps the data', async () => {
     const first = start('--data', folder);
     await first.prints('Ctrl-C ends all');
+    await first.servesPagesWith('<h1>Healthy</h1>');
     const { nodes } = first;
     expect(nodes.map(({ id }) => id)).to.deep.equal(['n1', 'n2', 'n3']);
     const endpoints = nodes.map(({ address }) => address);

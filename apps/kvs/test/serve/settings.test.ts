@@ -106,6 +106,7 @@ describe('settings of kvs serve', () => {
     expect(checkSettings(base)).to.include({
       httpListen: undefined,
       httpTls: 'off',
+      statusPage: false,
       drainDelay: 0,
       drainTimeout: 2_000,
       shutdownTimeout: 20_000,
@@ -117,6 +118,8 @@ describe('settings of kvs serve', () => {
     const tls = { tlsCert: 'c', tlsKey: 'k' };
     for (const [input, message] of [
       [{ httpListen: 'nowhere' }, /host:port/],
+      [{ statusPage: true }, /statusPage needs httpListen/],
+      [{ statusPage: 'yes', httpListen: 9464 }, /statusPage must be one of true, false/],
       [{ httpTls: 'server' }, /httpTls needs tlsCert/],
       [{ httpTls: 'mutual', ...tls }, /mutual needs tlsCa/],
       [{ shutdownTimeout: 0 }, /shutdownTimeout must be an integer from 1/],
@@ -124,7 +127,15 @@ describe('settings of kvs serve', () => {
     ] as const)
       expect(() => checkSettings({ ...base, ...input }), JSON.stringify(input)).to.throw(InvalidArgumentError, message);
     const document = readFileSync(new URL('../../../../../docs/operations.md', import.meta.url), 'utf8');
-    for (const key of ['httpListen', 'httpTls', 'drainDelay', 'drainTimeout', 'shutdownTimeout', 'logLevel']) {
+    for (const key of [
+      'httpListen',
+      'httpTls',
+      'statusPage',
+      'drainDelay',
+      'drainTimeout',
+      'shutdownTimeout',
+      'logLevel',
+    ]) {
       const setting = SETTINGS.find((each) => each.key === key) ?? { flag: '?' };
       expect(document).to.contain(`| \`${setting.flag.split(' ')[0] ?? ''}\` | \`${environmentName(setting)}\` | `);
     }

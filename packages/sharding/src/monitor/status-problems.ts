@@ -17,6 +17,7 @@ import type { ServiceView } from '../survey/service-view.js';
 
 /** The fractions of a quota from which its use is a warning, and an error. */
 const QUOTA = { warning: 0.8, error: 0.99 };
+const MAYBE_PARTITIONED = 'this host may be the one that is cut off: check the others before you recover anything';
 
 export function quotaText({ used, limit }: HostQuota): string {
   return `${sizeText(used)} of ${sizeText(limit)}`;
@@ -27,7 +28,8 @@ export function statusProblems(view: ServiceView, health: ServiceHealth): Proble
   const advice = 'if that lasts, read the log of that host, and run "raftctl shards plan"';
   return [
     ...unservedProblems(health),
-    ...[...recoveryAdvice(health), ...haltedLines(health)].map((line) => splitAdvice('error', line)),
+    ...recoveryAdvice(health).map((line) => ({ ...splitAdvice('error', line), detail: MAYBE_PARTITIONED })),
+    ...haltedLines(health).map((line) => splitAdvice('error', line)),
     ...directoryLines(health).map((text): Problem => ({ severity: 'error', text, advice: 'start its hosts' })),
     ...health.hosts.flatMap((host) => hostProblems(view, health, host)),
     ...replicationProblems(health),
@@ -51,7 +53,7 @@ function unservedProblems(health: ServiceHealth): Problem[] {
     {
       severity: 'error',
       text: `${unserved.length === 1 ? '1 shard is' : `${unserved.length} shards are`} unavailable: ${groups}`,
-      detail: `keys cannot be read or written, because ${whyUnserved(health, first.group)}`,
+      detail: `keys cannot be read or written; ${whyUnserved(health, first.group)}`,
       advice: 'start the hosts that are down. A shard with a majority elects a leader within seconds',
     },
   ];

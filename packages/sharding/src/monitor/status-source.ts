@@ -34,6 +34,11 @@ const NO_MAP: Problem = {
   text: 'this host has no shard map yet',
   advice: 'start the other hosts, and check that this one can reach them',
 };
+const INFERRED_MAP: Problem = {
+  severity: 'unknown',
+  text: 'the directory has not confirmed the shard map',
+  advice: 'check that this host reaches the hosts of the directory',
+};
 
 /** @throws {InvalidArgumentError} */
 export function shardStatusSource(survey: () => Promise<Survey>, options: ShardStatusOptions): StatusSource {
@@ -52,7 +57,11 @@ function reportOf({ map, reports }: Survey, keys: KeyFormat): ClusterReport {
   const shards = shardRows(health, keys);
   const moves = moveRows(health, keys);
   return {
-    problems: [...statusProblems(view, health), ...members.flatMap(({ id, lag }) => lagProblems(id, lag))],
+    problems: [
+      ...statusProblems(view, health),
+      ...members.flatMap(({ id, lag }) => lagProblems(id, lag)),
+      ...(map.isInferred === true ? [INFERRED_MAP] : []),
+    ],
     coveredChecks: ['quota'],
     summary: [
       ['Hosts up', `${members.filter(({ state }) => state !== 'down').length} of ${members.length}`],
@@ -120,7 +129,12 @@ function moveRows({ map, moves }: ServiceHealth, keys: KeyFormat): MoveRow[] {
     const from = keyText(range.from, keys);
     const progress =
       round === undefined ? phase : `${phase}, round ${round + 1}, the target has ${sizeText(targetBytes)}`;
-    return { what: `move ${id}${from === undefined ? '' : `: keys from ${from}`}`, source, target, progress };
+    return {
+      what: `move ${id}${from === undefined ? '' : `: keys from ${from}`}`,
+      source,
+      target,
+      progress: `phase ${progress}`,
+    };
   });
   const ofReplicas = Object.entries(map.groups).flatMap(([id, { hosts, wanted }]) =>
     wanted === undefined

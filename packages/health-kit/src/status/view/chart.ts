@@ -16,7 +16,7 @@ export function renderChart({ title, unit, lines }: Chart): Html {
   );
   return html`<figure>
     <figcaption>${title}</figcaption>
-    <small>${measured.length === 0 ? 'nothing measured' : format(top)}</small>
+    <small>${measured.length === 0 ? 'nothing measured' : `scale: 0 to ${format(top)}`}</small>
     <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img" aria-label="${title}">
       <path class="grid" d="M0 0H${WIDTH}M0 ${HEIGHT / 2}H${WIDTH}M0 ${HEIGHT}H${WIDTH}"/>
       ${lines.toReversed().map(({ name, values }) => html`<path class="${name}" d="${pathOf(values, top)}"/>`)}

@@ -43,6 +43,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   const pages = Math.max(...[members, shards, moves].map(pageCount));
   const page = Math.min(wanted, pages);
   const facts = summary.map(([label, value]) => html`<div><dt>${label}</dt><dd>${value}</dd></div>`);
+  const overview = [facts.length > 0 && html`<dl>${facts}</dl>`, notes.slice(0, MAX_PROBLEMS).map(noteOf)];
   return html`<!doctype html>
 <html lang="en">
 <head>
@@ -67,7 +68,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   <div id="paused" class="banner unknown"><h1>Updating…</h1></div>
   <div id="headline" class="banner ${problems[0]?.severity ?? 'ok'}"><h1>${headline}</h1></div>
   <section id="problems">${problemList(problems)}</section>
-  <section id="summary">${facts.length > 0 && html`<dl>${facts}</dl>`}${notes.slice(0, MAX_PROBLEMS).map(noteOf)}</section>
+  <section id="summary">${overview}</section>
   <section id="members">${memberTable(rowsOf(members, page), node)}</section>
   <section id="charts">${chartList(charts, node)}</section>
   <section id="moves">${moveTable(rowsOf(moves, page))}</section>

@@ -13,7 +13,8 @@ export const STYLE = `
 }
 * { box-sizing: border-box; margin: 0; padding: 0; }
 body { background: var(--page); color: var(--text); font: 15px/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
-main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; max-width: 1160px; margin: auto; padding: 20px; }
+main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; }
+main { max-width: 1160px; margin: auto; padding: 20px; }
 header { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; gap: 0 16px; }
 h1 { color: var(--tone); font-size: 22px; }
 h2 { margin: 6px 0 8px; font-size: 16px; }
@@ -33,7 +34,8 @@ nav { display: flex; justify-content: center; gap: 24px; }
 .reads { --tone: var(--second); }
 .banner, .badge { background: color-mix(in srgb, var(--tone) 11%, var(--card)); }
 .banner { padding: 12px 16px; border: 1px solid var(--tone); border-radius: 8px; }
-.badge { padding: 2px 10px; border-radius: 12px; color: var(--tone); font-size: 13px; font-weight: 600; white-space: nowrap; }
+.badge { padding: 2px 10px; border-radius: 12px; }
+.badge { color: var(--tone); font-size: 13px; font-weight: 600; white-space: nowrap; }
 
 section:empty, #lost, #paused, .lost #headline, .paused #headline { display: none; }
 .lost #lost, .paused #paused { display: block; position: sticky; top: 8px; z-index: 1; }
@@ -71,6 +73,7 @@ figure li::before { content: '● '; color: var(--tone); }
   td, td.number { padding: 0; border: 0; text-align: left; white-space: normal; }
   td:first-child, td.wide { grid-column: span 2; }
   td:nth-child(2) { justify-self: end; }
+  #moves td:nth-child(-n + 2) { grid-column: span 3; justify-self: start; }
   td:nth-child(n + 3)::before { content: attr(data-label); display: block; color: var(--muted); font-size: 12px; }
 }
 `;

@@ -1,0 +1,68 @@
+import type { ClusterReport } from '@lolraft/raft-core/internal';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
+import { shardStatusSource } from '../../src/monitor/status-source.js';
+import type { HostReport, ReplicaReport } from '../../src/survey/reports.js';
+import { until } from '../support/hosts.js';
+import { changed, type Facts, mapOf, viewOf } from '../support/reports.js';
+import { MapService } from '../support/service.js';
+
+const { signal } = new AbortController();
+const reportOf = (map: ShardMap, facts: Facts = {}): Promise<ClusterReport> =>
+  shardStatusSource(() => Promise.resolve(viewOf(map, facts)), {})(signal);
+const problemsOf = async (facts: Facts): Promise<string[]> =>
+  (await reportOf(mapOf(3), facts)).problems.map(({ text }) => text);
+const onHost = (id: string, fields: Partial<ReplicaReport>): Facts => ({
+  change: (report): HostReport =>
+    report.id === id ? { ...report, replicas: report.replicas.map((each) => ({ ...each, ...fields })) } : report,
+});
+
+describe('the status page of a sharded service', () => {
+  it('has a problem for each fault of a host, and without a map', async () => {
+    expect(await problemsOf({})).to.deep.equal([]);
+    expect(await problemsOf({ quota: 100, bytes: { main: 100 } })).to.include('h2 has used 100% of its quota');
+    expect(await problemsOf({ change: (report) => ({ ...report, isDiskFull: true }) })).to.include(
+      'the disk of h2 is full',
+    );
+    expect(await problemsOf(onHost('h2', { divergence: 'at 7' }))).to.deep.equal([
+      'replicas differ on h2, in main, directory',
+    ]);
+    expect(await problemsOf(onHost('h1', { appliedIndex: 20_000 }))).to.include('h3 is far behind the leader');
+    expect((await reportOf(EMPTY_MAP)).problems).to.have.length(1);
+  });
+
+  it('shows moves, but by default no key, and never the error of an app', async () => {
+    const map = changed(mapOf(3, {}, ['secret']), { type: 'move', range: { from: 'secret2' }, to: ['h1', 'h2', 'h3'] });
+    const report = await reportOf(map, { ...onHost('h2', { failure: 'secret' }), down: ['h3'] });
+    expect(report.moves).to.have.length(1);
+    expect(JSON.stringify(report)).to.contain('unavailable').and.contain('has stopped').and.not.contain('secret');
+  });
+
+  it('has few problems if 1,000 shards are unavailable', async () => {
+    const small = mapOf(3);
+    const shards = Array.from({ length: 1_000 }, (_, i) => ({ from: i === 0 ? '' : `${1_000 + i}`, group: `g${i}` }));
+    const record = small.groups['main'] ?? expect.fail('no first group');
+    const groups = { ...small.groups, ...Object.fromEntries(shards.map(({ group }) => [group, record])) };
+    const { problems } = await reportOf({ ...small, shards, groups }, { down: ['h2', 'h3'] });
+    expect(problems).to.have.length(5);
+    expect(problems[0]?.text).to.equal('1000 shards are unavailable: g0, g1, g2 and 997 more');
+  });
+
+  it('shows a quiescent shard as healthy, and does not wake it', async () => {
+    await using service = await new MapService().start(undefined, { consensus: { rest: true } });
+    await service.until('there is a map', ({ epoch }) => epoch > 0);
+    const hosts = [...service.hosts.values()];
+    const isQuiescent = (): boolean =>
+      hosts.every(({ host }) => {
+        const { leadership, atRest } = host.group('main').consensusState;
+        return leadership === undefined ? atRest : leadership.heartbeatAt === Infinity;
+      });
+    // Background work may wake the shard now and then. A survey that wakes it would do so every time.
+    await until('a survey leaves the shard quiescent', async () => {
+      if (!isQuiescent()) return false;
+      const reports = await Promise.all(hosts.map((host) => host.statusSource()(signal)));
+      return isQuiescent() && reports.every(({ problems }) => problems.length === 0);
+    });
+  });
+});
