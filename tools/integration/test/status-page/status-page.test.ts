@@ -93,7 +93,7 @@ describe('the status page in a browser', function () {
 
     await nodes.process(viewer).stop('SIGKILL');
     expect(await shows(page, /No connection to/)).not.to.contain('Healthy');
-    expect(await page.title()).to.match(/^No connection/);
+    expect(await page.title()).to.equal(`No connection | ${viewer} | lol`);
     await nodes.serve('kvs', flags, [viewer]);
     await shows(page, /Healthy/);
     await page.close();

@@ -12,7 +12,10 @@ export type Content = Html | string | number | false | undefined | readonly Cont
 
 const MAX_TEXT = 2_000;
 
-/** A template that escapes and truncates each inserted string. Attribute values must be in quotes. */
+/**
+ * A template that escapes and truncates each inserted string. Attribute values must be in quotes. Write its literal
+ * parts in ASCII: the bundles of the programs replace other characters there.
+ */
 export function html(parts: TemplateStringsArray, ...values: readonly Content[]): Html {
   return new Html(parts.map((part, i) => part + markupOf(values[i])).join(''));
 }

@@ -49,7 +49,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
 <head>
   <meta charset="utf-8">
   <meta name="viewport" content="width=device-width, initial-scale=1">
-  <title>${headline} · ${node} · lol</title>
+  <title>${headline} | ${node} | lol</title>
   <link rel="icon" href="data:,">
   <style>${new Html(STYLE)}</style>
   <noscript><meta http-equiv="refresh" content="5"></noscript>
@@ -65,7 +65,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
     <p>The data below is out of date. This page keeps trying. Other nodes may still serve their pages.</p>
     <small id="reason"></small>
   </div>
-  <div id="paused" class="banner unknown"><h1>Updating…</h1></div>
+  <div id="paused" class="banner unknown"><h1>Updating&hellip;</h1></div>
   <div id="headline" class="banner ${problems[0]?.severity ?? 'ok'}"><h1>${headline}</h1></div>
   <section id="problems">${problemList(problems)}</section>
   <section id="summary">${overview}</section>

@@ -34,7 +34,7 @@ export async function refresh({ document, location, DOMParser }: PageWindow): Pr
     await new Promise((resolve) => setTimeout(resolve, intervalMs));
     if (document.hidden) {
       document.body.className = 'paused';
-      document.title = document.title.replace(/^[^·]*/, 'Paused ');
+      document.title = document.title.replace(/^[^|]*/, 'Paused ');
       continue;
     }
     try {
@@ -52,7 +52,7 @@ export async function refresh({ document, location, DOMParser }: PageWindow): Pr
       const reason = document.getElementById('reason');
       if (reason !== null) reason.textContent = error instanceof Error ? error.message : String(error);
       document.body.className = 'lost';
-      document.title = document.title.replace(/^[^·]*/, 'No connection ');
+      document.title = document.title.replace(/^[^|]*/, 'No connection ');
     }
   }
 }
