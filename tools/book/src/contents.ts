@@ -3,8 +3,6 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
   Introduction: {
     'docs/introduction.md': 'What lol is for',
     'docs/packages.md': 'Install',
-    'docs/raft.md': 'How Raft works',
-    'docs/playground.md': 'Playground',
   },
   'Your app': {
     'docs/guide.md': 'Your first app',
@@ -67,6 +65,8 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
     'docs/runbooks/lock.md': 'The lock service',
   },
   'How it works': {
+    'docs/raft.md': 'How Raft works',
+    'docs/playground.md': 'Playground',
     'docs/architecture.md': 'Architecture',
     'docs/safety.md': 'Safety rules',
     'docs/durability.md': 'Durability',

@@ -63,7 +63,7 @@ describe('the API reference', () => {
   });
 
   it('shows own and inherited members', () => {
-    for (const text of ['\nsize: number\n', '\nget(key: string): Promise<string>\n', 'Releases it.'])
+    for (const text of ['<b>size</b>: number<', '<b>get</b>(key: string): Promise&lt;string><', 'Releases it.'])
       expect(page).to.include(text);
   });
 

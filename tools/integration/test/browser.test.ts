@@ -1,8 +1,8 @@
+import { useBrowser } from '@lolraft/tool-browser-kit';
 import { expect } from 'chai';
 import { build } from 'esbuild';
 import { before, describe, it } from 'mocha';
 import { fileURLToPath } from 'node:url';
-import { findChromium, loadedDocument } from './browser/chromium.js';
 import { servePage } from './browser/page-server.js';
 
 describe('in a browser', function () {
@@ -39,23 +39,16 @@ describe('in a browser', function () {
     expect(script.length).to.be.greaterThan(10_000);
   });
 
-  it('three nodes elect, write, read, and survive the loss of their leader', async function () {
-    const chromium = findChromium();
-    if (chromium === undefined) {
-      console.log('      skipped: no chromium is installed');
-      this.skip();
-    }
-    const page = await servePage(script);
-    try {
-      const document = await loadedDocument(chromium, page.url, 60_000);
-      const result = JSON.parse(/<pre id="result">(.*?)<\/pre>/s.exec(document)?.[1] ?? '{}') as Record<
-        string,
-        unknown
-      >;
+  describe('three nodes', () => {
+    const browser = useBrowser();
+
+    it('elect, write, read, and survive the loss of their leader', async () => {
+      const page = await browser.open('about:blank');
+      await page.setContent('<pre id="result"></pre>');
+      await page.addScriptTag({ content: script });
+      const result = JSON.parse(await page.locator('#result:not(:empty)').innerText()) as Record<string, unknown>;
       expect(result).to.deep.include({ total: 200, afterFailover: 201, everywhere: [201, 201] });
       expect(new Set(result['leaders'] as string[]).size, 'another leader').to.equal(2);
-    } finally {
-      await page.close();
-    }
+    });
   });
 });

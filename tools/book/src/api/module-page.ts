@@ -9,6 +9,16 @@ export function apiRoute(module: string): string {
   return `api/${module.replace('@lolraft/', '').replaceAll('/', '-')}`;
 }
 
+function codeBlock(code: string): string {
+  return `~~~ts\n${code}\n~~~`;
+}
+
+/** Emphasizes only the name. Syntax highlighting of thousands of members would make the build and the pages slow. */
+function memberBlock(code: string): string {
+  const html = code.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  return `<pre v-pre>${html.replace(/^((?:static |get |set )*)([\w$.[\]]+)/, '$1<b>$2</b>')}</pre>`;
+}
+
 /** Writes the reference of one module as Markdown. Anchors are the exact names, since some differ only in case. */
 export class ModulePage {
   readonly #surface: Surface;
@@ -56,13 +66,13 @@ export class ModulePage {
       ];
 
     const used = new Set<ts.Symbol>();
-    const describe = (node: ts.Declaration): string[] => {
+    const describe = (node: ts.Declaration, format: (code: string) => string): string[] => {
       const { text, references } = signatureOf(checker, node);
       for (const reference of references) used.add(reference);
-      return [`\`\`\`\`ts\n${text}\n\`\`\`\``, documentationOf(node)];
+      return [format(text), documentationOf(node)];
     };
-    const blocks = publicDeclarations(symbol).flatMap(describe);
-    const members = this.#membersOf(symbol).flatMap(describe);
+    const blocks = publicDeclarations(symbol).flatMap((node) => describe(node, codeBlock));
+    const members = this.#membersOf(symbol).flatMap((node) => describe(node, memberBlock));
     if (members.length > 0) blocks.push('<div class="api-members">', ...members, '</div>');
     const links = [...used].flatMap((reference) => (reference === symbol ? [] : (this.#linkTo(reference) ?? [])));
     return links.length === 0 ? blocks : [...blocks, `See ${links.join(', ')}.`];

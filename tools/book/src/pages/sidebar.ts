@@ -6,7 +6,7 @@ import { readPackages } from './packages.js';
 import { routeOf } from './page.js';
 
 /** The number of parts that are expanded on every page. */
-const EXPANDED_PARTS = 3;
+const EXPANDED_PARTS = 2;
 
 /**
  * The files of the book and their sidebar: the table of contents, then the READMEs of the other packages.

@@ -9,6 +9,13 @@ export interface SiteSettings {
   readonly sidebar: DefaultTheme.Sidebar;
 }
 
+/** Ranks chapters first, then sections, then the API. VitePress sends this function's text to the browser. */
+const boostDocument = (url: string, _term: string, section?: Record<string, unknown>): number => {
+  if (url.includes('/api/')) return url.includes('/api/lolraft') ? 0.6 : 0.4;
+  const parents = section?.['titles'];
+  return Array.isArray(parents) && parents.length === 0 ? 2 : 1;
+};
+
 /** The configuration of VitePress. */
 export function siteConfig({ base, sidebar }: SiteSettings): UserConfig<DefaultTheme.Config> {
   return {
@@ -30,7 +37,7 @@ export function siteConfig({ base, sidebar }: SiteSettings): UserConfig<DefaultT
       ],
       sidebar,
       outline: [2, 3],
-      search: { provider: 'local' },
+      search: { provider: 'local', options: { miniSearch: { searchOptions: { boostDocument } } } },
       notFound: { quote: 'Try the search, or start at the first page.', linkText: 'First page' },
     },
     vite: {

@@ -70,7 +70,6 @@ async function report(): Promise<void> {
     result = { error: String(error) };
   }
   document.querySelector('#result').textContent = JSON.stringify(result);
-  await fetch('/done', { method: 'POST' });
 }
 
 void report();
