@@ -1,10 +1,11 @@
+import { interopDefault } from '@lolraft/raft-core/internal';
 import btree from 'sorted-btree';
 
 /** A sorted map. `clone` takes constant time, and the copies are independent. */
 export type Tree<K, V> = btree.default<K, V>;
 
 export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
-  return new btree.default<K, V>(undefined, compare);
+  return new (interopDefault(btree))<K, V>(undefined, compare);
 }
 
 /** The parts of a B+ tree node used here. Only inner nodes have children. `size` counts the keys in the subtree. */

@@ -1,3 +1,4 @@
+import { interopDefault } from '@lolraft/raft-core/internal';
 import btree from 'sorted-btree';
 import diff from 'sorted-btree/extended/diffAgainst.js';
 import { hashEncoded, hashKeyOrder, hashText } from './digest.js';
@@ -30,7 +31,7 @@ export interface Tree<K, V> {
 }
 
 export function newTree<K, V>(compare: (a: K, b: K) => number): Tree<K, V> {
-  return new btree.default<K, V>(undefined, compare);
+  return new (interopDefault(btree))<K, V>(undefined, compare);
 }
 
 /** Encoded rows by encoded key. */
@@ -45,7 +46,7 @@ export interface RowTree extends Tree<string, string> {
 }
 
 /** The other methods of `Tree` that change it call `set`. */
-class DigestedTree extends btree.default<string, string> {
+class DigestedTree extends interopDefault(btree)<string, string> {
   digest = 0;
   keyOrder = 0;
 
@@ -103,5 +104,5 @@ export function diffTrees<K, V>(
   changed: (key: K, old: V, value: V) => undefined,
 ): void {
   // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- `newTree` makes every Tree.
-  diff.default(before as btree.default<K, V>, after as btree.default<K, V>, removed, added, changed);
+  interopDefault(diff)(before as btree.default<K, V>, after as btree.default<K, V>, removed, added, changed);
 }

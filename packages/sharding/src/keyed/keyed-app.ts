@@ -6,6 +6,7 @@ import {
   type MaybePromise,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { interopDefault } from '@lolraft/raft-core/internal';
 import btree from 'sorted-btree';
 import { applyError } from '../group/apply-errors.js';
 import { partedApp, type ShardableApp } from '../group/shardable-app.js';
@@ -55,7 +56,7 @@ export function keyedCodec<C, V, R>() {
 const PIECE = 64 * 1024;
 
 type Tree<V> = btree.default<Key, V>;
-const newTree = <V>(): Tree<V> => new btree.default<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
+const newTree = <V>(): Tree<V> => new (interopDefault(btree))<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
 /** Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys. */
 export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): ShardableApp {
