@@ -144,10 +144,11 @@ function loadOnDemand(file) {
 
 /**
  * One non-ASCII character makes V8 store a source with two bytes per character, which is slower. The bundler leaves
- * such characters only in comments.
+ * such characters in comments, regular expressions and tagged templates.
  */
 function toAscii(file) {
-  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/[^\0-\x7f]/g, '?'));
+  const escaped = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/[^\0-\x7f]/g, escaped));
 }
 
 async function bundle(app, esbuild) {

@@ -3,7 +3,6 @@ import { expect } from 'chai';
 import { build } from 'esbuild';
 import { before, describe, it } from 'mocha';
 import { fileURLToPath } from 'node:url';
-import { servePage } from './browser/page-server.js';
 
 describe('in a browser', function () {
   this.timeout(300_000);

@@ -97,7 +97,7 @@ class MemoryClientConnection implements ClientConnection {
         const stream: MemoryStream<StreamItem> = new MemoryStream({
           onOver,
           onFault: (error) => toClientError(error, this.#server),
-          copy: structuredClone,
+          copy: (item) => structuredClone(item),
         });
         this.#send(call, options, () => stream.open(() => this.#server.handlers.onStream(copy, call)));
         return stream;
@@ -133,7 +133,7 @@ class MemoryClientConnection implements ClientConnection {
             else void input.return();
           },
           onFault: (error) => toClientError(error, this.#server),
-          copy: structuredClone,
+          copy: (item) => structuredClone(item),
           ahead: DUPLEX_BUFFER_SIZE,
         });
         this.#send(call, options, () => {

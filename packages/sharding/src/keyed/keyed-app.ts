@@ -56,7 +56,8 @@ export function keyedCodec<C, V, R>() {
 const PIECE = 64 * 1024;
 
 type Tree<V> = btree.default<Key, V>;
-const newTree = <V>(): Tree<V> => new (interopDefault(btree))<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
+const newTree = <V>(): Tree<V> =>
+  new (interopDefault(btree))<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
 /** Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys. */
 export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): ShardableApp {
