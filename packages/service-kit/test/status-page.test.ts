@@ -1,3 +1,4 @@
+import { GroupNotFoundError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -25,6 +26,30 @@ describe('the status page of a host', () => {
     await Promise.allSettled([host.group('main').write(Uint8Array.of(1))]);
     const report = await groupStatusSource(host, { transport: cluster.network.client() })(new AbortController().signal);
     expect(JSON.stringify(report)).to.contain('n1 has stopped').and.not.to.contain('secret');
+  });
+
+  it('does not call a node down that only lacks the group', async () => {
+    await using cluster = new Cluster();
+    const { host } = await cluster.add(1, 2);
+    const transport = { connect: (): Promise<never> => Promise.reject(new GroupNotFoundError('main')) };
+    const { problems } = await groupStatusSource(host, { transport })(new AbortController().signal);
+    expect(problems.map(({ text }) => text)).to.deep.equal(['n1 reaches no majority', 'n2 runs no replica']);
+  });
+
+  it('is not healthy while an app hangs', async function () {
+    this.timeout(120_000);
+    await using cluster = new Cluster();
+    const { host, app } = await cluster.add(1, 1);
+    using page = new StatusPage({ node: 'n1' });
+    page.attach(host, groupStatusSource(host, { transport: cluster.network.client() }));
+    await using server = await HttpServer.start({ listen: '0', routes: [page.route], onError: console.error });
+    const shows = (text: string): Promise<unknown> =>
+      until(async () => (await (await fetch(`${server.url}/status`)).text()).includes(text), `it shows ${text}`);
+    await shows('<h1>Healthy');
+    const reported = shows('n1 does not apply new entries');
+    app.held = reported.then(() => undefined);
+    await Promise.all([reported, host.group('main').write(Uint8Array.of(1), { timeout: 100_000 })]);
+    await shows('<h1>Healthy');
   });
 
   it('is no longer healthy while a survey hangs, has a strict policy, and checks its query', async () => {

@@ -1,4 +1,4 @@
-import type { ErrorCode, MemberStatus, NodeStatus, RaftError } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type ErrorCode, type MemberStatus, type NodeStatus, type RaftError } from '@lolraft/raft-core';
 import {
   type ClusterReport,
   diskFullProblem,
@@ -54,13 +54,17 @@ export function groupReport(own: NodeStatus, { answers, best: found }: Survey, g
       ...ofGroup.map((problem) => ({ ...problem, text: problem.text + suffix })),
       ...members.flatMap(nodeProblems),
     ],
+    backlogs: members.flatMap((member) => backlogOf(member, best)),
     summary: [
       ['Leader', leader ?? 'none known'],
       ['Members responding', `${responding.length} of ${members.length}`],
       ['Term', String(best.term)],
       ['Commit index', best.commitIndex.toLocaleString('en-US')],
     ],
-    notes: best.membership.joint || best.membership.catchingUp.length > 0 ? ['a change of members is under way'] : [],
+    notes:
+      best.membership.joint || best.membership.catchingUp.length > 0
+        ? [`a change of members is under way${suffix}`]
+        : [],
     members: members.map((member) => ({ ...rowOf(member, best), group })),
   };
 }
@@ -69,7 +73,20 @@ function isRefusal(error: RaftError | undefined): boolean {
   return error !== undefined && REFUSALS.has(error.code);
 }
 
+/** The node has responded, so it is not down. */
+function lacksGroup(error: RaftError | undefined): boolean {
+  return error?.code === 'GROUP_NOT_FOUND';
+}
+
+function backlogOf(member: Member, best: NodeStatus): NonNullable<ClusterReport['backlogs']> {
+  const { id, status } = member;
+  if (status === undefined || stateOf(member) !== 'up' || status.appliedIndex >= best.commitIndex) return [];
+  const isLoading = status.snapshot.activity === 'fetching' || status.snapshot.activity === 'installing';
+  return isLoading ? [] : [{ node: id, group: status.group, applied: status.appliedIndex }];
+}
+
 function stateOf({ status, error }: Member): MemberRow['state'] {
+  if (lacksGroup(error)) return 'stopped';
   if (status === undefined) return error === undefined || isRefusal(error) ? 'unknown' : 'down';
   if (status.failure !== undefined) return 'stopped';
   if (status.divergence !== undefined) return 'differs';
@@ -112,7 +129,8 @@ function rowOf(member: Member, best: NodeStatus): MemberRow {
 
 function availabilityProblems(own: NodeStatus, members: readonly Member[], leader: string | undefined): Problem[] {
   if (!members.some(({ id }) => id === own.id)) {
-    const advice = `open the page of a member. A new node waits for "raftctl add ${own.id} ADDRESS"`;
+    const flag = own.group === DEFAULT_GROUP ? '' : ` --group ${own.group}`;
+    const advice = `open the page of a member. A new node waits for "raftctl add ${own.id} ADDRESS${flag}"`;
     return [{ severity: 'unknown', text: `${own.id} is not a member`, advice }];
   }
   if (!hasMajority(members))
@@ -137,9 +155,10 @@ function oldCopyProblem({ id, status }: Member, best: NodeStatus): Problem {
 /** Omits the messages of failures, because those of an app may quote a command. */
 function replicaProblems(member: Member, best: NodeStatus): Problem[] {
   const { id, store, status } = member;
-  if (status === undefined) return [];
   const error = (text: string, advice: string): Problem[] => [{ severity: 'error', text: `${id} ${text}`, advice }];
   const warning = (text: string, advice: string): Problem[] => [{ severity: 'warning', text: `${id} ${text}`, advice }];
+  if (lacksGroup(member.error)) return error('runs no replica', 'start it with this group among its groups');
+  if (status === undefined) return [];
   if (status.clusterId !== best.clusterId) return error('belongs to another cluster', DAMAGED);
   if (status.failure !== undefined) return error('has stopped', 'read why in its log, or in "raftctl status"');
   if (status.divergence !== undefined) return [divergenceProblem(id, status.divergence.message)];
@@ -154,6 +173,7 @@ function replicaProblems(member: Member, best: NodeStatus): Problem[] {
 /** The problems that are the same for all groups of a node. */
 function nodeProblems(member: Member): Problem[] {
   const { id, status, error } = member;
+  if (lacksGroup(error)) return [];
   if (stateOf(member) === 'down') {
     const advice = 'start it, or check the network. If it is lost, read docs/runbooks/replacing-a-dead-node.md';
     return [{ severity: 'error', text: `${id} is down`, detail: error?.message, advice }];

@@ -43,7 +43,9 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
     if (reports.length === 1 && reports[0] !== undefined) return reports[0];
     return {
       problems: [...reports.flatMap(({ problems }) => problems), ...(groups.length > MAX_GROUPS ? [TOO_MANY] : [])],
+      backlogs: reports.flatMap(({ backlogs = [] }) => backlogs),
       summary: [['Groups', String(groups.length)]],
+      notes: reports.flatMap(({ notes = [] }) => notes),
       members: reports.flatMap(({ members }) => members),
     };
   };

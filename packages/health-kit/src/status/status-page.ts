@@ -11,6 +11,7 @@ import type { Health } from '../health/health.js';
 import { HttpError, type HttpRequest, type HttpResponse, type Route } from '../http/route.js';
 import { Activity } from './activity.js';
 import { SharedSurvey } from './shared-survey.js';
+import { Stalls } from './stalls.js';
 import { pageHeaders, renderPage } from './view/page.js';
 
 export interface StatusPageOptions {
@@ -59,7 +60,11 @@ export class StatusPage implements Disposable {
   attach(host: RaftHost, source: StatusSource): void {
     if (this.#attached !== undefined) throw new InvalidArgumentError('a status page shows one host: attach it once');
     const clock = systemClock();
-    const survey = new SharedSurvey(async (signal) => this.#withOwnChecks(await source(signal)), clock);
+    const stalls = new Stalls();
+    const survey = new SharedSurvey(async (signal) => {
+      const report = this.#withOwnChecks(await source(signal));
+      return { ...report, problems: [...report.problems, ...stalls.problems(report, clock.now())] };
+    }, clock);
     this.#attached = { host, survey, activity: new Activity(host.events, clock) };
   }
 

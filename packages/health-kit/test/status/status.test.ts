@@ -1,8 +1,10 @@
+import { runInNewContext } from 'node:vm';
 import type { ClusterReport, Problem, ShardRow } from '@lolraft/raft-core/internal';
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { SharedSurvey } from '../../src/status/shared-survey.js';
+import { Stalls } from '../../src/status/stalls.js';
 import { html } from '../../src/status/view/html.js';
 import { renderPage } from '../../src/status/view/page.js';
 
@@ -28,6 +30,15 @@ describe('the survey of the status page', () => {
     expect(surveys).to.equal(2);
   });
 
+  it('reports a backlog only while the replica makes no progress', () => {
+    const stalls = new Stalls();
+    const counts = [1, 2, 2, 3].map(
+      (applied, i) =>
+        stalls.problems({ ...HEALTHY, backlogs: [{ node: 'n1', group: 'g', applied }] }, i * 6_000).length,
+    );
+    expect(counts).to.deep.equal([0, 0, 1, 0]);
+  });
+
   it('reports its own failure as a problem', async () => {
     using survey = new SharedSurvey(() => Promise.reject(new Error('refused')), new VirtualClock());
     expect((await survey.read()).report?.problems[0]).to.include({ severity: 'unknown', detail: 'refused' });
@@ -39,6 +50,20 @@ describe('the HTML of the status page', () => {
     expect(html`<b>${['<"\'&>', '\u202e\0é', 0, false]}</b>`.markup).to.equal(
       '<b>&#60;&#34;&#39;&#38;&#62;\\u{202e}\\u{0}é0</b>',
     );
+  });
+
+  it('reloads itself if its script fails', async () => {
+    const page = renderPage({ node: 'n1', cluster: '', charts: [], time: new Date(), page: 1, report: HEALTHY });
+    let reloads = 0;
+    // The empty window makes the script fail at its start, as a missing helper of a compiler does.
+    const globals = {
+      window: {},
+      location: { reload: (): number => reloads++ },
+      setTimeout: (run: () => void): void => run(),
+    };
+    const ended: unknown = runInNewContext(/<script>(.*)<\/script>/s.exec(page)?.[1] ?? '', globals);
+    await Promise.allSettled([ended]);
+    expect(reloads).to.equal(1);
   });
 
   it('stays small with 1,000 shards and problems, and keeps the worst problem', () => {

@@ -53,6 +53,8 @@ export interface ClusterReport {
   readonly problems: readonly Problem[];
   /** Names of the node's own health checks that `problems` already covers. */
   readonly coveredChecks?: readonly string[];
+  /** The working replicas that have entries left to apply. That is a problem only if `applied` stays the same. */
+  readonly backlogs?: readonly { readonly node: string; readonly group: string; readonly applied: number }[];
   readonly summary: readonly (readonly [label: string, value: string])[];
   /** Facts that need no action. */
   readonly notes?: readonly string[];

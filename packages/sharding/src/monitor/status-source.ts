@@ -55,7 +55,7 @@ function reportOf({ map, reports }: Survey, keys: KeyFormat): ClusterReport {
   const health = healthOf(view);
   const members = health.hosts.map((host) => hostRow(view, host));
   const shards = shardRows(health, keys);
-  const moves = moveRows(health, keys);
+  const moves = moveRows(health);
   return {
     problems: [
       ...statusProblems(view, health),
@@ -63,6 +63,7 @@ function reportOf({ map, reports }: Survey, keys: KeyFormat): ClusterReport {
       ...(map.isInferred === true ? [INFERRED_MAP] : []),
     ],
     coveredChecks: ['quota'],
+    backlogs: backlogsOf(view, health),
     summary: [
       ['Hosts up', `${members.filter(({ state }) => state !== 'down').length} of ${members.length}`],
       ['Shards available', `${shards.filter(({ state }) => state !== 'unavailable').length} of ${shards.length}`],
@@ -83,6 +84,19 @@ function withoutAppErrors(reports: Reports): Reports {
       ? report
       : { ...report, replicas: report.replicas.map((each) => ({ ...each, failure: each.failure && 'see its log' })) };
   return Object.fromEntries(Object.entries(reports).map(([id, report]) => [id, redact(report)]));
+}
+
+/** Reports have no commit index. But an available group soon commits all entries of its leader. */
+function backlogsOf(view: ServiceView, { groups }: ServiceHealth): NonNullable<ClusterReport['backlogs']> {
+  return groups.flatMap(({ id: group, state, live }) => {
+    const leader = view.leader(group);
+    if (leader === undefined || state === 'unavailable') return [];
+    return live.flatMap((node) => {
+      const replica = view.replica(group, node);
+      if (replica === undefined || replica.isLoading === true || replica.appliedIndex >= leader.lastIndex) return [];
+      return { node, group, applied: replica.appliedIndex };
+    });
+  });
 }
 
 function hostRow(view: ServiceView, { id, leaders, replicas, quota, isDiskFull }: HostHealth): MemberRow {
@@ -123,14 +137,13 @@ function shardRows({ map, groups, unserved }: ServiceHealth, keys: KeyFormat): S
   return WORST_FIRST.flatMap((wanted) => rows.filter(({ state }) => state === wanted));
 }
 
-/** Omits the key that a move copies next: over time, that would list the keys of the range. */
-function moveRows({ map, moves }: ServiceHealth, keys: KeyFormat): MoveRow[] {
-  const ofKeys = moves.map(({ id, range, source, target, phase, round, targetBytes }) => {
-    const from = keyText(range.from, keys);
+/** Omits all keys. An app may refuse a move because its keys are protected, as kvs does for those of etcd's users. */
+function moveRows({ map, moves }: ServiceHealth): MoveRow[] {
+  const ofKeys = moves.map(({ id, source, target, phase, round, targetBytes }) => {
     const progress =
       round === undefined ? phase : `${phase}, round ${round + 1}, the target has ${sizeText(targetBytes)}`;
     return {
-      what: `move ${id}${from === undefined ? '' : `: keys from ${from}`}`,
+      what: `keys (move ${id})`,
       source,
       target,
       progress: `phase ${progress}`,

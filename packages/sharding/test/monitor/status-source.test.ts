@@ -39,6 +39,20 @@ describe('the status page of a sharded service', () => {
     expect(JSON.stringify(report)).to.contain('unavailable').and.contain('has stopped').and.not.contain('secret');
   });
 
+  it('shows no key that has not moved yet, even if it shows the keys of shards', async () => {
+    const map = changed(mapOf(3), { type: 'move', range: { from: 'secret' }, to: ['h1', 'h2', 'h3'] });
+    const report = await shardStatusSource(() => Promise.resolve(viewOf(map, {})), { keys: 'text' })(signal);
+    expect(report.moves).to.have.length(1);
+    expect(JSON.stringify(report)).not.to.contain('secret');
+  });
+
+  it('lists the replicas with entries to apply, unless they load a snapshot', async () => {
+    const backlogsOf = async (fields: Partial<ReplicaReport>): Promise<ClusterReport['backlogs']> =>
+      (await reportOf(mapOf(3), onHost('h2', fields))).backlogs;
+    expect(await backlogsOf({ appliedIndex: 0 })).to.deep.include({ node: 'h2', group: 'main', applied: 0 });
+    expect(await backlogsOf({ appliedIndex: 0, isLoading: true })).to.deep.equal([]);
+  });
+
   it('has few problems if 1,000 shards are unavailable', async () => {
     const small = mapOf(3);
     const shards = Array.from({ length: 1_000 }, (_, i) => ({ from: i === 0 ? '' : `${1_000 + i}`, group: `g${i}` }));

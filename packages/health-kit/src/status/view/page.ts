@@ -21,8 +21,15 @@ const ROWS_PER_PAGE = 50;
 const MAX_PROBLEMS = 20;
 const WORST_FIRST: readonly Severity[] = ['error', 'warning', 'unknown'];
 
+/**
+ * A compiler or a coverage tool may make `refresh` call helpers that the page lacks. The page then reloads itself,
+ * instead of showing "Healthy" forever. This part is a string so that no such tool changes it.
+ */
+const RELOAD = '() => setTimeout(() => location.reload(), 5000)';
+
 /** A browser normalizes line ends before it computes the hash. */
-const script = (): string => `(${refresh.toString().replaceAll('\r', '')})(window)`;
+const script = (): string =>
+  `Promise.resolve(window).then(${refresh.toString().replaceAll('\r', '')}).finally(${RELOAD})`;
 
 /** Allows only the page's own script and style, and requests to its own origin. */
 export function pageHeaders(): Record<string, string> {
