@@ -4,13 +4,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { build, type Plugin, transform } from 'esbuild';
 import { BenchError } from '../errors.js';
+import { guardedExports, reExport } from './start-guard.js';
 
-const START_GUARD = new URL('start-guard.js', import.meta.url).href;
 const REQUIRE_SHIM = fileURLToPath(new URL('require-shim.js', import.meta.url));
-
-function reExport(names: string, url: string): string {
-  return `export ${names} from ${JSON.stringify(url)};\n`;
-}
 
 /** Keeps packages out of the bundle, so that they run from where the user has installed them. */
 function installedPackages(file: string, folder: string): Plugin {
@@ -23,9 +19,9 @@ function installedPackages(file: string, folder: string): Plugin {
         const resolveDir = path.dirname(file);
         const found = await bundler.resolve('lolraft', { kind: 'import-statement', resolveDir, pluginData: NESTED });
         if (found.errors.length > 0) return { errors: [{ text: `install lolraft in the project of ${resolveDir}` }] };
-        const everything = reExport('*', pathToFileURL(found.path).href);
-        writeFileSync(path.join(folder, 'lolraft.mjs'), everything);
-        writeFileSync(guarded, everything + reExport('{ start }', START_GUARD));
+        const { href } = pathToFileURL(found.path);
+        writeFileSync(path.join(folder, 'lolraft.mjs'), reExport('*', href));
+        writeFileSync(guarded, guardedExports(href));
         return undefined;
       });
       bundler.onResolve({ filter: /^[^.]/ }, async ({ path: name, kind, resolveDir, importer, pluginData }) => {

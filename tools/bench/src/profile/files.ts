@@ -7,12 +7,12 @@ import { type CpuProfile, parseProfile } from './cpu-profile.js';
 
 const MAX_PROFILE_MIB = 500;
 
-/** Creates the output folder. The default one tells git to ignore it, in any project. @throws {BenchError} */
+/** Creates the output folder. A new default one tells git to ignore it, in any project. @throws {BenchError} */
 export function makeProfileFolder(folder: string): void {
   try {
-    mkdirSync(folder, { recursive: true });
+    const isNew = mkdirSync(folder, { recursive: true }) !== undefined;
     accessSync(folder, constants.W_OK);
-    if (folder === DEFAULT_PROFILE_FOLDER) writeFileSync(path.join(folder, '.gitignore'), '*\n');
+    if (isNew && folder === DEFAULT_PROFILE_FOLDER) writeFileSync(path.join(folder, '.gitignore'), '*\n');
   } catch (error) {
     throw new BenchError(
       'INVALID_FOLDER',

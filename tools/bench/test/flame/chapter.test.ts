@@ -1,5 +1,5 @@
 // Runs the commands and programs of docs/profiling.md, with shorter windows.
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Page, useBrowser } from '@lolraft/tool-browser-kit';
@@ -116,6 +116,15 @@ describe('the chapter on performance analysis', function () {
       expect(code).to.equal(1);
     });
   }
+
+  it("keeps a package from starting its server, and keeps the user's .gitignore", async () => {
+    mkdirSync(path.join(project.folder, 'bench-profile'), { recursive: true });
+    project.write('bench-profile/.gitignore', 'mine');
+    project.write('node_modules/server.mjs', `import { start } from 'lolraft';\nawait start({});`);
+    project.write('wrong.ts', `import 'server.mjs';`);
+    expect((await project.bench('--module wrong.ts --profile')).output).to.include('calls start()');
+    expect(readFileSync(path.join(project.folder, 'bench-profile/.gitignore'), 'utf8')).to.equal('mine');
+  });
 
   it('explains wrong paths, and a project without lolraft', async () => {
     expect((await project.bench('--module nope.ts')).output).to.match(/there is no file .*my app.nope\.ts/);
