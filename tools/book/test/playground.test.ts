@@ -206,6 +206,56 @@ describe('the playground in Chromium', function () {
     await ui.press('Try again', 'Next');
   });
 
+  it('replaces a bad link in the address with the run that is chosen next', async () => {
+    const ui = await open('#scene=nothing');
+    await ui.press('Start a new cluster');
+    await ui.page.waitForURL(/#seed=1/);
+  });
+
+  describe('while it opens another run', () => {
+    const scenario = { ...steadyScenario(1), groups: 4, clients: 1, duration: 100 };
+    const buffer = Buffer.from(encodeReplay({ seed: 1, scenario }));
+    const file = { name: 'run.json', mimeType: 'application/json', buffer };
+
+    /** Clicks in one task, so that the worker cannot respond in between. */
+    async function pressAtOnce(ui: PlaygroundPage, ...names: string[]): Promise<void> {
+      const buttons = await Promise.all(names.map((name) => ui.button(name).elementHandle()));
+      await ui.page.evaluate((all) => {
+        for (const button of all) button?.dispatchEvent(new MouseEvent('click'));
+      }, buttons);
+      await ui.idle();
+    }
+
+    it('ignores an action that was meant for the former run', async () => {
+      const ui = await open('#seed=1&at=500');
+      await pressAtOnce(ui, SCENES[0].title, 'Kill n1');
+      expect(await ui.button('Next').count()).to.equal(1);
+    });
+
+    it('tries that run again after a failure', async () => {
+      const ui = await open('#seed=1');
+      await ui.page.context().route('**/open-replay-*.js', (route) => route.abort(), { times: 1 });
+      await ui.root.getByLabel('Open lol-sim file').setInputFiles(file);
+      await ui.press('Try again');
+      browser.takeErrors();
+      expect(await ui.root.locator('.pg-summary').textContent()).to.include('Seed 1 of lol-sim');
+    });
+
+    it('simulates only the group that was chosen last', async () => {
+      const ui = await open('#seed=1');
+      await ui.root.getByLabel('Open lol-sim file').setInputFiles(file);
+      await ui.button('g4').waitFor();
+      const calls = await ui.page.workers()[0]!.evaluateHandle(() => {
+        const methods: string[] = [];
+        addEventListener('message', ({ data }: MessageEvent<{ method: string }>) => methods.push(data.method));
+        return methods;
+      });
+      await pressAtOnce(ui, 'g2', 'g3', 'g4', 'g4');
+      expect(await ui.button('g4').getAttribute('aria-pressed')).to.equal('true');
+      expect((await calls.jsonValue()).filter((method) => method === 'showGroup')).to.have.length(1);
+    });
+  });
+
   it('starts an embedded scene when it is visible, animates a step, and leaves the address alone', async () => {
     const page = await browser.open(book.url(''), { viewport: { width: 800, height: 560 } });
     await page.locator('.pg-placeholder').waitFor();

@@ -19,7 +19,7 @@ export function useLocationHash(player: Player, onNavigate: () => void): void {
   function write(link: string | undefined, previous: string | undefined): void {
     clearTimeout(timer);
     // The address stays as it was typed until the user changes the run.
-    if (link === undefined || previous === undefined) return;
+    if (link === undefined || (previous === undefined && player.openCount === 1)) return;
     const { href } = location;
     timer = window.setTimeout(() => {
       // The router of the book keeps its own data in `history.state`, and may be leaving the page.

@@ -47,14 +47,16 @@ export class Player {
   #engine: EngineWorker | undefined;
   #queue: Promise<void> = Promise.resolve();
   #pendingOpens = 0;
-  #requestedLink = '';
+  #openCount = 0;
+  /** The link or file that is being opened, or on which the worker failed. */
+  #unfinishedOpen: Command | undefined;
+  #requestedGroup: string | undefined;
   #isVisible = false;
   #isAnimating = false;
   #readingUntil = 0;
 
   /** Opens a URL hash. Only a new cluster plays at once: other links are meant to show one moment. */
   open(link: string): void {
-    this.#requestedLink = link;
     this.#load(async (engine) => {
       const frame = await engine.call('open', link);
       if (/^(seed=\d+)?$/.test(link) && !prefersReducedMotion()) this.#play('playing');
@@ -71,9 +73,15 @@ export class Player {
     });
   }
 
-  /** Starts a new worker after a failure, at the last known state. */
+  /** How many links and files were requested, including those that did not open. */
+  get openCount(): number {
+    return this.#openCount;
+  }
+
+  /** Starts a new worker after a failure, with what failed to open or else at the last known state. */
   retry(): void {
-    this.open(this.state.link ?? this.#requestedLink);
+    if (this.#unfinishedOpen === undefined) this.open(this.state.link ?? '');
+    else this.#load(this.#unfinishedOpen);
   }
 
   togglePlay(): void {
@@ -122,6 +130,8 @@ export class Player {
   }
 
   act(action: Action): void {
+    // The action is meant for the run on the screen, but would reach the one that replaces it.
+    if (this.#pendingOpens > 0) return;
     void this.#command(async (engine) => {
       const { frame, refusal } = await engine.call('act', action);
       if (refusal !== undefined) this.state.notice = { level: 'error', text: refusal };
@@ -129,8 +139,11 @@ export class Player {
     });
   }
 
+  /** Repeats the whole run, so a choice that has not started yet gives way to a later one. */
   showGroup(group: string): void {
-    void this.#command((engine) => engine.call('showGroup', group));
+    this.#requestedGroup = group;
+    const isNeeded = (): boolean => group === this.#requestedGroup && group !== this.state.frame?.replay?.group;
+    void this.#openCommand(async (engine) => (isNeeded() ? engine.call('showGroup', group) : undefined));
   }
 
   /** Selecting a message pauses, because it would arrive before one could read it. */
@@ -159,18 +172,28 @@ export class Player {
       this.state.frame = undefined;
     }
     this.state.playback = 'paused';
+    this.#unfinishedOpen = open;
+    this.#openCount++;
     try {
       this.#engine ??= new EngineWorker();
     } catch (error) {
       this.#report(error);
       return;
     }
-    this.#pendingOpens++;
-    void this.#command(async (engine) => {
+    void this.#openCommand(async (engine) => {
       const frame = await open(engine);
       this.state.selected = undefined;
       return frame;
-    }).then(() => this.#pendingOpens--);
+    }).then(() => {
+      if (this.#engine !== undefined && this.#unfinishedOpen === open) this.#unfinishedOpen = undefined;
+    });
+  }
+
+  /** Runs a command that simulates a whole run. Opening another run interrupts it. */
+  async #openCommand(command: Command): Promise<void> {
+    this.#pendingOpens++;
+    await this.#command(command);
+    this.#pendingOpens--;
   }
 
   /** Runs a command of the user, and updates the link. */

@@ -44,6 +44,18 @@ describe('a free run of the playground', function () {
     expect(back).to.include({ status: 'running', membership: 'voter', value: 7, note: undefined });
   });
 
+  it('leaves a node down that is killed during its replacement', async () => {
+    const frame = await engine.open('do=500_wipe_n2,800_replace_n2,890_kill_n2&at=1200');
+    expect(nodeOf(frame, 'n2').status).to.equal('down');
+  });
+
+  it('breaks no invariant and serves no read after a majority is wiped', async () => {
+    for (const node of ['n1', 'n2', 'n3']) await perform(engine, { type: 'wipe', node });
+    await perform(engine, { type: 'replace', node: 'n1' });
+    const frame = await perform(engine, { type: 'read' }, 1_600);
+    expect([frame.violation, frame.requests.at(-1)?.status]).to.deep.equal([undefined, 'failed']);
+  });
+
   it('explains an impossible action, and changes nothing', async () => {
     const cases: [Action, string][] = [
       [{ type: 'resume', node: 'n1' }, 'n1 is not paused.'],

@@ -25,6 +25,8 @@ export class Operator {
   readonly #cluster: SimCluster;
   readonly #recorder: Recorder;
   readonly #requests: Requests;
+  /** The nodes that the user has killed. A replacement that began earlier must not restart them. */
+  readonly #killed = new Set<SimNode>();
 
   constructor(cluster: SimCluster, recorder: Recorder) {
     this.#cluster = cluster;
@@ -59,9 +61,11 @@ export class Operator {
     const { id } = node;
     switch (type) {
       case 'kill':
+        this.#killed.add(node);
         node.crash();
         break;
       case 'restart':
+        this.#killed.delete(node);
         restart(node);
         break;
       case 'pause':
@@ -106,6 +110,7 @@ export class Operator {
   #renew(node: SimNode): void {
     const { kernel } = this.#cluster;
     let isPending = true;
+    this.#killed.delete(node);
     this.#requests.change(`accept the new disk of ${node.id}`, { type: 'renew', id: node.id }, () => {
       isPending = false;
       // From here on, a stop of the node breaks an invariant again.
@@ -116,7 +121,8 @@ export class Operator {
       const member = leader && findMember(leader.configuration, node.id);
       const isAccepted = member !== undefined && (member.store ?? node.disk.store) === node.disk.store;
       // A follower that still has the former configuration may refuse the node once more.
-      if (isAccepted && (node.process === undefined || node.group(0)?.failure !== undefined)) restart(node);
+      const isStopped = node.process === undefined || node.group(0)?.failure !== undefined;
+      if (isAccepted && isStopped && !this.#killed.has(node)) restart(node);
       if (isPending) kernel.after(POLL_INTERVAL, poll);
     };
     poll();
