@@ -66,7 +66,7 @@ const modulesPlugin = (app, folder) => ({
     bundler.onLoad({ filter: /.*/, namespace: 'nothing' }, () => ({ contents: 'module.exports = undefined;' }));
     bundler.onLoad({ filter: /[\\/](packages|apps)[\\/][^\\/]+[\\/]dist[\\/].*\.js$/ }, ({ path: file }) => {
       const contents = readFileSync(file, 'utf8').replaceAll(
-        /new URL\('(\.[^']*)', import\.meta\.url\)/g,
+        /new URL\((?:\/\* @vite-ignore \*\/ )?'(\.[^']*)', import\.meta\.url\)/g,
         (_, name) => {
           const target = path.resolve(path.dirname(file), name);
           const found = target.startsWith(app + path.sep) ? path.relative(folder, target) : copyAsset(target, folder);
