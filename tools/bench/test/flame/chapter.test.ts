@@ -126,6 +126,12 @@ describe('the chapter on performance analysis', function () {
     expect(readFileSync(path.join(project.folder, 'bench-profile/.gitignore'), 'utf8')).to.equal('mine');
   });
 
+  it('keeps a CommonJS package from starting its server', async () => {
+    project.write('node_modules/server.cjs', `require('lolraft').start({});`);
+    project.write('wrong.ts', `import 'server.cjs';`);
+    expect((await project.bench('--module wrong.ts')).output).to.include('calls start()');
+  });
+
   it('explains wrong paths, and a project without lolraft', async () => {
     expect((await project.bench('--module nope.ts')).output).to.match(/there is no file .*my app.nope\.ts/);
     expect((await project.bench('--profile users.ts')).output).to.include('Name an app with --module');
