@@ -164,6 +164,44 @@ describe('the playground in Chromium', function () {
     expect(await ui.page.evaluate(() => document.documentElement.scrollWidth)).to.equal(PHONE.viewport?.width);
   });
 
+  it('shows the actions of a tapped node on a phone, and does not cover the logs', async () => {
+    const ui = await open('#seed=1&at=1000', { ...PHONE, viewport: { width: 375, height: 720 } });
+    const isOnTop = (element: Element): boolean => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    };
+    await ui.button(/^n1: /).tap();
+    for (const name of [/^n1: /, 'Kill n1', 'Heal all', 'Write'])
+      expect(await ui.button(name).evaluate(isOnTop), String(name)).to.equal(true);
+    const logs = ui.root.locator('.pg-logs');
+    await logs.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 60));
+    expect(await logs.evaluate(isOnTop)).to.equal(true);
+  });
+
+  it('returns from a scene to the former run with Back', async () => {
+    const ui = await open('#seed=1&at=1000');
+    await ui.press('Kill n1', SCENES[0].title, SCENES[0].title);
+    await ui.page.goBack();
+    await ui.button(/^n1: down/).waitFor();
+    await ui.page.goForward();
+    await ui.button('Next').waitFor();
+  });
+
+  it('keeps a write that committed during play through a reload', async () => {
+    const ui = await open('#seed=1&at=1000');
+    await ui.root.getByLabel('Speed').press('End');
+    await ui.press('Write', 'Play');
+    await ui.request(/committed/).waitFor();
+    await ui.page.waitForURL(({ hash }) => Number(/at=([\d.]+)/.exec(hash)?.[1]) > 1000);
+    // The address may lag behind the screen, so wait until it opens the committed write.
+    for (let url = ui.page.url(); ; url = ui.page.url()) {
+      if ((await (await open(new URL(url).hash)).request(/committed/).count()) > 0) break;
+      await ui.page.waitForURL(({ href }) => href !== url);
+    }
+    await ui.page.reload();
+    await ui.request(/committed/).waitFor();
+  });
+
   it('opens a failed run of lol-sim at its violation, from the link and from the file', async () => {
     const { file, hash, what } = await failedRun();
     const ui = await open(hash);

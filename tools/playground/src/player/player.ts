@@ -21,8 +21,10 @@ export interface PlayerState {
   slowdown: number;
   /** The name of a node, or the id of a message. */
   selected: NodeName | number | undefined;
-  /** The URL hash of the state after the last command. */
+  /** The URL hash of the state after the last command, or after its latest effect. */
   link: string | undefined;
+  /** Identifies the run of `link`: the `openCount` at which it was requested. */
+  run: number;
   /** The target of a seek in progress. */
   seekingTo: number | undefined;
   pendingCommands: number;
@@ -40,6 +42,7 @@ export class Player {
     slowdown: DEFAULT_SLOWDOWN,
     selected: undefined,
     link: undefined,
+    run: 0,
     seekingTo: undefined,
     pendingCommands: 0,
     notice: undefined,
@@ -48,6 +51,9 @@ export class Player {
   #queue: Promise<void> = Promise.resolve();
   #pendingOpens = 0;
   #openCount = 0;
+  #openedRun = 0;
+  /** A new cluster keeps its link until the first command, so that it plays again after a reload. */
+  #isUntouched = false;
   /** The link or file that is being opened, or on which the worker failed. */
   #unfinishedOpen: Command | undefined;
   #requestedGroup: string | undefined;
@@ -59,7 +65,8 @@ export class Player {
   open(link: string): void {
     this.#load(async (engine) => {
       const frame = await engine.call('open', link);
-      if (/^(seed=\d+)?$/.test(link) && !prefersReducedMotion()) this.#play('playing');
+      this.#isUntouched = /^(seed=\d+)?$/.test(link);
+      if (this.#isUntouched && !prefersReducedMotion()) this.#play('playing');
       return frame;
     });
   }
@@ -173,7 +180,7 @@ export class Player {
     }
     this.state.playback = 'paused';
     this.#unfinishedOpen = open;
-    this.#openCount++;
+    const run = ++this.#openCount;
     try {
       this.#engine ??= new EngineWorker();
     } catch (error) {
@@ -182,6 +189,7 @@ export class Player {
     }
     void this.#openCommand(async (engine) => {
       const frame = await open(engine);
+      this.#openedRun = run;
       this.state.selected = undefined;
       return frame;
     }).then(() => {
@@ -201,8 +209,10 @@ export class Player {
     this.state.pendingCommands++;
     await this.#enqueue(async (engine) => {
       this.state.notice = undefined;
+      this.#isUntouched = false;
       this.state.frame = (await command(engine)) ?? this.state.frame;
       this.state.link = await engine.call('link');
+      this.state.run = this.#openedRun;
     });
     this.state.pendingCommands--;
   }
@@ -254,12 +264,26 @@ export class Player {
     const { frame: before, playback, slowdown } = this.state;
     if (before === undefined || playback === 'paused') return;
     const frame = await engine.call('advance', (elapsed / slowdown) * sceneSpeedup(before));
+    // Browsers list each address as a visit, so the link does not follow every frame.
+    if (!this.#isUntouched && progressOf(frame) !== progressOf(before)) {
+      const link = await engine.call('link');
+      if (this.#pendingOpens === 0) this.state.link = link;
+    }
     this.state.frame = frame;
     const reached = frame.scene?.step === before.scene?.step ? undefined : frame.scene?.steps[frame.scene.step];
     if (frame.halted !== undefined || (reached !== undefined && playback === 'toNextStep')) void this.pause();
     else if (reached !== undefined)
       this.#readingUntil = performance.now() + reached.text.length * READING_MS_PER_CHARACTER;
   }
+}
+
+/** Changes with everything that a reload should keep, but not with heartbeats and timers. */
+function progressOf({ nodes, requests, scene }: Frame): string {
+  return JSON.stringify([
+    nodes.map(({ status, role, term, lastIndex, commit, value }) => [status, role, term, lastIndex, commit, value]),
+    requests.map(({ status }) => status),
+    scene?.step,
+  ]);
 }
 
 function sceneSpeedup({ scene }: Frame): number {

@@ -1,6 +1,7 @@
 import { h, type VNode, type VNodeChild } from 'vue';
 import type { Frame, SceneView } from '../model.js';
 import type { Player } from '../player/player.js';
+import { adviceFor } from './advice.js';
 import { button, hint, row } from './elements.js';
 
 /** Says what the drawing shows: the step of a scene, a replay, or a violation. */
@@ -31,15 +32,12 @@ function sceneCaption(player: Player, frame: Frame, { steps, step }: SceneView):
   ];
 }
 
-function runCaption(player: Player, { replay, violation, halted, seed, end }: Frame): VNodeChild[] {
-  const advice =
-    player.state.playback === 'paused'
-      ? 'Time is paused. Play or step to see what happens next.'
-      : 'Write a value, then select the leader and kill it.';
+function runCaption(player: Player, frame: Frame): VNodeChild[] {
+  const { replay, violation, halted, seed, end } = frame;
   return [
     h('div', { class: 'pg-summary' }, [
       violation && h('p', { role: 'alert' }, [h('b', `Violation of ${violation.rule}: `), violation.what]),
-      h('p', replay?.text ?? halted ?? advice),
+      h('p', replay?.text ?? halted ?? adviceFor(frame, player.state.playback === 'paused')),
     ]),
     replay === undefined && hint(`seed ${seed}`),
     replay !== undefined &&

@@ -69,7 +69,7 @@ function fullLayout(player: Player): VNodeChild[] {
   return [
     toolbar,
     caption(player, frame),
-    h('div', { class: ['pg-stage', { 'is-replay': isReplay }] }, [
+    h('div', { class: ['pg-stage', { 'is-replay': isReplay }], onClick: revealActions }, [
       ring(player, frame),
       h(Logs, { nodes: frame.nodes }),
       inspector(player, frame),
@@ -82,6 +82,13 @@ function fullLayout(player: Player): VNodeChild[] {
     h('div', { class: 'pg-bar' }, [timeControls(player, frame), sharing(player), notice(player)]),
     h('div', { class: 'pg-footer' }, [h(Legend), !isReplay && eventList(frame)]),
   ];
+}
+
+/** On a phone, the actions are below the ring. Selecting something in the ring brings both onto the screen. */
+function revealActions({ target, currentTarget }: MouseEvent): void {
+  const stage = currentTarget as HTMLElement;
+  const isOneColumn = getComputedStyle(stage).flexDirection === 'column';
+  if (isOneColumn && (target as Element).closest('.pg-node, .pg-message') !== null) stage.scrollIntoView();
 }
 
 function embedLayout(player: Player, scene: string, href: string): VNodeChild[] {

@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { createEngine } from '../../src/engine/index.js';
 import { type Action, type Engine, type Frame, NODE_ACTIONS } from '../../src/model.js';
+import { adviceFor } from '../../src/view/advice.js';
 import { nodeOf, perform } from './support/frames.js';
 
 const anyNode = fc.integer({ min: 1, max: 7 }).map((n) => `n${n}`);
@@ -54,6 +55,24 @@ describe('a free run of the playground', function () {
     await perform(engine, { type: 'replace', node: 'n1' });
     const frame = await perform(engine, { type: 'read' }, 1_600);
     expect([frame.violation, frame.requests.at(-1)?.status]).to.deep.equal([undefined, 'failed']);
+  });
+
+  it('gives short advice that fits the state', async () => {
+    const onThree = (type: string): string => ['n1', 'n2', 'n3'].map((id) => `500_${type}_${id}`).join();
+    const cases: [actions: string, advice: string][] = [
+      [`${onThree('wipe')},510_replace_n3`, 'The majority is lost'],
+      [`${onThree('wipe')},900_replace_n3`, 'The majority is lost'],
+      [`${onThree('kill')},900_read`, 'No majority is running'],
+      [onThree('isolate'), 'Heal the links'],
+      ['500_wipe_n2', 'press Replace'],
+      ['500_kill_n2', 'The leader has a majority'],
+    ];
+    for (const [actions, advice] of cases) {
+      const frame = await engine.open(`do=${actions}&at=4000`);
+      expect(adviceFor(frame, false), actions).to.include(advice);
+      for (const { result } of frame.requests) expect(result).to.have.length.within(1, 80);
+      for (const { note = '' } of frame.nodes) expect(note).to.have.length.below(100);
+    }
   });
 
   it('explains an impossible action, and changes nothing', async () => {

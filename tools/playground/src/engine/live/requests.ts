@@ -4,6 +4,7 @@ import { decodeValue, encodeCommand, SimClient, type SimCluster } from '@lolraft
 import type { NodeName, RequestView } from '../../model.js';
 import { REGISTER } from '../recording/node-reader.js';
 import type { Recorder } from '../recording/recorder.js';
+import { describeFailure } from './failures.js';
 import { DELAY } from './settings.js';
 
 /** Milliseconds. */
@@ -82,11 +83,8 @@ export class Requests {
         (result) => end('ok', result),
         (error: unknown) => {
           if (!(error instanceof RaftError)) kernel.escaped(error);
-          else
-            end(
-              kind === 'read' || error.outcome === 'not_applied' ? 'failed' : 'unknown',
-              error.message.replaceAll('sim:', ''),
-            );
+          else if (kind === 'read' || error.outcome === 'not_applied') end('failed', describeFailure(error));
+          else end('unknown', `${describeFailure(error)}; outcome unknown`);
         },
       );
     });

@@ -1,6 +1,7 @@
 import { type Configuration, type ConsensusState, findMember, type GroupId, groupId } from '@lolraft/raft-core';
 import type { SimCluster, SimNode } from '@lolraft/raft-testkit';
 import type { EntryView } from '../../model.js';
+import { describeFailure } from '../live/failures.js';
 import { describeEntry } from './describe.js';
 import { type NodeState, reuse } from './state.js';
 
@@ -87,7 +88,9 @@ export class NodeReader {
     if (wasRemoved) return 'It was removed, and its id cannot be used again.';
     if (disk === 'lost')
       return 'It has lost its log and its vote, so it takes no part until a majority accepts its new disk.';
-    return this.#node.group(this.#group)?.failure?.message;
+    const failure = this.#node.group(this.#group)?.failure;
+    // A replay is for debugging, which needs the whole message.
+    return failure && (this.#isReplay ? failure.message : `It stopped: ${describeFailure(failure)}.`);
   }
 
   #timer(state: Consensus): NodeState['timer'] {
