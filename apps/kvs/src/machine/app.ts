@@ -147,6 +147,9 @@ export class KvsApp implements RaftApp {
     this.#onChange();
   }
 
+  /** @internal Absent in a store that has all keys. */
+  protected servesKeysOf?(command: Command): boolean;
+
   /** Whether this store decides about the lease, if there is one. A store without shards decides about all. */
   isHomeOf(_id: number): boolean {
     return true;
@@ -304,6 +307,8 @@ export class KvsApp implements RaftApp {
     if (change.type === 'deleteRange' || change.type === 'txn') checkReturnedKeys(change, this.#store);
     if (command.type === 'leaseGrant') this.#quota.admitLease(this.#store.leases.size);
     this.#quota.admit(command, this.#usedBytes);
+    // A shard skips a command for keys that it lacks, so applying it would not release the reservation.
+    if (this.servesKeysOf?.(command) === false) this.#quota.applied(command);
   }
 
   /** Until users are enabled, only an administrator may manage them. After that, the users' own permissions apply. */

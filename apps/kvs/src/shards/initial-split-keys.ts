@@ -14,6 +14,8 @@ const MIN_KEYS_PER_SHARD = 16;
  * the alphanumeric key space evenly instead. Duplicates are dropped, so there may be fewer shards.
  */
 export function initialSplitKeys(store: Store, shards: number): string[] {
+  // Protected keys cannot move, and the map would show them to callers without a user.
+  if (store.users.areEnabled) return [];
   const splitKeys = Array.from({ length: shards - 1 }, (_, i) =>
     store.size >= shards * MIN_KEYS_PER_SHARD
       ? keyOfBytes(store.live.keyAt(Math.floor(((i + 1) * store.size) / shards)) ?? new Uint8Array()).slice(

@@ -1,5 +1,5 @@
 import { complete, WorkBudget } from '@lolraft/app-kit';
-import { keysOf, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
+import { type Command, keysOf, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
 import type { ValidationInfo, StoredSnapshot } from '@lolraft/raft-core';
 import {
   ALL_KEYS,
@@ -61,6 +61,11 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
   override isHomeOf(id: number): boolean {
     const routingKey = leaseRoutingKey(id);
     return this.#serving.held.some((range) => holdsKey(range, routingKey));
+  }
+
+  /** @internal */
+  protected override servesKeysOf(command: Command): boolean {
+    return keysOf(command).every((range) => this.#holdsAllBytes(range));
   }
 
   /** Whether keys may be attached to leases of other shards. */

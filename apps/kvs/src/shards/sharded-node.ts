@@ -28,6 +28,9 @@ import { tlsOnly } from './tls-only.js';
 
 const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
 const DEFAULT_REPLICAS = 3;
+const USERS_ENABLED =
+  "the store gets no shards while etcd's users are enabled: " +
+  'restart the nodes without --shards, and run "etcdctl auth disable" first';
 const ANY_MAP = directoryCodec.query.encode({});
 
 export interface ShardedSettings extends Pick<Settings, 'initial' | 'members' | 'join'> {
@@ -175,6 +178,7 @@ export function composeSharded(
       const { voters } = host.group(DEFAULT_GROUP).consensusState.configuration;
       return Math.max(DEFAULT_REPLICAS, isUsed ? voters.length : 0);
     },
+    conversionObstacle: () => (apps.get(DEFAULT_GROUP)?.store.users.areEnabled === true ? USERS_ENABLED : undefined),
     cuts: async (host) => {
       const store = await firstStore(host);
       return store === undefined ? [] : initialSplitKeys(store, shards);

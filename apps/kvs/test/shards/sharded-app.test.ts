@@ -2,6 +2,7 @@ import { encodeCommand, encodeQuery } from '@lolraft/kvs-client';
 import { ShardApp } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { initialSplitKeys } from '../../src/shards/initial-split-keys.js';
 import { ShardedKvsApp } from '../../src/shards/sharded-app.js';
 import { decodeUserResponse, encodeEnvelope } from '../../src/machine/users/envelope.js';
 import { put, range } from '../support/requests.js';
@@ -26,6 +27,16 @@ describe('the app of a shard', () => {
     expect(await app.apply([{ index: 100, term: 1, time: 0, payload: own }])).to.have.length(1);
     // Keys cannot move until auth is disabled.
     expect(() => store.exportKeys({ from: 'b' }, 1_000)).to.throw('stays whole');
+    expect(initialSplitKeys(store.store, 2)).to.deep.equal([]);
+  });
+
+  it('reserves quota only for puts of its own keys', () => {
+    const app = new ShardedKvsApp({ onServing: () => undefined, quotaBytes: 10_000 });
+    app.onServing({ held: [{ from: '', to: 'm' }], stays: [], settled: 1 });
+    const admit = (key: string): void =>
+      app.validate(encodeCommand(put(key, 'v'.repeat(4_000))), { clusterVersion: 3 });
+    for (const key of ['x', 'y', 'z', 'a', 'b']) admit(key);
+    expect(() => admit('c')).to.throw('--quota-bytes');
   });
 
   it('accepts store-wide commands from its leader, but not from clients', () => {

@@ -109,7 +109,7 @@ export function problemsOf(health: ServiceHealth): string[] {
   ];
 }
 
-function isDirectoryDown({ map, groups }: ServiceHealth): boolean {
+export function isDirectoryDown({ map, groups }: ServiceHealth): boolean {
   return groups.some(({ id, state }) => id === map.directory && state === 'unavailable');
 }
 
@@ -120,7 +120,16 @@ export function directoryLines(health: ServiceHealth): string[] {
 /** What to do about a host that is down. */
 export function downAdvice(health: ServiceHealth, id: string): string {
   const start = health.map.hosts[id]?.isLost === true ? 'start it with an empty directory' : 'start it';
-  return isDirectoryDown(health) ? start : `${start}, or "raftctl remove ${id}"`;
+  if (isDirectoryDown(health)) return start;
+  return `${start}, or ${needsNewHost(health, id) ? 'add a host and then run ' : ''}"raftctl remove ${id}"`;
+}
+
+/** Whether the host has a replica that its group needs, and that no other running host could take. */
+function needsNewHost({ map, hosts }: ServiceHealth, id: string): boolean {
+  const usable = hosts.filter((host) => host.problem === undefined && map.hosts[host.id]?.isLeaving !== true);
+  return Object.values(map.groups).some(
+    ({ hosts: on }) => on.includes(id) && on.length <= map.replicas && usable.every((host) => on.includes(host.id)),
+  );
 }
 
 /** For replicas that do not work, though their hosts are up. */

@@ -29,6 +29,8 @@ export interface ConversionOptions {
   readonly caller: Omit<RaftClientOptions, 'group'> & { readonly clock: Clock };
   /** Whether this host has read a map since its start. */
   readonly knowsMap: () => boolean;
+  /** See `ShardRuntimeOptions.conversionObstacle`. */
+  readonly obstacle: (() => string | undefined) | undefined;
   /** Milliseconds between two attempts. */
   readonly interval: number;
   readonly onTrouble: ((what: string, error: unknown) => void) | undefined;
@@ -105,8 +107,18 @@ export class Conversion {
     const { value } = await clients.first.read(encodeShardQuery({ type: 'standing' }));
     // A group that has taken part in a move has a directory, even if no host of it responds.
     if (decodeShardResponse<MoveStatus>(value).value.last > 0) return;
+    await this.#checkObstacle();
     if (this.#isNeeded() && this.#settledMembership()?.index === membership.index)
       await createReplica(host, DIRECTORY, groupOptions(DIRECTORY), voters);
+  }
+
+  async #checkObstacle(): Promise<void> {
+    const { host, first, obstacle } = this.#options;
+    if (obstacle === undefined) return;
+    // The app looks at the local replica, which may still be replaying its log.
+    await host.group(first).read(encodeShardQuery({ type: 'standing' }), { signal: this.#end.signal });
+    const reason = obstacle();
+    if (reason !== undefined) throw new UnavailableError(reason, 'not_applied');
   }
 
   #connect(): Clients {

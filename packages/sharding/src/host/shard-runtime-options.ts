@@ -34,6 +34,8 @@ export interface ShardRuntimeOptions {
   readonly policy?: Partial<ShardPolicy>;
   /** The memory of this host for its shards. The host gets no replica that would fill more than 90% of it. */
   readonly quota?: () => HostQuota;
+  /** @internal Why the state of the first group cannot be sharded now, and what to do. The status page shows it. */
+  readonly conversionObstacle?: () => string | undefined;
   /** The group that starts with all keys. Default: `main`. If the storage already has it, it keeps its state. */
   readonly first?: string;
   /**

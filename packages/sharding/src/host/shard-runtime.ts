@@ -7,7 +7,7 @@ import {
   systemClock,
   UnavailableError,
 } from '@lolraft/raft-core';
-import type { StatusSource } from '@lolraft/raft-core/internal';
+import type { ClusterReport, StatusSource } from '@lolraft/raft-core/internal';
 import { joinShards } from '../backup/join-shards.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
@@ -21,7 +21,9 @@ import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
+import { StalledMoves } from '../monitor/stalled-moves.js';
 import { shardStatusSource, type ShardStatusOptions } from '../monitor/status-source.js';
+import { NO_HOSTS_KNOWN, statusWithoutMap } from '../monitor/status-without-map.js';
 import { MoveCoordinator, COORDINATOR_TIMES } from '../moves/move-coordinator.js';
 import { readGroupState } from '../reconcile/reconcile-group.js';
 import { compareMaps } from '../recovery/compare-maps.js';
@@ -74,6 +76,7 @@ export class ShardRuntime implements AsyncDisposable {
   readonly services: readonly MountedService[];
   readonly #options: ShardRuntimeOptions;
   readonly #reports: HostReports;
+  readonly #stalledMoves: StalledMoves;
   readonly #apps = new Map<string, ShardApp>();
   #directoryApp: ReturnType<typeof directoryApp> | undefined;
   #running: Running | undefined;
@@ -82,6 +85,7 @@ export class ShardRuntime implements AsyncDisposable {
 
   constructor(options: ShardRuntimeOptions) {
     this.#options = options;
+    this.#stalledMoves = new StalledMoves(options.clock ?? systemClock());
     checkPolicy(options.policy ?? {});
     this.storedGroups = (group) => {
       if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp()) };
@@ -135,7 +139,10 @@ export class ShardRuntime implements AsyncDisposable {
   /** @internal As `ShardAdmin.health`. */
   async health(): Promise<ServiceHealth> {
     const { map, reports } = await this.#reports.survey();
-    return healthOf(new ServiceView(map, reports));
+    const view = new ServiceView(map, reports);
+    // With the surveys of the monitor, the first view of the status page already shows a stalled move.
+    this.#stalledMoves.observe(view);
+    return healthOf(view);
   }
 
   /** The metrics of the service, and what this host needs to be ready. The first call begins surveys of all hosts. */
@@ -154,7 +161,22 @@ export class ShardRuntime implements AsyncDisposable {
    * @throws {InvalidArgumentError}
    */
   statusSource(options: ShardStatusOptions = {}): StatusSource {
-    return shardStatusSource(() => this.#reports.survey(), options);
+    return shardStatusSource(
+      {
+        survey: () => this.#reports.survey(),
+        withoutMap: () => this.#statusWithoutMap(),
+        stalledMoves: this.#stalledMoves,
+      },
+      options,
+    );
+  }
+
+  async #statusWithoutMap(): Promise<ClusterReport> {
+    const { host, caller } = this.#started;
+    const { first = 'main', conversionObstacle } = this.#options;
+    if (groupsBeforeMap(host, first) === undefined) return NO_HOSTS_KNOWN;
+    const { members } = host.group(first).status().membership;
+    return statusWithoutMap(members, { ...caller, group: first }, conversionObstacle?.());
   }
 
   #ownGroups(): readonly string[] | undefined {
@@ -224,6 +246,7 @@ export class ShardRuntime implements AsyncDisposable {
     const conversion = new Conversion({
       ...bootstrapOptions,
       caller: { ...caller, endpoints: configuredEndpoints },
+      obstacle: this.#options.conversionObstacle,
       knowsMap: () => directory.known.epoch > 0,
       interval,
     });

@@ -3,6 +3,7 @@ import {
   directoryLines,
   downAdvice,
   haltedLines,
+  isDirectoryDown,
   missingLines,
   namesText,
   recoveryAdvice,
@@ -11,9 +12,12 @@ import {
   usedGroups,
   whyUnserved,
 } from '../admin/health-text.js';
+import { conditionsOf } from '../planner/conditions.js';
+import { planAhead } from '../planner/plan.js';
 import type { HostHealth, ServiceHealth } from '../survey/health.js';
 import type { HostQuota } from '../survey/reports.js';
 import type { ServiceView } from '../survey/service-view.js';
+import { MAX_MOVE_STALL } from './stalled-moves.js';
 
 /** The fractions of a quota from which its use is a warning, and an error. */
 const QUOTA = { warning: 0.8, error: 0.99 };
@@ -24,8 +28,8 @@ export function quotaText({ used, limit }: HostQuota): string {
 }
 
 /** The problems of `raftctl shards ls`, without keys. Their number grows with the hosts, and not with the shards. */
-export function statusProblems(view: ServiceView, health: ServiceHealth): Problem[] {
-  const advice = 'if that lasts, read the log of that host, and run "raftctl shards plan"';
+export function statusProblems(view: ServiceView, health: ServiceHealth, stalledMoves: readonly string[]): Problem[] {
+  const advice = withPlan(health, 'if that lasts, read the log of that host, and check its network and certificate');
   return [
     ...unservedProblems(health),
     ...recoveryAdvice(health).map((line) => ({ ...splitAdvice('error', line), detail: MAYBE_PARTITIONED })),
@@ -35,7 +39,36 @@ export function statusProblems(view: ServiceView, health: ServiceHealth): Proble
     ...replicationProblems(health),
     ...missingLines(health).map((text): Problem => ({ severity: 'warning', text, advice })),
     ...shortageLines(health).map((line) => splitAdvice('warning', line)),
+    ...drainProblems(view, health),
+    ...stallProblems(stalledMoves),
   ];
+}
+
+/** A plan needs the directory. */
+function withPlan(health: ServiceHealth, advice: string): string {
+  return isDirectoryDown(health) ? advice : `${advice}. "raftctl shards plan" shows the repairs that are possible`;
+}
+
+/** For drained hosts that run, and have replicas for which the planner finds no other host. */
+function drainProblems(view: ServiceView, health: ServiceHealth): Problem[] {
+  const { map } = view;
+  const drained = health.hosts.filter(({ id, problem }) => problem === undefined && map.hosts[id]?.isLeaving === true);
+  if (drained.length === 0 || isDirectoryDown(health)) return [];
+  const planned = new Map(planAhead(map, conditionsOf(view), 0).map(({ group, hosts }) => [group, hosts]));
+  return drained.flatMap(({ id }): Problem[] => {
+    const staying = Object.entries(map.groups).flatMap(([group, { hosts, wanted }]) =>
+      (planned.get(group) ?? wanted ?? hosts).includes(id) && view.isAvailable(group) ? group : [],
+    );
+    if (staying.length === 0) return [];
+    const text = `${id} is drained, but no other host can take ${namesText(staying)}`;
+    return [{ severity: 'warning', text, advice: `add a host, or keep this one: "raftctl shards undrain ${id}"` }];
+  });
+}
+
+function stallProblems(moves: readonly string[]): Problem[] {
+  if (moves.length === 0) return [];
+  const text = `no progress in ${namesText(moves)} for over ${MAX_MOVE_STALL / 1_000} seconds`;
+  return [{ severity: 'warning', text, advice: 'read the log of the directory leader' }];
 }
 
 /** @param line has the form `problem: advice`. */
@@ -66,7 +99,7 @@ function replicationProblems(health: ServiceHealth): Problem[] {
     {
       severity: 'warning',
       text: `${ids.length === 1 ? '1 group is' : `${ids.length} groups are`} under-replicated: ${namesText(ids)}`,
-      advice: 'stop no other host now. "raftctl shards plan" shows the repairs that are possible',
+      advice: withPlan(health, 'stop no other host now'),
     },
   ];
 }

@@ -13,8 +13,9 @@ import type { Survey } from '../directory/map-service.js';
 import { groupOf, lastFrom } from '../directory/shard-map.js';
 import type { Key } from '../keys/key-range.js';
 import { healthOf, type HostHealth, type ServiceHealth } from '../survey/health.js';
-import type { Reports } from '../survey/reports.js';
+import type { ReplicaReport, Reports } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
+import type { StalledMoves } from './stalled-moves.js';
 import { quotaText, statusProblems } from './status-problems.js';
 
 export interface ShardStatusOptions {
@@ -25,15 +26,17 @@ export interface ShardStatusOptions {
   readonly keys?: 'hidden' | 'text' | 'bytes';
 }
 
+interface StatusDeps {
+  readonly survey: () => Promise<Survey>;
+  readonly withoutMap: () => Promise<ClusterReport>;
+  readonly stalledMoves: StalledMoves;
+}
+
 type KeyFormat = NonNullable<ShardStatusOptions['keys']>;
 
 const MAX_KEY_LENGTH = 48;
 const WORST_FIRST: readonly ShardRow['state'][] = ['unavailable', 'under-replicated', 'healthy'];
-const NO_MAP: Problem = {
-  severity: 'unknown',
-  text: 'this host has no shard map yet',
-  advice: 'start the other hosts, and check that this one can reach them',
-};
+const NO_CONTACT = 'it has no contact with its leader';
 const INFERRED_MAP: Problem = {
   severity: 'unknown',
   text: 'the directory has not confirmed the shard map',
@@ -41,24 +44,28 @@ const INFERRED_MAP: Problem = {
 };
 
 /** @throws {InvalidArgumentError} */
-export function shardStatusSource(survey: () => Promise<Survey>, options: ShardStatusOptions): StatusSource {
+export function shardStatusSource(deps: StatusDeps, options: ShardStatusOptions): StatusSource {
   checkOptionNames('statusSource', options, { keys: true }, { only: true });
   const { keys = 'hidden' } = options;
   if (!['hidden', 'text', 'bytes'].includes(keys))
     throw new InvalidArgumentError(`keys must be 'hidden', 'text' or 'bytes', not ${JSON.stringify(keys)}`);
-  return async () => reportOf(await survey(), keys);
+  return async () => {
+    const { map, reports } = await deps.survey();
+    if (map.epoch === 0) return deps.withoutMap();
+    const view = viewForPage(new ServiceView(map, reports));
+    return reportOf(view, deps.stalledMoves.observe(view), keys);
+  };
 }
 
-function reportOf({ map, reports }: Survey, keys: KeyFormat): ClusterReport {
-  if (map.epoch === 0) return { problems: [NO_MAP], summary: [], members: [] };
-  const view = new ServiceView(map, withoutAppErrors(reports));
+function reportOf(view: ServiceView, stalledMoves: readonly string[], keys: KeyFormat): ClusterReport {
+  const { map } = view;
   const health = healthOf(view);
-  const members = health.hosts.map((host) => hostRow(view, host));
+  const members = health.hosts.map((host) => hostRow(view, health, host));
   const shards = shardRows(health, keys);
   const moves = moveRows(health);
   return {
     problems: [
-      ...statusProblems(view, health),
+      ...statusProblems(view, health, stalledMoves),
       ...members.flatMap(({ id, lag }) => lagProblems(id, lag)),
       ...(map.isInferred === true ? [INFERRED_MAP] : []),
     ],
@@ -77,13 +84,24 @@ function reportOf({ map, reports }: Survey, keys: KeyFormat): ClusterReport {
   };
 }
 
-/** The error with which an app has stopped a replica may quote a command. */
-function withoutAppErrors(reports: Reports): Reports {
-  const redact = (report: Reports[string]): Reports[string] =>
-    'failure' in report
-      ? report
-      : { ...report, replicas: report.replicas.map((each) => ({ ...each, failure: each.failure && 'see its log' })) };
-  return Object.fromEntries(Object.entries(reports).map(([id, report]) => [id, redact(report)]));
+/**
+ * Hides the error with which an app has stopped a replica, because it may quote a command. And a replica without
+ * contact with its leader does not count as working here, though that is no reason for the reconciler to replace it.
+ */
+function viewForPage(view: ServiceView): ServiceView {
+  const ofReplica = (replica: ReplicaReport): ReplicaReport => {
+    const { group, failure, stateProblem, lacksLeader } = replica;
+    const isCutOff = lacksLeader === true && view.isAvailable(group);
+    return {
+      ...replica,
+      failure: failure && 'see its log',
+      stateProblem: stateProblem ?? (isCutOff ? NO_CONTACT : undefined),
+    };
+  };
+  const ofHost = (report: Reports[string]): Reports[string] =>
+    'failure' in report ? report : { ...report, replicas: report.replicas.map(ofReplica) };
+  const reports = Object.entries(view.reports).map(([id, report]) => [id, ofHost(report)] as const);
+  return new ServiceView(view.map, Object.fromEntries(reports));
 }
 
 /** Reports have no commit index. But an available group soon commits all entries of its leader. */
@@ -99,7 +117,7 @@ function backlogsOf(view: ServiceView, { groups }: ServiceHealth): NonNullable<C
   });
 }
 
-function hostRow(view: ServiceView, { id, leaders, replicas, quota, isDiskFull }: HostHealth): MemberRow {
+function hostRow(view: ServiceView, { groups }: ServiceHealth, { id, quota, isDiskFull }: HostHealth): MemberRow {
   const { address = '', zone, isLeaving } = view.map.hosts[id] ?? {};
   const report = view.host(id);
   if (report === undefined) return { id, address, zone, state: 'down' };
@@ -107,13 +125,16 @@ function hostRow(view: ServiceView, { id, leaders, replicas, quota, isDiskFull }
     const leader = view.leader(group);
     return leader === undefined || failure !== undefined ? [] : leader.appliedIndex - appliedIndex;
   });
+  const own = new Map(groups.filter((group) => view.voters(group.id).includes(id)).map((group) => [group.id, group]));
+  const shards = view.map.shards.flatMap(({ group }) => own.get(group) ?? []);
+  const led = shards.filter(({ leader }) => leader === id);
   const differs = report.replicas.some(({ divergence }) => divergence !== undefined);
   return {
     id,
     address,
     zone,
     state: differs ? 'differs' : isDiskFull ? 'disk full' : 'up',
-    role: `leads ${leaders} of ${replicas}${isLeaving === true ? ', drained' : ''}`,
+    role: `leads ${led.length} of ${shards.length}${isLeaving === true ? ', drained' : ''}`,
     lag: lags.length === 0 ? undefined : Math.max(0, ...lags),
     quota: quota && quotaText(quota),
   };

@@ -38,6 +38,8 @@ export interface ReplicaReport {
   readonly divergence?: string | undefined;
   /** Whether it is fetching or installing a snapshot. */
   readonly isLoading?: boolean | undefined;
+  /** Whether it knows no leader, or has no connection to it. Absent on a host with an older build. */
+  readonly lacksLeader?: boolean | undefined;
   readonly term: number;
   /** 0 for a replica that has got nothing from a leader yet. */
   readonly lastIndex: number;
@@ -66,7 +68,15 @@ export function replicaReport(status: NodeStatus): ReplicaReport {
   const { group, id, failure, term, lastIndex, appliedIndex, snapshot, membership, clusterVersion, role } = status;
   const leadership = role === 'leader' ? { membership, clusterVersion } : undefined;
   const isLoading = snapshot.activity === 'fetching' || snapshot.activity === 'installing' || undefined;
-  const state = { stateProblem: stateProblemOf(status), isLoading, divergence: status.divergence?.message };
+  // The time since the last message says nothing, because a quiescent group sends none.
+  const isDisconnected = status.peers.some((peer) => peer.id === status.leader && !peer.connected);
+  const lacksLeader = status.leader === undefined || isDisconnected || undefined;
+  const state = {
+    stateProblem: stateProblemOf(status),
+    isLoading,
+    lacksLeader,
+    divergence: status.divergence?.message,
+  };
   return { group, id, failure, ...state, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };
 }
 

@@ -25,7 +25,10 @@ export async function splitKey(
   const { held } = app.holdings.standing();
   // U+FFFF is reserved for state that belongs to no key: see `Parts.exportCommon`.
   if (key === undefined || key === held[0]?.from || key.startsWith('\uffff')) return undefined;
-  return held.some((range) => holdsKey(range, key)) ? key : undefined;
+  if (!held.some((range) => holdsKey(range, key))) return undefined;
+  // An app whose keys must not move throws here, before the map shows one of them.
+  app.parts.exportKeys({ from: key, to: `${key}\0` }, 1);
+  return key;
 }
 
 function middleOfCalls({ calls, holdings }: ShardApp): Key | undefined {

@@ -54,6 +54,25 @@ describe('the conversion of a service without shards', function () {
     expect(Object.values(groups).map((group) => group.hosts)).to.deep.equal([THREE, THREE, THREE]);
   });
 
+  it('shows on the status page what it waits for, and stores nothing while the app refuses', async () => {
+    const { onTrouble, has } = errorLog();
+    let obstacle: string | undefined;
+    await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble, conversionObstacle: () => obstacle });
+    await grow(hosts, THREE, [add('h2'), add('h3')]);
+    await restart(hosts, ['h1']);
+    await hosts.stop('h2');
+    const report = await hosts.duties('h1')?.statusSource()(new AbortController().signal);
+    expect(report?.members.map(({ state }) => state)).to.deep.equal(['up', 'down', 'up']);
+    expect(report?.problems.map(({ text }) => text)).to.include('h3 still runs without shards');
+    obstacle = 'keys are protected';
+    await hosts.start(['h2']);
+    await restart(hosts, ['h3']);
+    await until('the app has refused', () => has('keys are protected'));
+    for (const id of THREE) expect(hosts.replica(id, 'directory'), id).to.equal(undefined);
+    obstacle = undefined;
+    await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
+  });
+
   it('needs no initial member, and does not split while a learner runs without shards', async () => {
     const { onTrouble, has } = errorLog();
     await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble, endpoints: ['mem:h1'] });

@@ -1,16 +1,26 @@
-import type { ClusterReport } from '@lolraft/raft-core/internal';
+import type { ClusterReport, StatusSource } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
-import { shardStatusSource } from '../../src/monitor/status-source.js';
+import { StalledMoves } from '../../src/monitor/stalled-moves.js';
+import { shardStatusSource, type ShardStatusOptions } from '../../src/monitor/status-source.js';
+import { NO_HOSTS_KNOWN } from '../../src/monitor/status-without-map.js';
 import type { HostReport, ReplicaReport } from '../../src/survey/reports.js';
 import { until } from '../support/hosts.js';
-import { changed, type Facts, mapOf, viewOf } from '../support/reports.js';
+import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
 import { MapService } from '../support/service.js';
 
 const { signal } = new AbortController();
-const reportOf = (map: ShardMap, facts: Facts = {}): Promise<ClusterReport> =>
-  shardStatusSource(() => Promise.resolve(viewOf(map, facts)), {})(signal);
+const sourceOf = (map: ShardMap, facts: Facts, options: ShardStatusOptions = {}, now = (): number => 0): StatusSource =>
+  shardStatusSource(
+    {
+      survey: () => Promise.resolve(viewOf(map, facts)),
+      withoutMap: () => Promise.resolve(NO_HOSTS_KNOWN),
+      stalledMoves: new StalledMoves({ now }),
+    },
+    options,
+  );
+const reportOf = (map: ShardMap, facts: Facts = {}): Promise<ClusterReport> => sourceOf(map, facts)(signal);
 const problemsOf = async (facts: Facts): Promise<string[]> =>
   (await reportOf(mapOf(3), facts)).problems.map(({ text }) => text);
 const onHost = (id: string, fields: Partial<ReplicaReport>): Facts => ({
@@ -32,6 +42,51 @@ describe('the status page of a sharded service', () => {
     expect((await reportOf(EMPTY_MAP)).problems).to.have.length(1);
   });
 
+  it('does not count a replica without contact with its leader, nor the directory as a shard', async () => {
+    const facts = onHost('h3', { lacksLeader: true });
+    const { problems, shards, members } = await reportOf(mapOf(3), facts);
+    expect(problems.at(-1)?.text).to.contain('on h3: it has no contact with its leader');
+    expect(shards?.[0]?.replicas).to.equal('2 of 3');
+    expect(members[0]?.role).to.equal('leads 1 of 1');
+    expect(viewOf(mapOf(3), facts).liveVoters('main'), 'for the reconciler').to.have.length(3);
+  });
+
+  it('advises only commands that can work', async () => {
+    const textOf = async (hosts: number, down: string[]): Promise<string> =>
+      JSON.stringify(await reportOf(mapOf(hosts), { down }));
+    expect(await textOf(3, ['h3']))
+      .to.contain('add a host and then')
+      .and.contain('shards plan');
+    expect(await textOf(4, ['h3']))
+      .to.contain('raftctl remove h3')
+      .and.not.contain('add a host');
+    const map = changed(mapOf(4), { type: 'place', group: 'main', hosts: ['h1', 'h2', 'h4'] });
+    const report = await reportOf(finished(map), { down: ['h2', 'h3'] });
+    expect(JSON.stringify(report)).to.contain('under-replicated').and.not.contain('shards plan');
+  });
+
+  it('warns of a drained host only if it cannot be emptied', async () => {
+    const drained = (map: ShardMap): ShardMap => ({
+      ...map,
+      hosts: { ...map.hosts, h3: { address: 'mem:h3', isLeaving: true } },
+    });
+    expect((await reportOf(drained(mapOf(3)))).problems[0]?.text).to.contain('h3 is drained');
+    expect((await reportOf(drained(mapOf(4)))).problems).to.deep.equal([]);
+  });
+
+  it('warns of moves that make no progress', async () => {
+    let now = 0;
+    const map = changed(
+      mapOf(4),
+      { type: 'move', range: { from: 'm' }, to: ['h1', 'h2', 'h3'] },
+      { type: 'place', group: 'directory', hosts: ['h1', 'h2', 'h4'] },
+    );
+    const source = sourceOf(map, {}, {}, () => now);
+    expect((await source(signal)).problems).to.deep.equal([]);
+    now = 31_000;
+    expect((await source(signal)).problems[0]?.text).to.match(/no progress in move \d+, the move of directory/);
+  });
+
   it('shows moves, but by default no key, and never the error of an app', async () => {
     const map = changed(mapOf(3, {}, ['secret']), { type: 'move', range: { from: 'secret2' }, to: ['h1', 'h2', 'h3'] });
     const report = await reportOf(map, { ...onHost('h2', { failure: 'secret' }), down: ['h3'] });
@@ -41,7 +96,7 @@ describe('the status page of a sharded service', () => {
 
   it('shows no key that has not moved yet, even if it shows the keys of shards', async () => {
     const map = changed(mapOf(3), { type: 'move', range: { from: 'secret' }, to: ['h1', 'h2', 'h3'] });
-    const report = await shardStatusSource(() => Promise.resolve(viewOf(map, {})), { keys: 'text' })(signal);
+    const report = await sourceOf(map, {}, { keys: 'text' })(signal);
     expect(report.moves).to.have.length(1);
     expect(JSON.stringify(report)).not.to.contain('secret');
   });
