@@ -13,11 +13,15 @@ import {
   serverNotes,
   type Survey,
 } from '@lolraft/raft-core/internal';
+import { mergeDetails, nodeList } from './merge.js';
+import { noteProblem } from './node-notes.js';
+import { CONNECTION_ADVICE, identityObstacle, isDisconnected, type Obstacle, obstacleProblem } from './obstacles.js';
 
 /** A member with its response. It has neither status nor error if the survey has missed it. */
 interface Member extends MemberStatus {
   readonly status: NodeStatus | undefined;
   readonly error: RaftError | undefined;
+  readonly obstacle: Obstacle | undefined;
 }
 
 /** Errors of a node that runs, but does not give its status. */
@@ -31,13 +35,7 @@ const DAMAGED = 'read docs/runbooks/damaged-directory.md';
  */
 export function groupReport(own: NodeStatus, { answers, best: found }: Survey, group?: string): ClusterReport {
   const best = found?.clusterId === own.clusterId ? found : own;
-  const statuses = answers.flatMap((response) => ('status' in response ? response.status : []));
-  const failures = answers.flatMap((response) => ('error' in response ? response : []));
-  const members = best.membership.members.map((member) => ({
-    ...member,
-    status: statuses.find(({ id }) => id === member.id),
-    error: failures.find(({ id }) => id === member.id)?.error,
-  }));
+  const members = membersOf(best, answers);
   const refused = oldCopies(answers);
   // A leader notices the loss of its majority only after an election timeout.
   const leader = hasMajority(members) ? leaderOf(best, members) : undefined;
@@ -45,10 +43,13 @@ export function groupReport(own: NodeStatus, { answers, best: found }: Survey, g
   const ofGroup = [
     ...availabilityProblems(own, members, leader),
     ...members.flatMap((member) =>
-      refused.has(member.id) ? oldCopyProblem(member, best) : replicaProblems(member, best),
+      refused.has(member.id) ? oldCopyProblem(member, best) : replicaProblems(member, best, leader),
     ),
+    ...divergenceProblems(members),
   ];
-  const responding = members.filter(({ status, error }) => status !== undefined || isRefusal(error));
+  const responding = members.filter(
+    ({ status, error, obstacle }) => (status !== undefined && obstacle === undefined) || isRefusal(error),
+  );
   return {
     problems: [
       ...ofGroup.map((problem) => ({ ...problem, text: problem.text + suffix })),
@@ -69,6 +70,32 @@ export function groupReport(own: NodeStatus, { answers, best: found }: Survey, g
   };
 }
 
+function membersOf(best: NodeStatus, answers: Survey['answers']): Member[] {
+  const responses = answers.flatMap((response) => ('status' in response ? response : []));
+  const failures = answers.flatMap((response) => ('error' in response ? response : []));
+  const members = best.membership.members.map((member): Member => {
+    const response =
+      responses.find(({ status }) => status.id === member.id) ??
+      responses.find(({ endpoint }) => endpoint === member.address);
+    return {
+      ...member,
+      status: response?.status,
+      error: failures.find(({ id }) => id === member.id)?.error,
+      obstacle: response && identityObstacle(member, response.status, best),
+    };
+  });
+  const running = members.filter(mayRun).map(({ id }) => id);
+  return members.map((member) =>
+    member.status !== undefined && member.obstacle === undefined && isDisconnected(member.status, running)
+      ? { ...member, obstacle: 'disconnected' }
+      : member,
+  );
+}
+
+function groupFlag({ group }: NodeStatus): string {
+  return group === DEFAULT_GROUP ? '' : ` --group ${group}`;
+}
+
 function isRefusal(error: RaftError | undefined): boolean {
   return error !== undefined && REFUSALS.has(error.code);
 }
@@ -85,16 +112,17 @@ function backlogOf(member: Member, best: NodeStatus): NonNullable<ClusterReport[
   return isLoading ? [] : [{ node: id, group: status.group, applied: status.appliedIndex }];
 }
 
-function stateOf({ status, error }: Member): MemberRow['state'] {
+function stateOf({ status, error, obstacle }: Member): MemberRow['state'] {
   if (lacksGroup(error)) return 'stopped';
   if (status === undefined) return error === undefined || isRefusal(error) ? 'unknown' : 'down';
   if (status.failure !== undefined) return 'stopped';
+  if (obstacle !== undefined) return obstacle === 'disconnected' ? 'disconnected' : 'refused';
   if (status.divergence !== undefined) return 'differs';
   return status.disk?.state === 'full' ? 'disk full' : 'up';
 }
 
 function mayRun(member: Member): boolean {
-  return !['down', 'stopped'].includes(stateOf(member));
+  return !['down', 'stopped', 'refused', 'disconnected'].includes(stateOf(member));
 }
 
 /** A joint configuration needs a majority of its old voters, and one of its new voters. */
@@ -113,6 +141,8 @@ function leaderOf(best: NodeStatus, members: readonly Member[]): string | undefi
 
 function rowOf(member: Member, best: NodeStatus): MemberRow {
   const { id, address, role, status } = member;
+  // The role and the indexes of a refused node are not those of the member.
+  if (stateOf(member) === 'refused') return { id, address, state: 'refused', version: status?.build?.version };
   const current = status?.role === 'preCandidate' ? 'candidate' : status?.role;
   const { lag, match } = replicationOf(best, id);
   return {
@@ -129,22 +159,41 @@ function rowOf(member: Member, best: NodeStatus): MemberRow {
 
 function availabilityProblems(own: NodeStatus, members: readonly Member[], leader: string | undefined): Problem[] {
   if (!members.some(({ id }) => id === own.id)) {
-    const flag = own.group === DEFAULT_GROUP ? '' : ` --group ${own.group}`;
-    const advice = `open the page of a member. A new node waits for "raftctl add ${own.id} ADDRESS${flag}"`;
+    const advice =
+      `open the page of a member. If it lists ${own.id}, this node has lost its data directory: follow the advice ` +
+      `there. Only a new node needs "raftctl add ${own.id} ADDRESS${groupFlag(own)}"`;
     return [{ severity: 'unknown', text: `${own.id} is not a member`, advice }];
   }
-  if (!hasMajority(members))
-    return [
-      {
-        severity: 'error',
-        text: `${own.id} reaches no majority`,
-        detail: 'either the cluster is unavailable, or this node is cut off from it',
-        advice:
-          'start the other nodes, or repair the network. If they are lost, read docs/runbooks/losing-a-majority.md',
-      },
-    ];
-  const advice = 'an election takes seconds. If this lasts, check the network between the nodes, and read their logs';
+  if (!hasMajority(members)) return [majorityProblem(own.id, members)];
+  const advice = `an election takes seconds; ${CONNECTION_ADVICE}`;
   return leader === undefined ? [{ severity: 'error', text: 'no leader is known', advice }] : [];
+}
+
+function majorityProblem(self: string, members: readonly Member[]): Problem {
+  const unable = members.flatMap(({ id, obstacle }) => (obstacle === undefined ? [] : { node: id }));
+  const runbook = 'read docs/runbooks/losing-a-majority.md';
+  const [detail, advice] =
+    unable.length === 0
+      ? [
+          'either the cluster is unavailable, or this node is cut off from it',
+          `start the other nodes, or repair the network. If they are lost, ${runbook}`,
+        ]
+      : [
+          `these nodes respond, but cannot vote: ${nodeList(unable)}`,
+          `solve the problems below. If at least half of the voters have lost their data, ${runbook}`,
+        ];
+  return { severity: 'error', text: `${self} reaches no majority`, detail, advice };
+}
+
+/** One problem for all replicas that differ. */
+function divergenceProblems(members: readonly Member[]): Problem[] {
+  const found = members
+    .filter((member) => stateOf(member) === 'differs')
+    .map(({ id, status }) => ({
+      node: id,
+      detail: status?.divergence?.message.replace(`node ${id}, group ${status.group}: `, ''),
+    }));
+  return found.length === 0 ? [] : [divergenceProblem(nodeList(found), mergeDetails(found))];
 }
 
 function oldCopyProblem({ id, status }: Member, best: NodeStatus): Problem {
@@ -153,19 +202,18 @@ function oldCopyProblem({ id, status }: Member, best: NodeStatus): Problem {
 }
 
 /** Omits the messages of failures, because those of an app may quote a command. */
-function replicaProblems(member: Member, best: NodeStatus): Problem[] {
-  const { id, store, status } = member;
+function replicaProblems(member: Member, best: NodeStatus, leader: string | undefined): Problem[] {
+  const { id, obstacle, status } = member;
   const error = (text: string, advice: string): Problem[] => [{ severity: 'error', text: `${id} ${text}`, advice }];
   const warning = (text: string, advice: string): Problem[] => [{ severity: 'warning', text: `${id} ${text}`, advice }];
   if (lacksGroup(member.error)) return error('runs no replica', 'start it with this group among its groups');
   if (status === undefined) return [];
-  if (status.clusterId !== best.clusterId) return error('belongs to another cluster', DAMAGED);
   if (status.failure !== undefined) return error('has stopped', 'read why in its log, or in "raftctl status"');
-  if (status.divergence !== undefined) return [divergenceProblem(id, status.divergence.message)];
-  if ((store ?? status.storeId) !== status.storeId) return error('has another data directory', DAMAGED);
+  if (obstacle !== undefined) return [obstacleProblem(id, obstacle, leader && `raftctl renew ${id}${groupFlag(best)}`)];
+  if (status.divergence !== undefined) return [];
   if (status.snapshot.activity === 'unreadable') return error('cannot read its snapshot', DAMAGED);
   if (best.role === 'leader' && (status.leader !== best.id || replicationOf(best, id).connected === false))
-    return warning('does not follow the leader', `if this lasts, check the network between ${id} and ${best.id}`);
+    return warning('does not follow the leader', CONNECTION_ADVICE);
   if (status.snapshot.failure !== undefined) return warning('has a failed snapshot', 'read why in its log');
   return lagProblems(id, Math.max(rowOf(member, best).lag ?? 0, status.commitIndex - status.appliedIndex));
 }
@@ -185,7 +233,7 @@ function nodeProblems(member: Member): Problem[] {
         : 'open its own page, or give the nodes certificates, by which they may read each other (docs/security.md)';
     return [{ severity: 'unknown', text: `${id} has not given its status`, detail: error?.message, advice }];
   }
-  const problems = serverNotes(status).map((note): Problem => ({ severity: 'warning', text: `${id}: ${note}` }));
+  const problems = serverNotes(status).map((note) => noteProblem(id, note));
   if (status.disk?.state === 'full') problems.push(diskFullProblem(id));
   if (status.disk?.state === 'slow')
     problems.push({

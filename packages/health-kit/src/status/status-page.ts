@@ -10,6 +10,8 @@ import type { Check } from '../health/check.js';
 import type { Health } from '../health/health.js';
 import { HttpError, type HttpRequest, type HttpResponse, type Route } from '../http/route.js';
 import { Activity } from './activity.js';
+import { mergeProblems } from './merge.js';
+import { noteProblem } from './node-notes.js';
 import { SharedSurvey } from './shared-survey.js';
 import { Stalls } from './stalls.js';
 import { pageHeaders, renderPage } from './view/page.js';
@@ -78,11 +80,9 @@ export class StatusPage implements Disposable {
     const own = results.flatMap(({ name, problem }): Problem[] =>
       problem === undefined || name.startsWith('group/') || report.coveredChecks?.includes(name) === true
         ? []
-        : [{ severity: 'warning', text: `${node}: ${problem}` }],
+        : [noteProblem(node, problem)],
     );
-    // Several groups report the same problem of a node.
-    const distinct = new Map([...report.problems, ...own].map((problem) => [problem.text, problem]));
-    return { ...report, problems: [...distinct.values()] };
+    return { ...report, problems: mergeProblems([...report.problems, ...own]) };
   }
 
   async #report(): Promise<ClusterReport> {

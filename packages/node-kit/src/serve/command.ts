@@ -4,7 +4,7 @@ import { Command, Option } from 'commander';
 import { optionsOf } from '../settings/config-file.js';
 import type { NodeApp } from '../node-app.js';
 import { settingsOf } from '../settings/setting-list.js';
-import { environmentName, type SettingAlias } from '../settings/settings.js';
+import { environmentName, type Setting, type SettingAlias } from '../settings/settings.js';
 
 const helpOf = ({ name: app, variables }: Pick<NodeApp, 'name' | 'variables'>): string => `
 You can give each setting as a flag, as an environment variable (--data-dir is ${environmentName(variables, { flag: '--data-dir' })}),
@@ -41,13 +41,17 @@ class AliasOption extends Option {
   }
 }
 
+/** The flag of a boolean setting means `true` if it has no value. */
+function optionOf({ flag, description }: Setting): Option {
+  const optional = flag.replace('<true|false>', '[true|false]');
+  return optional === flag ? new Option(flag, description) : new Option(optional, description).preset('true');
+}
+
 /** The `serve` command, which runs one node of the app until it is stopped. */
 export function serveCommand<Own extends object>(app: NodeApp<Own>): Command {
   const command = new Command('serve').description(`run one node of ${app.what}`).addHelpText('after', helpOf(app));
   for (const setting of settingsOf(app))
-    command.addOption(
-      fromEnvironment(new Option(setting.flag, setting.description), environmentName(app.variables, setting)),
-    );
+    command.addOption(fromEnvironment(optionOf(setting), environmentName(app.variables, setting)));
   for (const alias of app.aliases ?? []) command.addOption(new AliasOption(alias));
   command.addOption(
     fromEnvironment(

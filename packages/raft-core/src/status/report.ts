@@ -7,6 +7,8 @@ export type Severity = 'error' | 'warning' | 'unknown';
 export interface Problem {
   readonly severity: Severity;
   readonly text: string;
+  /** The id with which `text` begins. If it is set, the page merges the same problem of several nodes. */
+  readonly node?: string;
   /** Such as the error of a connection. */
   readonly detail?: string | undefined;
   /** What to do. Absent if `text` says it. */
@@ -17,7 +19,7 @@ export interface Problem {
 export interface MemberRow {
   readonly id: string;
   readonly address: string;
-  readonly state: 'up' | 'down' | 'stopped' | 'differs' | 'disk full' | 'unknown';
+  readonly state: 'up' | 'down' | 'stopped' | 'refused' | 'disconnected' | 'differs' | 'disk full' | 'unknown';
   /** Set only if the node has several groups without shards. */
   readonly group?: string | undefined;
   readonly role?: string | undefined;

@@ -31,7 +31,8 @@ export class StreamRefused extends Error {
 
   /** @param cause The socket error, if any. */
   constructor({ code, details }: StatusObject, cause: unknown) {
-    super(details === '' ? `status ${String(code)}` : details, { cause });
+    // grpc-js appends this label even if it has no note.
+    super(details === '' ? `status ${String(code)}` : details.replace(/\.? Resolution note: *$/, ''), { cause });
     this.name = 'StreamRefused';
     this.status = code;
   }

@@ -79,7 +79,7 @@ describe('the status page in a browser', function () {
       new RegExp(`${victim} is down`),
       /What to do: start it/,
       lag,
-      new RegExp(`${leader}: the store is full`),
+      new RegExp(`error\\s+${[leader, viewer].sort().join(', ')}: the store is full`),
     );
     await page.locator('path.entries[d*="M"]').waitFor({ state: 'attached' });
     expect(await page.content()).not.to.contain('secret');

@@ -13,6 +13,8 @@ const TONES: Readonly<Record<State, string>> = {
   unavailable: 'error',
   down: 'error',
   stopped: 'error',
+  refused: 'error',
+  disconnected: 'error',
   differs: 'error',
   'disk full': 'error',
 };
