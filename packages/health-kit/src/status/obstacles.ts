@@ -46,7 +46,9 @@ export function obstacleProblem(id: string, obstacle: Obstacle, renew: string | 
       return error(
         'has another data directory',
         `start it with its original directory. If that is lost, ${
-          renew === undefined ? 'remove nothing, and read "More than one" in' : `run "${renew}", and see`
+          renew === undefined
+            ? 'remove nothing, and read "More than one" in'
+            : `run "${renew}", start it with an empty one, and see`
         } docs/runbooks/damaged-directory.md`,
       );
   }
