@@ -48,7 +48,7 @@ export function obstacleProblem(id: string, obstacle: Obstacle, renew: string | 
         `start it with its original directory. If that is lost, ${
           renew === undefined
             ? 'remove nothing, and read "More than one" in'
-            : `run "${renew}", start it with an empty one, and see`
+            : `run "${renew}". While that waits, start the node with an empty directory: see`
         } docs/runbooks/damaged-directory.md`,
       );
   }
