@@ -24,7 +24,7 @@ export function open(name: string): Store;
 export function open(options: Options): Store;
 export function open(hiddenImplementation: unknown): Store { return new Store(); }
 class Base {
-  /** Releases it. */
+  /** Releases it. See \`Store.get\`. */
   close(): void {}
 }
 export class Store extends Base {
@@ -63,7 +63,11 @@ describe('the API reference', () => {
   });
 
   it('shows own and inherited members', () => {
-    for (const text of ['<b>size</b>: number<', '<b>get</b>(key: string): Promise&lt;string><', 'Releases it.'])
+    for (const text of [
+      '<b>size</b>: number<',
+      '<b>get</b>(key: string): Promise&lt;string><',
+      'Releases it. See [`Store.get`](/api/p.md#Store).',
+    ])
       expect(page).to.include(text);
   });
 

@@ -78,6 +78,7 @@ describe('the build of the book', () => {
     copySite(folderWith({ 'old.html': '' }), folder);
     writeFileSync(path.join(folder, 'CNAME'), '');
     copySite(folderWith({ 'new.html': '' }), folder);
+    assert.throws(() => copySite(folderWith({ CNAME: '' }), folder), { code: 'FOLDER_IN_USE' });
     expect(readdirSync(folder)).to.have.members(['.book-files', '.git', 'CNAME', 'new.html']);
   });
 

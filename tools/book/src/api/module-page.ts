@@ -38,7 +38,7 @@ export class ModulePage {
   }
 
   render(): string {
-    const blocks: string[] = [];
+    const blocks = [this.#index()];
     const deprecated: string[] = [];
     for (const { name, symbol, deprecation } of this.#exports) {
       if (deprecation === undefined) blocks.push(`## ${name}`, ...this.#section(symbol));
@@ -55,6 +55,13 @@ export class ModulePage {
     return blocks.filter((block) => block !== '').join('\n\n');
   }
 
+  /** The sections follow the source, which has the main exports first. This list is for looking up a name. */
+  #index(): string {
+    const names = this.#exports.flatMap(({ name, deprecation }) => (deprecation === undefined ? name : []));
+    const links = names.sort((a, b) => a.localeCompare(b, 'en')).map((name) => `[\`${name}\`](#${name})`);
+    return `::: details Exports from A to Z\n${links.join(', ')}\n:::`;
+  }
+
   #section(symbol: ts.Symbol): string[] {
     const { checker } = this.#surface;
     if (symbol.flags & ts.SymbolFlags.Module)
@@ -69,7 +76,7 @@ export class ModulePage {
     const describe = (node: ts.Declaration, format: (code: string) => string): string[] => {
       const { text, references } = signatureOf(checker, node);
       for (const reference of references) used.add(reference);
-      return [format(text), documentationOf(node)];
+      return [format(text), this.#linkNames(documentationOf(node))];
     };
     const blocks = publicDeclarations(symbol).flatMap((node) => describe(node, codeBlock));
     const members = this.#membersOf(symbol).flatMap((node) => describe(node, memberBlock));
@@ -88,6 +95,15 @@ export class ModulePage {
       if (!ts.isClassElement(node) && !ts.isTypeElement(node)) return false;
       const owner = checker.getTypeAtLocation(node.parent).symbol;
       return owner === symbol || !this.#links.has(owner);
+    });
+  }
+
+  /** Links the classes and types that a comment names, such as `RaftGroup.write`. */
+  #linkNames(markdown: string): string {
+    return markdown.replaceAll(/(?<![`[])`([A-Z]\w+)(?:\.\w+)?`/g, (code, name: string) => {
+      const links = [...this.#links.values()].filter((link) => link.name === name);
+      const [link] = links;
+      return link === undefined || links.length > 1 ? code : `[${code}](${link.url})`;
     });
   }
 

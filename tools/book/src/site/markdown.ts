@@ -26,7 +26,7 @@ function renderFences(markdown: MarkdownRenderer): void {
       token.info = language === 'hex' ? 'text' : language;
       if (language !== 'mermaid') continue;
       token.type = 'html_block';
-      token.content = `<figure class="diagram" tabindex="0" v-pre>${drawDiagram(token.content)}</figure>\n`;
+      token.content = `<figure class="diagram" v-pre>${drawDiagram(token.content)}</figure>\n`;
     }
   });
 }

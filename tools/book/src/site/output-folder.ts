@@ -21,6 +21,9 @@ export function copySite(site: string, folder: string): void {
   mkdirSync(folder, { recursive: true });
   const manifest = path.join(folder, MANIFEST);
   const written = new Set(existsSync(manifest) ? readFileSync(manifest, 'utf8').split(/\r?\n/) : []);
+  const conflicts = filesIn(site).filter((file) => !written.has(file) && existsSync(path.join(folder, file)));
+  if (conflicts.length > 0)
+    throw new BookError('FOLDER_IN_USE', `the book would overwrite these files in ${folder}: move them`, conflicts);
   for (const file of filesIn(folder)) if (written.has(file)) rmSync(path.join(folder, file));
   writeFileSync(manifest, filesIn(site).join('\n'));
   cpSync(site, folder, { recursive: true });

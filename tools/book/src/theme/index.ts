@@ -3,9 +3,11 @@ import DefaultTheme from 'vitepress/theme-without-fonts';
 import '@lolraft/tool-book/style.css';
 import '@lolraft/tool-playground/style.css';
 import { BookPlayground } from './book-playground.js';
+import { useSidebarScroll } from './sidebar-scroll.js';
 
 export default {
   extends: DefaultTheme,
+  setup: useSidebarScroll,
   enhanceApp({ app }) {
     app.component('BookPlayground', BookPlayground);
   },
