@@ -51,6 +51,12 @@ describe('the programs of the chapters', function () {
       expect(textsOf(blocksOf(page), 'ts').slice(1)).to.deep.equal(names.map(listingOf));
     });
 
+  it('docs/snapshots.md says what to do if the snapshots are in another folder', async () => {
+    await save(textsOf(blocksOf('docs/snapshots.md'), 'ts')[0]!);
+    await project.run('node --import tsx snapshot.mts && mv snapshots elsewhere');
+    await project.run('node --import tsx snapshot.mts 2>&1 # prints "move the snapshots there", keeps running');
+  });
+
   it('docs/clients.md prints what it states, and a repeated deposit counts once', async () => {
     await follow(blocksOf('docs/clients.md'));
     await project.run('node --import tsx client.mts # prints "the balance is 1000"');

@@ -1,5 +1,5 @@
 import { backoff } from '../../internal/backoff.js';
-import { AppFailedError, UnknownEntryError } from '../../model/errors.js';
+import { AppFailedError, SnapshotNotFoundError, UnknownEntryError } from '../../model/errors.js';
 import { tagged } from '../../model/snapshot-record.js';
 import type { TaggedRecord } from '../../model/state.js';
 import type { SessionTable } from '../../sessions/session-table.js';
@@ -7,6 +7,12 @@ import type { CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
 import type { SnapshotDeps } from './deps.js';
 import { RecordedSnapshot } from './stored.js';
+
+function withAdvice(error: unknown): unknown {
+  if (!(error instanceof SnapshotNotFoundError)) return error;
+  const advice = 'If you changed the folder or bucket of snapshots, change it back, or move the snapshots there';
+  return new SnapshotNotFoundError(`${error.message}. ${advice}`, error);
+}
 
 export interface SnapshotInstallerHooks {
   /** Whether installing the recorded snapshot may be retried, because no other is about to replace it. */
@@ -89,7 +95,7 @@ export class SnapshotInstaller {
   #unreadable(error: unknown, wasAborted: boolean): void {
     const { clock, events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
-    if (!wasAborted) events.emit('snapshotFailed', { group, what: 'read', error });
+    if (!wasAborted) events.emit('snapshotFailed', { group, what: 'read', error: withAdvice(error) });
     this.#rereadAt = clock.now() + backoff({ min: retryMin, max: retryMax }, ++this.#rereads);
     this.#hooks.unreadable();
     this.#deps.step({ type: 'snapshotUnreadable', now: clock.now() });
