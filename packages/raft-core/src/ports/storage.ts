@@ -32,7 +32,7 @@ export interface StoredState {
   readonly removed?: readonly GroupId[];
   /**
    * How often the store was opened or loaded, including this time. The increment is durable before `load` resolves.
-   * Peers use it to detect a store restored from an old copy. Ignored without the capability `remembers`.
+   * Peers use it to detect a store restored from an old copy. Absent if not tracked.
    */
   readonly opened?: number;
   /** The notes from the last `writeNotes`, if any. */

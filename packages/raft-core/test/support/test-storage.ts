@@ -36,7 +36,7 @@ export class TestStorage {
   /** Opens the storage for a host, once for each start. */
   open(): RaftStorage {
     return {
-      capabilities: { durable: true, remembers: true },
+      capabilities: { durable: true },
       load: async () => ({
         store: this.#store,
         identity: this.#identity,

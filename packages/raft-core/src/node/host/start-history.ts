@@ -35,9 +35,7 @@ export class RecordedStart {
    */
   static async record(storage: RaftStorage, stored: StoredState, random: () => number): Promise<RecordedStart> {
     const former = decodeStoreNotes(stored.notes);
-    // A storage that wraps `MemoryStorage` passes on a count that restarts with the process. Peers would refuse it.
-    const opened = storage.capabilities.remembers === true ? stored.opened : undefined;
-    const start = nextStart(opened, former, random);
+    const start = nextStart(stored.opened, former, random);
     const isDone = start.history === undefined || (await writeHistory(storage, { ...former, ...start.history }));
     return new RecordedStart(storage, isDone ? start : repeatedStart(start.incarnation, former), former);
   }
