@@ -13,7 +13,7 @@ const { fileNames, options } = ts.parseJsonConfigFileContent(
 );
 const paths = sourcesByName(projectFolders());
 // Projects for browsers have a second program, because the DOM's types replace globals of Node, such as `fetch`.
-const usesDom = (name) => /^tools[\\/](book|playground)[\\/]/.test(path.relative(root, name));
+const usesDom = (name) => /^tools[\\/](bench|book|playground)[\\/]/.test(path.relative(root, name));
 const programs = [
   ts.createProgram(
     fileNames.filter((name) => !usesDom(name)),

@@ -1,5 +1,6 @@
 import type { Theme } from 'vitepress';
 import DefaultTheme from 'vitepress/theme-without-fonts';
+import { defineComponent, h, type VNode } from 'vue';
 import '@lolraft/tool-book/style.css';
 import '@lolraft/tool-playground/style.css';
 import { BookPlayground } from './book-playground.js';
@@ -7,7 +8,10 @@ import { useSidebarScroll } from './sidebar-scroll.js';
 
 export default {
   extends: DefaultTheme,
-  setup: useSidebarScroll,
+  Layout: defineComponent(() => {
+    useSidebarScroll();
+    return (): VNode => h(DefaultTheme.Layout);
+  }),
   enhanceApp({ app }) {
     app.component('BookPlayground', BookPlayground);
   },
