@@ -7,10 +7,10 @@ import { copyPublished, find } from './copies.mjs';
 import { buildPackages, publishedPackages } from './packages.mjs';
 
 /**
- * Bundled dependencies, each with an unused folder to omit. The browser builds of protobufjs alone would be a third of
- * an installed `lolraft`.
+ * Bundled dependencies, each with its unused folders to omit. The browser builds of protobufjs alone would be a third
+ * of an installed `lolraft`.
  */
-const BUNDLED = { protobufjs: 'dist' };
+const BUNDLED = { protobufjs: ['dist', 'ext', 'google'] };
 
 /** Copies an installed package, and its dependencies, into the `node_modules` of a staged package. */
 function bundleDependency(name, from, into) {
