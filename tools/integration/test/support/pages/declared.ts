@@ -7,7 +7,11 @@ import { root } from './root.js';
 /** A command as its program declares it. */
 export interface Declared {
   readonly names: readonly string[];
-  readonly options: readonly { readonly names: readonly string[]; readonly takesValue: boolean }[];
+  readonly options: readonly {
+    readonly names: readonly string[];
+    readonly takesValue: boolean;
+    readonly mayTakeValue: boolean;
+  }[];
   /** The minimum and maximum number of positional arguments. null: unlimited. */
   readonly least: number;
   readonly most: number | null;
@@ -45,7 +49,8 @@ export function faultOf(program: Declared, words: readonly string[], isComplete:
       isHelp ||= EVERYWHERE.includes(name);
       const option = chain.flatMap(({ options }) => options).find(({ names }) => names.includes(name));
       if (option === undefined && !EVERYWHERE.includes(name)) return `${command?.names[0]} has no ${name}`;
-      if (option?.takesValue === true && !word.includes('=')) at++;
+      const hasOptionalValue = option?.mayTakeValue === true && words[at + 1]?.startsWith('-') === false;
+      if ((option?.takesValue === true || hasOptionalValue) && !word.includes('=')) at++;
       continue;
     }
     const inner = argumentCount === 0 ? command?.commands.find(({ names }) => names.includes(word)) : undefined;

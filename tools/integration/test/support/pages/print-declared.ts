@@ -8,16 +8,22 @@ import type { Declared } from './declared.js';
 interface Command {
   name(): string;
   readonly aliases: () => string[];
-  readonly options: readonly { readonly short?: string; readonly long?: string; readonly required: boolean }[];
+  readonly options: readonly {
+    readonly short?: string;
+    readonly long?: string;
+    readonly required: boolean;
+    readonly optional: boolean;
+  }[];
   readonly registeredArguments: readonly { readonly required: boolean; readonly variadic: boolean }[];
   readonly commands: readonly Command[];
 }
 
 const describeCommand = (command: Command): Declared => ({
   names: [command.name(), ...command.aliases()],
-  options: command.options.map(({ short, long, required }) => ({
+  options: command.options.map(({ short, long, required, optional }) => ({
     names: [short, long].filter((name) => name !== undefined),
     takesValue: required,
+    mayTakeValue: optional,
   })),
   least: command.registeredArguments.filter(({ required }) => required).length,
   most: command.registeredArguments.some(({ variadic }) => variadic) ? null : command.registeredArguments.length,
