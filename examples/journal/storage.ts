@@ -70,11 +70,7 @@ export class JournalStorage implements RaftStorage {
 
   #do = (step: Step) => (this.#running = this.#write(step));
 
-  load = async () => {
-    // Leave out `opened`: the count in memory restarts at 1, so peers would take this store for an old copy.
-    const { store, identity, groups, removed = [] } = await this.#memory.load();
-    return { store, identity, groups, removed };
-  };
+  load = () => this.#memory.load();
   read: RaftStorage['read'] = (...range) => this.#memory.read(...range);
   bind = (bind: StoreIdentity) => this.#do({ bind });
   removeGroup = (remove: GroupId) => this.#do({ remove });

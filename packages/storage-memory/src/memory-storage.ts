@@ -50,6 +50,7 @@ export class MemoryStorage implements RaftStorage {
       groups: [...this.#groups.values()].flatMap((group) => group.describe()),
       removed: [...this.#removed],
       opened: ++this.#opened,
+      openedInMemory: this.#opened,
       ...(this.#notes && { notes: copyBytes(this.#notes) }),
     };
   }

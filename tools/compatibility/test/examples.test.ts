@@ -1,6 +1,8 @@
+import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { freePorts, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';
@@ -19,6 +21,18 @@ const OPTIONS: ts.CompilerOptions = {
   verbatimModuleSyntax: true,
   skipLibCheck: true,
 };
+
+/** Starts three nodes on `JournalStorage` three times. */
+const RESTARTS = `
+import { defineApp, start } from 'lolraft';
+const app = defineApp({ name: 'journal', state: () => ({ count: 0 }), commands: { add: (state) => ++state.count } });
+const members = Object.fromEntries(process.argv.slice(2).map((port) => ['n' + port, 'ws://127.0.0.1:' + port]));
+const startNode = async (id) => start({ id, members, app, storage: await JournalStorage.open(id + '.journal') });
+for (let round = 0; round < 3; round++) {
+  const nodes = await Promise.all(Object.keys(members).map(startNode));
+  for (const node of nodes) console.log('the counter is ' + (await node.commands.add()));
+  await Promise.all(nodes.map((node) => node.close()));
+}`;
 
 for (const release of releases())
   describe(`examples of ${release}`, () => {
@@ -62,6 +76,14 @@ for (const release of releases())
     });
 
     it('counter counts', () => prints('counter', [/the counter is 3\n/]));
+
+    it('own-storage keeps a cluster through restarts', async () => {
+      const [storage] = readFileSync(path.join(folder, 'own-storage.js'), 'utf8').split('const create =');
+      writeFileSync(path.join(folder, 'restarts.js'), `${storage}\n${RESTARTS}`);
+      const args = ['restarts.js', ...(await freePorts(3)).map(String)];
+      const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: folder, timeout: 120_000 });
+      expect(stdout).to.include('the counter is 9');
+    });
 
     it('job-queue does the jobs of each node', () =>
       prints('job-queue', [/has sent letter \d+ of n1;/, /has sent letter \d+ of n2;/, /has sent letter \d+ of n3;/]));

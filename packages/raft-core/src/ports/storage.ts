@@ -35,6 +35,8 @@ export interface StoredState {
    * Peers use it to detect a store restored from an old copy. Absent if not tracked.
    */
   readonly opened?: number;
+  /** @internal The count of a `MemoryStorage`. If `opened` equals it, a wrapping storage has only passed it on. */
+  readonly openedInMemory?: number;
   /** The notes from the last `writeNotes`, if any. */
   readonly notes?: Uint8Array;
 }

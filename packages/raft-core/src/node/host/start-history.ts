@@ -35,7 +35,7 @@ export class RecordedStart {
    */
   static async record(storage: RaftStorage, stored: StoredState, random: () => number): Promise<RecordedStart> {
     const former = decodeStoreNotes(stored.notes);
-    const start = nextStart(stored.opened, former, random);
+    const start = nextStart(openCountOf(storage, stored), former, random);
     const isDone = start.history === undefined || (await writeHistory(storage, { ...former, ...start.history }));
     return new RecordedStart(storage, isDone ? start : repeatedStart(start.incarnation, former), former);
   }
@@ -74,6 +74,14 @@ export class RecordedStart {
   async undo(): Promise<void> {
     if (this.#history !== undefined) await writeHistory(this.#storage, this.#former);
   }
+}
+
+/**
+ * Returns the open count, unless the storage passes on that of a wrapped `MemoryStorage`. Such a count restarts with
+ * the process, so peers would refuse the store as an old copy.
+ */
+function openCountOf(storage: RaftStorage, { opened, openedInMemory }: StoredState): number | undefined {
+  return opened === openedInMemory && storage.capabilities.remembers !== true ? undefined : opened;
 }
 
 /** Returns false if the storage keeps no notes or is full: a node must be able to start on a full disk. */

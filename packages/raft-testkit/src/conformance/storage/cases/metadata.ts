@@ -95,9 +95,10 @@ export function metadataCases(factory: StorageFactory): ConformanceGroup {
       }),
 
       trial('each opening has a larger number than the one before', async (trial, remembers) => {
-        const first = (await trial.store.load()).opened;
+        const { opened: first, openedInMemory } = await trial.store.load();
         check(!remembers || first !== undefined, 'openings are not counted');
-        if (!remembers || first === undefined || !trial.store.capabilities.durable) return;
+        const isIgnored = !remembers && first === openedInMemory;
+        if (isIgnored || first === undefined || !trial.store.capabilities.durable) return;
         await trial.store.close();
         trial.store = await trial.fixture.open();
         check(((await trial.store.load()).opened ?? 0) > first, 'the number has not grown');
