@@ -46,4 +46,5 @@ export {
   serverNotes,
 } from './status/findings.js';
 export type { ClusterReport, MemberRow, MoveRow, Problem, Severity, ShardRow, StatusSource } from './status/report.js';
-export { diskFullProblem, divergenceProblem, lagProblems } from './status/problems.js';
+export { diskFullProblem, divergenceProblem, handshakeProblem, lagProblems } from './status/problems.js';
+export { formatQuotaNote, parseQuotaNote, quotaState } from './status/quota-note.js';

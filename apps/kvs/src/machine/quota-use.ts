@@ -1,3 +1,4 @@
+import { formatQuotaNote } from '@lolraft/raft-core/internal';
 import type { Store } from './state/store.js';
 
 /** History keeps this fraction of the quota even in a full store, so that watches and paged ranges can continue. */
@@ -50,9 +51,8 @@ export function isFull(use: QuotaUse): boolean {
 export function quotaProblem(use: QuotaUse): string | undefined {
   const needed = neededBytes(use);
   if (needed < use.quota * NEARLY_FULL_AT && !isFull(use)) return undefined;
-  const state = isFull(use) ? 'full, and refuses puts' : 'nearly full';
   const size = `${mebibytes(needed)} of ${mebibytes(use.quota)} MiB`;
-  return `the store is ${state} (${size}): delete keys, or raise --quota-bytes`;
+  return formatQuotaNote({ isFull: isFull(use), size, advice: 'delete keys, or raise --quota-bytes' });
 }
 
 /** Warns once when a store becomes nearly full, and once when it becomes full. */

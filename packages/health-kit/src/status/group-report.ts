@@ -1,8 +1,16 @@
-import { DEFAULT_GROUP, type ErrorCode, type MemberStatus, type NodeStatus, type RaftError } from '@lolraft/raft-core';
+import {
+  DEFAULT_GROUP,
+  type ErrorCode,
+  type MemberStatus,
+  type NodeStatus,
+  ProtocolError,
+  type RaftError,
+} from '@lolraft/raft-core';
 import {
   type ClusterReport,
   diskFullProblem,
   divergenceProblem,
+  handshakeProblem,
   lagProblems,
   type MemberRow,
   oldCopies,
@@ -13,6 +21,7 @@ import {
   serverNotes,
   type Survey,
 } from '@lolraft/raft-core/internal';
+import { learnerProblems } from './learners.js';
 import { mergeDetails, nodeList } from './merge.js';
 import { noteProblem } from './node-notes.js';
 import { CONNECTION_ADVICE, identityObstacle, isDisconnected, type Obstacle, obstacleProblem } from './obstacles.js';
@@ -22,6 +31,8 @@ interface Member extends MemberStatus {
   readonly status: NodeStatus | undefined;
   readonly error: RaftError | undefined;
   readonly obstacle: Obstacle | undefined;
+  /** Whether another node reports a connection to it. */
+  readonly isConnected: boolean;
 }
 
 /** Errors of a node that runs, but does not give its status. */
@@ -46,7 +57,11 @@ export function groupReport(own: NodeStatus, { answers, best: found }: Survey, g
       refused.has(member.id) ? oldCopyProblem(member, best) : replicaProblems(member, best, leader),
     ),
     ...divergenceProblems(members),
+    // Only a leader can promote a learner, and knows whether that is under way.
+    ...(leader === best.id ? learnerProblems(best.membership, groupFlag(best)) : []),
   ];
+  const learners = members.filter(({ role }) => role === 'learner').length;
+  const ofLearners = learners === 0 ? '' : ` (${learners} ${learners === 1 ? 'learner' : 'learners'})`;
   const responding = members.filter(
     ({ status, error, obstacle }) => (status !== undefined && obstacle === undefined) || isRefusal(error),
   );
@@ -58,7 +73,7 @@ export function groupReport(own: NodeStatus, { answers, best: found }: Survey, g
     backlogs: members.flatMap((member) => backlogOf(member, best)),
     summary: [
       ['Leader', leader ?? 'none known'],
-      ['Members responding', `${responding.length} of ${members.length}`],
+      ['Members responding', `${responding.length} of ${members.length}${ofLearners}`],
       ['Term', String(best.term)],
       ['Commit index', best.commitIndex.toLocaleString('en-US')],
     ],
@@ -82,9 +97,12 @@ function membersOf(best: NodeStatus, answers: Survey['answers']): Member[] {
       status: response?.status,
       error: failures.find(({ id }) => id === member.id)?.error,
       obstacle: response && identityObstacle(member, response.status, best),
+      isConnected: responses.some(({ status }) =>
+        status.peers.some(({ id, connected }) => id === member.id && connected),
+      ),
     };
   });
-  const running = members.filter(mayRun).map(({ id }) => id);
+  const running = new Map(members.filter(mayRun).map(({ id, status }) => [id, status]));
   return members.map((member) =>
     member.status !== undefined && member.obstacle === undefined && isDisconnected(member.status, running)
       ? { ...member, obstacle: 'disconnected' }
@@ -105,14 +123,23 @@ function lacksGroup(error: RaftError | undefined): boolean {
   return error?.code === 'GROUP_NOT_FOUND';
 }
 
-function backlogOf(member: Member, best: NodeStatus): NonNullable<ClusterReport['backlogs']> {
-  const { id, status } = member;
-  if (status === undefined || stateOf(member) !== 'up' || status.appliedIndex >= best.commitIndex) return [];
-  const isLoading = status.snapshot.activity === 'fetching' || status.snapshot.activity === 'installing';
-  return isLoading ? [] : [{ node: id, group: status.group, applied: status.appliedIndex }];
+/** Client transports report a rejected certificate or another protocol with this class, but no network error. */
+function failsHandshake(error: RaftError | undefined): boolean {
+  return error instanceof ProtocolError;
 }
 
-function stateOf({ status, error, obstacle }: Member): MemberRow['state'] {
+function backlogOf(member: Member, best: NodeStatus): NonNullable<ClusterReport['backlogs']> {
+  const { id, status } = member;
+  if (status === undefined || stateOf(member) !== 'up') return [];
+  const isLoading = status.snapshot.activity === 'fetching' || status.snapshot.activity === 'installing';
+  const backlog = { node: id, group: status.group, applied: status.appliedIndex };
+  if (isLoading) return [{ ...backlog, isLoading, received: status.snapshot.received }];
+  return status.appliedIndex < best.commitIndex ? [backlog] : [];
+}
+
+function stateOf({ status, error, obstacle, isConnected }: Member): MemberRow['state'] {
+  // Open connections outlast a certificate, so the member may still vote.
+  if (failsHandshake(error)) return isConnected ? 'unknown' : 'refused';
   if (lacksGroup(error)) return 'stopped';
   if (status === undefined) return error === undefined || isRefusal(error) ? 'unknown' : 'down';
   if (status.failure !== undefined) return 'stopped';
@@ -170,7 +197,9 @@ function availabilityProblems(own: NodeStatus, members: readonly Member[], leade
 }
 
 function majorityProblem(self: string, members: readonly Member[]): Problem {
-  const unable = members.flatMap(({ id, obstacle }) => (obstacle === undefined ? [] : { node: id }));
+  const unable = members.flatMap((member) =>
+    member.obstacle !== undefined || stateOf(member) === 'refused' ? { node: member.id } : [],
+  );
   const runbook = 'read docs/runbooks/losing-a-majority.md';
   const [detail, advice] =
     unable.length === 0
@@ -222,8 +251,11 @@ function replicaProblems(member: Member, best: NodeStatus, leader: string | unde
 function nodeProblems(member: Member): Problem[] {
   const { id, status, error } = member;
   if (lacksGroup(error)) return [];
+  if (failsHandshake(error)) return [handshakeProblem(id, error?.message)];
   if (stateOf(member) === 'down') {
-    const advice = 'start it, or check the network. If it is lost, read docs/runbooks/replacing-a-dead-node.md';
+    const advice =
+      'start it. If it runs, check the network, and look for refused connections in its log. ' +
+      'If it is lost, read docs/runbooks/replacing-a-dead-node.md';
     return [{ severity: 'error', text: `${id} is down`, detail: error?.message, advice }];
   }
   if (status === undefined) {

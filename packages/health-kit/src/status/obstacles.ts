@@ -1,6 +1,6 @@
 // A node may respond to a survey, and still be unable to act as the member. It must not count towards a majority.
 import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
-import type { Problem } from '@lolraft/raft-core/internal';
+import { type Problem, replicationOf } from '@lolraft/raft-core/internal';
 
 export type Obstacle = 'otherNode' | 'otherCluster' | 'otherDirectory' | 'oldCopy' | 'disconnected';
 
@@ -16,10 +16,19 @@ export function identityObstacle(
   return best.peers.some((peer) => peer.id === id && peer.oldCopy === true) ? 'oldCopy' : undefined;
 }
 
-/** Whether a node has no connection, although some of its peers run. Peers need no connection while they follow. */
-export function isDisconnected({ peers, leader, failure }: NodeStatus, running: readonly string[]): boolean {
+/**
+ * Whether a node has no connection, although some of its peers run. Peers need no connection while they follow.
+ * Both ends must report a connection: a node counts one from its handshake until the peer rejects its certificate.
+ * @param running The members that run, each with its status if it has given it.
+ */
+export function isDisconnected(status: NodeStatus, running: ReadonlyMap<string, NodeStatus | undefined>): boolean {
+  const { peers, leader, failure } = status;
   if (leader !== undefined || failure !== undefined) return false;
-  return peers.some(({ id }) => running.includes(id)) && !peers.some(({ connected }) => connected);
+  const isDeniedBy = (id: string): boolean => {
+    const other = running.get(id);
+    return other !== undefined && replicationOf(other, status.id).connected === false;
+  };
+  return peers.some(({ id }) => running.has(id)) && !peers.some(({ id, connected }) => connected && !isDeniedBy(id));
 }
 
 export const CONNECTION_ADVICE =

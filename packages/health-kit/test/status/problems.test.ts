@@ -1,14 +1,15 @@
-import type { NodeStatus } from '@lolraft/raft-core';
+import { nodeId, type NodeStatus, ProtocolError } from '@lolraft/raft-core';
 import type { ClusterReport } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupReport } from '../../src/status/group-report.js';
 import { mergeProblems } from '../../src/status/merge.js';
 import { noteProblem } from '../../src/status/node-notes.js';
+import { Stalls } from '../../src/status/stalls.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
-/** The report of the leader n1, with changes to the status of some nodes. */
+/** The report of the leader n1, with an error or changes to the status for some nodes. */
 function reportWith(changes: Readonly<Record<string, object>>): ClusterReport {
   const members = IDS.map((id) => ({ id, address: id, store: id, role: 'voter' }));
   const statusOf = (id: string): NodeStatus =>
@@ -27,7 +28,12 @@ function reportWith(changes: Readonly<Record<string, object>>): ClusterReport {
       membership: { members, catchingUp: [] },
       ...changes[id],
     }) as unknown as NodeStatus;
-  const answers = IDS.map((id) => ({ endpoint: id, status: statusOf(id) }));
+  const answers = IDS.map((id) => {
+    const error = changes[id];
+    return error instanceof ProtocolError
+      ? { endpoint: id, id: nodeId(id), error }
+      : { endpoint: id, status: statusOf(id) };
+  });
   return groupReport(statusOf('n1'), { answers, best: statusOf('n1') });
 }
 
@@ -37,6 +43,7 @@ describe('the problems of a group', () => {
     ['another cluster', { clusterId: 'other' }, '--cluster-token'],
     ['another id', { id: 'n9' }, 'check the id'],
     ['no connection', { leader: undefined, peers: [{ id: 'n1', connected: false }] }, 'certificate'],
+    ['a failed handshake', new ProtocolError('unable to verify'), 'same CA'],
   ] as const)
     it(`do not count a node with ${what} as a member`, () => {
       expect(reportWith({ n3: change }).problems[0]?.advice).to.contain(advice);
@@ -46,6 +53,48 @@ describe('the problems of a group', () => {
       expect(summary).to.deep.include(['Members responding', '1 of 3']);
       expect(members.filter(({ state }) => state === 'up')).to.have.length(1);
     });
+
+  it('do not count a connection that only one end reports', () => {
+    const { members } = reportWith({
+      n1: { peers: [{ id: 'n3', connected: false }] },
+      n3: { leader: undefined, peers: [{ id: 'n1', connected: true }] },
+    });
+    expect(members.map(({ state }) => state)).to.deep.equal(['up', 'up', 'disconnected']);
+  });
+
+  it('keep the majority while connections outlast their certificates', () => {
+    const expired = new ProtocolError('certificate has expired');
+    const { summary, members } = reportWith({
+      n1: { peers: [{ id: 'n2', connected: true }] },
+      n2: expired,
+      n3: expired,
+    });
+    expect(summary).to.deep.include(['Leader', 'n1']);
+    expect(members.map(({ state }) => state)).to.deep.equal(['up', 'unknown', 'refused']);
+  });
+
+  it('include a snapshot that hangs or restarts, but not one that advances', () => {
+    const countsOf = (...steps: (readonly [activity: string, received: number])[]): string => {
+      const stalls = new Stalls();
+      const reports = steps.map(([activity, received]) =>
+        reportWith({ n3: { appliedIndex: 0, snapshot: { activity, received } } }),
+      );
+      return reports.map((report, i) => stalls.problems(report, i * 40_000).length).join();
+    };
+    expect(countsOf(['installing', 0], ['installing', 0], ['installing', 0])).to.equal('0,0,1');
+    expect(countsOf(['fetching', 9], ['idle', 0], ['fetching', 5])).to.equal('0,0,1');
+    expect(countsOf(['fetching', 1], ['fetching', 2], ['fetching', 3], ['installing', 0])).to.equal('0,0,0,0');
+  });
+
+  it('include a learner only if its vote is missing', () => {
+    const count = (voters: number, length: number, catchingUp: object[] = []): number => {
+      const members = Array.from({ length }, (_, i) => ({ id: `n${i + 1}`, role: i < voters ? 'voter' : 'learner' }));
+      const { problems } = reportWith({ n1: { membership: { members, catchingUp } } });
+      return problems.filter(({ text }) => text.includes('is a learner')).length;
+    };
+    expect([count(2, 3), count(4, 5), count(1, 3)]).to.deep.equal([1, 1, 2]);
+    expect([count(3, 4), count(1, 2), count(2, 2), count(2, 3, [{ id: 'n3' }])]).to.deep.equal([0, 0, 0, 0]);
+  });
 
   it('name all replicas that differ at once', () => {
     const changes = IDS.map((id) => [id, { divergence: { message: `node ${id}, group main: why` } }] as const);

@@ -19,3 +19,11 @@ export function lagProblems(node: string, lag = 0): Problem[] {
   const advice = 'if its lag does not shrink, check its disk, processor and network';
   return lag > MAX_LAG ? [{ severity: 'warning', text: `${node} is far behind the leader`, advice }] : [];
 }
+
+/** Something listens at the node's address, but TLS or the protocol fails. The fault may be on either side. */
+export function handshakeProblem(node: string, detail: string | undefined): Problem {
+  const advice =
+    'with TLS, check that both nodes trust the same CA, and that their certificates are signed by it, have not ' +
+    'expired and name their hosts (docs/security.md). Also check that no other program or transport uses that address';
+  return { severity: 'error', text: `the handshake with ${node} fails`, detail, advice };
+}

@@ -50,13 +50,23 @@ export interface MoveRow {
   readonly progress: string;
 }
 
+interface Backlog {
+  readonly node: string;
+  readonly group: string;
+  readonly applied: number;
+  /** Whether the replica fetches or installs a snapshot, which may take longer than an entry. */
+  readonly isLoading?: boolean | undefined;
+  /** The bytes of that snapshot that have arrived, if that is known. */
+  readonly received?: number | undefined;
+}
+
 export interface ClusterReport {
   /** Empty only if the cluster is known to be healthy. */
   readonly problems: readonly Problem[];
   /** Names of the node's own health checks that `problems` already covers. */
   readonly coveredChecks?: readonly string[];
   /** The working replicas that have entries left to apply. That is a problem only if `applied` stays the same. */
-  readonly backlogs?: readonly { readonly node: string; readonly group: string; readonly applied: number }[];
+  readonly backlogs?: readonly Backlog[];
   readonly summary: readonly (readonly [label: string, value: string])[];
   /** Facts that need no action. */
   readonly notes?: readonly string[];

@@ -158,6 +158,24 @@ describe('the status page in a browser', function () {
   });
 });
 
+describe('the advice of the status page', function () {
+  this.timeout(300_000);
+
+  for (const scheme of ['wss', 'grpcs'])
+    it(`tells a certificate of another CA from a node that is down, over ${scheme}`, async () => {
+      await using nodes = await Nodes.plan(2, scheme);
+      for (const id of nodes.ids) {
+        const authority = new Authority(`authority of ${id}`);
+        const files = Object.entries({ ca: authority.cert, ...authority.issue(id) });
+        const flags = files.flatMap(([name, pem]) => [`--tls-${name}`, nodes.file(`${id}.${name}`, pem)]);
+        await nodes.serve('kvs', [...ON, ...flags], [id]);
+      }
+      expect(await serves(nodes.url('n1'), 'the handshake with n2 fails')).not.to.match(/start (it|the other)/);
+      await nodes.process('n2').stop('SIGKILL');
+      await serves(nodes.url('n1'), 'n2 is down');
+    });
+});
+
 describe('the rights of the status page', function () {
   this.timeout(300_000);
 
