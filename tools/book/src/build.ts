@@ -5,6 +5,7 @@ import { cachedSite } from './cache.js';
 import { BookError } from './errors.js';
 import { collectPages } from './pages/collect.js';
 import { homePage } from './pages/home.js';
+import { readPackages } from './pages/packages.js';
 import { readContents } from './pages/sidebar.js';
 import { Repository } from './repository.js';
 import { checkLinks } from './site/check-links.js';
@@ -34,7 +35,7 @@ export function buildBook(options: BuildOptions): Promise<string> {
     if (broken.length > 0) throw new BookError('BROKEN_LINK', 'these links lead to no file:', broken);
 
     console.log('Building the book. This takes a minute or two.');
-    const api = apiReference(repository);
+    const api = apiReference(readPackages(repository.root));
     const settings = { base, sidebar: { '/': sidebar, '/api/': api.sidebar } };
     const site = await renderSite(repository, { pages: [...pages, ...api.pages], images }, settings, project);
     checkLinks(

@@ -1,9 +1,11 @@
+import path from 'node:path';
 import { expect } from 'chai';
 import { apiReference } from '../src/api/reference.js';
-import { Repository } from '../src/repository.js';
+import { readPackages } from '../src/pages/packages.js';
 import { useFolders } from './support/folder.js';
 
 const ENTRY = `
+export * from './errors.js';
 export { open, Store, hiddenAtDeclaration } from './store.js';
 /** @internal */
 export { hiddenAtExport } from './store.js';
@@ -39,6 +41,17 @@ export class Store extends Base {
 export const hiddenAtDeclaration = 1;
 export const hiddenAtExport = 1;
 `;
+const ERRORS = `
+const FULL = 'FULL';
+export class StoreError extends Error {
+  constructor(message: string, readonly code: string) { super(message); }
+}
+export class ClosedError extends StoreError { constructor() { super('closed', 'CLOSED'); } }
+export class FullError extends StoreError { constructor(message: string) { super(message, FULL); } }
+export class DiskFullError extends FullError { constructor() { super('disk'); } }
+export class VaryingError extends StoreError { constructor(code: 'A' | 'B') { super('varies', code); } }
+export class FieldError extends Error { readonly code = 'FIELD'; }
+`;
 
 describe('the API reference', () => {
   const folderWith = useFolders();
@@ -49,8 +62,11 @@ describe('the API reference', () => {
       'packages/p/package.json': JSON.stringify(manifest),
       'packages/p/src/index.ts': ENTRY,
       'packages/p/src/store.ts': STORE,
+      'packages/p/src/errors.ts': ERRORS,
     });
-    page = apiReference(new Repository(root)).pages.find(({ route }) => route === 'api/p')!.markdown;
+    page = apiReference(readPackages(root, [path.join(root, 'packages/p')])).pages.find(
+      ({ route }) => route === 'api/p',
+    )!.markdown;
   });
 
   it('omits what is internal or private', () => {
@@ -73,6 +89,13 @@ describe('the API reference', () => {
 
   it('links the types of a signature, also those that are not exported', () => {
     expect(page).to.include('See [`Store`](/api/p.md#Store), [`Options`](#Options).').and.include('In milliseconds.');
+  });
+
+  it('shows the code of an error class, unless it varies', () => {
+    const codes = page
+      .split('\n## ')
+      .flatMap((section) => /^(\w+).*Its `code` is `(\w+)`/s.exec(section)?.slice(1).join(' ') ?? []);
+    expect(codes).to.have.members(['ClosedError CLOSED', 'FullError FULL', 'DiskFullError FULL', 'FieldError FIELD']);
   });
 
   it('lists deprecated names without a section', () => {

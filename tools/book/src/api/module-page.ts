@@ -1,5 +1,6 @@
 import ts from 'typescript';
 import { documentationOf } from './comments.js';
+import { errorCodeOf } from './error-code.js';
 import { signatureOf } from './signature.js';
 import { type Export, publicDeclarations, type Surface } from './surface.js';
 
@@ -79,6 +80,8 @@ export class ModulePage {
       return [format(text), this.#linkNames(documentationOf(node))];
     };
     const blocks = publicDeclarations(symbol).flatMap((node) => describe(node, codeBlock));
+    const code = errorCodeOf(checker, checker.getDeclaredTypeOfSymbol(symbol));
+    if (code !== undefined) blocks.push(`Its \`code\` is \`${code}\`.`);
     const members = this.#membersOf(symbol).flatMap((node) => describe(node, memberBlock));
     if (members.length > 0) blocks.push('<div class="api-members">', ...members, '</div>');
     const links = [...used].flatMap((reference) => (reference === symbol ? [] : (this.#linkTo(reference) ?? [])));

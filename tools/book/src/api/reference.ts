@@ -1,16 +1,14 @@
 // The reference shows declarations as they are written. TypeDoc is not used, because its Markdown drops the classes
 // of `@throws` tags and expands type aliases until signatures are unreadable.
 import type { DefaultTheme } from 'vitepress';
-import { readPackages } from '../pages/packages.js';
+import type { Package } from '../pages/packages.js';
 import { type Page, routeOf } from '../pages/page.js';
-import type { Repository } from '../repository.js';
 import { apiRoute, ModulePage } from './module-page.js';
 import { readSurface } from './surface.js';
 
 /** Generates an overview, and one page for each importable name that has public exports. */
-export function apiReference(repository: Repository): { pages: Page[]; sidebar: DefaultTheme.SidebarItem[] } {
-  const packages = readPackages(repository);
-  const surface = readSurface(repository.root, new Map(packages.flatMap(({ entries }) => [...entries])));
+export function apiReference(packages: readonly Package[]): { pages: Page[]; sidebar: DefaultTheme.SidebarItem[] } {
+  const surface = readSurface(Object.fromEntries(packages.flatMap(({ entries }) => Object.entries(entries))));
   const pages: Page[] = [];
   const items = [{ text: 'Overview', link: '/api/' }];
   const overview = [
@@ -19,7 +17,7 @@ export function apiReference(repository: Repository): { pages: Page[]; sidebar: 
     '| import from | what it is |\n|---|---|',
   ];
   for (const { description, folder, entries } of packages) {
-    const modules = [...entries.keys()].filter((name) => surface.modules.has(name));
+    const modules = Object.keys(entries).filter((name) => surface.modules.has(name));
     for (const name of modules) {
       const head = `# ${name}\n\n${description} See [how to use it](/${routeOf(`${folder}/README.md`)}.md).`;
       pages.push({

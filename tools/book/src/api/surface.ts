@@ -1,4 +1,3 @@
-import path from 'node:path';
 import ts from 'typescript';
 import { hasTag } from './comments.js';
 import { resolveAlias } from './signature.js';
@@ -18,24 +17,20 @@ export interface Surface {
   readonly internal: ReadonlySet<ts.Symbol>;
 }
 
-/** Reads the exports of these entries, which map importable names to source files below `root`. */
-export function readSurface(root: string, entries: ReadonlyMap<string, string>): Surface {
-  const files = [...entries].map(([name, file]) => [name, path.join(root, file)] as const);
-  const program = ts.createProgram(
-    files.map(([, file]) => file),
-    {
-      strict: true,
-      target: ts.ScriptTarget.ESNext,
-      module: ts.ModuleKind.NodeNext,
-      lib: ['lib.esnext.d.ts'],
-      types: ['node'],
-      paths: Object.fromEntries(files.map(([name, file]) => [name, [file]])),
-    },
-  );
+/** Reads the exports of these entries, which map importable names to source files. */
+export function readSurface(entries: Readonly<Record<string, [string]>>): Surface {
+  const program = ts.createProgram(Object.values(entries).flat(), {
+    strict: true,
+    target: ts.ScriptTarget.ESNext,
+    module: ts.ModuleKind.NodeNext,
+    lib: ['lib.esnext.d.ts'],
+    types: ['node'],
+    paths: entries,
+  });
   const checker = program.getTypeChecker();
   const modules = new Map<string, Export[]>();
   const internal = new Set<ts.Symbol>();
-  for (const [name, file] of files) {
+  for (const [name, [file]] of Object.entries(entries)) {
     const source = program.getSourceFile(file);
     const module = source && checker.getSymbolAtLocation(source);
     if (module === undefined) throw new Error(`${file}, the entry of ${name}, is not a module`);

@@ -1,34 +1,22 @@
 import path from 'node:path';
-import type { Repository } from '../repository.js';
+import { publishedFolders, readManifest, sourcesByName } from '@lolraft/tool-bootstrap/projects.mjs';
 
 export interface Package {
   readonly name: string;
   readonly description: string;
+  /** Relative to the root of the checkout. */
   readonly folder: string;
-  /** Maps each importable name, such as `lolraft/testing`, to its source file. */
-  readonly entries: ReadonlyMap<string, string>;
+  /** Maps each importable name, such as `lolraft/testing`, to the absolute path of its source file. */
+  readonly entries: Readonly<Record<string, [string]>>;
 }
 
-interface Manifest {
-  readonly name: string;
-  readonly description: string;
-  readonly exports?: Readonly<Record<string, { readonly types?: string }>>;
-}
-
-/** The published packages, `lolraft` first. */
-export function readPackages(repository: Repository): Package[] {
-  return repository.files
-    .filter((file) => /^(packages|apps)\/[^/]+\/package\.json$/.test(file))
-    .map((file): Package => {
-      const { name, description, exports = {} } = JSON.parse(repository.read(file)) as Manifest;
-      const folder = path.posix.dirname(file);
-      const entries = new Map<string, string>();
-      for (const [subpath, { types }] of Object.entries(exports)) {
-        if (types === undefined) continue;
-        const source = types.replace('/dist/', '/').replace(/\.d\.ts$/, '.ts');
-        entries.set(path.posix.join(name, subpath), path.posix.join(folder, source));
-      }
-      return { name, description, folder, entries };
+/** The packages in these absolute folders, `lolraft` first. */
+export function readPackages(root: string, folders: readonly string[] = publishedFolders()): Package[] {
+  return folders
+    .map((folder): Package => {
+      const { name, description } = readManifest(folder);
+      const relative = path.relative(root, folder).replaceAll(path.sep, '/');
+      return { name, description, folder: relative, entries: sourcesByName([folder]) };
     })
     .sort((a, b) => Number(b.name === 'lolraft') - Number(a.name === 'lolraft') || a.name.localeCompare(b.name, 'en'));
 }

@@ -18,7 +18,7 @@ export function readContents(repository: Repository): { files: string[]; sidebar
   if (unlisted.length > 0) throw new BookError('UNLISTED_PAGE', 'add these to tools/book/src/contents.ts:', unlisted);
 
   const readmes = Object.fromEntries(
-    readPackages(repository)
+    readPackages(repository.root)
       .map(({ folder, name }) => [`${folder}/README.md`, name.replace('@lolraft/', '')] as const)
       .filter(([file]) => !listed.includes(file)),
   );
