@@ -65,6 +65,9 @@ describe('the book', () => {
     for (const [query, target] of [
       ['rotating certificates', 'runbooks/rotating-certificates.html'],
       ['defineApp', 'api/lolraft.html#defineApp'],
+      ['how do I restore a backup', 'runbooks/backup-and-restore.html'],
+      ['NOT_LEADER', 'clients.html#error-codes'],
+      ['peer_inflight', 'metrics.html'],
     ] as const)
       it(`finds "${query}"`, async () => {
         const page = await browser.open(book.url('glossary.html'));

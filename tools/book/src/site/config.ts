@@ -2,19 +2,13 @@ import path from 'node:path';
 import type { DefaultTheme, UserConfig } from 'vitepress';
 import { ROOT } from '../repository.js';
 import { MARKDOWN } from './markdown.js';
+import { SEARCH } from './search.js';
 
 export interface SiteSettings {
   /** The URL path of the site, with a slash at both ends. */
   readonly base: string;
   readonly sidebar: DefaultTheme.Sidebar;
 }
-
-/** Ranks chapters first, then sections, then the API. VitePress sends this function's text to the browser. */
-const boostDocument = (url: string, _term: string, section?: Record<string, unknown>): number => {
-  if (url.includes('/api/')) return url.includes('/api/lolraft') ? 0.6 : 0.4;
-  const parents = section?.['titles'];
-  return Array.isArray(parents) && parents.length === 0 ? 2 : 1;
-};
 
 /** The configuration of VitePress. */
 export function siteConfig({ base, sidebar }: SiteSettings): UserConfig<DefaultTheme.Config> {
@@ -37,7 +31,7 @@ export function siteConfig({ base, sidebar }: SiteSettings): UserConfig<DefaultT
       ],
       sidebar,
       outline: [2, 3],
-      search: { provider: 'local', options: { miniSearch: { searchOptions: { boostDocument } } } },
+      search: { provider: 'local', options: SEARCH },
       notFound: { quote: 'Try the search, or start at the first page.', linkText: 'First page' },
     },
     vite: {
