@@ -178,6 +178,37 @@ describe('the playground in Chromium', function () {
     expect(await logs.evaluate(isOnTop)).to.equal(true);
   });
 
+  it('shows the sentence and the logs of a scene on one screen of a phone', async () => {
+    const ui = await open('#scene=figure-8', PHONE);
+    const [caption, logs] = await Promise.all(
+      ['.pg-caption', '.pg-logs'].map((part) => ui.root.locator(part).boundingBox()),
+    );
+    expect(logs!.y + logs!.height - caption!.y).to.be.below(PHONE.viewport!.height - 100);
+  });
+
+  it('shows all scenes in a narrow window', async () => {
+    const ui = await open('', { viewport: { width: 900, height: 700 } });
+    expect(await ui.root.getByLabel('Scenes').evaluate((bar) => bar.scrollWidth - bar.clientWidth)).to.equal(0);
+  });
+
+  it('suggests a value that differs from the last write of a link', async () => {
+    const ui = await open('#seed=1&do=900_write_1&at=1000');
+    expect(await ui.root.getByLabel('x =', { exact: true }).inputValue()).to.equal('2');
+  });
+
+  it('reserves the space of scenes, so that a link to a heading below them shows it', async () => {
+    const url = book.url('raft.html#entries-of-earlier-terms');
+    const heading = '#entries-of-earlier-terms';
+    const page = await browser.open(url);
+    await PlaygroundPage.on(page);
+    expect((await page.locator(heading).boundingBox())?.y).to.be.within(0, 200);
+    const unloaded = await browser.open(url, { javaScriptEnabled: false });
+    const [before, after] = await Promise.all(
+      [unloaded, page].map((each) => each.locator('.book-playground').last().boundingBox()),
+    );
+    expect(after!.height).to.equal(before!.height);
+  });
+
   it('returns from a scene to the former run with Back', async () => {
     const ui = await open('#seed=1&at=1000');
     await ui.press('Kill n1', SCENES[0].title, SCENES[0].title);

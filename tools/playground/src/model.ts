@@ -108,6 +108,8 @@ export interface RequestView {
   readonly kind: 'write' | 'read' | 'admin';
   /** Such as `write x = 7 at n1`. */
   readonly text: string;
+  /** The value of a write. */
+  readonly value?: number;
   readonly startedAt: number;
   readonly endedAt: number | undefined;
   /** `failed`: it had no effect. `unknown`: it may have had one. */

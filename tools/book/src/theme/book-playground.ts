@@ -13,12 +13,13 @@ export const BookPlayground = defineComponent(
         failure.value = `The playground did not load: reload the page. ${String(error)}`;
       }
     });
-    return (): VNode => {
+    function content(): VNode {
       if (playground.value === undefined)
         return h('p', failure.value ?? slots['default']?.() ?? 'Loading the playground.');
       const embedded = props.scene === undefined ? {} : { scene: props.scene, href: withBase('/playground.html') };
-      return h('div', { class: 'vp-raw book-playground' }, h(playground.value, embedded));
-    };
+      return h('div', { class: 'vp-raw' }, h(playground.value, embedded));
+    }
+    return (): VNode => h('div', { class: ['book-playground', { 'is-full': props.scene === undefined }] }, content());
   },
   { props: ['scene'] },
 );

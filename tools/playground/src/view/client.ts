@@ -1,4 +1,4 @@
-import { defineComponent, h, ref, type VNode } from 'vue';
+import { defineComponent, h, ref, type VNode, watch } from 'vue';
 import { type Frame, MAX_VALUE, type NodeName, type RequestView } from '../model.js';
 import type { Player } from '../player/player.js';
 import { button, hasStarted } from './elements.js';
@@ -10,6 +10,14 @@ export const ClientForm = defineComponent(
   (props: { player: Player; frame: Frame }) => {
     const value = ref('1');
     const isPinned = ref(false);
+    // A scene or a link brings writes of its own.
+    watch(() => props.frame.requests.findLast(({ kind }) => kind === 'write')?.value, suggestAfter, {
+      immediate: true,
+    });
+
+    function suggestAfter(written: number | undefined): void {
+      if (written !== undefined) value.value = String((written % MAX_VALUE) + 1);
+    }
 
     function selectedNode(): NodeName | undefined {
       const nodes = props.frame.nodes.filter(hasStarted);
@@ -24,7 +32,7 @@ export const ClientForm = defineComponent(
     function write(event: Event): void {
       event.preventDefault();
       props.player.act({ type: 'write', value: Number(value.value), ...target() });
-      value.value = String((Number(value.value) % MAX_VALUE) + 1);
+      suggestAfter(Number(value.value));
     }
 
     function onInput(event: Event): void {

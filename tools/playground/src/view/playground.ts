@@ -66,10 +66,11 @@ function fullLayout(player: Player): VNodeChild[] {
   const toolbar = h(Toolbar, { player, current: frame?.scene?.id });
   if (frame === undefined) return [toolbar, placeholder(player), h('div', { class: 'pg-bar' }, sharing(player))];
   const isReplay = frame.mode === 'replay';
+  const isGuided = frame.scene !== undefined && player.state.selected === undefined;
   return [
     toolbar,
     caption(player, frame),
-    h('div', { class: ['pg-stage', { 'is-replay': isReplay }], onClick: revealActions }, [
+    h('div', { class: ['pg-stage', { 'is-replay': isReplay, 'is-guided': isGuided }], onClick: revealActions }, [
       ring(player, frame),
       h(Logs, { nodes: frame.nodes }),
       inspector(player, frame),

@@ -33,7 +33,7 @@ export class Requests {
 
   write(value: number, node: NodeName | undefined): void {
     const ledger = this.#cluster.ledger(0);
-    this.#begin('write', `write x = ${value}`, node, async (client) => {
+    this.#begin({ kind: 'write', text: `write x = ${value}`, value }, node, async (client) => {
       const { index } = await client.write(encodeCommand(this.#cluster.put(REGISTER, value)));
       ledger.acknowledged = Math.max(ledger.acknowledged, index);
       return `committed as entry ${index}`;
@@ -43,7 +43,7 @@ export class Requests {
   read(node: NodeName | undefined): void {
     const ledger = this.#cluster.ledger(0);
     const { acknowledged } = ledger;
-    this.#begin('read', 'read x', node, async (client) => {
+    this.#begin({ kind: 'read', text: 'read x' }, node, async (client) => {
       const { index, value } = await client.read(Uint8Array.of(REGISTER));
       if (index < acknowledged) ledger.violate('stale read', `a read at ${index} after a write at ${acknowledged}`);
       return `x = ${decodeValue(value)}`;
@@ -51,7 +51,7 @@ export class Requests {
   }
 
   snapshot(node: NodeName): void {
-    this.#begin('admin', 'take a snapshot', node, async (client) => {
+    this.#begin({ kind: 'admin', text: 'take a snapshot' }, node, async (client) => {
       const { index } = await client.takeSnapshot(addressOf(node));
       return `up to entry ${index}`;
     });
@@ -59,21 +59,20 @@ export class Requests {
 
   /** `onEnd` is called after a success and after a failure. */
   change(text: string, change: MemberChange, onEnd?: () => void): void {
-    this.#begin('admin', text, undefined, async (client) => {
+    this.#begin({ kind: 'admin', text }, undefined, async (client) => {
       const { index } = await client.changeMembership([change], { timeout: CHANGE_TIMEOUT }).finally(onEnd);
       return `committed as entry ${index}`;
     });
   }
 
   #begin(
-    kind: RequestView['kind'],
-    what: string,
+    what: Pick<RequestView, 'kind' | 'text' | 'value'>,
     node: NodeName | undefined,
     call: (client: RaftClient) => Promise<string>,
   ): void {
     const { kernel } = this.#cluster;
-    const text = node === undefined ? what : `${what} at ${node}`;
-    const request = { id: ++this.#lastId, kind, text, startedAt: kernel.now };
+    const text = node === undefined ? what.text : `${what.text} at ${node}`;
+    const request = { ...what, id: ++this.#lastId, text, startedAt: kernel.now };
     const end = (status: RequestView['status'], result: string): void =>
       this.#recorder.setRequest({ ...request, endedAt: kernel.now, status, result });
     this.#recorder.setRequest({ ...request, endedAt: undefined, status: 'pending', result: '' });
@@ -83,7 +82,7 @@ export class Requests {
         (result) => end('ok', result),
         (error: unknown) => {
           if (!(error instanceof RaftError)) kernel.escaped(error);
-          else if (kind === 'read' || error.outcome === 'not_applied') end('failed', describeFailure(error));
+          else if (what.kind === 'read' || error.outcome === 'not_applied') end('failed', describeFailure(error));
           else end('unknown', `${describeFailure(error)}; outcome unknown`);
         },
       );
