@@ -142,6 +142,19 @@ describe('raftctl shards, while others change the service', function () {
     expect(JSON.parse(asJson.err)).to.have.nested.property('error.code', 'APP_ERROR');
   });
 
+  it('says why it finds no shard map', async () => {
+    await using service = new ShardService();
+    await using _host = await RaftHost.start({
+      ...{ id: 'n1', initial: 'new', cluster: { name: 'stock', token: '' }, storage: new MemoryStorage() },
+      transport: service.network.transport('mem:n1'),
+      members: [{ id: 'n1', address: 'mem:n1' }],
+      groups: { main: { app: directoryApp() } },
+    });
+    const { code, err } = await service.shards(['ls'], undefined, 2_000);
+    expect(code).to.equal(1);
+    expect(err).to.include('found no shard map: the nodes that respond run without shards');
+  });
+
   it('says that a service has no shards yet, and not that one is missing', async () => {
     await using service = new ShardService();
     const members = [{ id: 'n1', address: 'mem:n1' }];

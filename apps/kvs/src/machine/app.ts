@@ -306,9 +306,8 @@ export class KvsApp implements RaftApp {
     if (change.type === 'put' || change.type === 'txn') this.#checkValues(change);
     if (change.type === 'deleteRange' || change.type === 'txn') checkReturnedKeys(change, this.#store);
     if (command.type === 'leaseGrant') this.#quota.admitLease(this.#store.leases.size);
-    this.#quota.admit(command, this.#usedBytes);
-    // A shard skips a command for keys that it lacks, so applying it would not release the reservation.
-    if (this.servesKeysOf?.(command) === false) this.#quota.applied(command);
+    // A shard skips a command for keys that it lacks, so applying it would not release a reservation.
+    this.#quota.admit(command, this.#usedBytes, this.servesKeysOf?.(command));
   }
 
   /** Until users are enabled, only an administrator may manage them. After that, the users' own permissions apply. */

@@ -134,9 +134,10 @@ export class Quota {
 
   /**
    * @param used The current size of the state, in bytes.
+   * @param reserves Whether to reserve the growth until the command is applied.
    * @throws {AppError} with the code `QUOTA_EXCEEDED` if the growth of the command does not fit the quota.
    */
-  admit(command: Command, used: number): void {
+  admit(command: Command, used: number, reserves = true): void {
     const growth = growthOf(command);
     if (growth === 0) return;
     this.#advancePeriod();
@@ -149,7 +150,7 @@ export class Quota {
           'delete keys and compact, or give all nodes more memory and a larger --quota-bytes',
       );
     }
-    this.#reserved += growth;
+    if (reserves) this.#reserved += growth;
   }
 
   /** Expires old reservations: a write may fail after it is admitted, and is then never applied. */

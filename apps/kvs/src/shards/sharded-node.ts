@@ -17,7 +17,7 @@ import { OwnWrites } from '../api/http/own-writes.js';
 import { heapWarning } from '../machine/quota.js';
 import { quotaReport } from '../service/quota-report.js';
 import type { Store } from '../machine/state/store.js';
-import { neededBytes, type QuotaUse, QuotaWarnings } from '../machine/quota-use.js';
+import { isFull, neededBytes, type QuotaUse, QuotaWarnings } from '../machine/quota-use.js';
 import { initialSplitKeys } from './initial-split-keys.js';
 import { ShardService } from './shard-service.js';
 import { ShardedKvsApp } from './sharded-app.js';
@@ -170,7 +170,7 @@ export function composeSharded(
     app: newApp,
     endpoints,
     ...(zone !== undefined && { zone }),
-    quota: () => ({ limit: quotaBytes, used: neededBytes(quotaUse()) }),
+    quota: () => ({ limit: quotaBytes, used: neededBytes(quotaUse()), isFull: isFull(quotaUse()) }),
     replicas: async (host) => {
       if (replicas !== undefined) return replicas;
       // A store that gets shards must survive as many failures as before.
@@ -192,7 +192,11 @@ export function composeSharded(
     metrics: () => [...(quota.metrics?.() ?? []), runtime.monitor().metrics],
     placement: () => runtime.monitor().placement,
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? 'bytes' : 'hidden' }),
-    notes: [...(quota.notes ?? []), { name: 'shards', problem: () => runtime.problem }],
+    notes: [
+      ...(quota.notes ?? []),
+      { name: 'shards', problem: () => runtime.problem },
+      { name: 'conversion', problem: () => runtime.conversionProblem },
+    ],
     group: (id) => runtime.storedGroups(id),
     placedGroup: (id) => runtime.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,

@@ -71,6 +71,15 @@ export class AdminClient {
     return new ServiceView(map, reports);
   }
 
+  async conversionProblem(): Promise<string | undefined> {
+    try {
+      return (await this.#anyHost.survey()).conversionProblem;
+    } catch (error) {
+      if (!(error instanceof MethodNotFoundError)) throw error;
+      return 'the nodes that respond run without shards. During a conversion, name one that has restarted with them';
+    }
+  }
+
   /** Like `view`, but reflects every map change made before the call. */
   async currentView(): Promise<ServiceView> {
     const { epoch } = await this.map();

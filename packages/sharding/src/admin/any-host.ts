@@ -36,7 +36,7 @@ export class AnyHost {
   }
 
   /** Without reports if the host has an older build. @throws as `map` */
-  survey(): Promise<Survey | { readonly map: ShardMap; readonly reports?: undefined }> {
+  survey(): Promise<Partial<Survey> & { readonly map: ShardMap }> {
     return this.#retry(async () => {
       const { address, map } = await this.#find();
       return fetchSurvey(this.#client, address).catch((error: unknown) => {

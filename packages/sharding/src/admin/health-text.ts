@@ -2,6 +2,7 @@ import { type ShardMap, shardsWith, UNKNOWN_GROUP } from '../directory/shard-map
 import { describeRange } from '../keys/key-range.js';
 import { policyOf } from '../reconcile/scheduler.js';
 import type { GroupHealth, HostHealth, MoveProgress, ServiceHealth } from '../survey/health.js';
+import { NO_CONTACT, NO_DATA } from '../survey/service-view.js';
 
 /** The maximum number of groups that one line names. */
 const MAX_NAMES = 3;
@@ -182,20 +183,30 @@ export function shortageLines(health: ServiceHealth): string[] {
   return [`fewer than ${map.replicas} replicas of ${namesText(short.map(({ id }) => id))}: ${advice}`];
 }
 
-/** @internal What to do about groups whose majority is down. Empty if there are none. */
+/** @internal What to do about groups whose majority is down, or has lost its data. Empty if there are none. */
 export function recoveryAdvice(health: ServiceHealth): string[] {
-  const lost = usedGroups(health).filter(({ live, missing }) => missing.length > 0 && live.length <= missing.length);
-  const down = health.hosts
-    .filter(
-      ({ id, problem }) => problem !== undefined && lost.some(({ missing }) => missing.some(({ host }) => host === id)),
-    )
-    .map(({ id }) => id);
-  if (down.length === 0) return [];
-  const command = `raftctl recover ${down.map((id) => `--host ${id}`).join(' ')}`;
-  return [
-    `no majority of ${namesText(lost.map(({ id }) => id))}: start ${down.join(', ')}. Only for hosts that are lost ` +
-      `for good: "${command}" (unsafe: read ${RUNBOOK})`,
+  const lost = usedGroups(health).filter(({ state, live, missing }) => {
+    const gone = missing.filter(({ problem }) => problem !== NO_CONTACT).length;
+    return state === 'unavailable' && gone > 0 && 2 * gone >= live.length + missing.length;
+  });
+  const missing = lost.flatMap((group) => group.missing);
+  const down = downHosts(health).filter((id) => missing.some(({ host }) => host === id));
+  const withoutData = missing.filter(({ problem }) => Object.values(NO_DATA).includes(problem));
+  const wiped = [...new Set(withoutData.map(({ host }) => host))];
+  const steps = [
+    ...(down.length === 0 ? [] : [`start ${down.join(', ')}`]),
+    ...(wiped.length === 0 ? [] : [`restart ${wiped.join(', ')} with the former data, if it still exists`]),
   ];
+  if (steps.length === 0) return [];
+  const command = `raftctl recover ${[...down, ...wiped].map((id) => `--host ${id}`).join(' ')}`;
+  return [
+    `no majority of ${namesText(lost.map(({ id }) => id))}: ${steps.join(', and ')}. Only for ` +
+      `${wiped.length === 0 ? 'hosts that are' : 'data that is'} lost for good: "${command}" (unsafe: read ${RUNBOOK})`,
+  ];
+}
+
+export function downHosts({ hosts }: ServiceHealth): string[] {
+  return hosts.filter(({ problem }) => problem !== undefined).map(({ id }) => id);
 }
 
 export function namesText(ids: readonly string[]): string {

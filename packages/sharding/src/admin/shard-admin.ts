@@ -55,6 +55,11 @@ export class ShardAdmin implements AsyncDisposable {
     return view && healthOf(view);
   }
 
+  /** @internal Why the service has no directory, and what to do. Undefined if its hosts know no reason. */
+  conversionProblem(): Promise<string | undefined> {
+    return this.#client.conversionProblem();
+  }
+
   /**
    * Changes the automation policy and the number of replicas per group. Omitted settings stay unchanged.
    * @throws {ClusterVersionError} if the directory does not have cluster version 5.

@@ -26,6 +26,8 @@ const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.str
 export interface Survey {
   readonly map: ShardMap;
   readonly reports: Reports;
+  /** Why there is no map yet, if a conversion to shards waits. */
+  readonly conversionProblem?: string | undefined;
 }
 
 export interface MapServiceDeps {

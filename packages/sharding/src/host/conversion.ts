@@ -11,9 +11,10 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import { fetchMap } from '../directory/map-service.js';
-import { isLaterGroup } from '../directory/shard-map.js';
+import { isLaterGroup, type ShardMap } from '../directory/shard-map.js';
 import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { HostNote } from './host-note.js';
 import { createReplica, hasShardedGroups } from './initial-groups.js';
@@ -54,9 +55,16 @@ export class Conversion {
   readonly #end = new AbortController();
   #clients: Clients | undefined;
   #running: Promise<void> | undefined;
+  #lastFailure: string | undefined;
 
   constructor(options: ConversionOptions) {
     this.#options = options;
+  }
+
+  /** What the conversion waits for, and what to do. Undefined if it needs no operator. */
+  get problem(): string | undefined {
+    if (this.#lastFailure === undefined || !this.#isNeeded()) return undefined;
+    return this.#options.obstacle?.() ?? `the conversion to shards waits: ${this.#lastFailure}`;
   }
 
   start(): void {
@@ -68,7 +76,9 @@ export class Conversion {
     while (this.#isNeeded()) {
       try {
         await this.#attempt();
+        this.#lastFailure = undefined;
       } catch (error) {
+        this.#lastFailure = error instanceof RaftError ? error.message : 'see the log';
         if (this.#isNeeded()) onTrouble?.('the conversion to shards', error);
       }
       await waitFor(caller.clock, interval, this.#end.signal);
@@ -151,6 +161,15 @@ export function groupsBeforeMap(host: RaftHost, first: string): string[] | undef
   const role = status?.membership.members.find(({ id }) => id === status.id)?.role;
   if (role === undefined) return undefined;
   return role === 'learner' ? [] : [first];
+}
+
+/** Names the learners of the first group that have never run with shards. The map does not wait for them. */
+export function unconvertedProblem(map: ShardMap, first: MembershipStatus | undefined): string | undefined {
+  if (map.epoch === 0 || map.isInferred === true) return undefined;
+  const learners = first?.members.filter(({ role }) => role === 'learner') ?? [];
+  const ids = learners.map(({ id }) => hostOfReplica(id)).filter((id) => !Object.hasOwn(map.hosts, id));
+  if (ids.length === 0) return undefined;
+  return `the conversion to shards waits for ${ids.join(', ')}: restart each with shards, or remove it`;
 }
 
 function votersOf({ members }: MembershipStatus): MemberOption[] {

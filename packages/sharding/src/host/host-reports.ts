@@ -13,6 +13,7 @@ import { ServiceView } from '../survey/service-view.js';
 import type { ShardSizes } from '../survey/shard-sizes.js';
 import { type SplitBy, splitKey } from '../survey/split-key.js';
 import { survey } from '../survey/survey.js';
+import type { Conversion } from './conversion.js';
 import type { HostNote } from './host-note.js';
 import type { HostAgent } from './host-agent.js';
 
@@ -24,6 +25,7 @@ interface RunningHost {
   readonly directory: DirectoryClient;
   readonly groups: GroupClients;
   readonly agent: Pick<HostAgent, 'problem' | 'confirmedAt'>;
+  readonly conversion: Pick<Conversion, 'problem'>;
   readonly note: HostNote;
   readonly clock: Clock;
   readonly sizes: ShardSizes;
@@ -71,14 +73,15 @@ export class HostReports implements MapServiceDeps {
 
   /** Also works while the directory is unavailable, when it is needed most. */
   async #surveyHosts(): Promise<Survey> {
-    const { directory, groups, clock, note } = this.#options.begun();
+    const { directory, groups, clock, note, conversion } = this.#options.begun();
     const wait = new AbortController();
     // A failure of the directory is no error here: the reports show it.
     const read = directory.read().catch(() => undefined);
     const current = (await Promise.race([read, waitFor(clock, MAP_WAIT, wait.signal)])) ?? undefined;
     wait.abort();
     const map = current ?? (await this.known());
-    if (current !== undefined || !note.hasSeenMap) return { map, reports: await survey(map, groups) };
+    if (current !== undefined || !note.hasSeenMap)
+      return { map, reports: await survey(map, groups), conversionProblem: conversion.problem };
     // The last inferred map may have hosts that only the leaders of other shards know.
     const completed = note.completeMap({ ...map, hosts: { ...directory.recent.hosts, ...map.hosts } });
     const reports = await survey(completed, groups);

@@ -21,7 +21,7 @@ import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
-import { StalledMoves } from '../monitor/stalled-moves.js';
+import { StalledTransfers } from '../monitor/stalled-transfers.js';
 import { shardStatusSource, type ShardStatusOptions } from '../monitor/status-source.js';
 import { NO_HOSTS_KNOWN, statusWithoutMap } from '../monitor/status-without-map.js';
 import { MoveCoordinator, COORDINATOR_TIMES } from '../moves/move-coordinator.js';
@@ -36,7 +36,7 @@ import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { ShardSizes } from '../survey/shard-sizes.js';
 import { surveyHost } from '../survey/survey.js';
-import { Conversion, groupsBeforeMap } from './conversion.js';
+import { Conversion, groupsBeforeMap, unconvertedProblem } from './conversion.js';
 import { HostNote } from './host-note.js';
 import { HostReports } from './host-reports.js';
 import { InitialGroups } from './initial-groups.js';
@@ -76,7 +76,7 @@ export class ShardRuntime implements AsyncDisposable {
   readonly services: readonly MountedService[];
   readonly #options: ShardRuntimeOptions;
   readonly #reports: HostReports;
-  readonly #stalledMoves: StalledMoves;
+  readonly #stalledTransfers: StalledTransfers;
   readonly #apps = new Map<string, ShardApp>();
   #directoryApp: ReturnType<typeof directoryApp> | undefined;
   #running: Running | undefined;
@@ -85,7 +85,7 @@ export class ShardRuntime implements AsyncDisposable {
 
   constructor(options: ShardRuntimeOptions) {
     this.#options = options;
-    this.#stalledMoves = new StalledMoves(options.clock ?? systemClock());
+    this.#stalledTransfers = new StalledTransfers(options.clock ?? systemClock());
     checkPolicy(options.policy ?? {});
     this.storedGroups = (group) => {
       if (group === DIRECTORY) return { app: (this.#directoryApp = directoryApp()) };
@@ -126,6 +126,14 @@ export class ShardRuntime implements AsyncDisposable {
     return this.#running?.agent.problem;
   }
 
+  /** @internal What the conversion to shards waits for. As a note of the node, it reaches nodes without shards too. */
+  get conversionProblem(): string | undefined {
+    if (this.#running === undefined) return undefined;
+    const { host, conversion, directory } = this.#running;
+    const first = host.groups.get(groupId(this.#options.first ?? 'main'));
+    return conversion.problem ?? unconvertedProblem(directory.known, first?.status().membership);
+  }
+
   /** @internal Addresses by which clients in this process reach the service. Empty until `begin`. */
   get endpoints(): readonly string[] {
     return this.#running?.endpoints ?? [];
@@ -141,7 +149,7 @@ export class ShardRuntime implements AsyncDisposable {
     const { map, reports } = await this.#reports.survey();
     const view = new ServiceView(map, reports);
     // With the surveys of the monitor, the first view of the status page already shows a stalled move.
-    this.#stalledMoves.observe(view);
+    this.#stalledTransfers.observe(view);
     return healthOf(view);
   }
 
@@ -164,8 +172,9 @@ export class ShardRuntime implements AsyncDisposable {
     return shardStatusSource(
       {
         survey: () => this.#reports.survey(),
+        self: () => ({ id: this.#started.host.id, report: () => this.#reports.report() }),
         withoutMap: () => this.#statusWithoutMap(),
-        stalledMoves: this.#stalledMoves,
+        stalledTransfers: this.#stalledTransfers,
       },
       options,
     );
@@ -176,7 +185,7 @@ export class ShardRuntime implements AsyncDisposable {
     const { first = 'main', conversionObstacle } = this.#options;
     if (groupsBeforeMap(host, first) === undefined) return NO_HOSTS_KNOWN;
     const { members } = host.group(first).status().membership;
-    return statusWithoutMap(members, { ...caller, group: first }, conversionObstacle?.());
+    return statusWithoutMap(host.id, members, { ...caller, group: first }, conversionObstacle?.());
   }
 
   #ownGroups(): readonly string[] | undefined {
@@ -255,6 +264,7 @@ export class ShardRuntime implements AsyncDisposable {
     const coordinator = new MoveCoordinator({
       ...common,
       groups,
+      keepsKeys: (group) => group === first && this.#options.conversionObstacle?.() !== undefined,
       isActive: () => host.groups.get(groupId(DIRECTORY))?.consensusState.role === 'leader',
     });
     const localReplicas = new LocalReplicas({

@@ -2,6 +2,7 @@ import { diskFullProblem, divergenceProblem, type Problem } from '@lolraft/raft-
 import {
   directoryLines,
   downAdvice,
+  downHosts,
   haltedLines,
   isDirectoryDown,
   missingLines,
@@ -12,12 +13,13 @@ import {
   usedGroups,
   whyUnserved,
 } from '../admin/health-text.js';
+import { unconvertedProblem } from '../host/conversion.js';
 import { conditionsOf } from '../planner/conditions.js';
 import { planAhead } from '../planner/plan.js';
 import type { HostHealth, ServiceHealth } from '../survey/health.js';
 import type { HostQuota } from '../survey/reports.js';
 import type { ServiceView } from '../survey/service-view.js';
-import { MAX_MOVE_STALL } from './stalled-moves.js';
+import { MAX_LOAD_STALL, MAX_MOVE_STALL, type Stalled } from './stalled-transfers.js';
 
 /** The fractions of a quota from which its use is a warning, and an error. */
 const QUOTA = { warning: 0.8, error: 0.99 };
@@ -28,20 +30,43 @@ export function quotaText({ used, limit }: HostQuota): string {
 }
 
 /** The problems of `raftctl shards ls`, without keys. Their number grows with the hosts, and not with the shards. */
-export function statusProblems(view: ServiceView, health: ServiceHealth, stalledMoves: readonly string[]): Problem[] {
+export function statusProblems(view: ServiceView, health: ServiceHealth, stalled: Stalled): Problem[] {
   const advice = withPlan(health, 'if that lasts, read the log of that host, and check its network and certificate');
+  const detail = downHosts(health).length > 0 ? MAYBE_PARTITIONED : undefined;
+  const unconverted = unconvertedProblem(view.map, view.leader(view.map.first ?? '')?.leadership?.membership);
   return [
     ...unservedProblems(health),
-    ...recoveryAdvice(health).map((line) => ({ ...splitAdvice('error', line), detail: MAYBE_PARTITIONED })),
+    ...recoveryAdvice(health).map((line) => ({ ...splitAdvice('error', line), detail })),
     ...haltedLines(health).map((line) => splitAdvice('error', line)),
-    ...directoryLines(health).map((text): Problem => ({ severity: 'error', text, advice: 'start its hosts' })),
+    ...directoryLines(health).map(
+      (text): Problem => ({ severity: 'error', text, advice: outageAdvice(health, [view.map.directory]) }),
+    ),
     ...health.hosts.flatMap((host) => hostProblems(view, health, host)),
     ...replicationProblems(health),
     ...missingLines(health).map((text): Problem => ({ severity: 'warning', text, advice })),
     ...shortageLines(health).map((line) => splitAdvice('warning', line)),
     ...drainProblems(view, health),
-    ...stallProblems(stalledMoves),
+    ...stallProblems(stalled.moves),
+    ...stalled.loads.map(loadProblem),
+    ...(unconverted === undefined ? [] : [splitAdvice('warning', unconverted)]),
   ];
+}
+
+/** What to do about unavailable groups. */
+function outageAdvice(health: ServiceHealth, ids: readonly (string | undefined)[]): string {
+  const affected = new Set(ids);
+  const groups = health.groups.filter(({ id }) => affected.has(id));
+  if (downHosts(health).length > 0)
+    return 'start the hosts that are down. A group with a majority elects a leader within seconds';
+  return recoveryAdvice({ ...health, groups }).length > 0
+    ? 'all hosts are up, but too few have the data: see "no majority"'
+    : 'all hosts are up. If that lasts, read their logs, and check the network between them';
+}
+
+/** For the host that serves the page: it runs, whatever a call to its address says. */
+export function ownAddressProblem(id: string, failure: string): Problem {
+  const advice = 'check its address, its certificate and its CA';
+  return { severity: 'error', text: `${id} runs, but cannot reach its own address`, detail: failure, advice };
 }
 
 /** A plan needs the directory. */
@@ -71,6 +96,15 @@ function stallProblems(moves: readonly string[]): Problem[] {
   return [{ severity: 'warning', text, advice: 'read the log of the directory leader' }];
 }
 
+function loadProblem({ host, groups }: Stalled['loads'][number]): Problem {
+  return {
+    severity: 'warning',
+    text: `${host} does not finish loading a snapshot`,
+    detail: `no progress in ${namesText(groups)} for over ${MAX_LOAD_STALL / 1_000} seconds`,
+    advice: 'read its log. Check whether its app or its disk hangs',
+  };
+}
+
 /** @param line has the form `problem: advice`. */
 function splitAdvice(severity: Problem['severity'], line: string): Problem {
   const [text = '', ...advice] = line.split(': ');
@@ -87,7 +121,10 @@ function unservedProblems(health: ServiceHealth): Problem[] {
       severity: 'error',
       text: `${unserved.length === 1 ? '1 shard is' : `${unserved.length} shards are`} unavailable: ${groups}`,
       detail: `keys cannot be read or written; ${whyUnserved(health, first.group)}`,
-      advice: 'start the hosts that are down. A shard with a majority elects a leader within seconds',
+      advice: outageAdvice(
+        health,
+        unserved.map(({ group }) => group),
+      ),
     },
   ];
 }
@@ -116,10 +153,12 @@ function hostProblems(view: ServiceView, health: ServiceHealth, host: HostHealth
     problems.push(
       divergenceProblem(`${id}, in ${namesText(diverged.map(({ group }) => group))}`, diverged[0].divergence),
     );
-  if (quota !== undefined && quota.used >= quota.limit * QUOTA.warning)
+  if (quota === undefined) return problems;
+  const { used, limit, isFull = used >= limit * QUOTA.error } = quota;
+  if (isFull || used >= limit * QUOTA.warning)
     problems.push({
-      severity: quota.used >= quota.limit * QUOTA.error ? 'error' : 'warning',
-      text: `${id} has used ${Math.floor((100 * quota.used) / quota.limit)}% of its quota`,
+      severity: isFull ? 'error' : 'warning',
+      text: isFull ? `the quota of ${id} is full` : `${id} has used ${Math.floor((100 * used) / limit)}% of its quota`,
       detail: `${quotaText(quota)}; writes that do not fit are refused`,
       advice: 'delete keys, raise the quota, or add a host',
     });

@@ -10,13 +10,13 @@ import {
 } from '@lolraft/raft-core/internal';
 import { noteLines, policyLines, sizeText } from '../admin/health-text.js';
 import type { Survey } from '../directory/map-service.js';
-import { groupOf, lastFrom } from '../directory/shard-map.js';
+import { groupOf, lastFrom, type ShardMap } from '../directory/shard-map.js';
 import type { Key } from '../keys/key-range.js';
 import { healthOf, type HostHealth, type ServiceHealth } from '../survey/health.js';
-import type { ReplicaReport, Reports } from '../survey/reports.js';
+import type { HostReport, ReplicaReport, Reports } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
-import type { StalledMoves } from './stalled-moves.js';
-import { quotaText, statusProblems } from './status-problems.js';
+import type { Stalled, StalledTransfers } from './stalled-transfers.js';
+import { ownAddressProblem, quotaText, statusProblems } from './status-problems.js';
 
 export interface ShardStatusOptions {
   /**
@@ -28,15 +28,16 @@ export interface ShardStatusOptions {
 
 interface StatusDeps {
   readonly survey: () => Promise<Survey>;
+  /** The host that serves the page. */
+  readonly self: () => { readonly id: string; readonly report: () => Promise<HostReport> };
   readonly withoutMap: () => Promise<ClusterReport>;
-  readonly stalledMoves: StalledMoves;
+  readonly stalledTransfers: StalledTransfers;
 }
 
 type KeyFormat = NonNullable<ShardStatusOptions['keys']>;
 
 const MAX_KEY_LENGTH = 48;
 const WORST_FIRST: readonly ShardRow['state'][] = ['unavailable', 'under-replicated', 'healthy'];
-const NO_CONTACT = 'it has no contact with its leader';
 const INFERRED_MAP: Problem = {
   severity: 'unknown',
   text: 'the directory has not confirmed the shard map',
@@ -52,12 +53,16 @@ export function shardStatusSource(deps: StatusDeps, options: ShardStatusOptions)
   return async () => {
     const { map, reports } = await deps.survey();
     if (map.epoch === 0) return deps.withoutMap();
-    const view = viewForPage(new ServiceView(map, reports));
-    return reportOf(view, deps.stalledMoves.observe(view), keys);
+    const self = deps.self();
+    const own = reports[self.id];
+    const problems = own !== undefined && 'failure' in own ? [ownAddressProblem(self.id, own.failure)] : [];
+    const view = viewForPage(map, problems.length === 0 ? reports : { ...reports, [self.id]: await self.report() });
+    const report = reportOf(view, deps.stalledTransfers.observe(view), keys);
+    return { ...report, problems: [...problems, ...report.problems] };
   };
 }
 
-function reportOf(view: ServiceView, stalledMoves: readonly string[], keys: KeyFormat): ClusterReport {
+function reportOf(view: ServiceView, stalled: Stalled, keys: KeyFormat): ClusterReport {
   const { map } = view;
   const health = healthOf(view);
   const members = health.hosts.map((host) => hostRow(view, health, host));
@@ -65,11 +70,11 @@ function reportOf(view: ServiceView, stalledMoves: readonly string[], keys: KeyF
   const moves = moveRows(health);
   return {
     problems: [
-      ...statusProblems(view, health, stalledMoves),
+      ...statusProblems(view, health, stalled),
       ...members.flatMap(({ id, lag }) => lagProblems(id, lag)),
       ...(map.isInferred === true ? [INFERRED_MAP] : []),
     ],
-    coveredChecks: ['quota'],
+    coveredChecks: ['quota', 'conversion'],
     backlogs: backlogsOf(view, health),
     summary: [
       ['Hosts up', `${members.filter(({ state }) => state !== 'down').length} of ${members.length}`],
@@ -84,27 +89,22 @@ function reportOf(view: ServiceView, stalledMoves: readonly string[], keys: KeyF
   };
 }
 
-/**
- * Hides the error with which an app has stopped a replica, because it may quote a command. And a replica without
- * contact with its leader does not count as working here, though that is no reason for the reconciler to replace it.
- */
-function viewForPage(view: ServiceView): ServiceView {
-  const ofReplica = (replica: ReplicaReport): ReplicaReport => {
-    const { group, failure, stateProblem, lacksLeader } = replica;
-    const isCutOff = lacksLeader === true && view.isAvailable(group);
-    return {
-      ...replica,
-      failure: failure && 'see its log',
-      stateProblem: stateProblem ?? (isCutOff ? NO_CONTACT : undefined),
-    };
-  };
+/** Hides the error with which an app has stopped a replica, because it may quote a command. */
+function viewForPage(map: ShardMap, reports: Reports): ServiceView {
+  const ofReplica = (replica: ReplicaReport): ReplicaReport => ({
+    ...replica,
+    failure: replica.failure && 'see its log',
+  });
   const ofHost = (report: Reports[string]): Reports[string] =>
     'failure' in report ? report : { ...report, replicas: report.replicas.map(ofReplica) };
-  const reports = Object.entries(view.reports).map(([id, report]) => [id, ofHost(report)] as const);
-  return new ServiceView(view.map, Object.fromEntries(reports));
+  const entries = Object.entries(reports).map(([id, report]) => [id, ofHost(report)] as const);
+  return new ServiceView(map, Object.fromEntries(entries));
 }
 
-/** Reports have no commit index. But an available group soon commits all entries of its leader. */
+/**
+ * Reports have no commit index. But an available group soon commits all entries of its leader. A replica that loads a
+ * snapshot has a longer limit, in `StalledTransfers`.
+ */
 function backlogsOf(view: ServiceView, { groups }: ServiceHealth): NonNullable<ClusterReport['backlogs']> {
   return groups.flatMap(({ id: group, state, live }) => {
     const leader = view.leader(group);

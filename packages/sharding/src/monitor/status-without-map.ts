@@ -3,6 +3,7 @@ import { type MemberStatus, MethodNotFoundError } from '@lolraft/raft-core';
 import type { ClusterReport, MemberRow, Problem } from '@lolraft/raft-core/internal';
 import { isRemoteFailure } from '../client/remote-failure.js';
 import { fetchReport } from '../directory/map-service.js';
+import { ownAddressProblem } from './status-problems.js';
 
 /** Milliseconds in which a member must respond. */
 const TIMEOUT = 2_000;
@@ -19,20 +20,24 @@ export const NO_HOSTS_KNOWN: ClusterReport = {
  * @param obstacle Why the app refuses the conversion to shards, if it does.
  */
 export async function statusWithoutMap(
+  self: string,
   members: readonly MemberStatus[],
   caller: Omit<RaftClientOptions, 'endpoints'>,
   obstacle: string | undefined,
 ): Promise<ClusterReport> {
   if (members.length === 0) return NO_HOSTS_KNOWN;
   const client = new RaftClient({ ...caller, endpoints: members.map(({ address }) => address) });
-  const found = await Promise.all(members.map((member) => surveyMember(client, member))).finally(() => client.close());
+  const found = await Promise.all(members.map((member) => surveyMember(client, member, self))).finally(() =>
+    client.close(),
+  );
   // While the app refuses, a restart with shards would be the wrong advice.
-  const problems = found.flatMap(({ row, problem }) =>
-    obstacle !== undefined && row.state === 'up' ? [] : (problem ?? []),
+  const problems = found.flatMap(({ problem }) =>
+    obstacle !== undefined && problem?.severity === 'warning' ? [] : (problem ?? []),
   );
   if (obstacle !== undefined) problems.unshift({ severity: 'error', text: obstacle });
   return {
     problems: problems.length === 0 ? [{ ...NO_MAP, advice: 'if that lasts, read its log' }] : [...problems, NO_MAP],
+    coveredChecks: ['conversion'],
     summary: [['Hosts up', `${found.filter(({ row }) => row.state === 'up').length} of ${members.length}`]],
     members: found.map(({ row }) => row),
   };
@@ -41,6 +46,7 @@ export async function statusWithoutMap(
 async function surveyMember(
   client: RaftClient,
   { id, address, role }: MemberStatus,
+  self: string,
 ): Promise<{ row: MemberRow; problem?: Problem }> {
   const row: MemberRow = { id, address, role, state: 'up' };
   try {
@@ -52,6 +58,7 @@ async function surveyMember(
       return { row, problem: { severity: 'warning', text: `${id} still runs without shards`, advice } };
     }
     if (!isRemoteFailure(error)) throw error;
+    if (id === self) return { row, problem: ownAddressProblem(id, error.message) };
     const advice = 'start it, or check the network';
     return {
       row: { ...row, state: 'down' },

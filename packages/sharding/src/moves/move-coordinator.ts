@@ -51,6 +51,8 @@ export interface MoveCoordinatorOptions {
   readonly times?: Partial<CoordinatorTimes>;
   /** Whether this coordinator should work now. Two active ones are safe, but duplicate the work. */
   readonly isActive: () => boolean;
+  /** @internal Whether the app lets no key leave the group. */
+  readonly keepsKeys?: (group: string) => boolean;
   /** Called when a task fails. The task is retried. */
   readonly onTrouble?: (what: string, error: unknown) => void;
 }
@@ -151,7 +153,16 @@ export class MoveCoordinator {
       // An attempt that waits for a dead target must not hold up the cancellation.
       const name = move.phase === 'cancel' ? `cancelled move ${move.id}` : `move ${move.id}`;
       if (move.phase === 'cancel') this.#tasks.abortUnless(`move ${move.id}`, 'cancel');
-      this.#tasks.run(name, (signal) => advance(move, { orders, change, signal }));
+      this.#tasks.run(name, async (signal) => {
+        try {
+          await advance(move, { orders, change, signal });
+        } catch (error) {
+          // The move could never end, and the map would show its first key, which the app may protect.
+          if (move.phase === 'copy' && this.#options.keepsKeys?.(move.source) === true)
+            await change({ type: 'step', move: move.id, phase: 'cancel' });
+          throw error;
+        }
+      });
     }
     const moving = new Set(map.moves.flatMap(({ source, target }) => [source, target]));
     for (const id of Object.keys(map.groups)) {

@@ -3,7 +3,7 @@ import { type Move, replicasWanted, type ShardMap, type ShardRange, shardsOf } f
 import { ALL_KEYS, type Key } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import type { HostQuota, Reports } from './reports.js';
-import type { ServiceView } from './service-view.js';
+import { ServiceView } from './service-view.js';
 
 export interface HostHealth {
   readonly id: string;
@@ -58,8 +58,9 @@ export interface ServiceHealth {
   readonly unserved: readonly ShardRange[];
 }
 
-export function healthOf(view: ServiceView): ServiceHealth {
-  const { map } = view;
+export function healthOf({ map, reports }: ServiceView): ServiceHealth {
+  // A follower that is cut off acknowledges nothing, though that is no reason for the reconciler to replace it.
+  const view = new ServiceView(map, reports, { needsContact: true });
   const usable = Object.values(map.hosts).filter(({ isLeaving }) => isLeaving !== true).length;
   const replicas = replicasWanted(map, usable);
   const groups = Object.keys(map.groups).map((id) => groupHealth(view, id, replicas));

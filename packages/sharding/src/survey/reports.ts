@@ -6,6 +6,8 @@ export interface HostQuota {
   readonly limit: number;
   /** The bytes that only deleting keys can free. */
   readonly used: number;
+  /** Whether the app refuses writes for lack of space. Default: whether 99% are used. */
+  readonly isFull?: boolean | undefined;
 }
 
 /** A host's report of its actual state. */
@@ -38,6 +40,8 @@ export interface ReplicaReport {
   readonly divergence?: string | undefined;
   /** Whether it is fetching or installing a snapshot. */
   readonly isLoading?: boolean | undefined;
+  /** What is left of the snapshot that it is fetching. */
+  readonly unfetchedBytes?: number | undefined;
   /** Whether it knows no leader, or has no connection to it. Absent on a host with an older build. */
   readonly lacksLeader?: boolean | undefined;
   readonly term: number;
@@ -74,6 +78,8 @@ export function replicaReport(status: NodeStatus): ReplicaReport {
   const state = {
     stateProblem: stateProblemOf(status),
     isLoading,
+    unfetchedBytes:
+      snapshot.activity === 'fetching' && snapshot.total > 0 ? snapshot.total - snapshot.received : undefined,
     lacksLeader,
     divergence: status.divergence?.message,
   };

@@ -3,14 +3,25 @@ import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { groupOf, hostsOf, type ShardMap } from '../directory/shard-map.js';
 import type { HostReport, ReplicaReport, Reports } from './reports.js';
 
+/** The problems of a voter whose host is up without its data. */
+export const NO_DATA = {
+  otherStore: 'its host has another data directory',
+  missing: 'it is missing',
+  blank: 'it has no vote yet',
+};
+export const NO_CONTACT = 'it has no contact with its leader';
+
 /** Combines the desired state (the map) with the observed state (the hosts' reports). */
 export class ServiceView {
   readonly map: ShardMap;
   readonly reports: Reports;
   /** By group, and then by host. */
   readonly #replicas = new Map<string, Map<string, ReplicaReport>>();
+  readonly #needsContact: boolean;
 
-  constructor(map: ShardMap, reports: Reports) {
+  /** @param options With `needsContact`, a follower works only while it has contact with its leader. */
+  constructor(map: ShardMap, reports: Reports, options: { readonly needsContact?: boolean } = {}) {
+    this.#needsContact = options.needsContact ?? false;
     this.map = map;
     this.reports = reports;
     for (const id of Object.keys(map.hosts))
@@ -92,7 +103,14 @@ export class ServiceView {
   #voteProblem(group: string, host: string): string | undefined {
     const isLearner = this.#member(group, host)?.role === 'learner';
     const hasNoVote = isLearner || this.replica(group, host)?.lastIndex === 0;
-    return this.#memberProblem(group, host) ?? (hasNoVote ? 'it has no vote yet' : undefined);
+    return this.#memberProblem(group, host) ?? (hasNoVote ? NO_DATA.blank : this.#contactProblem(group, host));
+  }
+
+  #contactProblem(group: string, host: string): string | undefined {
+    const replica = this.replica(group, host);
+    if (!this.#needsContact || replica?.lacksLeader !== true) return undefined;
+    // A higher term shows an election that began after the leader's report.
+    return replica.term <= (this.leader(group)?.term ?? -1) ? NO_CONTACT : undefined;
   }
 
   #member(group: string, host: string): MemberStatus | undefined {
@@ -103,10 +121,9 @@ export class ServiceView {
     const report = this.host(host);
     if (report === undefined) return 'its host is down';
     const member = this.#member(group, host);
-    if (member?.store !== undefined && member.store !== (report.store ?? member.store))
-      return 'its host has another data directory';
+    if (member?.store !== undefined && member.store !== (report.store ?? member.store)) return NO_DATA.otherStore;
     const replica = this.replica(group, host);
-    if (replica === undefined || replica.id !== (member?.id ?? replica.id)) return 'it is missing';
+    if (replica === undefined || replica.id !== (member?.id ?? replica.id)) return NO_DATA.missing;
     if (replica.failure !== undefined) return `it has stopped: ${replica.failure}`;
     return this.leader(group) !== undefined && member === undefined ? 'it is not a member' : undefined;
   }

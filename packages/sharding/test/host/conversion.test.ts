@@ -2,6 +2,7 @@ import { type MemberChange, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Hosts, RELEASED, type StartOptions, until } from '../support/hosts.js';
+import { mapApp } from '../support/map-app.js';
 
 const THREE = ['h1', 'h2', 'h3'];
 const add = (id: string, role: 'voter' | 'learner' = 'voter'): MemberChange => ({
@@ -46,12 +47,15 @@ describe('the conversion of a service without shards', function () {
     await until('a host waits for h3', () => has('h3 still runs without shards') || hosts.replica('h1', 'directory'));
     for (const id of THREE) expect(hosts.replica(id, 'directory'), id).to.equal(undefined);
     expect(hosts.duties('h2')?.monitor().placement.groups(), 'what h2 needs to be ready').to.deep.equal(['main']);
+    await until('h1 has a note', () => hosts.duties('h1')?.conversionProblem?.includes('h3 still runs'));
+    await until('an admin sees it', async () => (await hosts.admin.conversionProblem())?.includes('h3 still runs'));
     await hosts.start(['h4']);
     expect(hosts.duties('h4')?.monitor().placement.groups(), 'h4 is no member').to.equal(undefined);
     await hosts.stop('h4');
     await restart(hosts, ['h3']);
     const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
     expect(Object.values(groups).map((group) => group.hosts)).to.deep.equal([THREE, THREE, THREE]);
+    expect(hosts.duties('h1')?.conversionProblem).to.equal(undefined);
   });
 
   it('shows on the status page what it waits for, and stores nothing while the app refuses', async () => {
@@ -73,6 +77,15 @@ describe('the conversion of a service without shards', function () {
     await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
   });
 
+  it('cancels the moves of a map that already exists, if the app refuses', async () => {
+    const app: StartOptions['app'] = () => Object.assign(mapApp(), { exportKeys: () => expect.fail('protected') });
+    await using hosts = new Hosts(['h1'], { app, cuts: () => ['secret1', 'secret2'] });
+    await hosts.start(['h1']);
+    await hosts.untilMap('has a move', ({ moves }) => moves.length > 0);
+    await restart(hosts, ['h1'], { conversionObstacle: () => 'keys are protected' });
+    await hosts.untilMap('has no key', (map) => !JSON.stringify(map).includes('secret'));
+  });
+
   it('needs no initial member, and does not split while a learner runs without shards', async () => {
     const { onTrouble, has } = errorLog();
     await using hosts = new Hosts(['h1'], { cuts: () => ['m'], onTrouble, endpoints: ['mem:h1'] });
@@ -83,6 +96,10 @@ describe('the conversion of a service without shards', function () {
     const isCutting = async (): Promise<boolean> => (await hosts.admin.map()).shards.length > 1;
     await until('the cut waits for h4', async () => has('h4 still runs without shards') || (await isCutting()));
     expect(await isCutting()).to.equal(false);
+    await until('the page names h4', async () => {
+      const report = await hosts.duties('h2')?.statusSource()(new AbortController().signal);
+      return report?.problems.some(({ text }) => text === 'the conversion to shards waits for h4');
+    });
     await restart(hosts, ['h4']);
     const { groups } = await hosts.untilMap('is cut', ({ shards }) => shards.length === 2);
     expect(groups['directory']?.hosts).to.deep.equal(['h2', 'h3']);

@@ -2,11 +2,12 @@ import type { ClusterReport, StatusSource } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
-import { StalledMoves } from '../../src/monitor/stalled-moves.js';
+import { StalledTransfers } from '../../src/monitor/stalled-transfers.js';
 import { shardStatusSource, type ShardStatusOptions } from '../../src/monitor/status-source.js';
 import { NO_HOSTS_KNOWN } from '../../src/monitor/status-without-map.js';
+import { healthOf } from '../../src/survey/health.js';
 import type { HostReport, ReplicaReport } from '../../src/survey/reports.js';
-import { until } from '../support/hosts.js';
+import { Hosts, until } from '../support/hosts.js';
 import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
 import { MapService } from '../support/service.js';
 
@@ -15,8 +16,9 @@ const sourceOf = (map: ShardMap, facts: Facts, options: ShardStatusOptions = {},
   shardStatusSource(
     {
       survey: () => Promise.resolve(viewOf(map, facts)),
+      self: () => ({ id: 'h1', report: () => Promise.resolve(viewOf(map).host('h1') ?? expect.fail('no h1')) }),
       withoutMap: () => Promise.resolve(NO_HOSTS_KNOWN),
-      stalledMoves: new StalledMoves({ now }),
+      stalledTransfers: new StalledTransfers({ now }),
     },
     options,
   );
@@ -31,7 +33,7 @@ const onHost = (id: string, fields: Partial<ReplicaReport>): Facts => ({
 describe('the status page of a sharded service', () => {
   it('has a problem for each fault of a host, and without a map', async () => {
     expect(await problemsOf({})).to.deep.equal([]);
-    expect(await problemsOf({ quota: 100, bytes: { main: 100 } })).to.include('h2 has used 100% of its quota');
+    expect(await problemsOf({ quota: 100, bytes: { main: 100 } })).to.include('the quota of h2 is full');
     expect(await problemsOf({ change: (report) => ({ ...report, isDiskFull: true }) })).to.include(
       'the disk of h2 is full',
     );
@@ -49,6 +51,79 @@ describe('the status page of a sharded service', () => {
     expect(shards?.[0]?.replicas).to.equal('2 of 3');
     expect(members[0]?.role).to.equal('leads 1 of 1');
     expect(viewOf(mapOf(3), facts).liveVoters('main'), 'for the reconciler').to.have.length(3);
+  });
+
+  it('counts a shard as unavailable if its followers are cut off, and advises no recovery', async () => {
+    const facts = { ...onHost('h3', { lacksLeader: true }), down: ['h2'] };
+    expect(healthOf(viewOf(mapOf(3), facts)).unserved).to.have.length(1);
+    expect(JSON.stringify(await reportOf(mapOf(3), facts)))
+      .to.contain('1 shard is unavailable')
+      .and.not.contain('recover');
+  });
+
+  it('takes from the app whether a quota is full', async () => {
+    const quota = { limit: 100, used: 70, isFull: true };
+    const { problems } = await reportOf(mapOf(3), { change: (report) => ({ ...report, quota }) });
+    expect(problems[0]).to.include({ severity: 'error', text: 'the quota of h1 is full' });
+  });
+
+  it('never shows its own host as down', async () => {
+    expect(await problemsOf({ down: ['h1', 'h2', 'h3'] }))
+      .to.include('h1 runs, but cannot reach its own address')
+      .and.not.include('h1 is down');
+  });
+
+  it('advises a recovery that works if a majority has joined again without its data', async () => {
+    await using hosts = new Hosts(['h1', 'h2', 'h3']);
+    await hosts.start(['h1', 'h2', 'h3']);
+    await hosts.untilHealthy();
+    await Promise.all([hosts.wipe('h2'), hosts.wipe('h3')]);
+    await hosts.start(['h2', 'h3'], { initial: 'existing' });
+    for (const id of ['h1', 'h2'])
+      await until(`${id} advises it`, async () => {
+        const text = JSON.stringify(await hosts.duties(id)?.statusSource()(signal));
+        return text.includes('raftctl recover --host h2 --host h3') && !text.includes('are down');
+      });
+    await hosts.admin.recover({ hosts: ['h2', 'h3'] });
+    await hosts.put('a', '1');
+  });
+
+  it('warns of a snapshot that hangs, but not of one that arrives slowly', async () => {
+    let now = 0;
+    const fields = { isLoading: true, unfetchedBytes: 9 };
+    const source = sourceOf(mapOf(3), onHost('h2', fields), {}, () => now);
+    const texts: (string | undefined)[] = [];
+    for (const unfetchedBytes of [9, 8, 7, 9, 7]) {
+      now += 40_000;
+      fields.unfetchedBytes = unfetchedBytes;
+      texts.push((await source(signal)).problems[0]?.text);
+    }
+    expect(texts.indexOf('h2 does not finish loading a snapshot')).to.equal(4);
+  });
+
+  it('does not take the writes of clients for progress of a move', () => {
+    const stalledAfter = (map: ShardMap, factsOf: (value: number) => Facts, values: number[]): readonly string[] => {
+      let now = 0;
+      const stalls = new StalledTransfers({ now: () => (now += 20_000) });
+      return values.flatMap((value) => stalls.observe(viewOf(map, factsOf(value))).moves);
+    };
+    const moving = changed(mapOf(3), { type: 'move', range: { from: 'm' }, to: ['h1', 'h2', 'h3'] });
+    const cleaning: ShardMap = { ...moving, moves: moving.moves.map((move) => ({ ...move, phase: 'clean' })) };
+    expect(stalledAfter(cleaning, (main) => ({ bytes: { main } }), [5, 7, 6])).to.have.length(1);
+    expect(stalledAfter(cleaning, (main) => ({ bytes: { main } }), [5, 4, 3])).to.have.length(0);
+    const placing = changed(mapOf(4), { type: 'place', group: 'main', hosts: ['h1', 'h2', 'h4'] });
+    const learner = { group: 'main', id: 'h4', term: 1, bytes: 0, calls: 0 };
+    const written = (index: number): Facts => ({
+      change: (report) => ({
+        ...report,
+        replicas: (report.id === 'h4' ? [learner] : report.replicas).map((each) => ({
+          ...each,
+          lastIndex: index,
+          appliedIndex: index,
+        })),
+      }),
+    });
+    expect(stalledAfter(placing, written, [1, 2, 3])).to.deep.equal(['the move of main']);
   });
 
   it('advises only commands that can work', async () => {

@@ -1,5 +1,5 @@
 import { EXIT, table, wholeNumber } from '@lolraft/cli-kit';
-import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import {
   describeRange,
   type PlannedChange,
@@ -18,10 +18,21 @@ import { policy } from './shard-policy.js';
 
 const mapLines = (map: ShardMap): string[] => serviceLines(map, undefined, table);
 
+/** @throws {RaftError} that says what a conversion to shards waits for, if there is no directory. */
+async function mapOrReason(admin: ShardAdmin, { namedGroup }: OnlineCall): Promise<ShardMap> {
+  try {
+    return await admin.map();
+  } catch (error) {
+    if (namedGroup !== undefined || !(error instanceof RaftError) || error.code !== 'GROUP_NOT_FOUND') throw error;
+    const reason = (await admin.conversionProblem()) ?? 'if that lasts, read the logs of the nodes';
+    throw new RaftError(error.code, `found no shard map: ${reason}`);
+  }
+}
+
 async function ls(admin: ShardAdmin, call: OnlineCall): Promise<number> {
   // Hosts report their health only for the default directory group.
   const health = call.namedGroup === undefined ? await admin.healthIfSharded() : undefined;
-  const { map = await admin.map(), ...state } = health ?? {};
+  const { map = await mapOrReason(admin, call), ...state } = health ?? {};
   call.show(
     () => (map.epoch === 0 ? ['this service has no shards yet'] : serviceLines(map, health, table)),
     () => (health === undefined ? map : { ...map, health: state }),

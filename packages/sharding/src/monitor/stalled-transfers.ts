@@ -1,0 +1,76 @@
+import type { Clock } from '@lolraft/raft-core';
+import type { Move } from '../directory/shard-map.js';
+import type { ServiceView } from '../survey/service-view.js';
+import { Progress, type Remaining } from './progress.js';
+
+/** Milliseconds. Longer than an election and the retry of a step. */
+export const MAX_MOVE_STALL = 30_000;
+/** Milliseconds, while a replica loads a snapshot: an app reports no progress of an installation. */
+export const MAX_LOAD_STALL = 60_000;
+
+export interface Stalled {
+  /** The names of moves of keys or replicas. */
+  readonly moves: readonly string[];
+  /** The groups whose snapshot a host does not finish loading. */
+  readonly loads: readonly { readonly host: string; readonly groups: readonly string[] }[];
+}
+
+/** Compares surveys to find moves and snapshots that make no progress. */
+export class StalledTransfers {
+  readonly #clock: Pick<Clock, 'now'>;
+  readonly #progress = new Progress();
+
+  constructor(clock: Pick<Clock, 'now'>) {
+    this.#clock = clock;
+  }
+
+  /** Records a survey, and returns what has stalled. */
+  observe(view: ServiceView): Stalled {
+    this.#progress.advance(this.#clock.now());
+    const ofKeys = view.map.moves.flatMap((move) =>
+      this.#ifStalled(`move ${move.id}`, remainingOfKeys(view, move), MAX_MOVE_STALL),
+    );
+    const ofReplicas = Object.entries(view.map.groups).flatMap(([id, { hosts, wanted }]) => {
+      if (wanted === undefined) return [];
+      const added = wanted.filter((host) => !hosts.includes(host));
+      const isLoading = added.some((host) => view.replica(id, host)?.isLoading === true);
+      const remaining = { [JSON.stringify([hosts, wanted])]: 0, ...remainingOfReplicas(view, id, added) };
+      return this.#ifStalled(`the move of ${id}`, remaining, isLoading ? MAX_LOAD_STALL : MAX_MOVE_STALL);
+    });
+    const loads = Object.keys(view.map.hosts).map((host) => ({ host, groups: this.#stalledLoads(view, host) }));
+    return { moves: [...ofKeys, ...ofReplicas], loads: loads.filter(({ groups }) => groups.length > 0) };
+  }
+
+  #stalledLoads(view: ServiceView, host: string): string[] {
+    const loading = view.host(host)?.replicas.filter(({ isLoading }) => isLoading === true) ?? [];
+    return loading.flatMap(({ group, appliedIndex, unfetchedBytes }) => {
+      const idle = this.#progress.record(`snapshot of ${group} on ${host} after ${appliedIndex}`, { unfetchedBytes });
+      return idle >= MAX_LOAD_STALL ? group : [];
+    });
+  }
+
+  #ifStalled(name: string, remaining: Remaining, limit: number): string[] {
+    return this.#progress.record(name, remaining) >= limit ? [name] : [];
+  }
+}
+
+/** The size of the rest of a copy is not known, so each new position counts as progress. */
+function remainingOfKeys(view: ServiceView, { phase, source, target }: Move): Remaining {
+  if (phase === 'copy' || phase === 'switch')
+    return { [JSON.stringify([phase, view.leader(target)?.standing?.coming])]: 0 };
+  return { [phase]: 0, bytes: view.leader(phase === 'clean' ? source : target)?.bytes };
+}
+
+function remainingOfReplicas(view: ServiceView, group: string, hosts: readonly string[]): Remaining {
+  const leader = view.leader(group);
+  const measures = hosts.flatMap((host): [string, number | undefined][] => {
+    const replica = view.replica(group, host);
+    if (replica === undefined) return [];
+    const { appliedIndex, unfetchedBytes } = replica;
+    return [
+      [`lag of ${host}`, leader && Math.max(0, leader.lastIndex - appliedIndex)],
+      [`snapshot of ${host} after ${appliedIndex}`, unfetchedBytes],
+    ];
+  });
+  return Object.fromEntries(measures);
+}
