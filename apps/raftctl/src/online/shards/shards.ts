@@ -12,6 +12,7 @@ import {
 } from '@lolraft/sharding';
 import type { OnlineCall } from '../../command.js';
 import { boundaryKey } from './boundary-key.js';
+import { isGroupElsewhere } from './group-hosts.js';
 import type { ShardAction, ShardFlags } from './shard-actions.js';
 import { applyPlans, changeLine, confirmPlan, timeoutOf } from './shard-plans.js';
 import { policy } from './shard-policy.js';
@@ -23,8 +24,8 @@ async function mapOrReason(admin: ShardAdmin, { namedGroup }: OnlineCall): Promi
   try {
     return await admin.map();
   } catch (error) {
-    if (namedGroup !== undefined || !(error instanceof RaftError) || error.code !== 'GROUP_NOT_FOUND') throw error;
-    const reason = (await admin.conversionProblem()) ?? 'if that lasts, read the logs of the nodes';
+    if (namedGroup !== undefined || !(error instanceof RaftError) || !isGroupElsewhere(error)) throw error;
+    const reason = (await admin.conversionProblem()) ?? `check that all nodes run with shards (${error.message})`;
     throw new RaftError(error.code, `found no shard map: ${reason}`);
   }
 }
