@@ -33,7 +33,7 @@ export function quotaText({ used, limit }: HostQuota): string {
 export function statusProblems(view: ServiceView, health: ServiceHealth, stalled: Stalled): Problem[] {
   const advice = withPlan(health, 'if that lasts, read the log of that host, and check its network and certificate');
   const detail = downHosts(health).length > 0 ? MAYBE_PARTITIONED : undefined;
-  const unconverted = unconvertedProblem(view.map, view.leader(view.map.first ?? '')?.leadership?.membership);
+  const unconverted = unconvertedProblem(view.map, view.leader(view.map.first)?.leadership?.membership);
   return [
     ...unservedProblems(health),
     ...recoveryAdvice(health).map((line) => ({ ...splitAdvice('error', line), detail })),
