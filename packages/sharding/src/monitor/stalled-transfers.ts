@@ -67,8 +67,10 @@ function remainingOfReplicas(view: ServiceView, group: string, hosts: readonly s
     const replica = view.replica(group, host);
     if (replica === undefined) return [];
     const { appliedIndex, unfetchedBytes } = replica;
+    // The lag grows while the first snapshot loads, so its minimum from before says nothing about the catch-up.
+    const stage = appliedIndex === 0 ? 'empty' : 'catching up';
     return [
-      [`lag of ${host}`, leader && Math.max(0, leader.lastIndex - appliedIndex)],
+      [`lag of ${host} while ${stage}`, leader && Math.max(0, leader.lastIndex - appliedIndex)],
       [`snapshot of ${host} after ${appliedIndex}`, unfetchedBytes],
     ];
   });

@@ -126,6 +126,26 @@ describe('the status page of a sharded service', () => {
     expect(stalledAfter(placing, written, [1, 2, 3])).to.deep.equal(['the move of main']);
   });
 
+  it('takes the end of a slow installation for progress of a move, though the lag has grown', () => {
+    let now = 0;
+    const stalls = new StalledTransfers({ now: () => now });
+    const placing = changed(mapOf(4), { type: 'place', group: 'main', hosts: ['h1', 'h2', 'h4'] });
+    const stalledAt = (seconds: number, appliedIndex: number): readonly string[] => {
+      now = seconds * 1_000;
+      const learner = { group: 'main', id: 'h4', term: 1, bytes: 0, calls: 0, lastIndex: appliedIndex, appliedIndex };
+      const change = (report: HostReport): HostReport => ({
+        ...report,
+        replicas:
+          report.id === 'h4'
+            ? [{ ...learner, isLoading: appliedIndex === 0 }]
+            : report.replicas.map((each) => ({ ...each, lastIndex: 10 + seconds })),
+      });
+      return stalls.observe(viewOf(placing, { change })).moves;
+    };
+    expect([stalledAt(0, 0), stalledAt(40, 10), stalledAt(60, 50)].flat()).to.deep.equal([]);
+    expect(stalledAt(90, 50)).to.deep.equal(['the move of main']);
+  });
+
   it('advises only commands that can work', async () => {
     const textOf = async (hosts: number, down: string[]): Promise<string> =>
       JSON.stringify(await reportOf(mapOf(hosts), { down }));
