@@ -39,10 +39,13 @@ export { TimeSlicer } from './internal/time-slicer.js';
 export { survey, type NodeResponse, type StatusClient, type Survey } from './status/survey.js';
 export {
   clustersOf,
+  findOriginal,
   oldCopies,
   oldCopyNote,
   REFUSED_BUT_RUNNING,
   replicationOf,
+  SECOND_HISTORY_ADVICE,
+  secondHistoryText,
   serverNotes,
 } from './status/findings.js';
 export type { ClusterReport, MemberRow, MoveRow, Problem, Severity, ShardRow, StatusSource } from './status/report.js';

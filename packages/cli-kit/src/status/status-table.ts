@@ -1,10 +1,13 @@
 import type { NodeId, NodeStatus } from '@lolraft/raft-core';
 import {
   clustersOf,
+  findOriginal,
   type NodeResponse,
   oldCopies,
   oldCopyNote,
   REFUSED_BUT_RUNNING,
+  SECOND_HISTORY_ADVICE,
+  secondHistoryText,
   serverNotes,
   type Survey,
 } from '@lolraft/raft-core/internal';
@@ -28,6 +31,8 @@ export function statusTable({ answers, best }: Survey): string {
   const clusters = clustersOf(answers);
   const named = [...clusters].map(([cluster, ids]) => `${ids.join(', ')} to ${cluster}`);
   const warning = clusters.size > 1 ? [`the nodes belong to different clusters: ${named.join('; ')}`] : [];
+  const original = findOriginal(answers);
+  if (original !== undefined) warning.push(`${secondHistoryText(original)}: ${SECOND_HISTORY_ADVICE}`);
   return [rows, ...warning, ...lines, ...(best === undefined ? [] : peerLines(best))].join('\n');
 }
 

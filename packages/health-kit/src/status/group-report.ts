@@ -10,6 +10,7 @@ import {
   type ClusterReport,
   diskFullProblem,
   divergenceProblem,
+  findOriginal,
   handshakeProblem,
   lagProblems,
   type MemberRow,
@@ -18,6 +19,8 @@ import {
   type Problem,
   REFUSED_BUT_RUNNING,
   replicationOf,
+  SECOND_HISTORY_ADVICE,
+  secondHistoryText,
   serverNotes,
   type Survey,
 } from '@lolraft/raft-core/internal';
@@ -45,13 +48,15 @@ const DAMAGED = 'read docs/runbooks/damaged-directory.md';
  * @param group Its name, if the page shows several groups.
  */
 export function groupReport(own: NodeStatus, { answers, best: found }: Survey, group?: string): ClusterReport {
-  const best = found?.clusterId === own.clusterId ? found : own;
+  const original = findOriginal(answers);
+  const best = [original, found].find((status) => status?.clusterId === own.clusterId) ?? own;
   const members = membersOf(best, answers);
   const refused = oldCopies(answers);
   // A leader notices the loss of its majority only after an election timeout.
   const leader = hasMajority(members) ? leaderOf(best, members) : undefined;
   const suffix = group === undefined ? '' : ` in group ${group}`;
   const ofGroup = [
+    ...(best === original ? [secondHistoryProblem(best)] : []),
     ...availabilityProblems(own, members, leader),
     ...members.flatMap((member) =>
       refused.has(member.id) ? oldCopyProblem(member, best) : replicaProblems(member, best, leader),
@@ -196,6 +201,10 @@ function availabilityProblems(own: NodeStatus, members: readonly Member[], leade
   return leader === undefined ? [{ severity: 'error', text: 'no leader is known', advice }] : [];
 }
 
+function secondHistoryProblem(original: NodeStatus): Problem {
+  return { severity: 'error', text: secondHistoryText(original), advice: SECOND_HISTORY_ADVICE };
+}
+
 function majorityProblem(self: string, members: readonly Member[]): Problem {
   const unable = members.flatMap((member) =>
     member.obstacle !== undefined || stateOf(member) === 'refused' ? { node: member.id } : [],
@@ -254,7 +263,8 @@ function nodeProblems(member: Member): Problem[] {
   if (failsHandshake(error)) return [handshakeProblem(id, error?.message)];
   if (stateOf(member) === 'down') {
     const advice =
-      'start it. If it runs, check the network, and look for refused connections in its log. ' +
+      'start it. If it exits, read its last message. ' +
+      'If it runs, check the network, and look for refused connections in its log. ' +
       'If it is lost, read docs/runbooks/replacing-a-dead-node.md';
     return [{ severity: 'error', text: `${id} is down`, detail: error?.message, advice }];
   }

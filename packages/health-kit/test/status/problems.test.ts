@@ -10,7 +10,7 @@ import { Stalls } from '../../src/status/stalls.js';
 const IDS = ['n1', 'n2', 'n3'];
 
 /** The report of the leader n1, with an error or changes to the status for some nodes. */
-function reportWith(changes: Readonly<Record<string, object>>): ClusterReport {
+function reportWith(changes: Readonly<Record<string, object>>, best = 'n1'): ClusterReport {
   const members = IDS.map((id) => ({ id, address: id, store: id, role: 'voter' }));
   const statusOf = (id: string): NodeStatus =>
     ({
@@ -34,7 +34,7 @@ function reportWith(changes: Readonly<Record<string, object>>): ClusterReport {
       ? { endpoint: id, id: nodeId(id), error }
       : { endpoint: id, status: statusOf(id) };
   });
-  return groupReport(statusOf('n1'), { answers, best: statusOf('n1') });
+  return groupReport(statusOf('n1'), { answers, best: statusOf(best) });
 }
 
 describe('the problems of a group', () => {
@@ -53,6 +53,15 @@ describe('the problems of a group', () => {
       expect(summary).to.deep.include(['Members responding', '1 of 3']);
       expect(members.filter(({ state }) => state === 'up')).to.have.length(1);
     });
+
+  it('name the node with the original data, after the others have bootstrapped again in a higher term', () => {
+    const members = IDS.map((id) => ({ id, address: id, store: id === 'n1' ? undefined : `new ${id}`, role: 'voter' }));
+    const anew = (id: string) => ({ storeId: `new ${id}`, term: 900, membership: { members, catchingUp: [] } });
+    const report = reportWith({ n1: { role: 'follower', term: 2 }, n2: anew('n2'), n3: anew('n3') }, 'n3');
+    expect(report.problems[0]?.text).to.contain('n1 has its original data');
+    expect(report.summary).to.deep.include(['Term', '2']);
+    expect(report.members.map(({ state }) => state)).to.deep.equal(['up', 'refused', 'refused']);
+  });
 
   it('do not count a connection that only one end reports', () => {
     const { members } = reportWith({

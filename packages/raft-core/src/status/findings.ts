@@ -27,6 +27,34 @@ export function oldCopyNote(id: NodeId | undefined, best: NodeStatus | undefined
   return `its data directory is an old copy: ${advice}`;
 }
 
+/** What to do about `findOriginal`. */
+export const SECOND_HISTORY_ADVICE =
+  'remove nothing, and read "More than one" in docs/runbooks/damaged-directory.md. ' +
+  'The new directories lack the original data, even if their term is higher';
+
+/**
+ * Finds a node with its original data, if half or more of its voters have lost theirs and have bootstrapped again.
+ * Both histories have the same cluster id, so only the stores of their members tell them apart.
+ */
+export function findOriginal(responses: readonly NodeResponse[]): NodeStatus | undefined {
+  const statuses = responses.flatMap((response) => ('status' in response ? response.status : []));
+  // With a leader, such a node has only missed the renewal of its peers. A leader of a second history stops.
+  if (statuses.some(({ role, failure }) => role === 'leader' && failure === undefined)) return undefined;
+  return statuses.find((original) => statuses.some((other) => hasReplacedVoters(original, other)));
+}
+
+function hasReplacedVoters(original: NodeStatus, other: NodeStatus): boolean {
+  const stores = new Map(other.membership.members.map(({ id, store }) => [id, store]));
+  const voters = original.membership.members.filter(({ role }) => role !== 'learner');
+  const replaced = voters.filter(({ id, store }) => store !== undefined && (stores.get(id) ?? store) !== store);
+  const isOtherReplaced = other.clusterId === original.clusterId && replaced.some(({ id }) => id === other.id);
+  return isOtherReplaced && 2 * replaced.length >= voters.length;
+}
+
+export function secondHistoryText({ id }: NodeStatus): string {
+  return `${id} has its original data, and other voters have started anew with other data directories`;
+}
+
 /** A server's warnings about its certificates, access file and app. */
 export function serverNotes({ settings }: NodeStatus): string[] {
   return settings.filter(({ name }) => name === 'files' || name === 'notes').map(({ value }) => String(value));

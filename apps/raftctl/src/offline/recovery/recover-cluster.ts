@@ -28,7 +28,8 @@ const warning = (directory: string): string[] => [
   '!! What the lost members had acknowledged and this one has not got is LOST. ' +
     'What this one has in its log and was never',
   '!! acknowledged BECOMES committed. If other members survive, take the one with the newest log: the highest last',
-  '!! term, then the highest last index, of `raftctl log verify`.',
+  '!! term, then the highest last index, of `raftctl log verify`. Leave out directories that were created after',
+  '!! the loss: they may have a higher term, and none of your data.',
   '!! Never start a surviving member of the old cluster again: it might still find a majority, and then',
   '!! there are two clusters with two histories. Clients of the old one must be pointed to the new one.',
 ];
