@@ -40,7 +40,7 @@ export type {
 export type { WriteResult } from './node/group/proposals.js';
 export type { ReadResult } from './node/group/read-queue.js';
 export type { CompactionOptions } from './node/snapshots/compaction-options.js';
-export type { TakenSnapshot } from './node/snapshots/snapshot-creator.js';
+export type { TakenSnapshot } from './node/snapshots/snapshot-waiters.js';
 
 // Bootstrap, membership, settings and versions.
 export type { ClusterOption, MemberOption } from './node/bootstrap/bootstrap.js';
@@ -317,6 +317,7 @@ export { changeSnapshot, importSnapshot, RESTORE_GAP, type RestoreChange } from 
 export {
   encodeResource,
   openResource,
+  type ResourceOptions,
   type OpenResource,
   type ResourceHeader,
 } from './node/snapshots/format/resource.js';
@@ -419,3 +420,4 @@ export type {
   /** @deprecated Use `ClientSessionInfo`. */
   ClientSessionInfo as SessionTerms,
 } from './node/calls/call-options.js';
+export type { AppliedPosition, AppliedState, Checkpoint, DurableState } from './ports/durable-state.js';

@@ -51,3 +51,4 @@ export {
 export type { ClusterReport, MemberRow, MoveRow, Problem, Severity, ShardRow, StatusSource } from './status/report.js';
 export { diskFullProblem, divergenceProblem, handshakeProblem, lagProblems } from './status/problems.js';
 export { formatQuotaNote, parseQuotaNote, quotaState } from './status/quota-note.js';
+export { isCheckpoint } from './model/snapshot-record.js';

@@ -69,7 +69,7 @@ import {
 } from './replication/replication.js';
 import { isImpostor, seatOf, takeSeat } from './identity/seats.js';
 import { scheduleStartupElection } from './election/restart.js';
-import { onSnapshotReply } from './snapshots/snapshot-offers.js';
+import { onExportChanged, onSnapshotReply } from './snapshots/snapshot-offers.js';
 import {
   requestSnapshotIfNeeded,
   onSnapshotFailed,
@@ -286,7 +286,10 @@ export class Consensus {
         onSnapshotFailed(s);
         return;
       case 'snapshotInstalled':
-        onSnapshotInstalled(s);
+        onSnapshotInstalled(s, input.index);
+        return;
+      case 'exportChanged':
+        onExportChanged(s, input.record, input.isExporting);
         return;
       case 'snapshotUnreadable':
         s.unreadable = true;

@@ -126,8 +126,18 @@ export type Input =
   | { readonly type: 'snapshotFetched'; readonly now: number; readonly record: TaggedRecord }
   /** The snapshot could not be fetched. */
   | { readonly type: 'snapshotFailed'; readonly now: number }
-  /** The app has the state of the newest snapshot: after an `installSnapshot` effect, or at the start. */
-  | { readonly type: 'snapshotInstalled'; readonly now: number }
+  /**
+   * The app has the state of the newest snapshot: after an `installSnapshot` effect, or at the start. A durable state
+   * may be at a later `index` of the local log.
+   */
+  | { readonly type: 'snapshotInstalled'; readonly now: number; readonly index?: number }
+  /** `record` is the snapshot to offer while the log begins at a checkpoint. `isExporting`: a new one is being made. */
+  | {
+      readonly type: 'exportChanged';
+      readonly now: number;
+      readonly record: TaggedRecord | undefined;
+      readonly isExporting: boolean;
+    }
   /** The recorded snapshot could not be read, at the start or when it was to be installed. */
   | { readonly type: 'snapshotUnreadable'; readonly now: number }
   /** The app's state differs from the majority's, from `index` at the earliest. See `Notes.diverged`. */

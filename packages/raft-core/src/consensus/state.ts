@@ -290,6 +290,10 @@ export class ConsensusState {
 
   /** The newest snapshot that is recorded or being recorded. */
   snapshot: SnapshotRecord;
+  /** @internal The complete snapshot that was last made on demand, because `snapshot` is a checkpoint. */
+  exported: TaggedRecord | undefined;
+  /** @internal Whether such a snapshot is being made. */
+  isExporting = false;
   /** Whether the app is still loading the startup snapshot. */
   loading: boolean;
   /** The commit index at startup. */

@@ -13,6 +13,9 @@ export const MAX_REALM = 1024;
 /** The version of the resource's format that this build writes, and the newest that it reads (rule 20). */
 export const SNAPSHOT_VERSION = 1;
 
+/** The version of a resource that is a checkpoint. It never leaves its node, and older builds refuse it. */
+export const CHECKPOINT_VERSION = 2;
+
 const FORMAT = 1;
 const HAS_TAG = 1;
 /** Format, flags, length of the tag, five numbers of 64 bits, checksum, version. */
@@ -22,6 +25,11 @@ const FIXED_BYTES = 4 + 5 * 8 + 4 + 4;
 export function tagged(record: SnapshotRecord): TaggedRecord | undefined {
   const { tag } = record;
   return tag === undefined ? undefined : { ...record, tag };
+}
+
+/** Whether the record names a checkpoint, which is incomplete without the files of the app. */
+export function isCheckpoint({ version }: SnapshotRecord): boolean {
+  return version === CHECKPOINT_VERSION;
 }
 
 export function sameTag(a: SnapshotTag, b: SnapshotTag): boolean {

@@ -20,7 +20,7 @@ import { RaftHost } from './host/host.js';
 import type { WriteResult } from './group/proposals.js';
 import type { ReadResult } from './group/read-queue.js';
 import type { RestoreSource } from './bootstrap/restore.js';
-import type { TakenSnapshot } from './snapshots/snapshot-creator.js';
+import type { TakenSnapshot } from './snapshots/snapshot-waiters.js';
 import type { CodedApp } from './app/typed-app.js';
 
 export interface NodeOptions<C, R, Q, A> extends Omit<HostOptions, 'groups'> {
@@ -109,6 +109,11 @@ export class RaftNode<C, R, Q = C, A = R> {
   /** See `RaftGroup.takeSnapshot`. */
   takeSnapshot(): Promise<TakenSnapshot> {
     return this.#group.takeSnapshot();
+  }
+
+  /** See `RaftGroup.checkpoint`. */
+  checkpoint(): Promise<TakenSnapshot> {
+    return this.#group.checkpoint();
   }
 
   /** See `RaftGroup.readSnapshot`. */

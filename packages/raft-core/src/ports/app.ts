@@ -1,5 +1,6 @@
 import type { AccessRole } from '../model/access.js';
 import type { AppHost } from './app-host.js';
+import type { DurableState } from './durable-state.js';
 import type { MountedService } from './mounted-service.js';
 
 /** A committed command, in log order. */
@@ -89,8 +90,8 @@ export interface AppComparison {
 }
 
 /**
- * The user's state machine. Its state is volatile: each start calls `install` and then replays the log, so an app needs
- * no files of its own.
+ * The user's state machine. Without `durableState`, its state is volatile: each start calls `install` and then
+ * replays the log, so the app needs no files of its own.
  *
  * The node never calls two of `apply` and `install` at once; `query` sees only states between batches.
  */
@@ -139,7 +140,10 @@ export interface RaftApp {
    */
   fold?(old: StoredSnapshot | undefined, commands: AsyncIterable<readonly AppliedCommand[]>): SnapshotSource;
 
-  /** Called after each batch. Returns whether to take a snapshot now. */
+  /** For an app that keeps its state in its own files. It needs `snapshot` too. */
+  readonly durableState?: DurableState | undefined;
+
+  /** Called after each batch. Returns whether to take a snapshot now, or with `durableState` a checkpoint. */
   wantsSnapshot?(): boolean;
 
   /**

@@ -1,10 +1,23 @@
 import { InvalidArgumentError } from '../model/errors.js';
-import { clusterId, groupId, nodeId, storeId } from '../model/ids.js';
+import { clusterId, drawHex128, groupId, nodeId, storeId } from '../model/ids.js';
 import type { SnapshotTag } from '../model/state.js';
 import type { SnapshotName, SnapshotOwner } from './snapshots.js';
 
 /** The length of a tag with the longest ids and numbers. */
 const MAX_BYTES = 32 + 1 + 63 + 1 + 63 + 1 + 32 + 1 + (16 + 1 + 16 + 1 + 32);
+
+/** Begins the nonce of each checkpoint, so that a listing tells checkpoints from snapshots. */
+const CHECKPOINT_PREFIX = 'cc00cc00cc00';
+
+/** @param random yields numbers in [0, 1). */
+export function drawNonce(random: () => number, isCheckpoint: boolean): string {
+  const nonce = drawHex128(random);
+  return isCheckpoint ? CHECKPOINT_PREFIX + nonce.slice(CHECKPOINT_PREFIX.length) : nonce;
+}
+
+export function isCheckpointTag(tag: SnapshotTag): boolean {
+  return parseSnapshotTag(tag)?.name.nonce.startsWith(CHECKPOINT_PREFIX) === true;
+}
 
 /** A parsed tag. */
 export interface NamedSnapshot {

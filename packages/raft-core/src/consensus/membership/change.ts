@@ -2,6 +2,7 @@ import { findMember } from '../../model/configuration.js';
 import { LeadershipLostError, LearnerBehindError, type RaftError } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import { isOutdated, outdatedBuildError } from './builds.js';
+import { awaitsExport } from '../snapshots/snapshot-offers.js';
 import type { Change, ConsensusState, Leadership } from '../state.js';
 
 /** Maximum number of catch-up rounds for a learner (thesis §4.2.1). */
@@ -26,7 +27,7 @@ export function isReady(s: ConsensusState, l: Leadership, change: Change, id: No
     change.catchUps.set(id, c);
   }
   const seen = p.matchIndex + (p.offer?.received ?? 0);
-  if (seen !== c.seen) {
+  if (seen !== c.seen || (s.isExporting && awaitsExport(s, p))) {
     c.seen = seen;
     c.progressAt = s.now;
   }

@@ -1,7 +1,7 @@
 import { invariant } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import type { SnapshotReply } from '../../model/messages.js';
-import { tagged } from '../../model/snapshot-record.js';
+import { isCheckpoint, tagged } from '../../model/snapshot-record.js';
 import type { TaggedRecord } from '../../model/state.js';
 import type { Offer, Progress } from '../replication/progress.js';
 import { seatFor } from '../identity/seats.js';
@@ -10,17 +10,40 @@ import type { ConsensusState, Leadership } from '../state.js';
 /** Offers to a follower that keeps failing are at most 2 to this power heartbeat rounds apart. */
 const MAX_BACKOFF_EXPONENT = 6;
 
+/** The newest snapshot that another node can use. A checkpoint never leaves its node (rule 24). */
+export function completeSnapshot(s: Pick<ConsensusState, 'snapshot' | 'exported'>): TaggedRecord | undefined {
+  return isCheckpoint(s.snapshot) ? s.exported : tagged(s.snapshot);
+}
+
+/** Whether the follower needs a snapshot, and the leader has none to offer yet. */
+export function awaitsExport(s: ConsensusState, p: Progress): boolean {
+  return p.state === 'probe' && p.offer === undefined && p.nextIndex <= s.log.baseIndex;
+}
+
+/** Offers a new export at once, so that the next checkpoint retains the entries after it. */
+export function onExportChanged(s: ConsensusState, record: TaggedRecord | undefined, isExporting: boolean): void {
+  const isNew = record !== undefined && record !== s.exported;
+  s.exported = record;
+  s.isExporting = isExporting;
+  const l = s.leadership;
+  if (l === undefined || !isNew) return;
+  for (const [id, p] of l.peers) if (awaitsExport(s, p)) offerSnapshot(s, l, id, p);
+}
+
 /** Repeats the current offer while the follower makes progress. Otherwise offers the newest snapshot. */
 export function offerSnapshot(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
   if (l.round < p.offerRound || s.divergence !== undefined) return;
-  p.offer = currentOffer(s, p.offer);
-  sendOffer(s, to, p, p.offer.record);
+  p.offer = currentOffer(s, p);
+  if (p.offer !== undefined) sendOffer(s, to, p, p.offer.record);
+  // An export copies the whole state, so only a follower that responds causes one.
+  else if (s.now - p.lastContact < s.options.electionTimeoutMax) s.emit({ type: 'snapshotWanted' });
 }
 
-function currentOffer(s: ConsensusState, offer: Offer | undefined): Offer {
+function currentOffer(s: ConsensusState, { offer, nextIndex }: Progress): Offer | undefined {
   const { snapshotPatience } = s.options;
   if (offer !== undefined && s.now - offer.progressAt < snapshotPatience) return offer;
-  const record = tagged(s.snapshot);
+  const record = completeSnapshot(s);
+  if (isCheckpoint(s.snapshot) && (record?.index ?? 0) < Math.max(s.log.baseIndex, nextIndex)) return undefined;
   invariant(record !== undefined, 'the initial record is offered');
   return { record, received: 0, progressAt: s.now };
 }
@@ -49,7 +72,7 @@ export function onSnapshotReply(s: ConsensusState, l: Leadership, from: NodeId, 
     case 'needed': {
       p.rouse(s.now);
       if (s.divergence !== undefined) return;
-      const record = tagged(s.snapshot);
+      const record = completeSnapshot(s);
       if (record !== undefined && record.index >= m.index) sendOffer(s, from, p, record);
       else s.emit({ type: 'snapshotWanted' });
     }

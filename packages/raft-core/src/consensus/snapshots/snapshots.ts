@@ -52,7 +52,7 @@ function sendHeldEntries(s: ConsensusState, l: Leadership): number {
   return limit;
 }
 
-/** Whether `record` is newer, or has the same state and replaces a damaged resource. Never an older one (rule 14). */
+/** Whether `record` is newer, or has the same state in another resource. Never an older one (rule 14). */
 function isSuccessor(former: SnapshotRecord, record: TaggedRecord): boolean {
   if (record.index > former.index) return true;
   return record.index === former.index && record.term === former.term && former.tag !== undefined;
@@ -150,12 +150,15 @@ export function onSnapshotWritten(s: ConsensusState): void {
   if (s.role === 'follower' && s.leader !== undefined) acknowledge(s, s.leader);
 }
 
-export function onSnapshotInstalled(s: ConsensusState): void {
+export function onSnapshotInstalled(s: ConsensusState, index = s.snapshot.index): void {
+  // The app has applied this entry before the restart, so it is committed.
+  if (index > s.commitIndex) setCommit(s, index);
+  if (s.divergence !== undefined) s.divergence.needed = Math.max(s.divergence.needed, index);
   if (s.divergence?.isReplaced === true) s.endDivergence();
   s.unreadable = false;
   s.loading = false;
   s.installing = undefined;
-  s.appliedIndex = Math.max(s.appliedIndex, s.snapshot.index);
+  s.appliedIndex = Math.max(s.appliedIndex, index);
   s.configurations.forgetBefore(s.appliedIndex);
   if (s.fetching !== undefined && !isWanted(s, s.fetching.record)) {
     s.fetching = undefined;

@@ -2,13 +2,19 @@ import { TimeSlicer } from '../../internal/time-slicer.js';
 import { crc32c } from '../../model/crc32c.js';
 import type { Configuration } from '../../model/configuration.js';
 import { InvalidArgumentError } from '../../model/errors.js';
-import { drawHex128, type GroupId } from '../../model/ids.js';
-import { SNAPSHOT_VERSION } from '../../model/snapshot-record.js';
+import type { GroupId } from '../../model/ids.js';
 import type { SnapshotRecord } from '../../model/state.js';
 import type { Clock } from '../../ports/clock.js';
+import { drawNonce } from '../../ports/snapshot-names.js';
 import type { SnapshotOwner, SnapshotStore } from '../../ports/snapshots.js';
 import type { StoredState } from '../../ports/storage.js';
-import { encodeResource, encodeSummedResource, openResource } from '../snapshots/format/resource.js';
+import {
+  encodeResource,
+  encodeSummedResource,
+  openResource,
+  type ResourceOptions,
+  versionOfResource,
+} from '../snapshots/format/resource.js';
 import { storePieces } from '../snapshots/stored.js';
 
 /** Opens the bytes of a snapshot from `RaftGroup.readSnapshot`. Called once for each pass over them. */
@@ -100,16 +106,17 @@ export async function importSnapshot(
   owner: SnapshotOwner,
   configuration: Configuration,
   source: RestoreSource,
+  options: ResourceOptions = {},
 ): Promise<SnapshotRecord> {
-  const { header, sessions, state, close } = await openResource(source());
+  const { header, sessions, state, close } = await openResource(source(), options);
   try {
-    const { index, term, time } = header;
+    const { index, term, time, checkpoint } = header;
     const { cluster, group } = owner;
-    const newHeader = { cluster, group, index, term, time, configuration, configurationIndex: 0 };
-    const nonce = drawHex128(() => clock.random());
+    const newHeader = { cluster, group, index, term, time, configuration, configurationIndex: 0, checkpoint };
+    const nonce = drawNonce(() => clock.random(), checkpoint !== undefined);
     const writer = await store.create(owner, { index, term, nonce });
     const saved = await storePieces(writer, clock, encodeSummedResource(newHeader, sessions, state));
-    return { ...saved, index, term, time, configuration, configurationIndex: 0, version: SNAPSHOT_VERSION };
+    return { ...saved, index, term, time, configuration, configurationIndex: 0, version: versionOfResource(header) };
   } finally {
     // The store may fail before the state is iterated, which would leave the source open.
     await close();

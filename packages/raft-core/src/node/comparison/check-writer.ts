@@ -161,7 +161,8 @@ export class CheckWriter {
    * compact entries that another follower needs after its own snapshot, and so on forever. So an idle group waits.
    */
   get #isFollowerFetching(): boolean {
-    const { leadership, options } = this.#deps.consensus.state;
+    const { leadership, options, isExporting } = this.#deps.consensus.state;
+    if (isExporting) return true;
     const contactCutoff = this.#deps.host.now() - options.electionTimeoutMax;
     const followers = [...(leadership?.peers.values() ?? [])];
     return followers.some(({ offer, lastContact }) => offer !== undefined && lastContact > contactCutoff);

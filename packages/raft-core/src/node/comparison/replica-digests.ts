@@ -2,8 +2,8 @@ import type { EntryBatch } from '../../model/entry-batch.js';
 import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
 import { checkAt, type Digest, type Mark, type Report, type StoredChecks } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
-import { hashBytes, STEP_BYTES } from './hashes.js';
-import { hashInSteps, ResultDigest, type StoredResults } from './result-digest.js';
+import { STEP_BYTES } from './hashes.js';
+import { formatOf, hashInSteps, ResultDigest, type StoredResults } from './result-digest.js';
 import { Round } from './round.js';
 import { digestState } from './state-digest.js';
 
@@ -72,6 +72,8 @@ export class ReplicaDigests {
   #digestsState({ withState }: Mark, index: number, batch: EntryBatch): boolean {
     if (!withState || this.#digesting !== undefined) return false;
     if (index === this.#deps.consensus.state.divergence?.mark) return true;
+    // A start would wait until all files of the app are read. The check that follows each start compares them.
+    if (index <= this.#stored.lastStateMark && this.#deps.app.durableState?.applied !== undefined) return false;
     // A replay digests the last state that it can compare, and not one state for each second of its log.
     if (index <= this.#stored.lastStateMark) return index === this.#stored.lastStateMark;
     return this.#deps.consensus.state.log.lastTime - batch.time(index) <= MAX_STATE_LAG;
@@ -112,7 +114,7 @@ export class ReplicaDigests {
   }
 
   get #format(): number {
-    return hashBytes(new TextEncoder().encode(this.#deps.app.comparison?.format ?? ''));
+    return formatOf(this.#deps.app.comparison);
   }
 
   /**

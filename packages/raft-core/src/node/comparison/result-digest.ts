@@ -1,13 +1,18 @@
 import type { AppComparison } from '../../ports/app.js';
 import { comparedLength, isError } from '../app/app-responses.js';
 import type { Digest } from './check-entry.js';
-import { avalanche, hashResponse, hashResponseInSteps } from './hashes.js';
+import { avalanche, hashBytes, hashResponse, hashResponseInSteps } from './hashes.js';
 
 /**
  * A digest of results as a snapshot stores it. A replica that starts from the snapshot continues this digest, so it is
  * comparable with the other replicas' digests at the next mark. `firstCommand` is 0 if the digest has no command.
  */
 export type StoredResults = readonly [format: number, after: number, firstCommand: number, sum: number];
+
+/** The number by which digests name `AppComparison.format`. */
+export function formatOf(comparison: AppComparison | undefined): number {
+  return hashBytes(new TextEncoder().encode(comparison?.format ?? ''));
+}
 
 function partOf(response: Uint8Array, comparison: AppComparison | undefined): Uint8Array {
   return isError(response) ? response : (comparison?.comparedPart?.(response) ?? response);

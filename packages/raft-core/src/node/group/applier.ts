@@ -24,6 +24,8 @@ export interface ApplierDeps {
   readonly clock: Clock;
   readonly maxApplyBytes: number;
   readonly comparison?: ApplyObserver;
+  /** Later entries wait, although they are committed. */
+  readonly applyLimit?: number;
   /** Committed entries from `from` to at most `to`. Synchronous if they are cached, otherwise read from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
   /** Reports the results of the entries from `firstIndex` on. An entry that cannot have a caller has `undefined`. */
@@ -162,7 +164,9 @@ export class Applier {
     while (!this.#stopped && !this.busy && !this.#paused && this.#applied < this.#committed) {
       if (deps.comparison?.blocksApply === true) return;
       const from = this.#applied + 1;
-      const batch = deps.entries(from, this.#committed, deps.maxApplyBytes);
+      const to = Math.min(this.#committed, deps.applyLimit ?? Infinity);
+      if (from > to) return;
+      const batch = deps.entries(from, to, deps.maxApplyBytes);
       if (batch instanceof Promise) {
         this.#wait(
           batch,

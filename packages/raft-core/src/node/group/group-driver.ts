@@ -150,6 +150,11 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     return this.host.limits.maxApplyBytes;
   }
 
+  /** Files that the app changes in place must never be ahead of the local log (rule 24). */
+  get applyLimit(): number {
+    return this.app.durableState?.applied === undefined ? Infinity : this.consensus.state.log.durableIndex;
+  }
+
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch> {
     const { log } = this.consensus.state;
     return (
@@ -399,6 +404,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.logMemory.changed(this);
     this.#reportCommit();
     this.snapshots?.durable();
+    if (this.applyLimit !== Infinity && this.applier.applied < this.applier.committedIndex) this.wake();
     for (const check of this.#durableWaits ?? []) check();
   }
 

@@ -31,7 +31,7 @@ import type { GroupDriver, PendingCalls } from './group-driver.js';
 import type { WriteResult } from './proposals.js';
 import type { ReadResult } from './read-queue.js';
 import type { CompactionOptions } from '../snapshots/compaction-options.js';
-import type { TakenSnapshot } from '../snapshots/snapshot-creator.js';
+import type { TakenSnapshot } from '../snapshots/snapshot-waiters.js';
 import { changedSettings, listSettings, settingChanges, type NodeChanges, type Settings } from './settings.js';
 import { groupStatus } from './status.js';
 
@@ -119,6 +119,16 @@ export class RaftGroup {
   takeSnapshot(): Promise<TakenSnapshot> {
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
     return this.#driver.snapshots?.take() ?? Promise.reject(noSnapshots());
+  }
+
+  /**
+   * Compacts this node's log up to the applied state. An app with a durable state takes only a checkpoint for that,
+   * and any other app a snapshot.
+   * @throws {RaftError} as `takeSnapshot`.
+   */
+  checkpoint(): Promise<TakenSnapshot> {
+    if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
+    return this.#driver.snapshots?.checkpoint() ?? Promise.reject(noSnapshots());
   }
 
   /** The bytes of this node's newest snapshot: enough to start a new cluster from. */

@@ -376,6 +376,10 @@ export class HostGroups {
     call: GroupCallOptions = {},
   ): Promise<GroupDriver> {
     const { clock, snapshots, consensus: settings } = this.#deps.options;
+    if (options.app.durableState !== undefined && (options.app.snapshot === undefined || snapshots === undefined))
+      throw new InvalidArgumentError(
+        `the app of group ${id} has a durable state: it needs snapshot() and a snapshot store`,
+      );
     if (stored.snapshot.tag === undefined) {
       const installing = options.app.install(undefined);
       if (installing !== undefined) await Promise.race([Promise.resolve(installing), this.#closed]);

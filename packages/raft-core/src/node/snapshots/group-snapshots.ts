@@ -1,13 +1,16 @@
 import type { Effect } from '../../consensus/effects.js';
-import { UnavailableError, type RaftError } from '../../model/errors.js';
+import { completeSnapshot } from '../../consensus/snapshots/snapshot-offers.js';
+import { raceAbort } from '../../internal/abort.js';
+import { ClosedError, UnavailableError, type RaftError } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import type { TransferMessage } from '../../model/messages.js';
 import type { SnapshotPart, SnapshotStatus } from '../../model/service.js';
-import { tagged } from '../../model/snapshot-record.js';
+import { isCheckpoint, tagged } from '../../model/snapshot-record.js';
 import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
 import { divergedOwnerOf, keepDivergedState } from './diverged-state.js';
+import { SnapshotExporter } from './durable/snapshot-exporter.js';
 import { SnapshotInstaller } from './snapshot-installer.js';
 import type { Job } from './job.js';
 import { SnapshotRetention } from './snapshot-retention.js';
@@ -16,7 +19,8 @@ import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotServer } from './transfer/snapshot-server.js';
 import type { SnapshotDeps } from './deps.js';
 import type { Semaphore } from './transfer/semaphore.js';
-import { SnapshotCreator, type TakenSnapshot } from './snapshot-creator.js';
+import { SnapshotCreator } from './snapshot-creator.js';
+import type { TakenSnapshot } from './snapshot-waiters.js';
 
 type SnapshotEffect = Extract<
   Effect,
@@ -30,6 +34,8 @@ export class GroupSnapshots {
   readonly #deps: SnapshotDeps;
   readonly #retention: SnapshotRetention;
   readonly #creator: SnapshotCreator;
+  /** Created with the first export. */
+  #exporter: SnapshotExporter | undefined;
   readonly #receiver: SnapshotReceiver;
   readonly #installer: SnapshotInstaller;
   readonly #server: SnapshotServer;
@@ -42,19 +48,20 @@ export class GroupSnapshots {
     this.#deps = deps;
     this.#options = compactionOptions(overrides);
     const options = (): CompactionOptions => this.#options;
-    this.#retention = new SnapshotRetention(deps, options);
-    this.#reader = new SnapshotReader(deps, this.#retention, () => {
-      this.#creator.replace();
+    this.#retention = new SnapshotRetention(deps, options, (tag) => this.#exporter?.withdraw(tag));
+    this.#reader = new SnapshotReader(deps, this.#retention, (tag) => {
+      if (this.#isAtCheckpoint) this.#exports.withdraw(tag);
+      else this.#creator.replace();
     });
     this.#server = new SnapshotServer(deps, this.#retention, this.#reader);
     this.#creator = new SnapshotCreator(deps, this.#retention, options, {
-      isFree: () => !this.#receiver.isHandingOver && !this.#installer.isBusy,
+      isFree: () => !this.#receiver.isHandingOver && !this.#installer.isBusy && !this.#isExporting,
       recorded: (record) => {
         this.#replaced(record);
       },
     });
     this.#receiver = new SnapshotReceiver(deps, slots, this.#retention, options, {
-      isMaking: () => this.#creator.isMaking,
+      isMaking: () => this.#creator.isMaking || this.#isExporting,
       isReached: () => this.#isIdle,
       reach: () => this.#becomeIdle(),
     });
@@ -62,14 +69,40 @@ export class GroupSnapshots {
       mayTryAgain: () => !this.#receiver.isHandingOver,
       installed: (record) => {
         this.#creator.installed();
+        if (!isCheckpoint(record)) this.#exporter?.installed(record);
         this.#replaced(record);
       },
       unreadable: () => {
-        this.#creator.fail(
+        this.#failWaiters(
           new UnavailableError('the app has lost its state: its snapshot cannot be read', 'not_applied'),
         );
       },
     });
+  }
+
+  get #exports(): SnapshotExporter {
+    this.#exporter ??= new SnapshotExporter(this.#deps, this.#retention, () => this.#options, {
+      isReady: () => !this.#stopped && this.#isAtCheckpoint && this.#creator.isStateReady(true),
+      // Checkpoints and exports alternate if both are always due.
+      ended: () => {
+        this.#creator.consider();
+        this.#deps.wake();
+      },
+    });
+    return this.#exporter;
+  }
+
+  get #isExporting(): boolean {
+    return this.#exporter?.isBusy === true;
+  }
+
+  get #isAtCheckpoint(): boolean {
+    return isCheckpoint(this.#deps.consensus.state.snapshot);
+  }
+
+  #failWaiters(error: RaftError): void {
+    this.#creator.fail(error);
+    this.#exporter?.fail(error);
   }
 
   get options(): CompactionOptions {
@@ -98,6 +131,8 @@ export class GroupSnapshots {
   stop(error: RaftError): void {
     this.#stopped = true;
     this.#creator.stop(error);
+    this.#exporter?.fail(error);
+    void this.#exporter?.abort();
     this.#installer.stop();
     this.#receiver.stop();
     this.#server.stop();
@@ -110,6 +145,7 @@ export class GroupSnapshots {
   async ended(): Promise<void> {
     await Promise.all([
       this.#creator.ended(),
+      this.#exporter?.abort(),
       this.#receiver.ended(),
       this.#retention.stopCollecting(),
       this.#keepingDiverged?.done,
@@ -119,7 +155,12 @@ export class GroupSnapshots {
   get deadline(): number {
     return this.#stopped
       ? Infinity
-      : Math.min(this.#creator.deadline, this.#installer.deadline, this.#retention.deadline);
+      : Math.min(
+          this.#creator.deadline,
+          this.#installer.deadline,
+          this.#retention.deadline,
+          this.#exporter?.deadline ?? Infinity,
+        );
   }
 
   tick(now: number): void {
@@ -131,19 +172,33 @@ export class GroupSnapshots {
 
   /** Takes a snapshot if one is due. Call it when the app becomes idle. */
   consider(): void {
+    this.#exporter?.consider();
     this.#creator.consider();
   }
 
   /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
   take(): Promise<TakenSnapshot> {
+    const recorded = this.checkpoint();
+    return this.#deps.app.durableState === undefined ? recorded : recorded.then((taken) => this.#complete(taken));
+  }
+
+  /** Like `take`, but an app with a durable state only takes a checkpoint. */
+  checkpoint(): Promise<TakenSnapshot> {
     return this.#creator.take();
+  }
+
+  /** Exports the state, if `taken` is a checkpoint. */
+  async #complete(taken: TakenSnapshot): Promise<TakenSnapshot> {
+    const refusal = this.#stopped ? new ClosedError('the group') : this.#deps.comparison.refusal;
+    if (refusal !== undefined) throw refusal;
+    return this.#isAtCheckpoint ? this.#exports.take(taken.index) : taken;
   }
 
   /** The replica has diverged. Resolves when no snapshot of its state is about to be recorded. */
   async stopTaking(): Promise<void> {
     const { refusal } = this.#deps.comparison;
-    if (refusal !== undefined) this.#creator.fail(refusal);
-    await this.#creator.abort();
+    if (refusal !== undefined) this.#failWaiters(refusal);
+    await Promise.all([this.#creator.abort(), this.#exporter?.abort()]);
   }
 
   get divergedOwner(): SnapshotOwner {
@@ -187,20 +242,21 @@ export class GroupSnapshots {
         this.#installer.begin(effect.record);
         return;
       case 'snapshotWanted':
-        this.#creator.request();
+        (this.#isAtCheckpoint ? this.#exports : this.#creator).request();
         return;
     }
   }
 
   get #isIdle(): boolean {
     const { applier, reads } = this.#deps;
+    if (this.#isExporting) return false;
     return applier.isAtRest && !this.#creator.isBusy && !this.#installer.isBusy && reads.isIdle;
   }
 
   async #becomeIdle(): Promise<void> {
     const { applier, reads } = this.#deps;
     await applier.hold();
-    await Promise.all([this.#creator.abort(), this.#installer.abort()]);
+    await Promise.all([this.#creator.abort(), this.#installer.abort(), this.#exporter?.abort()]);
     await reads.idle(Infinity);
   }
 
@@ -222,7 +278,7 @@ export class GroupSnapshots {
 
   /** Verifies the snapshot at `index`, because a peer could not use it. */
   refused(index: number): void {
-    if (!this.#stopped && index === this.#deps.consensus.state.snapshot.index) void this.#reader.verify();
+    if (!this.#stopped && index === completeSnapshot(this.#deps.consensus.state)?.index) void this.#reader.verify();
   }
 
   received(from: NodeId, message: TransferMessage): void {
@@ -232,8 +288,9 @@ export class GroupSnapshots {
   }
 
   /** The bytes of the newest snapshot. */
-  read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
-    return this.#reader.read(signal);
+  async *read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
+    if (this.#isAtCheckpoint && this.#deps.consensus.state.exported === undefined) await raceAbort(this.take(), signal);
+    yield* this.#reader.read(signal);
   }
 
   status(): SnapshotStatus {
@@ -243,7 +300,7 @@ export class GroupSnapshots {
       activity: this.#activity(),
       received: fetching?.received ?? 0,
       total: fetching?.record.size ?? 0,
-      failure: this.#creator.failure,
+      failure: this.#creator.failure ?? this.#exporter?.failure,
     };
   }
 
@@ -252,6 +309,6 @@ export class GroupSnapshots {
     if (unreadable) return 'unreadable';
     if (installing !== undefined || this.#installer.isBusy) return 'installing';
     if (fetching !== undefined) return 'fetching';
-    return this.#creator.isBusy ? 'taking' : 'idle';
+    return this.#creator.isBusy || this.#isExporting ? 'taking' : 'idle';
   }
 }

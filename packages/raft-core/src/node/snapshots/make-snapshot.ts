@@ -1,26 +1,29 @@
 import { TimeSlicer } from '../../internal/time-slicer.js';
 import { settingsOf } from '../../model/configuration.js';
 import { AbortedError, InvalidArgumentError } from '../../model/errors.js';
-import { drawHex128 } from '../../model/ids.js';
-import { SNAPSHOT_VERSION, tagged } from '../../model/snapshot-record.js';
+import { tagged } from '../../model/snapshot-record.js';
 import type { SnapshotRecord, TaggedRecord } from '../../model/state.js';
 import type { AppliedCommand, SnapshotSource } from '../../ports/app.js';
+import type { DurableState } from '../../ports/durable-state.js';
+import { drawNonce } from '../../ports/snapshot-names.js';
 import { SessionTable, type FrozenSessions } from '../../sessions/session-table.js';
 import { encodeSessions } from '../../sessions/table-codec.js';
 import { classifyBatch } from '../group/classify-batch.js';
+import { beginCheckpoint } from './durable/begin-checkpoint.js';
 import { BlockBuffer } from './format/block-buffer.js';
-import { encodeSummedResource, type ResourceHeader } from './format/resource.js';
+import { encodeSummedResource, type ResourceHeader, versionOfResource } from './format/resource.js';
 import type { SnapshotDeps } from './deps.js';
 import { RecordedSnapshot, storePieces } from './stored.js';
 
 /**
  * Makes a snapshot of the applied state and stores it. The view is taken synchronously, so the app must be idle.
  * Writing runs in the background once `before` has resolved. A failure leaves nothing behind.
+ * @param method A durable state gives a checkpoint instead.
  * @param isUrgent Whether the snapshot is being waited for. If not, the work is throttled.
  */
 export function makeSnapshot(
   deps: SnapshotDeps,
-  method: 'copy' | 'fold',
+  method: 'copy' | 'fold' | DurableState,
   signal: AbortSignal,
   before: Promise<void> | undefined,
   isUrgent: () => boolean,
@@ -39,12 +42,14 @@ export function makeSnapshot(
     results: deps.comparison.storeResults(),
   };
   let source: SnapshotSource;
+  let checkpoint: ResourceHeader['checkpoint'];
   try {
-    source = beginSource(deps, method, index, signal);
+    if (typeof method === 'string') source = beginSource(deps, method, index, signal);
+    else ({ source, header: checkpoint } = beginCheckpoint(deps, method, signal));
   } catch (error) {
     return Promise.reject(error instanceof Error ? error : new Error(String(error)));
   }
-  return store(deps, header, applier.sessions.freeze(), source, signal, before, isUrgent);
+  return store(deps, { ...header, checkpoint }, applier.sessions.freeze(), source, signal, before, isUrgent);
 }
 
 function beginSource(deps: SnapshotDeps, method: 'copy' | 'fold', index: number, signal: AbortSignal): SnapshotSource {
@@ -95,10 +100,10 @@ async function store(
     const buffer = new BlockBuffer();
     const pieces = encodeSummedResource(header, encodeSessions(sessions), source.read(buffer), buffer);
     await before;
-    const nonce = drawHex128(() => deps.clock.random());
+    const nonce = drawNonce(() => deps.clock.random(), header.checkpoint !== undefined);
     const writer = await deps.store.create(deps.owner, { index, term, nonce }, signal);
     const saved = await storePieces(writer, deps.clock, pieces, signal, isUrgent);
-    return { ...saved, index, term, time, configuration, configurationIndex, version: SNAPSHOT_VERSION };
+    return { ...saved, index, term, time, configuration, configurationIndex, version: versionOfResource(header) };
   } finally {
     source.release?.();
   }

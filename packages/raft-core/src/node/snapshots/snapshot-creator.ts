@@ -1,7 +1,8 @@
 import { backoff } from '../../internal/backoff.js';
 import { errorMessage } from '../../internal/error-message.js';
 import { isBlank } from '../../model/configuration.js';
-import { ClosedError, OverloadedError, RaftError, UnavailableError } from '../../model/errors.js';
+import { AppFailedError, ClosedError, type RaftError, UnavailableError } from '../../model/errors.js';
+import { isCheckpoint } from '../../model/snapshot-record.js';
 import type { TaggedRecord } from '../../model/state.js';
 import { trailingOf, type CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
@@ -9,21 +10,8 @@ import type { SnapshotRetention } from './snapshot-retention.js';
 import { makeSnapshot } from './make-snapshot.js';
 import { isDamage } from './snapshot-reader.js';
 import type { SnapshotDeps } from './deps.js';
-
-/** Callers that wait for a snapshot (rule 18). */
-const MAX_WAITERS = 1024;
-
-export interface TakenSnapshot {
-  readonly index: number;
-  readonly size: number;
-}
-
-interface Waiter {
-  /** A snapshot at this index or a later one satisfies the request. */
-  readonly index: number;
-  readonly resolve: (taken: TakenSnapshot) => void;
-  readonly reject: (error: RaftError) => void;
-}
+import { activeDurableState } from './durable/begin-checkpoint.js';
+import { SnapshotWaiters, type TakenSnapshot } from './snapshot-waiters.js';
 
 export interface SnapshotCreatorHooks {
   /** Whether no conflicting snapshot work is in progress. */
@@ -32,7 +20,7 @@ export interface SnapshotCreatorHooks {
   recorded(record: TaggedRecord): void;
 }
 
-/** Takes and records snapshots of the local state when they are due or requested, one at a time. */
+/** Takes and records snapshots or checkpoints of the local state when they are due or requested, one at a time. */
 export class SnapshotCreator {
   readonly #deps: SnapshotDeps;
   readonly #retention: SnapshotRetention;
@@ -45,7 +33,7 @@ export class SnapshotCreator {
   #wanted = false;
   /** Whether the recorded snapshot is damaged. It then cannot be folded, and may be replaced at the same index. */
   #isBaseLost = false;
-  #waiters: Waiter[] = [];
+  readonly #waiters = new SnapshotWaiters();
   #lastAt: number;
   #failures = 0;
   #failure: unknown;
@@ -87,29 +75,40 @@ export class SnapshotCreator {
   }
 
   get #isRequested(): boolean {
-    return this.#wanted || this.#waiters.length > 0;
+    return this.#wanted || !this.#waiters.isEmpty;
   }
 
   /** Whether the recorded snapshot covers `index`. A damaged one does not cover its own index. */
   #isCovered(index: number): boolean {
     const { snapshot } = this.#deps.consensus.state;
-    return index < snapshot.index || (index === snapshot.index && !this.#isBaseLost);
+    return index < snapshot.index || (index === snapshot.index && !this.#isBaseLost && !this.#lacksCheckpoint);
   }
 
-  /** Whether the app is idle, no conflicting work is in progress, and the recorded snapshot is out of date. */
+  /** Whether the next start would discard the files of the app, and rebuild them from a snapshot or the log. */
+  get #lacksCheckpoint(): boolean {
+    const { snapshot } = this.#deps.consensus.state;
+    const durable = isCheckpoint(snapshot) ? undefined : activeDurableState(this.#deps);
+    if (durable === undefined) return false;
+    return snapshot.tag !== undefined || (durable.applied !== undefined && this.#deps.applier.applied > 0);
+  }
+
   get #mayTake(): boolean {
+    return this.isStateReady(this.#isRequested) && !this.#isCovered(this.#deps.applier.applied);
+  }
+
+  /** Whether the app is idle, its state may be stored, and no conflicting work is in progress. */
+  isStateReady(isRequested: boolean): boolean {
     const { consensus, applier } = this.#deps;
     const { state } = consensus;
     return (
       !applier.busy &&
       !applier.held &&
-      !this.#isCovered(applier.applied) &&
       !this.isBusy &&
       this.#hooks.isFree() &&
       state.installing === undefined &&
       !state.unreadable &&
       this.#knowsMembers &&
-      !this.#deps.comparison.blocksSnapshot(this.#isRequested)
+      !this.#deps.comparison.blocksSnapshot(isRequested)
     );
   }
 
@@ -131,6 +130,7 @@ export class SnapshotCreator {
   }
 
   #isDue(now: number): boolean {
+    if (this.#lacksCheckpoint) return true;
     const { entries, bytes, growth, interval } = this.#options();
     const { state } = this.#deps.consensus;
     const { index, size } = state.snapshot;
@@ -179,14 +179,11 @@ export class SnapshotCreator {
       return Promise.reject(
         new UnavailableError('this node has joined and does not know the members yet: try another node', 'not_applied'),
       );
-    if (this.#waiters.length >= MAX_WAITERS)
-      return Promise.reject(new OverloadedError('too many callers wait for a snapshot'));
-    return new Promise((resolve, reject) => {
-      this.#waiters.push({ index: applied, resolve, reject });
-      this.#retryAt = -Infinity;
-      this.consider();
-      this.#deps.wake();
-    });
+    const taken = this.#waiters.wait(applied);
+    this.#retryAt = -Infinity;
+    this.consider();
+    this.#deps.wake();
+    return taken;
   }
 
   // ---- creating ----
@@ -195,7 +192,7 @@ export class SnapshotCreator {
     const stop = new AbortController();
     const { signal } = stop;
     this.#wanted = false;
-    const method = this.#isBaseLost ? 'copy' : this.#options().method;
+    const method = activeDurableState(this.#deps) ?? (this.#isBaseLost ? 'copy' : this.#options().method);
     const made = makeSnapshot(this.#deps, method, signal, this.#retention.stopCollecting(), () => this.#isRequested);
     const done = made.then(
       (record) => {
@@ -247,16 +244,25 @@ export class SnapshotCreator {
     this.#failure = undefined;
     this.#lastAt = now;
     this.#deps.step({ type: 'snapshotRecorded', now, record, trailing: trailingOf(this.#options()) });
+    if (isCheckpoint(record) && !this.#stopped) this.#reportCheckpoint(index);
     if (this.#stopped) return;
     this.#hooks.recorded(record);
     events.emit('snapshotTaken', { group, index, size, milliseconds: now - begun });
+  }
+
+  #reportCheckpoint(index: number): void {
+    try {
+      this.#deps.app.durableState?.checkpointRecorded?.(index);
+    } catch (error) {
+      this.#deps.stop(new AppFailedError(index, error));
+    }
   }
 
   /** Fails the waiting callers, and retries after a backoff. */
   #failed(error: unknown): void {
     this.#wanted = true;
     this.#backOff(error);
-    this.fail(error instanceof RaftError ? error : new RaftError('APP_FAILED', errorMessage(error), { cause: error }));
+    this.#waiters.reject(error);
     this.#deps.wake();
   }
 
@@ -278,15 +284,13 @@ export class SnapshotCreator {
   }
 
   /** Resolves the callers that this snapshot satisfies, whether it was taken or fetched. */
-  resolveWaiters({ index, size }: TaggedRecord): void {
-    const served = this.#waiters.filter((waiter) => waiter.index <= index);
-    this.#waiters = this.#waiters.filter((waiter) => waiter.index > index);
-    for (const { resolve } of served) resolve({ index, size });
+  resolveWaiters(record: TaggedRecord): void {
+    this.#waiters.resolve(record);
   }
 
   /** Rejects all waiting callers. */
   fail(error: RaftError): void {
-    for (const { reject } of this.#waiters.splice(0)) reject(error);
+    this.#waiters.reject(error);
   }
 
   /** Abandons the snapshot in progress, so that it is not recorded after a fetched one. */

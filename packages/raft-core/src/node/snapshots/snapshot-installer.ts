@@ -1,12 +1,12 @@
 import { backoff } from '../../internal/backoff.js';
-import { AppFailedError, SnapshotNotFoundError, UnknownEntryError } from '../../model/errors.js';
-import { tagged } from '../../model/snapshot-record.js';
+import { AppFailedError, CorruptionError, SnapshotNotFoundError, UnknownEntryError } from '../../model/errors.js';
+import { isCheckpoint, tagged } from '../../model/snapshot-record.js';
 import type { TaggedRecord } from '../../model/state.js';
-import type { SessionTable } from '../../sessions/session-table.js';
 import type { CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
 import type { SnapshotDeps } from './deps.js';
-import { RecordedSnapshot } from './stored.js';
+import { openCheckpoint } from './durable/open-checkpoint.js';
+import { type LoadedState, RecordedSnapshot } from './stored.js';
 
 function withAdvice(error: unknown): unknown {
   if (!(error instanceof SnapshotNotFoundError)) return error;
@@ -61,30 +61,35 @@ export class SnapshotInstaller {
     const snapshot = new RecordedSnapshot(store, clock, record, signal);
     const startedAt = clock.now();
     let thrown: { readonly error: unknown } | undefined;
-    let table: SessionTable | undefined;
+    let loaded: LoadedState | undefined;
     try {
-      await app.install(snapshot);
-      table = await snapshot.table();
+      if (isCheckpoint(record)) loaded = await openCheckpoint(this.#deps, snapshot, signal);
+      else {
+        await app.install(snapshot);
+        loaded = await snapshot.load();
+      }
     } catch (error) {
       thrown = { error };
     }
     this.#job = undefined;
     if (this.#stopped) return;
-    const { failure } = snapshot;
+    // The files of the app are part of a checkpoint, so a peer's snapshot can repair their damage.
+    const isRepairable = isCheckpoint(record) && (signal.aborted || thrown?.error instanceof CorruptionError);
+    const failure = snapshot.failure ?? (isRepairable ? thrown : undefined);
     // A retry cannot read a snapshot from a newer build (rule 20).
     if (failure?.error instanceof UnknownEntryError) this.#deps.stop(failure.error);
     else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);
-    else if (table === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));
-    else this.#installed(record, table, snapshot, clock.now() - startedAt);
+    else if (loaded === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));
+    else this.#installed(record, loaded, clock.now() - startedAt);
   }
 
-  #installed(record: TaggedRecord, table: SessionTable, { results }: RecordedSnapshot, milliseconds: number): void {
+  #installed(record: TaggedRecord, { index, time, sessions, results }: LoadedState, milliseconds: number): void {
     const { clock, events, group, applier } = this.#deps;
-    const { index, time, size } = record;
+    const { size } = record;
     this.#rereads = 0;
-    applier.replaced(index, time, table);
+    applier.replaced(index, time, sessions);
     this.#deps.installed(index);
-    this.#deps.step({ type: 'snapshotInstalled', now: clock.now() });
+    this.#deps.step({ type: 'snapshotInstalled', now: clock.now(), index });
     if (this.#stopped) return;
     this.#deps.comparison.installed(index, results);
     this.#hooks.installed(record);

@@ -1,8 +1,9 @@
+import { completeSnapshot } from '../../consensus/snapshots/snapshot-offers.js';
 import { crc32c } from '../../model/crc32c.js';
 import { CorruptionError, SnapshotNotFoundError, UnavailableError } from '../../model/errors.js';
 import { MAX_CHUNK_BYTES } from '../../model/messages.js';
 import type { SnapshotPart } from '../../model/service.js';
-import { sameTag, tagged } from '../../model/snapshot-record.js';
+import { sameTag } from '../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../model/state.js';
 import type { SnapshotRetention } from './snapshot-retention.js';
 import type { SnapshotDeps } from './deps.js';
@@ -13,16 +14,16 @@ export function isDamage(error: unknown): boolean {
   return error instanceof CorruptionError || error instanceof SnapshotNotFoundError;
 }
 
-/** Reads the recorded snapshot for callers, and detects if it is damaged. */
+/** Reads the recorded or exported snapshot for callers, and detects if it is damaged. */
 export class SnapshotReader {
   readonly #deps: SnapshotDeps;
   readonly #retention: Pick<SnapshotRetention, 'pin'>;
-  readonly #onDamaged: () => void;
+  readonly #onDamaged: (tag: SnapshotTag) => void;
   /** The last snapshot that was, or is being, verified after a peer rejected it. */
   #verified: SnapshotTag | undefined;
   readonly #stop = new AbortController();
 
-  constructor(deps: SnapshotDeps, retention: Pick<SnapshotRetention, 'pin'>, onDamaged: () => void) {
+  constructor(deps: SnapshotDeps, retention: Pick<SnapshotRetention, 'pin'>, onDamaged: (tag: SnapshotTag) => void) {
     this.#deps = deps;
     this.#retention = retention;
     this.#onDamaged = onDamaged;
@@ -35,7 +36,7 @@ export class SnapshotReader {
   /** Streams the recorded snapshot. @throws {CorruptionError} at the end, if its size or checksum is wrong. */
   async *read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
     this.#refuseIfDiverged();
-    const recorded = tagged(this.#deps.consensus.state.snapshot);
+    const recorded = completeSnapshot(this.#deps.consensus.state);
     if (recorded === undefined)
       throw new UnavailableError('this node has no snapshot yet: take one first', 'not_applied');
     const { tag, index, size } = recorded;
@@ -76,14 +77,14 @@ export class SnapshotReader {
   /** Handles a failed read of `tag`. If the recorded snapshot is damaged, requests a replacement. */
   onReadError(tag: SnapshotTag, error: unknown): void {
     if (!isDamage(error)) return;
-    const recorded = tagged(this.#deps.consensus.state.snapshot);
-    if (recorded !== undefined && sameTag(recorded.tag, tag)) this.#onDamaged();
+    const recorded = completeSnapshot(this.#deps.consensus.state);
+    if (recorded !== undefined && sameTag(recorded.tag, tag)) this.#onDamaged(tag);
   }
 
   /** Verifies the recorded snapshot after a peer could not use it. Each snapshot is verified once. */
   async verify(): Promise<void> {
     const { store, clock, consensus, events, group } = this.#deps;
-    const recorded = tagged(consensus.state.snapshot);
+    const recorded = completeSnapshot(consensus.state);
     if (recorded === undefined) return;
     const { tag } = recorded;
     if (this.#verified !== undefined && sameTag(this.#verified, tag)) return;

@@ -1,7 +1,7 @@
 import { ClosedError } from '../../model/errors.js';
 import { sameTag } from '../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../model/state.js';
-import { parseSnapshotTag, sameSnapshotOwner } from '../../ports/snapshot-names.js';
+import { isCheckpointTag, parseSnapshotTag, sameSnapshotOwner } from '../../ports/snapshot-names.js';
 import type { ListedSnapshot, SnapshotName, SnapshotOwner } from '../../ports/snapshots.js';
 import type { CompactionOptions } from './compaction-options.js';
 import type { SnapshotDeps } from './deps.js';
@@ -10,6 +10,7 @@ interface Retained {
   readonly tag: SnapshotTag;
   /** The snapshot is not deleted before this time, because it is being read or was offered. */
   pinnedUntil: number;
+  readonly isExport?: boolean;
 }
 
 /** The name in the tag, if the tag belongs to `owner`. */
@@ -28,15 +29,20 @@ function isOlder(a: SnapshotName, b: SnapshotName): boolean {
  *
  * After a restart only the recorded snapshot is known. The others are classified by name: older ones are retained as
  * its predecessors, newest first. The remaining ones were never recorded.
+ *
+ * A recorded checkpoint counts as the newest snapshot, and exports as its predecessors. Older checkpoints are deleted,
+ * because the app has changed their files.
  */
 export class SnapshotRetention {
   readonly #deps: SnapshotDeps;
   readonly #options: () => CompactionOptions;
+  readonly #onPruned: (tag: SnapshotTag) => void;
   /** Oldest first; the last one is recorded. */
   #retained: Retained[] = [];
   #collecting: { readonly stop: AbortController; readonly done: Promise<void> } | undefined;
 
-  constructor(deps: SnapshotDeps, options: () => CompactionOptions) {
+  constructor(deps: SnapshotDeps, options: () => CompactionOptions, onPruned: (tag: SnapshotTag) => void) {
+    this.#onPruned = onPruned;
     this.#deps = deps;
     this.#options = options;
   }
@@ -44,8 +50,20 @@ export class SnapshotRetention {
   /** Makes `tag` the recorded snapshot. Returns false if it was already retained. */
   recorded(tag: SnapshotTag): boolean {
     if (this.holds(tag)) return false;
+    if (this.#isAtCheckpoint) void this.delete((this.#retained.pop() as Retained).tag);
     this.#retained.push({ tag, pinnedUntil: -Infinity });
     return true;
+  }
+
+  get #isAtCheckpoint(): boolean {
+    const recorded = this.#retained[this.#retained.length - 1];
+    return recorded !== undefined && isCheckpointTag(recorded.tag);
+  }
+
+  /** Retains and pins a snapshot that was made on demand. */
+  exported(tag: SnapshotTag): void {
+    this.#retained.splice(-1, 0, { tag, pinnedUntil: -Infinity, isExport: true });
+    this.pin(tag);
   }
 
   holds(tag: SnapshotTag): boolean {
@@ -61,6 +79,10 @@ export class SnapshotRetention {
     const retained = this.#find(tag);
     if (retained === undefined) return;
     retained.pinnedUntil = Math.max(retained.pinnedUntil, this.#deps.clock.now() + this.#options().pinLimit);
+    // Only its pin keeps an export, so even a short `pinLimit` must not delete it between two reads.
+    const { snapshotPatience } = this.#deps.consensus.state.options;
+    if (retained.isExport === true)
+      retained.pinnedUntil = Math.max(retained.pinnedUntil, this.#deps.clock.now() + snapshotPatience);
   }
 
   /** When the next pin of a surplus snapshot expires. */
@@ -80,6 +102,7 @@ export class SnapshotRetention {
       if (old.pinnedUntil > now) continue;
       this.#retained = this.#retained.filter((retained) => retained !== old);
       void this.delete(old.tag);
+      this.#onPruned(old.tag);
     }
   }
 
@@ -143,7 +166,9 @@ export class SnapshotRetention {
     const name = nameOf(tag, owner);
     const names = this.#retained.map((retained) => nameOf(retained.tag, owner));
     const recorded = names[names.length - 1];
-    if (name === undefined || recorded === undefined || name.index >= recorded.index) return false;
+    if (name === undefined || recorded === undefined || isCheckpointTag(tag)) return false;
+    if (name.index >= recorded.index && !this.#isAtCheckpoint) return false;
+    // If none is found, -1 inserts the export before the checkpoint.
     const at = names.findIndex((other) => other === undefined || !isOlder(other, name));
     this.#retained.splice(at, 0, { tag, pinnedUntil: -Infinity });
     this.prune();

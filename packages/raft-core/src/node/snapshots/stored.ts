@@ -1,15 +1,26 @@
 import { TimeSlicer } from '../../internal/time-slicer.js';
 import { CorruptionError } from '../../model/errors.js';
 import { crc32c } from '../../model/crc32c.js';
+import { isCheckpoint } from '../../model/snapshot-record.js';
 import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
 import type { StoredSnapshot } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
+import type { AppliedPosition } from '../../ports/durable-state.js';
 import type { SavedSnapshot, SnapshotStore, SnapshotWriter } from '../../ports/snapshots.js';
 import type { SessionTable } from '../../sessions/session-table.js';
 import { abortable } from '../calls/abortable.js';
 import { readSessionTable } from './format/read-session-table.js';
 import { openResource, type ResourceHeader } from './format/resource.js';
 import type { SummedBytes } from './format/resource-blocks.js';
+
+/** What the node keeps beside the app's state after the entry at `index`. */
+export interface LoadedState {
+  readonly index: number;
+  /** Log time of that entry, in milliseconds. */
+  readonly time: number;
+  readonly sessions: SessionTable;
+  readonly results: ResourceHeader['results'];
+}
 
 /** A recorded snapshot for the app to read. It remembers read errors, to distinguish them from errors of the app. */
 export class RecordedSnapshot implements StoredSnapshot {
@@ -18,6 +29,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   readonly time: number;
   /** From the header, once the resource was opened. */
   results: ResourceHeader['results'];
+  position: AppliedPosition | undefined;
   readonly #store: SnapshotStore;
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
@@ -67,6 +79,12 @@ export class RecordedSnapshot implements StoredSnapshot {
     }
   }
 
+  /** @throws as `table`. */
+  async load(): Promise<LoadedState> {
+    const sessions = await this.table();
+    return { index: this.index, time: this.time, sessions, results: this.results };
+  }
+
   /** Only errors thrown here count as read errors, not those of the consumer. */
   async #next(state: AsyncGenerator<Uint8Array, void, undefined>): Promise<IteratorResult<Uint8Array, void>> {
     try {
@@ -80,6 +98,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   async *#open(): AsyncGenerator<Uint8Array, void, undefined> {
     const { header, sessions, state, close } = await openResource(
       this.#store.open(this.#record.tag, { signal: this.#signal }),
+      { allowsCheckpoint: isCheckpoint(this.#record) },
     );
     try {
       if (header.index !== this.index || header.term !== this.term)
@@ -89,6 +108,7 @@ export class RecordedSnapshot implements StoredSnapshot {
         );
       this.#sessions = sessions;
       this.results = header.results;
+      this.position = header.checkpoint?.position;
       yield* state;
     } finally {
       await close();

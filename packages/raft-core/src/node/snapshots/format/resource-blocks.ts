@@ -1,8 +1,7 @@
 import { ChunkReader } from '../../../internal/chunk-reader.js';
-import { copyBytes } from '../../../model/copy-bytes.js';
 import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
-import { SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
+import { CHECKPOINT_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
 
 /**
  * A snapshot resource: eight bytes ("lolsnap" and the version of this format), then blocks. Little endian.
@@ -38,8 +37,8 @@ const BLOCK_HEADER_BYTES = 9;
 export const MAX_BLOCK_BYTES = 1024 * 1024;
 const MAGIC = Uint8Array.of(0x6c, 0x6f, 0x6c, 0x73, 0x6e, 0x61, 0x70, SNAPSHOT_VERSION);
 
-export function encodeMagic(): Uint8Array {
-  return copyBytes(MAGIC);
+export function encodeMagic(version = SNAPSHOT_VERSION): Uint8Array {
+  return Uint8Array.of(...MAGIC.subarray(0, -1), version);
 }
 
 /** @param checksum of the payload. */
@@ -74,11 +73,14 @@ function isBlockKind(kind: number): kind is BlockKind {
  * @throws {CorruptionError} on damage.
  * @throws {UnknownEntryError} on a version or kind of block that this build does not know.
  */
-export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGenerator<Block, void, undefined> {
+export async function* readBlocks(
+  source: AsyncIterable<Uint8Array>,
+  allowsCheckpoint = false,
+): AsyncGenerator<Block, void, undefined> {
   const iterator = source[Symbol.asyncIterator]();
   const reader = new ChunkReader(iterator);
   try {
-    checkMagic(await reader.take(MAGIC.length));
+    checkMagic(await reader.take(MAGIC.length), allowsCheckpoint);
     for (;;) {
       const block = await readBlock(reader);
       if (block.kind === BlockKind.End && (await reader.take(1)).length > 0)
@@ -91,14 +93,19 @@ export async function* readBlocks(source: AsyncIterable<Uint8Array>): AsyncGener
   }
 }
 
-function checkMagic(found: Uint8Array): void {
+function checkMagic(found: Uint8Array, allowsCheckpoint: boolean): void {
   const name = MAGIC.length - 1;
   for (let i = 0; i < name; i++) if (found[i] !== MAGIC[i]) throw new CorruptionError('this is not a lol snapshot');
   const version = found[name] ?? 0;
   if (version === 0) throw new CorruptionError('a snapshot has no version');
-  if (version > SNAPSHOT_VERSION)
+  if (version === CHECKPOINT_VERSION && !allowsCheckpoint)
     throw new UnknownEntryError(
-      `a snapshot has version ${version}, and this build knows up to ${SNAPSHOT_VERSION}: run a newer build`,
+      'this is a checkpoint, which is incomplete without the files of its node: ' +
+        'save a snapshot with "raftctl snapshot save"',
+    );
+  if (version > CHECKPOINT_VERSION)
+    throw new UnknownEntryError(
+      `a snapshot has version ${version}, and this build knows up to ${CHECKPOINT_VERSION}: run a newer build`,
     );
 }
 

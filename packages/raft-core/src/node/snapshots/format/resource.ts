@@ -2,9 +2,11 @@ import { parseConfiguration, plainConfiguration, type Configuration } from '../.
 import { crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
 import { clusterId, groupId, type ClusterId, type GroupId } from '../../../model/ids.js';
+import { CHECKPOINT_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
 import { readU64, writeU64 } from '../../../model/u64.js';
 import type { StoredResults } from '../../comparison/result-digest.js';
 import { FILL_BYTES, BlockBuffer } from './block-buffer.js';
+import { type CheckpointHeader, isCheckpointHeader } from './checkpoint-header.js';
 import {
   type Block,
   BlockKind,
@@ -30,6 +32,17 @@ export interface ResourceHeader {
   readonly configuration: Configuration;
   /** For the comparison of replicas. Older builds write none, and ignore it. */
   readonly results?: StoredResults | undefined;
+  /** @internal Only in a checkpoint. */
+  readonly checkpoint?: CheckpointHeader | undefined;
+}
+
+export interface ResourceOptions {
+  /** Accepts a checkpoint too. The caller must have the files of the app that belong to it. */
+  readonly allowsCheckpoint?: boolean;
+}
+
+export function versionOfResource({ checkpoint }: ResourceHeader): number {
+  return checkpoint === undefined ? SNAPSHOT_VERSION : CHECKPOINT_VERSION;
 }
 
 /** A resource that is open: its state comes block by block, verified. */
@@ -62,7 +75,8 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       if (!Number.isSafeInteger(value) || (value as number) < 0) throw new TypeError(`${name} is not an index`);
       return value as number;
     };
-    const { results } = parsed;
+    const { results, checkpoint } = parsed;
+    if (checkpoint !== undefined && !isCheckpointHeader(checkpoint)) throw new TypeError('the checkpoint is invalid');
     if (results !== undefined && !isStoredResults(results)) throw new TypeError('results are not four integers');
     return {
       cluster: clusterId(parsed['cluster'] as string),
@@ -73,6 +87,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       configurationIndex: number('configurationIndex'),
       configuration: parseConfiguration(parsed['configuration']),
       ...(results !== undefined && { results }),
+      ...(checkpoint !== undefined && { checkpoint }),
     };
   } catch (error) {
     if (error instanceof UnknownEntryError) throw error;
@@ -96,7 +111,7 @@ export async function* encodeSummedResource(
   state: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   buffer = new BlockBuffer(),
 ): AsyncGenerator<SummedBytes, void, undefined> {
-  const magic = encodeMagic();
+  const magic = encodeMagic(versionOfResource(header));
   yield { bytes: magic, checksum: crc32c(magic) };
   yield encodeSummedBlock(BlockKind.Header, encodeHeader(header));
   yield* encodeBlocks(BlockKind.Sessions, sessions, new BlockBuffer());
@@ -135,10 +150,13 @@ function joinedBlock(kind: BlockKind, buffer: BlockBuffer): SummedBytes {
 /**
  * Opens a resource that is read from `source`.
  * @throws {CorruptionError} on damage, also from the iteration of the state.
- * @throws {UnknownEntryError} if a newer build wrote it.
+ * @throws {UnknownEntryError} if a newer build wrote it, or it is a checkpoint that is not allowed.
  */
-export async function openResource(source: AsyncIterable<Uint8Array>): Promise<OpenResource> {
-  const blocks = readBlocks(source);
+export async function openResource(
+  source: AsyncIterable<Uint8Array>,
+  options: ResourceOptions = {},
+): Promise<OpenResource> {
+  const blocks = readBlocks(source, options.allowsCheckpoint);
   try {
     const header = decodeHeader((await expectBlock(blocks, BlockKind.Header)).payload);
     const sessions = await readSessions(blocks);

@@ -1,0 +1,19 @@
+import type { AppliedPosition } from '../../../ports/durable-state.js';
+
+const MAX_ID_LENGTH = 128;
+
+/** The part of a resource's header that only a checkpoint has. */
+export interface CheckpointHeader {
+  /** The position of the app's files at the checkpoint, if the app has `DurableState.applied`. */
+  readonly position?: AppliedPosition | undefined;
+}
+
+export function isPosition(value: unknown): value is AppliedPosition {
+  const { id, index, term } = (value ?? {}) as Record<string, unknown>;
+  const hasId = typeof id === 'string' && id.length <= MAX_ID_LENGTH;
+  return hasId && [index, term].every((number) => Number.isSafeInteger(number) && (number as number) >= 0);
+}
+
+export function isCheckpointHeader(value: unknown): value is CheckpointHeader {
+  return typeof value === 'object' && value !== null && (!('position' in value) || isPosition(value.position));
+}

@@ -1,0 +1,71 @@
+import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app.js';
+
+/**
+ * Makes the app's own files the base of its log (`docs/state-on-disk.md`). The node compacts its log up to a
+ * checkpoint, which only refers to these files. It calls `RaftApp.snapshot` only for a follower or a backup.
+ *
+ * A start calls `open` if the base of the log is a checkpoint, and `RaftApp.install` otherwise. `install` must replace
+ * whatever the files hold, also after a failed `open`. It need not sync: a crash before the next checkpoint repeats it.
+ * The code that created the app closes its files after the node has stopped.
+ */
+export interface DurableState {
+  /**
+   * Begins a checkpoint of the state after the entry at `index`. Called synchronously between two batches. A throw
+   * fails only this checkpoint.
+   */
+  checkpoint(index: number): Checkpoint;
+
+  /**
+   * The last checkpoint that was begun is now the base of the log, so files that only earlier ones need may be deleted.
+   * Until then, a start may open the previous base or any later checkpoint. A throw stops the group on this node.
+   */
+  checkpointRecorded?(index: number): void;
+
+  /**
+   * Opens the files. The app then has the state of the checkpoint, or with `applied` the state at its position. May be
+   * called again after a failure.
+   * @param checkpoint Reads the bytes of `Checkpoint.read`.
+   * @throws {CorruptionError} if the files are missing or damaged. The node then requests a peer's snapshot. Any other
+   * error stops the group on this node.
+   */
+  open(checkpoint: StoredSnapshot): MaybePromise<void>;
+
+  /** For an app that changes its files in place, so that they can be ahead of the checkpoint. */
+  readonly applied?: AppliedState;
+
+  /** Below this cluster version the node takes snapshots instead, so that older builds can still open its data. */
+  readonly sinceClusterVersion?: number;
+}
+
+/** `read` yields what `open` needs beside the files, such as an index of them. It may yield nothing. */
+export interface Checkpoint extends SnapshotSource {
+  /**
+   * Resolves when the state up to the checkpoint survives a power loss. Called once, before `read`, while commands are
+   * applied. A rejection stops the group on this node, because a second sync may succeed although data was lost.
+   */
+  sync(): MaybePromise<void>;
+}
+
+/**
+ * What an app stores in one transaction with the changes of each command. The node gives such an app only commands
+ * that are durable in the local log, and after a start only those after its position.
+ */
+export interface AppliedState {
+  /** Called while the app is idle. */
+  position(): AppliedPosition;
+
+  /**
+   * Returns the stored responses to commands after the checkpoint and up to the position, one for each. From them, a
+   * start rebuilds sessions and digests. Responses up to the index of `checkpointRecorded` are not needed again.
+   * @throws {CorruptionError} as `DurableState.open`.
+   */
+  responses(commands: readonly AppliedCommand[]): MaybePromise<readonly Uint8Array[]>;
+}
+
+/** The last command in the app's files. Index and term are 0 if there was none since `RaftApp.install`. */
+export interface AppliedPosition {
+  /** Identifies the files, in at most 128 characters. Each `install` draws a new random id. */
+  readonly id: string;
+  readonly index: number;
+  readonly term: number;
+}
