@@ -2,6 +2,7 @@
 export * from './conformance/storage/index.js';
 export * from './conformance/snapshots/index.js';
 export * from './conformance/transport/index.js';
+export * from './conformance/durable-state/index.js';
 export type { ConformanceCase, ConformanceGroup } from './conformance/case.js';
 
 // Test helpers, in-memory adapters and fault injection.

@@ -12,7 +12,7 @@ function show(value: unknown): string {
   return text.length > 600 ? `${text.slice(0, 600)}...` : text;
 }
 
-function same(a: unknown, b: unknown): boolean {
+export function same(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (a instanceof Uint8Array || b instanceof Uint8Array)
     return a instanceof Uint8Array && b instanceof Uint8Array && sameBytes(a, b);

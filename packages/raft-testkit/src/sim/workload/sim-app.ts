@@ -77,6 +77,29 @@ export class SimApp implements RaftApp {
     }
   }
 
+  /** @internal */
+  protected get state(): SimState {
+    return this.#state;
+  }
+
+  /** @internal Whether it has a state that no call is changing. */
+  protected get isIdle(): boolean {
+    return this.#installed && !this.#busy;
+  }
+
+  /** @internal Like `install`, but the app has no state after a failure. */
+  protected async replaceState(load: () => Promise<SimState>): Promise<void> {
+    if (this.#busy) this.#watcher.onBroken('open during apply');
+    this.#busy = true;
+    this.#installed = false;
+    try {
+      this.#state = await load();
+      this.#installed = true;
+    } finally {
+      this.#busy = false;
+    }
+  }
+
   snapshot(): SnapshotSource {
     if (this.#busy) this.#watcher.onBroken('a snapshot during apply');
     return this.#state.copy().source(this.#padding);
@@ -97,17 +120,18 @@ export class SimApp implements RaftApp {
     if (!this.#installed) this.#watcher.onBroken('apply before install');
     if (this.#busy) this.#watcher.onBroken('two batches at once');
     const { later } = this.#watcher;
-    if (later === undefined) return commands.map((command) => this.#apply(command));
+    if (later === undefined) return commands.map((command) => this.applyOne(command));
     this.#busy = true;
     return new Promise((resolve) => {
       later(() => {
         this.#busy = false;
-        resolve(commands.map((command) => this.#apply(command)));
+        resolve(commands.map((command) => this.applyOne(command)));
       });
     });
   }
 
-  #apply(at: AppliedCommand): Uint8Array {
+  /** @internal */
+  protected applyOne(at: AppliedCommand): Uint8Array {
     if (at.index <= this.#state.applied) this.#watcher.onBroken(`entry ${at.index} after ${this.#state.applied}`);
     const { command, response } = this.#state.apply(at.index, at.payload);
     this.#watcher.onApply(at, command, response, this.#state.digest);
