@@ -1,3 +1,5 @@
+import { type Checksum, makeFoldingChecksum, MIN_FOLDED_BYTES } from './checksum/folding.js';
+
 /**
  * CRC-32C (Castagnoli, RFC 3720 appendix B.4), using slicing-by-16 on four 32-bit words. Byte by byte, a loop that
  * verifies a batch of 256-byte entries takes 1.7 times the CPU time.
@@ -34,8 +36,6 @@ function makeTables(): readonly Int32Array[] {
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, seed = 0): number {
   return crc32cOf(new DataView(bytes.buffer, bytes.byteOffset, bytes.length), start, end, seed);
 }
-
-type Checksum = (view: DataView, start: number, end: number, seed?: number) => number;
 
 /**
  * In a closure, V8 treats the tables as constants even if a bundler turns module constants into variables. Without it,
@@ -76,8 +76,16 @@ function makeChecksum(): Checksum {
   };
 }
 
+const byTables = makeChecksum();
+/** Made for the first long input, so that short commands compile no WebAssembly. */
+let forLongInput: Checksum | undefined;
+
 /** Like `crc32c`, for callers that already have a `DataView`. */
-export const crc32cOf = makeChecksum();
+export function crc32cOf(view: DataView, start: number, end: number, seed = 0): number {
+  if (end - start < MIN_FOLDED_BYTES) return byTables(view, start, end, seed);
+  forLongInput ??= makeFoldingChecksum(byTables) ?? byTables;
+  return forLongInput(view, start, end, seed);
+}
 
 /**
  * The polynomial 1, with the lowest power in the highest bit. Values are signed here, so that V8 does not box them.

@@ -1,7 +1,10 @@
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { combineCrc32c, crc32c } from '../../src/model/crc32c.js';
+import { makeFoldingChecksum, MIN_FOLDED_BYTES } from '../../src/model/checksum/folding.js';
+import { combineCrc32c, crc32c, crc32cOf } from '../../src/model/crc32c.js';
 
 const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -67,6 +70,44 @@ describe('crc32c', () => {
         expect(combineCrc32c(crc32c(a), crc32c(b), b.length)).to.equal(crc32c(b, 0, b.length, crc32c(a)));
       }),
     );
+  });
+
+  describe('of long inputs', () => {
+    const noise = Uint8Array.from({ length: 200_000 }, (_, i) => Math.imul(i * i + 1, 0x9e37_79b1) >>> 24);
+
+    it('uses WebAssembly in Node', () => expect(makeFoldingChecksum(crc32cOf)).to.be.a('function'));
+
+    it('equals the definition for each length around the limits of a folded piece', () => {
+      for (const limit of [64_000 + MIN_FOLDED_BYTES, 64_000, MIN_FOLDED_BYTES])
+        for (let length = limit + 20; length > limit - 20; length--)
+          expect(crc32c(noise, 0, length), `${length} bytes`).to.equal(byDefinition(noise.subarray(0, length)));
+    });
+
+    it('equals the definition for any view, range and seed', () => {
+      fc.assert(
+        fc.property(fc.nat(100), fc.nat(3_000), fc.nat(190_000), (offset, start, length) => {
+          const bytes = noise.subarray(offset);
+          const seed = byDefinition(bytes.subarray(0, start));
+          expect(crc32c(bytes, start, start + length, seed)).to.equal(byDefinition(bytes.subarray(0, start + length)));
+        }),
+      );
+    });
+
+    it('reads nothing outside of its view', () => {
+      expect(() => crc32c(noise.subarray(8, 5_000), 0, 5_000)).to.throw(RangeError);
+      expect(() => crc32c(noise.subarray(8, 5_000), -1, 2_000)).to.throw(RangeError);
+    });
+
+    for (const [platform, flag] of [
+      ['has no WebAssembly', '--jitless'],
+      ['refuses the module', '--wasm-max-mem-pages=0'],
+    ] as const) {
+      it(`is the same if the platform ${platform}`, () => {
+        const program = fileURLToPath(new URL('print-crc32c.js', import.meta.url));
+        const printed = execFileSync(process.execPath, [flag, program], { input: noise, stdio: 'pipe' });
+        expect(JSON.parse(printed.toString())).to.deep.equal({ isFolded: false, checksum: byDefinition(noise) });
+      });
+    }
   });
 
   it('changes with every single bit', () => {
