@@ -20,6 +20,15 @@ import { type LogEnd, WriteDraft } from './write-draft.js';
  * sync then flushes only the write's own bytes.
  */
 const ZEROS = Buffer.alloc(1024 * 1024);
+/**
+ * No zeros are written while the average write has this size. Zeros double the bytes that the disk gets, and save
+ * only a fixed cost for each write.
+ */
+const LARGE_WRITE_BYTES = 32 * 1024;
+/** The weight of the last write in that average. */
+const LAST_WRITE_WEIGHT = 1 / 16;
+/** A longer write counts as this long, so that a single one does not stop the zeros for the small ones after it. */
+const MAX_AVERAGED_BYTES = 8 * LARGE_WRITE_BYTES;
 /** Minimum bytes of old entries that each write relocates while an old segment is being emptied. */
 const MIN_MOVED_BYTES = 64 * 1024;
 /**
@@ -50,6 +59,8 @@ export class SegmentedLog {
   /** The segment is written or zero-filled up to this offset. */
   #preallocatedTo: number;
   #preallocating: Promise<void> | undefined;
+  /** An exponential moving average. */
+  #averageWriteBytes = 0;
   #removing: Promise<void> = Promise.resolve();
   #mover: Mover | undefined;
   /** Incremented by each write that relocates entries. */
@@ -241,9 +252,11 @@ export class SegmentedLog {
     this.#options.failure.check();
     await this.#file.write(buffers, offset);
     this.#preallocatedTo = Math.max(this.#preallocatedTo, offset + length);
+    this.#averageWriteBytes += (Math.min(length, MAX_AVERAGED_BYTES) - this.#averageWriteBytes) * LAST_WRITE_WEIGHT;
   }
 
   #preallocate(): void {
+    if (this.#averageWriteBytes >= LARGE_WRITE_BYTES) return;
     const left = this.#preallocatedTo - this.#end.offset;
     if (this.#preallocating !== undefined || left > this.#zeros.length / 2 || this.#preallocatedTo >= this.#limit)
       return;

@@ -21,7 +21,7 @@ export interface Tail {
  * An acknowledged write was complete on disk, so any defect in it is damage. A write counts as acknowledged if
  * - the mark covers it (the mark is written shortly after each write); or
  * - a later write follows it, because each write starts only after the previous one is acknowledged; or
- * - none of its sectors is missing. A sector that was never written still holds zeros.
+ * - none of its sectors is missing. A sector that was never written reads as zeros, or lies beyond the file's end.
  *
  * @param marked The number of the last write that is known to be acknowledged.
  */
