@@ -52,3 +52,4 @@ export type { ClusterReport, MemberRow, MoveRow, Problem, Severity, ShardRow, St
 export { diskFullProblem, divergenceProblem, handshakeProblem, lagProblems } from './status/problems.js';
 export { formatQuotaNote, parseQuotaNote, quotaState } from './status/quota-note.js';
 export { isCheckpoint } from './model/snapshot-record.js';
+export { openSnapshotBytes } from './node/snapshots/parts/open-snapshot.js';

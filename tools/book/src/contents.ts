@@ -26,6 +26,7 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   'Snapshots, members, shards': {
     'docs/snapshots.md': 'Snapshots',
+    'docs/state-on-disk.md': 'State on disk',
     'docs/membership.md': 'Members',
     'docs/sharding.md': 'Shards',
     'packages/sharding/README.md': 'Sharding your own app',

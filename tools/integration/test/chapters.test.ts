@@ -57,6 +57,16 @@ describe('the programs of the chapters', function () {
     await project.run('node --import tsx snapshot.mts 2>&1 # prints "move the snapshots there", keeps running');
   });
 
+  it('docs/state-on-disk.md prints what it states, and a recovery keeps its files', async () => {
+    await follow(blocksOf('docs/state-on-disk.md'));
+    await project.run('mv data old && npx raftctl log verify old');
+    const output = await project.run('npx raftctl recover old --into data --yes-i-know && rm -r old');
+    const [, id] = /is now cluster (\w+)/.exec(output) ?? [];
+    const program = textsOf(blocksOf('docs/state-on-disk.md'), 'ts')[0]!;
+    await save(program.replace(/cluster: \{.*\n.*\n.*\n/, `cluster: { id: '${id}' }, initial: 'existing',\n`));
+    await project.run('node --import tsx notes.mts # prints "opened 12 bytes" and "the file has 18 bytes"');
+  });
+
   it('docs/clients.md prints what it states, and a repeated deposit counts once', async () => {
     await follow(blocksOf('docs/clients.md'));
     await project.run('node --import tsx client.mts # prints "the balance is 1000"');

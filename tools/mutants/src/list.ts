@@ -32,6 +32,7 @@ import { SECURITY } from './lists/adapters/security.js';
 import { SERVICES } from './lists/node/services.js';
 import { SESSIONS } from './lists/node/sessions.js';
 import { START } from './lists/node/start.js';
+import { CHECKPOINTS } from './lists/node/checkpoints.js';
 import { SNAPSHOTS } from './lists/node/snapshots.js';
 import { RECONCILER } from './lists/shards/reconciler.js';
 import { SHARDING } from './lists/shards/sharding.js';
@@ -59,6 +60,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...AGREEMENT,
   ...REQUESTS,
   ...SNAPSHOTS,
+  ...CHECKPOINTS,
   ...SESSIONS,
   ...STORAGE_PORT,
   ...ROCKSDB,

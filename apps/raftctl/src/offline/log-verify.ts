@@ -13,7 +13,7 @@ import {
   type StoreInspection,
   tagged,
 } from '@lolraft/raft-core';
-import { decodeStoreNotes, parseStoredMemberName } from '@lolraft/raft-core/internal';
+import { decodeStoreNotes, openSnapshotBytes, parseStoredMemberName } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 import { payloadOf, selectGroups } from './log-dump.js';
 import { groupText, type ShownGroup, shownGroup } from './replicas.js';
@@ -122,7 +122,7 @@ async function resourceProblems(
   if (snapshot === undefined || snapshots === undefined) return [];
   try {
     let [size, checksum] = [0, 0];
-    for await (const piece of snapshots.open(snapshot.tag)) {
+    for await (const piece of openSnapshotBytes(snapshots, snapshot.tag)) {
       checksum = crc32c(piece, 0, piece.length, checksum);
       size += piece.length;
     }

@@ -16,6 +16,9 @@ export const SNAPSHOT_VERSION = 1;
 /** The version of a resource that is a checkpoint. It never leaves its node, and older builds refuse it. */
 export const CHECKPOINT_VERSION = 2;
 
+/** The version of a resource that lists the parts of a snapshot. The record describes the joined parts. */
+export const MANIFEST_VERSION = 3;
+
 const FORMAT = 1;
 const HAS_TAG = 1;
 /** Format, flags, length of the tag, five numbers of 64 bits, checksum, version. */

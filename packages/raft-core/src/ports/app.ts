@@ -41,6 +41,17 @@ export interface WrittenBytes {
   readonly checksum: number;
 }
 
+/** A part of a state, such as one of the app's files. Each part is a file or object of the snapshot store. */
+export interface StatePart {
+  /**
+   * Only for an immutable part: at most 256 characters that never name other bytes, on any node. Use a hash of the
+   * content or a random id, and no counter.
+   */
+  readonly name?: string | undefined;
+  /** As `SnapshotSource.read`. */
+  read(): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+}
+
 /** A state as bytes, to be stored. */
 export interface SnapshotSource {
   /**
@@ -50,6 +61,11 @@ export interface SnapshotSource {
    * @param written The running checksum, so that an app that ends its state with a checksum need not compute it.
    */
   read(written?: WrittenBytes): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  /**
+   * The same bytes as `read`, in parts. The node may call it instead of `read`, and then does not read or store a named
+   * part that its previous snapshot has.
+   */
+  readInParts?(): Iterable<StatePart>;
   /** Called once, at the end, whether it was read or not. */
   release?(): void;
 }

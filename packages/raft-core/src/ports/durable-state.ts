@@ -38,7 +38,7 @@ export interface DurableState {
 }
 
 /** `read` yields what `open` needs beside the files, such as an index of them. It may yield nothing. */
-export interface Checkpoint extends SnapshotSource {
+export interface Checkpoint extends Pick<SnapshotSource, 'read' | 'release'> {
   /**
    * Resolves when the state up to the checkpoint survives a power loss. Called once, before `read`, while commands are
    * applied. A rejection stops the group on this node, because a second sync may succeed although data was lost.

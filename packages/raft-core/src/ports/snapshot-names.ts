@@ -1,22 +1,29 @@
 import { InvalidArgumentError } from '../model/errors.js';
 import { clusterId, drawHex128, groupId, nodeId, storeId } from '../model/ids.js';
+import { sha256Hex } from '../model/sha256.js';
 import type { SnapshotTag } from '../model/state.js';
 import type { SnapshotName, SnapshotOwner } from './snapshots.js';
 
 /** The length of a tag with the longest ids and numbers. */
 const MAX_BYTES = 32 + 1 + 63 + 1 + 63 + 1 + 32 + 1 + (16 + 1 + 16 + 1 + 32);
 
-/** Begins the nonce of each checkpoint, so that a listing tells checkpoints from snapshots. */
-const CHECKPOINT_PREFIX = 'cc00cc00cc00';
+/** The start of a nonce tells the kind of its resource, so that a listing needs no reads. */
+const NONCE_PREFIX = { plain: '', checkpoint: 'cc00cc00cc00', manifest: 'ff00ff00ff00' };
+type ResourceKind = keyof typeof NONCE_PREFIX;
 
 /** @param random yields numbers in [0, 1). */
-export function drawNonce(random: () => number, isCheckpoint: boolean): string {
-  const nonce = drawHex128(random);
-  return isCheckpoint ? CHECKPOINT_PREFIX + nonce.slice(CHECKPOINT_PREFIX.length) : nonce;
+export function drawNonce(random: () => number, kind: ResourceKind): string {
+  return NONCE_PREFIX[kind] + drawHex128(random).slice(NONCE_PREFIX[kind].length);
 }
 
-export function isCheckpointTag(tag: SnapshotTag): boolean {
-  return parseSnapshotTag(tag)?.name.nonce.startsWith(CHECKPOINT_PREFIX) === true;
+export function kindOfTag(tag: SnapshotTag): ResourceKind {
+  const nonce = parseSnapshotTag(tag)?.name.nonce ?? '';
+  return (['checkpoint', 'manifest'] as const).find((kind) => nonce.startsWith(NONCE_PREFIX[kind])) ?? 'plain';
+}
+
+/** The realm in an offer. Older builds cannot adopt a manifest: they see another realm, and pull the bytes. */
+export function offeredRealm(realm: string | undefined, tag: SnapshotTag): string | undefined {
+  return realm !== undefined && kindOfTag(tag) === 'manifest' ? `manifest ${sha256Hex(realm)}` : realm;
 }
 
 /** A parsed tag. */

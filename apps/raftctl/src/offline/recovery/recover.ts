@@ -31,12 +31,25 @@ import {
   tagged,
   validateConfiguration,
 } from '@lolraft/raft-core';
-import { hostOfReplica, replicaId, resolveMember, storedMemberName, errorMessage } from '@lolraft/raft-core/internal';
+import {
+  hostOfReplica,
+  isCheckpoint,
+  openSnapshotBytes,
+  replicaId,
+  resolveMember,
+  storedMemberName,
+  errorMessage,
+} from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from '../replicas.js';
+import { copyStateFiles } from './state-files.js';
 import { type MissingEntries, openDamagedSurvivor, openSurvivor, type SurvivingGroup } from './survivor.js';
+
+const NO_STATE_FILES =
+  'the app keeps its state in its own files, and the directory has no folder "state": ' +
+  'the new node serves only with a copy of those files';
 
 /** A member of the recovered cluster. All but the survivor start as learners, since they have no data. */
 export interface RecoveredMember {
@@ -146,9 +159,11 @@ export async function recover(
         recovered.push({ ...shownGroup(group), lastIndex, lastTerm, configuration });
       }
       await target.close();
+      const needsFiles = replicas.some(({ snapshot }) => isCheckpoint(snapshot));
+      const lacksFiles = needsFiles && !(await copyStateFiles(paths.from, draft));
       await rename(draft, into);
       await syncDirectory(path.dirname(into));
-      const { problems } = survivor;
+      const problems = [...survivor.problems, ...(lacksFiles ? [NO_STATE_FILES] : [])];
       const missing = survivor.missing.map((each) => ({ ...each, ...shownGroup(each.group) }));
       return { cluster, formerCluster, node, store, groups: recovered, missing, problems, shards };
     } finally {
@@ -232,7 +247,8 @@ async function copySnapshot(
     throw new InvalidArgumentError(
       `the log of group ${owner.group} begins with a snapshot at ${record.index}: name the folder of the snapshots`,
     );
-  const copied = await importSnapshot(to, systemClock(), owner, configuration, () => from.open(snapshot.tag));
+  const source = (): AsyncIterable<Uint8Array> => openSnapshotBytes(from, snapshot.tag);
+  const copied = await importSnapshot(to, systemClock(), owner, configuration, source, { allowsCheckpoint: true });
   if (copied.index === record.index && copied.term === record.term) return copied;
   throw new CorruptionError(
     `the snapshot of group ${owner.group} is that at ${copied.index} of term ${copied.term}, ` +

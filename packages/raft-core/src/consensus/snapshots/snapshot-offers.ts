@@ -10,7 +10,7 @@ import type { ConsensusState, Leadership } from '../state.js';
 /** Offers to a follower that keeps failing are at most 2 to this power heartbeat rounds apart. */
 const MAX_BACKOFF_EXPONENT = 6;
 
-/** The newest snapshot that another node can use. A checkpoint never leaves its node (rule 24). */
+/** The newest snapshot that another node can use. A checkpoint never leaves its node (rule 25). */
 export function completeSnapshot(s: Pick<ConsensusState, 'snapshot' | 'exported'>): TaggedRecord | undefined {
   return isCheckpoint(s.snapshot) ? s.exported : tagged(s.snapshot);
 }

@@ -8,6 +8,7 @@ import type {
   SnapshotSource,
   StoredSnapshot,
 } from '../../ports/app.js';
+import type { DurableState } from '../../ports/durable-state.js';
 import type { AccessRole } from '../../model/access.js';
 import { encodeError, unwrapResponse } from './app-responses.js';
 import type { AppCodec } from './codec.js';
@@ -37,6 +38,8 @@ export interface TypedApp<C, R, Q = C, A = R> {
   /** The role that a client needs to write the command: `write` without this method. */
   roleOfCommand?(command: C): AccessRole;
   readonly comparison?: AppComparison;
+  /** `applied` needs the responses as bytes, so it is only for a `RaftApp`. */
+  readonly durableState?: DurableState & { readonly applied?: never };
 }
 
 /** A `RaftApp` that remembers its types, so that a node can offer typed calls. */
@@ -152,8 +155,9 @@ function article(kind: string): string {
 function optionalParts<C, R, Q, A>(
   app: TypedApp<C, R, Q, A>,
   decode: (command: AppliedCommand) => TypedCommand<C>,
-): Pick<RaftApp, 'snapshot' | 'fold' | 'wantsSnapshot' | 'comparison'> {
+): Pick<RaftApp, 'snapshot' | 'fold' | 'wantsSnapshot' | 'comparison' | 'durableState'> {
   return {
+    ...(app.durableState !== undefined && { durableState: app.durableState }),
     ...(app.comparison !== undefined && { comparison: app.comparison }),
     ...(app.snapshot !== undefined && { snapshot: app.snapshot.bind(app) }),
     ...(app.wantsSnapshot !== undefined && { wantsSnapshot: app.wantsSnapshot.bind(app) }),

@@ -113,7 +113,7 @@ export async function importSnapshot(
     const { index, term, time, checkpoint } = header;
     const { cluster, group } = owner;
     const newHeader = { cluster, group, index, term, time, configuration, configurationIndex: 0, checkpoint };
-    const nonce = drawNonce(() => clock.random(), checkpoint !== undefined);
+    const nonce = drawNonce(() => clock.random(), checkpoint === undefined ? 'plain' : 'checkpoint');
     const writer = await store.create(owner, { index, term, nonce });
     const saved = await storePieces(writer, clock, encodeSummedResource(newHeader, sessions, state));
     return { ...saved, index, term, time, configuration, configurationIndex: 0, version: versionOfResource(header) };

@@ -17,13 +17,20 @@ import {
   UnavailableError,
 } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
-import { isTransfer, PeerTopic, type PeerRequest, type ReceivedGroupMessage } from '../../model/messages.js';
+import {
+  type ConsensusMessage,
+  isTransfer,
+  PeerTopic,
+  type PeerRequest,
+  type ReceivedGroupMessage,
+} from '../../model/messages.js';
 import { hostOfReplica, isNumbered, numberOfReplica } from '../../model/replica-ids.js';
 import { storedMemberName } from '../../model/replica-names.js';
 import type { PeerBuild } from '../../model/versions.js';
 import type { MaybePromise, RaftApp } from '../../ports/app.js';
 import { prepareHandover } from '../app/prepare-handover.js';
 import type { Clock } from '../../ports/clock.js';
+import { offeredRealm } from '../../ports/snapshot-names.js';
 import type { PeerIdentity } from '../../ports/transport.js';
 import { SessionTable, type Applied } from '../../sessions/session-table.js';
 import { Administration } from './administration.js';
@@ -150,7 +157,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     return this.host.limits.maxApplyBytes;
   }
 
-  /** Files that the app changes in place must never be ahead of the local log (rule 24). */
+  /** Files that the app changes in place must never be ahead of the local log (rule 25). */
   get applyLimit(): number {
     return this.app.durableState?.applied === undefined ? Infinity : this.consensus.state.log.durableIndex;
   }
@@ -604,7 +611,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         case 'send':
           invariant(effect.after <= this.consensus.state.durableHardState, 'a message ahead of the write it waits for');
           if (effect.message.type === 'snapshotOffer') this.snapshots?.offered(effect.message.record.tag);
-          if (this.#maySendTo(effect.to)) host.send(effect.to, this.id, effect.message);
+          if (this.#maySendTo(effect.to)) host.send(effect.to, this.id, withOfferedRealm(effect.message));
           break;
         case 'readLog':
           this.#readLog(effect);
@@ -704,4 +711,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
       },
     );
   }
+}
+
+function withOfferedRealm(message: ConsensusMessage): ConsensusMessage {
+  if (message.type !== 'snapshotOffer') return message;
+  return { ...message, realm: offeredRealm(message.realm, message.record.tag) };
 }

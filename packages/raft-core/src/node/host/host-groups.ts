@@ -37,6 +37,7 @@ import { MissingGroups } from './missing-groups.js';
 import { recoverConsensus } from '../disk/recovery.js';
 import type { ReplicaStorage } from '../disk/replica-storage.js';
 import { divergedOwnerOf } from '../snapshots/diverged-state.js';
+import { partOwnerOf } from '../snapshots/parts/manifest.js';
 
 /** A group that the storage of a host holds. */
 export interface HostedGroup {
@@ -376,10 +377,6 @@ export class HostGroups {
     call: GroupCallOptions = {},
   ): Promise<GroupDriver> {
     const { clock, snapshots, consensus: settings } = this.#deps.options;
-    if (options.app.durableState !== undefined && (options.app.snapshot === undefined || snapshots === undefined))
-      throw new InvalidArgumentError(
-        `the app of group ${id} has a durable state: it needs snapshot() and a snapshot store`,
-      );
     if (stored.snapshot.tag === undefined) {
       const installing = options.app.install(undefined);
       if (installing !== undefined) await Promise.race([Promise.resolve(installing), this.#closed]);
@@ -471,7 +468,7 @@ export class HostGroups {
     const { storage } = this.#deps;
     const { snapshots } = this.#deps.options;
     if (snapshots !== undefined) {
-      for (const owner of [this.#ownerOf(id), divergedOwnerOf(this.#ownerOf(id))])
+      for (const owner of [this.#ownerOf(id), divergedOwnerOf(this.#ownerOf(id)), partOwnerOf(this.#ownerOf(id))])
         for await (const { tag } of snapshots.list(owner)) {
           this.#throwIfCancelled(call);
           await snapshots.delete(owner, tag);

@@ -163,6 +163,10 @@ function checkedGroup(
     throw new InvalidArgumentError(
       `the app of group ${name} makes no snapshots: give it snapshot() or fold(), or the host no snapshot store`,
     );
+  if (app.durableState !== undefined && (app.snapshot === undefined || host.snapshots === undefined))
+    throw new InvalidArgumentError(
+      `the app of group ${name} has a durable state: it needs snapshot() and a snapshot store`,
+    );
   if (restore !== undefined && host.snapshots === undefined)
     throw new InvalidArgumentError(`group ${name} is to be restored, and the host has no snapshot store`);
   return {

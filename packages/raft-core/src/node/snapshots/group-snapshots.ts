@@ -50,6 +50,7 @@ export class GroupSnapshots {
     const options = (): CompactionOptions => this.#options;
     this.#retention = new SnapshotRetention(deps, options, (tag) => this.#exporter?.withdraw(tag));
     this.#reader = new SnapshotReader(deps, this.#retention, (tag) => {
+      this.#retention.damaged(tag);
       if (this.#isAtCheckpoint) this.#exports.withdraw(tag);
       else this.#creator.replace();
     });
@@ -138,7 +139,7 @@ export class GroupSnapshots {
     this.#server.stop();
     this.#reader.stop();
     this.#keepingDiverged?.stop.abort();
-    void this.#retention.stopCollecting();
+    void this.#retention.stop();
   }
 
   /** Resolves when all writes to the snapshot store have ended. Call only after `stop`. */
@@ -147,7 +148,7 @@ export class GroupSnapshots {
       this.#creator.ended(),
       this.#exporter?.abort(),
       this.#receiver.ended(),
-      this.#retention.stopCollecting(),
+      this.#retention.stop(),
       this.#keepingDiverged?.done,
     ]);
   }

@@ -13,19 +13,21 @@ import { beginCheckpoint } from './durable/begin-checkpoint.js';
 import { BlockBuffer } from './format/block-buffer.js';
 import { encodeSummedResource, type ResourceHeader, versionOfResource } from './format/resource.js';
 import type { SnapshotDeps } from './deps.js';
+import type { SnapshotRetention } from './snapshot-retention.js';
 import { RecordedSnapshot, storePieces } from './stored.js';
 
 /**
  * Makes a snapshot of the applied state and stores it. The view is taken synchronously, so the app must be idle.
- * Writing runs in the background once `before` has resolved. A failure leaves nothing behind.
+ * Writing runs in the background. A failure leaves nothing behind.
  * @param method A durable state gives a checkpoint instead.
+ * @param retention Undefined for a snapshot that the group does not retain. It is stored in one piece.
  * @param isUrgent Whether the snapshot is being waited for. If not, the work is throttled.
  */
 export function makeSnapshot(
   deps: SnapshotDeps,
   method: 'copy' | 'fold' | DurableState,
   signal: AbortSignal,
-  before: Promise<void> | undefined,
+  retention: SnapshotRetention | undefined,
   isUrgent: () => boolean,
 ): Promise<TaggedRecord> {
   const { consensus, applier, owner } = deps;
@@ -49,7 +51,7 @@ export function makeSnapshot(
   } catch (error) {
     return Promise.reject(error instanceof Error ? error : new Error(String(error)));
   }
-  return store(deps, { ...header, checkpoint }, applier.sessions.freeze(), source, signal, before, isUrgent);
+  return store(deps, { ...header, checkpoint }, applier.sessions.freeze(), source, signal, retention, isUrgent);
 }
 
 function beginSource(deps: SnapshotDeps, method: 'copy' | 'fold', index: number, signal: AbortSignal): SnapshotSource {
@@ -91,19 +93,27 @@ async function store(
   sessions: FrozenSessions,
   source: SnapshotSource,
   signal: AbortSignal,
-  before: Promise<void> | undefined,
+  retention: SnapshotRetention | undefined,
   isUrgent: () => boolean,
 ): Promise<TaggedRecord> {
   const { index, term, time, configuration, configurationIndex } = header;
+  const described = { index, term, time, configuration, configurationIndex, version: versionOfResource(header) };
+  const before = retention?.stopCollecting();
   try {
+    if (source.readInParts !== undefined && retention !== undefined) {
+      const parted = { header, sessions: encodeSessions(sessions), parts: source.readInParts() };
+      await before;
+      const saved = await retention.parts.write({ ...parted, previous: retention.shareable }, signal, isUrgent);
+      return { ...saved, ...described };
+    }
     // Call the app first, so that no resource exists yet if it throws.
     const buffer = new BlockBuffer();
     const pieces = encodeSummedResource(header, encodeSessions(sessions), source.read(buffer), buffer);
     await before;
-    const nonce = drawNonce(() => deps.clock.random(), header.checkpoint !== undefined);
+    const nonce = drawNonce(() => deps.clock.random(), header.checkpoint === undefined ? 'plain' : 'checkpoint');
     const writer = await deps.store.create(deps.owner, { index, term, nonce }, signal);
     const saved = await storePieces(writer, deps.clock, pieces, signal, isUrgent);
-    return { ...saved, index, term, time, configuration, configurationIndex, version: versionOfResource(header) };
+    return { ...saved, ...described };
   } finally {
     source.release?.();
   }

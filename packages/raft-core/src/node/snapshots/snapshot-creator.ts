@@ -8,7 +8,7 @@ import { trailingOf, type CompactionOptions } from './compaction-options.js';
 import type { Job } from './job.js';
 import type { SnapshotRetention } from './snapshot-retention.js';
 import { makeSnapshot } from './make-snapshot.js';
-import { isDamage } from './snapshot-reader.js';
+import { isDamage } from './stored.js';
 import type { SnapshotDeps } from './deps.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
 import { SnapshotWaiters, type TakenSnapshot } from './snapshot-waiters.js';
@@ -193,7 +193,7 @@ export class SnapshotCreator {
     const { signal } = stop;
     this.#wanted = false;
     const method = activeDurableState(this.#deps) ?? (this.#isBaseLost ? 'copy' : this.#options().method);
-    const made = makeSnapshot(this.#deps, method, signal, this.#retention.stopCollecting(), () => this.#isRequested);
+    const made = makeSnapshot(this.#deps, method, signal, this.#retention, () => this.#isRequested);
     const done = made.then(
       (record) => {
         this.#making = undefined;

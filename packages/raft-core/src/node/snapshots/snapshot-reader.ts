@@ -1,18 +1,14 @@
 import { completeSnapshot } from '../../consensus/snapshots/snapshot-offers.js';
 import { crc32c } from '../../model/crc32c.js';
-import { CorruptionError, SnapshotNotFoundError, UnavailableError } from '../../model/errors.js';
+import { UnavailableError } from '../../model/errors.js';
 import { MAX_CHUNK_BYTES } from '../../model/messages.js';
 import type { SnapshotPart } from '../../model/service.js';
 import { sameTag } from '../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../model/state.js';
 import type { SnapshotRetention } from './snapshot-retention.js';
 import type { SnapshotDeps } from './deps.js';
-import { checkMeasure, measureResource } from './stored.js';
-
-/** Whether the resource itself is corrupt or missing, as opposed to a failure to access the store. */
-export function isDamage(error: unknown): boolean {
-  return error instanceof CorruptionError || error instanceof SnapshotNotFoundError;
-}
+import { openSnapshotBytes } from './parts/open-snapshot.js';
+import { checkMeasure, isDamage, measureResource } from './stored.js';
 
 /** Reads the recorded or exported snapshot for callers, and detects if it is damaged. */
 export class SnapshotReader {
@@ -67,7 +63,7 @@ export class SnapshotReader {
 
   async *#open(tag: SnapshotTag, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
     try {
-      yield* this.#deps.store.open(tag, { signal });
+      yield* openSnapshotBytes(this.#deps.store, tag, { signal });
     } catch (error) {
       this.onReadError(tag, error);
       throw error;

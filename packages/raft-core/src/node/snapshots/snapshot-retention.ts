@@ -1,16 +1,18 @@
 import { ClosedError } from '../../model/errors.js';
 import { sameTag } from '../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../model/state.js';
-import { isCheckpointTag, parseSnapshotTag, sameSnapshotOwner } from '../../ports/snapshot-names.js';
+import { kindOfTag, parseSnapshotTag, sameSnapshotOwner } from '../../ports/snapshot-names.js';
 import type { ListedSnapshot, SnapshotName, SnapshotOwner } from '../../ports/snapshots.js';
 import type { CompactionOptions } from './compaction-options.js';
 import type { SnapshotDeps } from './deps.js';
+import { SnapshotParts } from './parts/snapshot-parts.js';
 
 interface Retained {
   readonly tag: SnapshotTag;
   /** The snapshot is not deleted before this time, because it is being read or was offered. */
   pinnedUntil: number;
   readonly isExport?: boolean;
+  isDamaged?: boolean;
 }
 
 /** The name in the tag, if the tag belongs to `owner`. */
@@ -39,12 +41,32 @@ export class SnapshotRetention {
   readonly #onPruned: (tag: SnapshotTag) => void;
   /** Oldest first; the last one is recorded. */
   #retained: Retained[] = [];
+  /** Created with the first manifest. */
+  #parts: SnapshotParts | undefined;
+  #isStopped = false;
   #collecting: { readonly stop: AbortController; readonly done: Promise<void> } | undefined;
 
   constructor(deps: SnapshotDeps, options: () => CompactionOptions, onPruned: (tag: SnapshotTag) => void) {
     this.#onPruned = onPruned;
     this.#deps = deps;
     this.#options = options;
+  }
+
+  get parts(): SnapshotParts {
+    this.#parts ??= new SnapshotParts(this.#deps);
+    if (this.#isStopped) void this.#parts.stop();
+    return this.#parts;
+  }
+
+  /** The newest complete snapshot, whose parts the next one may share. Undefined if it is damaged. */
+  get shareable(): SnapshotTag | undefined {
+    const newest = this.#retained[this.#retained.length - (this.#isAtCheckpoint ? 2 : 1)];
+    return newest?.isDamaged === true ? undefined : newest?.tag;
+  }
+
+  damaged(tag: SnapshotTag): void {
+    const retained = this.#find(tag);
+    if (retained !== undefined) retained.isDamaged = true;
   }
 
   /** Makes `tag` the recorded snapshot. Returns false if it was already retained. */
@@ -57,7 +79,7 @@ export class SnapshotRetention {
 
   get #isAtCheckpoint(): boolean {
     const recorded = this.#retained[this.#retained.length - 1];
-    return recorded !== undefined && isCheckpointTag(recorded.tag);
+    return recorded !== undefined && kindOfTag(recorded.tag) === 'checkpoint';
   }
 
   /** Retains and pins a snapshot that was made on demand. */
@@ -111,6 +133,7 @@ export class SnapshotRetention {
     const { store, owner, events, group } = this.#deps;
     try {
       await store.delete(owner, tag);
+      if (kindOfTag(tag) === 'manifest') this.parts.collect();
     } catch (error) {
       // The next start collects it.
       if (error instanceof ClosedError) return;
@@ -166,13 +189,19 @@ export class SnapshotRetention {
     const name = nameOf(tag, owner);
     const names = this.#retained.map((retained) => nameOf(retained.tag, owner));
     const recorded = names[names.length - 1];
-    if (name === undefined || recorded === undefined || isCheckpointTag(tag)) return false;
+    if (name === undefined || recorded === undefined || kindOfTag(tag) === 'checkpoint') return false;
     if (name.index >= recorded.index && !this.#isAtCheckpoint) return false;
     // If none is found, -1 inserts the export before the checkpoint.
     const at = names.findIndex((other) => other === undefined || !isOlder(other, name));
     this.#retained.splice(at, 0, { tag, pinnedUntil: -Infinity });
     this.prune();
     return true;
+  }
+
+  /** Ends all collections, because the group has stopped. Idempotent. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all([this.stopCollecting(), this.#parts?.stop()]);
   }
 
   /** Aborts the running collection. Returns undefined if there is none, so that the caller need not wait. */

@@ -1,5 +1,5 @@
 import { TimeSlicer } from '../../internal/time-slicer.js';
-import { CorruptionError } from '../../model/errors.js';
+import { CorruptionError, SnapshotNotFoundError } from '../../model/errors.js';
 import { crc32c } from '../../model/crc32c.js';
 import { isCheckpoint } from '../../model/snapshot-record.js';
 import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
@@ -12,6 +12,12 @@ import { abortable } from '../calls/abortable.js';
 import { readSessionTable } from './format/read-session-table.js';
 import { openResource, type ResourceHeader } from './format/resource.js';
 import type { SummedBytes } from './format/resource-blocks.js';
+import { openSnapshotBytes } from './parts/open-snapshot.js';
+
+/** Whether the resource itself is corrupt or missing, as opposed to a failure to access the store. */
+export function isDamage(error: unknown): boolean {
+  return error instanceof CorruptionError || error instanceof SnapshotNotFoundError;
+}
 
 /** What the node keeps beside the app's state after the entry at `index`. */
 export interface LoadedState {
@@ -97,7 +103,7 @@ export class RecordedSnapshot implements StoredSnapshot {
 
   async *#open(): AsyncGenerator<Uint8Array, void, undefined> {
     const { header, sessions, state, close } = await openResource(
-      this.#store.open(this.#record.tag, { signal: this.#signal }),
+      openSnapshotBytes(this.#store, this.#record.tag, { signal: this.#signal }),
       { allowsCheckpoint: isCheckpoint(this.#record) },
     );
     try {
@@ -155,7 +161,7 @@ export async function measureResource(
   const slicer = new TimeSlicer(clock);
   let read = 0;
   let crc = 0;
-  for await (const piece of store.open(tag, { signal })) {
+  for await (const piece of openSnapshotBytes(store, tag, { signal })) {
     crc = crc32c(piece, 0, piece.length, crc);
     read += piece.length;
     onBytes(read);

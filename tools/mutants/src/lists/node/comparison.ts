@@ -122,7 +122,7 @@ export const COMPARISON: readonly Mutant[] = [
     'a-wrong-replay-becomes-a-snapshot',
     RULE,
     'node/snapshots/snapshot-creator',
-    '!this.#deps.comparison.blocksSnapshot(this.#isRequested)',
+    '!this.#deps.comparison.blocksSnapshot(isRequested)',
     'this.#deps.comparison.refusal === undefined',
   ),
   core(

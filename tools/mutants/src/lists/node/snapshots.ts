@@ -157,14 +157,14 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'rule 14',
     'node/snapshots/snapshot-installer',
     'else if (failure !== undefined) this.#unreadable(failure.error, signal.aborted);',
-    'else if (failure !== undefined) this.#installed(record, this.#deps.applier.sessions, snapshot, clock.now() - startedAt);',
+    'else if (failure !== undefined) this.#installed(record, { ...record, sessions: this.#deps.applier.sessions, results: undefined }, clock.now() - startedAt);',
   ),
   one(
     'an-app-that-cannot-install-goes-on',
     'S3',
     'node/snapshots/snapshot-installer',
-    'else if (table === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));\n    else this.#installed(record, table, snapshot, clock.now() - startedAt);',
-    'else this.#installed(record, table ?? this.#deps.applier.sessions, snapshot, clock.now() - startedAt);',
+    'else if (loaded === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));\n    else this.#installed(record, loaded, clock.now() - startedAt);',
+    'else this.#installed(record, loaded ?? { ...record, sessions: this.#deps.applier.sessions, results: undefined }, clock.now() - startedAt);',
   ),
   one(
     'entries-are-removed-while-they-are-read',
@@ -226,7 +226,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'a-damaged-snapshot-stays-until-something-is-new',
     'rule 16',
     'node/snapshots/snapshot-creator',
-    '(index === snapshot.index && !this.#isBaseLost)',
+    'index === snapshot.index && !this.#isBaseLost',
     'index === snapshot.index',
   ),
   one(

@@ -24,7 +24,7 @@ export function positionOf(applied: AppliedState): AppliedPosition {
 
 export interface BegunCheckpoint {
   readonly header: CheckpointHeader;
-  /** Syncs the app's files before it yields anything, so that no checkpoint is recorded ahead of them (rule 24). */
+  /** Syncs the app's files before it yields anything, so that no checkpoint is recorded ahead of them (rule 25). */
   readonly source: SnapshotSource;
 }
 

@@ -34,7 +34,7 @@ export async function openCheckpoint(
   return position.index > base.index ? recoverUpTo(deps, durable.applied, base, position.index, signal) : base;
 }
 
-/** Rule 24: the files must be those of the checkpoint, changed only by commands of the local log. */
+/** Rule 25: the files must be those of the checkpoint, changed only by commands of the local log. */
 function findMismatch(
   { consensus }: SnapshotDeps,
   { id, index, term }: AppliedPosition,

@@ -92,7 +92,7 @@ export class SnapshotExporter {
   async #export(signal: AbortSignal): Promise<void> {
     const { clock, consensus, events, group } = this.#deps;
     const begun = clock.now();
-    const making = makeSnapshot(this.#deps, 'copy', signal, this.#retention.stopCollecting(), () => true);
+    const making = makeSnapshot(this.#deps, 'copy', signal, this.#retention, () => true);
     const record = await making.catch((error: unknown): undefined => {
       if (!signal.aborted) this.#failed(error);
     });

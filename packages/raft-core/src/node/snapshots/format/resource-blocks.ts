@@ -1,7 +1,7 @@
 import { ChunkReader } from '../../../internal/chunk-reader.js';
 import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
-import { CHECKPOINT_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
+import { MANIFEST_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
 
 /**
  * A snapshot resource: eight bytes ("lolsnap" and the version of this format), then blocks. Little endian.
@@ -70,17 +70,18 @@ function isBlockKind(kind: number): kind is BlockKind {
 
 /**
  * Yields the verified blocks of a resource. No bytes may follow the `End` block.
+ * @param otherVersion A version that is accepted beside `SNAPSHOT_VERSION`.
  * @throws {CorruptionError} on damage.
  * @throws {UnknownEntryError} on a version or kind of block that this build does not know.
  */
 export async function* readBlocks(
   source: AsyncIterable<Uint8Array>,
-  allowsCheckpoint = false,
+  otherVersion?: number,
 ): AsyncGenerator<Block, void, undefined> {
   const iterator = source[Symbol.asyncIterator]();
   const reader = new ChunkReader(iterator);
   try {
-    checkMagic(await reader.take(MAGIC.length), allowsCheckpoint);
+    checkMagic(await reader.take(MAGIC.length), otherVersion);
     for (;;) {
       const block = await readBlock(reader);
       if (block.kind === BlockKind.End && (await reader.take(1)).length > 0)
@@ -93,20 +94,17 @@ export async function* readBlocks(
   }
 }
 
-function checkMagic(found: Uint8Array, allowsCheckpoint: boolean): void {
+function checkMagic(found: Uint8Array, otherVersion: number | undefined): void {
   const name = MAGIC.length - 1;
   for (let i = 0; i < name; i++) if (found[i] !== MAGIC[i]) throw new CorruptionError('this is not a lol snapshot');
   const version = found[name] ?? 0;
   if (version === 0) throw new CorruptionError('a snapshot has no version');
-  if (version === CHECKPOINT_VERSION && !allowsCheckpoint)
-    throw new UnknownEntryError(
-      'this is a checkpoint, which is incomplete without the files of its node: ' +
-        'save a snapshot with "raftctl snapshot save"',
-    );
-  if (version > CHECKPOINT_VERSION)
-    throw new UnknownEntryError(
-      `a snapshot has version ${version}, and this build knows up to ${CHECKPOINT_VERSION}: run a newer build`,
-    );
+  if (version === SNAPSHOT_VERSION || version === otherVersion) return;
+  throw new UnknownEntryError(
+    version > MANIFEST_VERSION
+      ? `a snapshot has version ${version}, and this build knows up to ${MANIFEST_VERSION}: run a newer build`
+      : 'this file is incomplete without other files of its node: save a snapshot with "raftctl snapshot save"',
+  );
 }
 
 async function readBlock(reader: ChunkReader): Promise<Block> {

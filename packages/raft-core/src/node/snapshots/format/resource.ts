@@ -111,18 +111,30 @@ export async function* encodeSummedResource(
   state: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   buffer = new BlockBuffer(),
 ): AsyncGenerator<SummedBytes, void, undefined> {
+  yield* encodeStart(header, sessions);
+  yield* encodeBlocks(BlockKind.State, state, buffer);
+  yield encodeEnd(buffer.size);
+}
+
+/** Encodes everything before the state. */
+export async function* encodeStart(
+  header: ResourceHeader,
+  sessions: Iterable<Uint8Array>,
+): AsyncGenerator<SummedBytes, void, undefined> {
   const magic = encodeMagic(versionOfResource(header));
   yield { bytes: magic, checksum: crc32c(magic) };
   yield encodeSummedBlock(BlockKind.Header, encodeHeader(header));
   yield* encodeBlocks(BlockKind.Sessions, sessions, new BlockBuffer());
   yield encodeSummedBlock(BlockKind.Sessions, new Uint8Array(0));
-  yield* encodeBlocks(BlockKind.State, state, buffer);
-  const end = new Uint8Array(8);
-  writeU64(new DataView(end.buffer), 0, buffer.size);
-  yield encodeSummedBlock(BlockKind.End, end);
 }
 
-async function* encodeBlocks(
+export function encodeEnd(stateBytes: number): SummedBytes {
+  const end = new Uint8Array(8);
+  writeU64(new DataView(end.buffer), 0, stateBytes);
+  return encodeSummedBlock(BlockKind.End, end);
+}
+
+export async function* encodeBlocks(
   kind: BlockKind,
   pieces: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   buffer: BlockBuffer,
@@ -156,7 +168,7 @@ export async function openResource(
   source: AsyncIterable<Uint8Array>,
   options: ResourceOptions = {},
 ): Promise<OpenResource> {
-  const blocks = readBlocks(source, options.allowsCheckpoint);
+  const blocks = readBlocks(source, options.allowsCheckpoint === true ? CHECKPOINT_VERSION : undefined);
   try {
     const header = decodeHeader((await expectBlock(blocks, BlockKind.Header)).payload);
     const sessions = await readSessions(blocks);

@@ -11,6 +11,7 @@ import { sameTag, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
 import { sha256Hex } from '../../../model/sha256.js';
 import type { SnapshotRecord, SnapshotTag, TaggedRecord } from '../../../model/state.js';
 import type { Timer } from '../../../ports/clock.js';
+import { kindOfTag, offeredRealm } from '../../../ports/snapshot-names.js';
 import type { SavedSnapshot, SnapshotName, SnapshotWriter } from '../../../ports/snapshots.js';
 import { Pull } from './pull.js';
 import type { SnapshotDeps } from '../deps.js';
@@ -32,6 +33,8 @@ export interface SnapshotFetchHooks {
   /** Bytes per second. */
   readonly rate: number;
   readonly onProgress: (received: number) => void;
+  /** Adopts the offered snapshot, if it has a manifest. */
+  readonly adoptParts: (signal: AbortSignal) => Promise<SnapshotTag>;
   /** Deletes a fetched resource that will not be used. Never rejects. */
   readonly discard: (tag: SnapshotTag) => Promise<void>;
 }
@@ -78,7 +81,7 @@ export class SnapshotFetch {
         `a snapshot of version ${record.version} is offered, and this build knows up to ${SNAPSHOT_VERSION}: ` +
           'run a newer build',
       );
-    const isShared = realm !== undefined && realm === store.realm;
+    const isShared = realm !== undefined && realm === offeredRealm(store.realm, record.tag);
     const { tag, measure }: Fetched = (isShared ? await this.#adopt() : undefined) ?? (await this.#pullAll());
     try {
       const found = measure ?? (await measureResource(store, clock, tag, this.signal, this.#hooks.onProgress));
@@ -109,6 +112,7 @@ export class SnapshotFetch {
     };
     timer = clock.setTimer(interval, keepAlive);
     try {
+      if (kindOfTag(record.tag) === 'manifest') return { tag: await this.#hooks.adoptParts(this.signal) };
       const name = { ...indexAndTerm(record), nonce: this.#drawNonce() };
       return { tag: await store.adopt(owner, name, record.tag, this.signal) };
     } catch (error) {

@@ -67,6 +67,7 @@ export class SnapshotReceiver {
         this.#deps.step({ type: 'snapshotProgress', now: this.#deps.clock.now(), received });
         events.emit('snapshotProgress', { group, from, index: record.index, received, size: record.size });
       },
+      adoptParts: (signal) => this.#retention.parts.adopt(record, signal),
       discard: (tag) => this.#retention.delete(tag),
     });
     this.#fetching = fetching;

@@ -6,6 +6,7 @@ import { sameTag } from '../../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../../model/state.js';
 import type { SnapshotRetention } from '../snapshot-retention.js';
 import type { SnapshotReader } from '../snapshot-reader.js';
+import { openSnapshotBytes } from '../parts/open-snapshot.js';
 import type { SnapshotDeps } from '../deps.js';
 
 /** The limit on queued pulls. Further ones are dropped, and the peer repeats them. */
@@ -91,7 +92,7 @@ export class SnapshotServer {
     const bytes = new Uint8Array(length);
     let at = 0;
     try {
-      for await (const piece of this.#deps.store.open(tag, { from, length, signal: this.#stop.signal })) {
+      for await (const piece of openSnapshotBytes(this.#deps.store, tag, { from, length, signal: this.#stop.signal })) {
         const part = piece.subarray(0, length - at);
         bytes.set(part, at);
         at += part.length;

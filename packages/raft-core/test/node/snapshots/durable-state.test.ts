@@ -1,0 +1,184 @@
+import { expect } from 'chai';
+import { afterEach, describe, it } from 'mocha';
+import { openResource } from '../../../src/node/snapshots/format/resource.js';
+import { type AppFile, DurableApp } from '../../support/durable-app.js';
+import { type NodeSettings, type SnapshotCluster, type SnapshotNode, watch } from '../../support/snapshot-cluster.js';
+import { caughtUp, messages } from '../../support/snapshot-story.js';
+import { alone, cluster, endAll, fail, hold, NEVER, watchDone } from '../../support/snapshot-trial.js';
+import { bytes } from '../../support/sum-app.js';
+
+const appOf = (node: SnapshotNode) => node.app as DurableApp;
+
+async function restart(all: SnapshotCluster, node: SnapshotNode, change?: (file: AppFile) => AppFile | undefined) {
+  await all.stop(node.id);
+  const { disk, file } = appOf(node);
+  if (change !== undefined) disk.written = change(file);
+  await all.start(node.id, { app: new DurableApp(disk) });
+  await all.leader();
+  return appOf(node);
+}
+
+async function result<T>(all: SnapshotCluster, call: Promise<T>): Promise<T> {
+  const watched = watch(call);
+  await all.until('the call ends', () => watched.ending !== 'open');
+  return call;
+}
+
+async function three(settings: NodeSettings = {}) {
+  const all = cluster(['a', 'b', 'c'], { ...settings, compaction: { ...NEVER, ...settings.compaction } });
+  for (const id of all.nodes.keys()) await all.start(id, { app: new DurableApp() });
+  const leader = await all.leader();
+  return { all, leader, late: all.node(leader.id === 'a' ? 'b' : 'a') };
+}
+
+async function behind(settings?: NodeSettings) {
+  const story = await three(settings);
+  story.all.cut(story.late.id);
+  await story.all.write(story.leader, 'one', 'two');
+  await watchDone(story.all.clock, story.leader.group.checkpoint());
+  return story;
+}
+
+describe('an app with a durable state (rule 25)', () => {
+  afterEach(endAll);
+
+  it('gets only later commands after a restart, and a retry gets its first response', async () => {
+    const { cluster: all, node, write } = await alone({}, { app: new DurableApp() });
+    const { session } = await result(all, node.group.session('open'));
+    const send = () => result(all, node.group.write(bytes('once'), { session, sequence: 1 }));
+    const first = await send();
+    const app = await restart(all, node);
+    expect(await send()).to.deep.include({ index: first.index, value: first.value });
+    await write('later');
+    expect([app.state.length, app.seen.length, app.installs.length, app.views]).to.deep.equal([2, 1, 0, 0]);
+  });
+
+  it('keeps the log until its files are synced, so that a power loss loses nothing', async () => {
+    const app = new DurableApp();
+    const { cluster: all, node, write } = await alone({}, { app });
+    const recorded = [...app.recorded];
+    await write('one', 'two');
+    app.beforeSync = () => new Promise(() => undefined);
+    const checkpoint = watch(node.group.checkpoint());
+    await all.clock.advance(5_000);
+    expect([checkpoint.ending, app.recorded]).to.deep.equal(['open', recorded]);
+    expect((await restart(all, node, () => app.disk.synced)).state).to.deep.equal(app.state);
+  });
+
+  it('stops after a failed sync', async () => {
+    const app = new DurableApp();
+    const { clock, node, write } = await alone({ entries: 1 }, { app });
+    app.beforeSync = () => Promise.reject(new Error('EIO'));
+    await write('one');
+    await clock.advance(100);
+    expect(node.events).to.include('stopped APP_FAILED');
+  });
+
+  it('applies no command before it is durable in the local log', async () => {
+    const { all, leader } = await three();
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    leader.storage.before = () => released;
+    const { commitIndex } = leader.group.status();
+    const written = leader.group.write(bytes('one'));
+    await all.until('the followers commit it', () => leader.group.status().commitIndex > commitIndex);
+    const { state } = leader.app;
+    release();
+    await result(all, written);
+    expect([state.length, leader.app.state.length]).to.deep.equal([0, 1]);
+  });
+
+  const faults: Record<string, (file: AppFile) => AppFile | undefined> = {
+    missing: () => undefined,
+    'of another cluster': (file) => ({ ...file, id: 'other', state: ['x', 'y'] }),
+    'older than the checkpoint': (file) => ({ ...file, index: 0, term: 0, state: [] }),
+    'ahead of the log': (file) => ({ ...file, index: 1_000, state: ['x', 'y'] }),
+    'of another history': (file) => ({ ...file, term: 99, state: ['x', 'y'] }),
+  };
+  for (const [what, change] of Object.entries(faults))
+    it(`is repaired from a peer if its files are ${what}`, async () => {
+      const story = await three();
+      const { all, leader, late } = story;
+      await all.write(leader, 'one');
+      await caughtUp(story);
+      await watchDone(all.clock, late.group.checkpoint());
+      await all.write(leader, 'two');
+      await caughtUp(story);
+      const app = await restart(all, late, change);
+      await all.until('it is repaired', () => app.installs.length > 0);
+      expect(messages(all, 'snapshotReply').map(({ message }) => message.status)).to.include('needed');
+      expect(app.state).to.deep.equal(leader.app.state);
+    });
+
+  it('makes a snapshot only for a follower that responds, and deletes it afterwards', async () => {
+    const story = await behind({ compaction: { pinLimit: 0 } });
+    const { all, leader, late } = story;
+    await all.clock.advance(10_000);
+    expect(leader.app.views).to.equal(0);
+    all.heal();
+    await caughtUp(story);
+    await all.clock.advance(120_000);
+    expect(leader.app.views).to.equal(1);
+    expect(messages(all, 'snapshotOffer').every(({ message }) => message.record.version === 1)).to.equal(true);
+    expect([leader, late].map(({ snapshots }) => snapshots.committed.size)).to.deep.equal([1, 1]);
+    expect(await restart(all, late)).to.deep.include({ installs: [], state: leader.app.state });
+  });
+
+  it('backs off while that snapshot cannot be stored', async () => {
+    const story = await behind();
+    fail(story.leader, 'create');
+    story.all.heal();
+    await story.all.clock.advance(30_000);
+    expect(story.leader.app.views).to.be.within(3, 7);
+    story.leader.snapshots.before = () => undefined;
+    await caughtUp(story);
+  });
+
+  it('waits with a new voter as long as its snapshot is being made', async () => {
+    const { all, leader } = await three({ snapshotPatience: 3_000 });
+    const held = hold(leader, 'commit');
+    const { id } = await all.join('d', { app: new DurableApp() });
+    const added = leader.group.changeMembership([{ type: 'add', id, address: 'mem:d', role: 'voter' }]);
+    const watched = watch(added);
+    await all.clock.advance(10_000);
+    expect([held.waiting, watched.ending]).to.deep.equal([1, 'open']);
+    held.release();
+    await result(all, added);
+  });
+
+  it('gives a backup its complete state, and a checkpoint is refused as one', async () => {
+    const { cluster: all, node, write } = await alone({}, { app: new DurableApp() });
+    const { tag } = node.group.consensusState.snapshot;
+    const refused = watch(openResource(node.snapshots.open().open(tag as Uint8Array)));
+    await write('one');
+    expect(refused.ending).to.equal('UNKNOWN_ENTRY');
+    async function* backup() {
+      for await (const part of node.group.readSnapshot(new AbortController().signal)) yield part.bytes;
+    }
+    let text = '';
+    for await (const piece of (await result(all, openResource(backup()))).state)
+      text += new TextDecoder().decode(piece);
+    expect([text]).to.deep.equal(node.app.state);
+  });
+
+  it('takes snapshots below the cluster version of its checkpoints', async () => {
+    const {
+      cluster: all,
+      node,
+      write,
+    } = await alone({}, { app: new DurableApp(undefined, { sinceClusterVersion: 2 }) });
+    await write('one');
+    await result(all, node.group.checkpoint());
+    expect(appOf(node)).to.deep.include({ recorded: [], views: 1 });
+  });
+
+  it('is not replaced by an app that cannot open its files', async () => {
+    const all = cluster(['a']);
+    await all.start('a', { app: new DurableApp() });
+    await all.write(await all.leader(), 'one');
+    await all.stop('a');
+    const node = await all.start('a');
+    await all.clock.advance(100);
+    expect(node.group.status().failure).to.contain('start the previous app');
+  });
+});

@@ -1,0 +1,92 @@
+import { mutantsOf, type Mutant } from '../../mutant.js';
+
+const one = mutantsOf('packages/raft-core/src');
+
+/** Faults of checkpoints, and of snapshots that share parts. */
+export const CHECKPOINTS: readonly Mutant[] = [
+  one(
+    'a-checkpoint-does-not-wait-for-its-sync',
+    'rule 25',
+    'node/snapshots/durable/begin-checkpoint',
+    'await checkpoint.sync();',
+    'void Promise.resolve(checkpoint.sync()).catch(() => undefined);',
+  ),
+  one(
+    'a-failed-sync-is-retried',
+    'rule 25',
+    'node/snapshots/durable/begin-checkpoint',
+    'deps.stop(new AppFailedError(index, error));',
+    'void new AppFailedError(index, error);',
+  ),
+  one(
+    'checkpoints-ignore-the-cluster-version',
+    'rule 25',
+    'node/snapshots/durable/begin-checkpoint',
+    '(durable.sinceClusterVersion ?? 0)',
+    '0',
+  ),
+  one('files-get-ahead-of-the-log', 'rule 25', 'node/group/applier', 'deps.applyLimit ?? Infinity', 'Infinity'),
+  one(
+    'files-of-another-cluster-are-opened',
+    'rule 25',
+    'node/snapshots/durable/open-checkpoint',
+    'id !== recorded.id',
+    "id === ''",
+  ),
+  one(
+    'old-files-are-opened',
+    'rule 25',
+    'node/snapshots/durable/open-checkpoint',
+    'if (index < recorded.index) return `',
+    'if (index < recorded.index) return void `',
+  ),
+  one(
+    'files-of-another-history-are-opened',
+    'rule 25',
+    'node/snapshots/durable/open-checkpoint',
+    ' || log.termAt(index) !== term',
+    '',
+  ),
+  one(
+    'stored-commands-are-applied-again',
+    'rule 25',
+    'node/snapshots/durable/open-checkpoint',
+    'position.index > base.index ?',
+    'position.index < 0 ?',
+  ),
+  one(
+    'stored-responses-are-not-recovered',
+    'rule 25',
+    'node/snapshots/durable/open-checkpoint',
+    'settle(entry, decision, response)',
+    'settle(entry, decision, undefined)',
+  ),
+  one(
+    'a-checkpoint-is-offered',
+    'rule 25',
+    'consensus/snapshots/snapshot-offers',
+    'isCheckpoint(s.snapshot) ? s.exported : ',
+    '',
+  ),
+  one(
+    'a-named-part-is-deleted',
+    'rule 25',
+    'node/snapshots/parts/snapshot-parts',
+    'named.add(nonce)',
+    'named.delete(nonce)',
+  ),
+  one(
+    'a-missing-part-is-shared',
+    'rule 25',
+    'node/snapshots/parts/snapshot-parts',
+    'sizes.get(nonce) === size',
+    '(sizes.get(nonce) ?? size) === size',
+  ),
+  one(
+    'a-damaged-part-is-shared',
+    'rule 25',
+    'node/snapshots/snapshot-retention',
+    'retained.isDamaged = true',
+    'retained.isDamaged = false',
+  ),
+];
