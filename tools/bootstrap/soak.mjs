@@ -50,6 +50,22 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-durable',
+      what: 'apps with durable state in the simulator, with new seeds',
+      command: [
+        ...['node', 'packages/raft-testkit/bin/lol-sim.mjs', '--durable'],
+        ...['--seeds', 'fresh', '--for', count(900), '--keep-going'],
+      ],
+      resultLines: /passed,|FAILED/,
+    },
+    {
+      name: 'power-loss',
+      what: 'a simulated power loss at every step of checkpoints, an export and an install',
+      command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),
+      env: { LOL_EVERY_STEP: '1' },
+      resultLines: /passing|failing/,
+    },
+    {
       name: 'histories',
       what: 'the checker of histories, on a hundred thousand operations of each kind',
       command: npm('packages/raft-testkit', '--grep', 'linearizability checker, under load'),

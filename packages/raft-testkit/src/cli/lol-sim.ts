@@ -4,6 +4,7 @@ import process from 'node:process';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../sim/kernel/kernel.js';
 import { runScenario, runSeed, type RunOptions, type SeedResult } from '../sim/run-seed.js';
+import { durableReplay } from '../sim/scenarios/durable-scenario.js';
 import { decodeReplay, encodeReplay } from '../sim/scenarios/scenario-json.js';
 import { shrink } from '../sim/shrink.js';
 import { steadyScenario } from '../sim/scenarios/steady-scenario.js';
@@ -42,14 +43,15 @@ function version(): string {
   return (JSON.parse(manifest) as { version: string }).version;
 }
 
-function runNumber(seed: number, { steady, nodes }: SimOptions, run: RunOptions): Promise<SeedResult> {
+function runNumber(seed: number, { steady, durable, nodes }: SimOptions, run: RunOptions): Promise<SeedResult> {
+  if (durable) return runScenario(durableReplay(seed, nodes), run);
   return steady ? runScenario({ seed, scenario: steadyScenario(nodes ?? 3) }, run) : runSeed(seed, run);
 }
 
 async function runAll(options: SimOptions, run: RunOptions): Promise<number> {
   const { json, trace, keepGoing, count, seconds } = options;
   const nodes = options.nodes === undefined ? '' : ` --nodes ${options.nodes}`;
-  const replayFlags = options.steady ? `${nodes} --steady` : nodes;
+  const replayFlags = `${nodes}${options.steady ? ' --steady' : ''}${options.durable ? ' --durable' : ''}`;
   const summary = new Summary();
   for (const seed of options.seeds) {
     if (summary.seconds >= seconds) break;

@@ -13,6 +13,7 @@ settings, load and faults. After every step, all safety rules are checked.
   --for SECONDS    start no more seeds after this time
   --nodes N        only clusters of N nodes, 1 to 7 (default: all sizes)
   --steady         default settings, steady load and no faults, to measure speed (3 nodes unless you give --nodes)
+  --durable        the apps keep their state in files, which have faults too
   --trace          print every event of each run
   --shrink         with --seed or --scenario: look for a smaller run that breaks the same rule
   --out FILE       file for the result of --shrink (default lol-sim-SEED.json)
@@ -31,6 +32,7 @@ export interface SimOptions {
   readonly seconds: number;
   readonly nodes: number | undefined;
   readonly steady: boolean;
+  readonly durable: boolean;
   readonly trace: boolean;
   readonly shrink: boolean;
   readonly out: string | undefined;
@@ -60,6 +62,7 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
       for: { type: 'string' },
       nodes: { type: 'string' },
       steady: { type: 'boolean', default: false },
+      durable: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
       out: { type: 'string' },
@@ -76,6 +79,8 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
   if (values.shrink && values.seed === undefined && values.scenario === undefined)
     throw new Error('--shrink needs the --seed or --scenario that fails');
   if (values.steady && values.scenario !== undefined) throw new Error('--steady and --scenario are mutually exclusive');
+  if (values.durable && (values.steady || values.scenario !== undefined))
+    throw new Error('--durable, --steady and --scenario are mutually exclusive');
   const fresh = values.seeds === 'fresh';
   if (fresh && values.for === undefined) throw new Error('--seeds fresh needs --for, or it would never end');
   const list = fresh ? undefined : parseSeeds(values.seed ?? values.seeds ?? '1..100');
@@ -86,6 +91,7 @@ export function readOptions(args: readonly string[]): SimOptions | 'help' | 'ver
     seconds: values.for === undefined ? Infinity : parseInteger('for', values.for, 1, 1_000_000),
     nodes: values.nodes === undefined ? undefined : parseInteger('nodes', values.nodes, 1, 7),
     steady: values.steady,
+    durable: values.durable,
     trace: values.trace,
     shrink: values.shrink,
     out: values.out,

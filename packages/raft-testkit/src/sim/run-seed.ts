@@ -3,6 +3,7 @@ import { checkHistories } from './checks/check-histories.js';
 import { DiskLosses } from './actors/disk-losses.js';
 import { drawScenario } from './scenarios/draw-scenario.js';
 import { Duplicates } from './actors/duplicates.js';
+import { DurableRun } from './durable/durable-run.js';
 import { Growth } from './actors/growth.js';
 import { checkBootstrap, checkFailover, checkLiveness } from './checks/liveness.js';
 import { Nemesis } from './actors/nemesis.js';
@@ -59,6 +60,7 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   });
   onCluster?.(cluster);
   configureNodes(cluster, scenario);
+  const durable = scenario.durable && new DurableRun(cluster, scenario.durable);
   const upgrader = Upgrader.of(cluster, scenario);
   const late = startNodes(cluster, scenario);
   const workload = new Workload(cluster, scenario);
@@ -70,12 +72,13 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   const duplicates = Duplicates.of(cluster, scenario);
   const newGroups = NewGroups.of(cluster, scenario);
   await cluster.kernel.run(() => false, scenario.duration);
-  for (const actor of [workload, administrator, losses, upgrader, growth, duplicates]) actor?.stop();
+  for (const actor of [workload, administrator, losses, upgrader, growth, duplicates, durable]) actor?.stop();
   let undecided = 0;
   if (cluster.kernel.violation === undefined) {
     nemesis.stop();
     await checkLiveness(cluster, () => losses?.settled ?? true);
   }
+  if (cluster.kernel.violation === undefined) await durable?.checkAtEnd();
   await checkRecovered(cluster, scenario, newGroups);
   if (cluster.kernel.violation === undefined) cluster.calls.checkPromises(cluster.ledgers);
   if (cluster.kernel.violation === undefined) undecided = checkHistories(cluster);

@@ -284,6 +284,11 @@ export class SimCluster {
 
   // ---- inspection ----
 
+  /** @internal While true, no further replica may be taken away: a node needs a peer's snapshot for its files. */
+  get hasDamagedFiles(): boolean {
+    return this.nodes.some(({ files }) => files?.isDamaged === true);
+  }
+
   /** @throws {RangeError} */
   node(index: number): SimNode {
     const node = this.nodes[index];

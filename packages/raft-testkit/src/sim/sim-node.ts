@@ -69,6 +69,16 @@ export interface SimNodeDeps {
   readonly onConfiguration: (node: SimNode) => void;
 }
 
+/** @internal The files in which the apps of a node keep their state. */
+export interface AppFiles {
+  readonly isDamaged: boolean;
+  createApp(group: number, watcher: AppWatcher, process: SimProcess): SimApp;
+  hostStarted(host: RaftHost): void;
+  /** Called after each step of the node. */
+  inspect(): void;
+  processEnded(): void;
+}
+
 /** One incarnation of a node, from the start of its process to its end. */
 interface Incarnation {
   readonly process: SimProcess;
@@ -113,6 +123,8 @@ export class SimNode {
   isAddressTaken = false;
   /** @internal If defined, it starts with this bootstrap record in place of the plain list of members. */
   bootstrapRecord: readonly MemberOption[] | undefined;
+  /** @internal Undefined: the apps keep their state in memory. A lost or restored disk leaves them as they are. */
+  files: AppFiles | undefined;
   readonly #deps: SimNodeDeps;
   readonly #outvoted = new OutvotedChecker();
   #incarnation: Incarnation | undefined;
@@ -232,6 +244,7 @@ export class SimNode {
         incarnation.process.kill();
         this.disk.powerLoss();
         this.snapshots.powerLoss();
+        this.files?.processEnded();
         this.#incarnation = undefined;
         // The faults may have ended while the process was paused. Nothing else would restart it then.
         if (error instanceof StorageFullError && !this.disk.full) this.start();
@@ -319,7 +332,9 @@ export class SimNode {
     incarnation.process.inspect = () => {
       for (const checker of incarnation.checkers) checker?.check();
       for (const watch of incarnation.checkers) watch?.checkRemoved();
+      this.files?.inspect();
     };
+    this.files?.hostStarted(host);
     this.#traceSnapshots(host);
     host.events.on('diverged', ({ group, repairing, message }) => {
       this.#trace(TraceEvent.Fault, message);
@@ -462,7 +477,7 @@ export class SimNode {
               });
             },
     };
-    const app = new SimApp(watcher, snapshotPadding);
+    const app = this.files?.createApp(group, watcher, process) ?? new SimApp(watcher, snapshotPadding);
     return app;
   }
 
@@ -478,6 +493,7 @@ export class SimNode {
     incarnation.transport.detach();
     this.disk.powerLoss();
     this.snapshots.powerLoss();
+    this.files?.processEnded();
     this.#deps.calls.abandon(incarnation.process);
   }
 

@@ -59,7 +59,7 @@ export class Administrator {
 
   #change(node: SimNode, group: number, timeout: number | undefined): void {
     const state = node.group(group)?.consensusState;
-    if (state === undefined) return;
+    if (state === undefined || this.#cluster.hasDamagedFiles) return;
     const { configuration, index } = state.configurations.current;
     const changes = this.#drawChanges(configuration);
     if (changes.length === 0) return;

@@ -57,7 +57,7 @@ export class DiskLosses {
   }
 
   #loseDisk(node: SimNode): void {
-    if (!this.settled || !this.#toleratesLossOf(node)) return;
+    if (!this.settled || this.#cluster.hasDamagedFiles || !this.#toleratesLossOf(node)) return;
     const { onlyOldCopies = false } = this.#settings;
     const isOld = (onlyOldCopies || this.#random.chance(0.4)) && this.#isKnown(node);
     if (onlyOldCopies && !isOld) return;

@@ -43,6 +43,8 @@ export class Ledger {
   readonly #effects: (Effect | undefined)[] = [];
   readonly #indexOf = new Map<number, number>();
   readonly #versions: Version[][] = Array.from({ length: SIM_KEYS }, () => [{ index: 0, value: 0 }]);
+  /** The digest of the session table after each index. */
+  readonly #sessions: number[] = [];
   #applied = 0;
   /** The highest index acknowledged to a client. Later reads must see it. */
   acknowledged = 0;
@@ -175,6 +177,12 @@ export class Ledger {
     const digest = this.#effects[last]?.digest ?? 0;
     if (state.applied !== last || state.digest !== digest)
       this.violate('snapshot', `${node} installs a state at ${index} that differs from other nodes`);
+  }
+
+  /** @internal Rule 15: all replicas have the same sessions and cached responses after `index`. */
+  hasSessions(node: string, index: number, digest: number): void {
+    if ((this.#sessions[index] ??= digest) !== digest)
+      this.violate('sessions', `${node} has other sessions after ${index} than another replica had`);
   }
 
   /** Rule 23: no alarm without a corrupt replica, and a single one never makes a correct replica lose its state. */

@@ -1,4 +1,4 @@
-import { crc32c, encodeSessions, findMember, groupId, isJoint } from '@lolraft/raft-core';
+import { crc32c, encodeSessions, findMember, groupId, isJoint, type RaftGroup } from '@lolraft/raft-core';
 import type { CallEnd } from '../workload/calls.js';
 import type { NewGroups } from '../actors/new-groups.js';
 import type { SimCluster } from '../sim-cluster.js';
@@ -205,6 +205,12 @@ function isRepairedOrDisputed(cluster: SimCluster, group: number): boolean {
   return nodes.some((node) => node.group(group)?.status().divergence !== undefined);
 }
 
+export function digestSessions({ sessionTable }: RaftGroup): number {
+  let digest = sessionTable.size;
+  for (const piece of encodeSessions(sessionTable.freeze())) digest = crc32c(piece, 0, piece.length, digest);
+  return digest;
+}
+
 /** Rule 15: replicas at the same applied index have the same sessions and cached responses. */
 function checkSessions(cluster: SimCluster, group: number): void {
   let first: { readonly node: SimNode; readonly index: number; readonly digest: number } | undefined;
@@ -213,9 +219,7 @@ function checkSessions(cluster: SimCluster, group: number): void {
     if (found === undefined || found.failure !== undefined) continue;
     const { appliedIndex, commitIndex } = found.consensusState;
     if (appliedIndex < commitIndex) continue;
-    const { sessionTable } = found;
-    let digest = sessionTable.size;
-    for (const piece of encodeSessions(sessionTable.freeze())) digest = crc32c(piece, 0, piece.length, digest);
+    const digest = digestSessions(found);
     first ??= { node, index: appliedIndex, digest };
     if (appliedIndex === first.index && digest !== first.digest)
       cluster

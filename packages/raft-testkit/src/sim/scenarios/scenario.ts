@@ -112,6 +112,22 @@ export interface DuplicateSettings {
   readonly copies: number;
 }
 
+/** Apps that keep their state in simulated files. Times are milliseconds. */
+export interface DurableSettings {
+  /** An app that changes its files in place has `DurableState.applied`. */
+  readonly kind: 'inPlace' | 'appendOnly';
+  readonly sinceClusterVersion?: number;
+  readonly syncMax: number;
+  /** The probability that a sync fails. */
+  readonly syncFailures: number;
+  /** The share of crashes that keep all unsynced writes to these files. The others are power losses. */
+  readonly kills: number;
+  /** The mean time between lost, old or foreign files, or Infinity. */
+  readonly fileFaultEvery: number;
+  /** The mean time between two backups, or Infinity. */
+  readonly backupEvery: number;
+}
+
 /** Everything that a seed decides before the first event. */
 export interface Scenario {
   /** The number of initial members. */
@@ -136,6 +152,8 @@ export interface Scenario {
   readonly applyMax: number;
   /** Undefined: no snapshots. */
   readonly compaction?: Partial<CompactionOptions>;
+  /** Undefined: apps keep their state in memory. Needs `compaction`. */
+  readonly durable?: DurableSettings;
   readonly snapshots: SnapshotSettings;
   readonly snapshotPadding: number;
   /** Simulated milliseconds with faults. */
@@ -295,8 +313,8 @@ function faultsOf(random: SimRandom): FaultWeights {
   };
 }
 
-/** Thresholds so small that a run takes many snapshots, and followers often need compacted entries. */
-function compactionOf(random: SimRandom, electionTimeoutMin: number): Partial<CompactionOptions> {
+/** @internal Thresholds so small that a run takes many snapshots, and followers often need compacted entries. */
+export function compactionOf(random: SimRandom, electionTimeoutMin: number): Partial<CompactionOptions> {
   return {
     method: random.pick(['copy', 'copy', 'fold']),
     entries: random.pick([6, 20, 80]),

@@ -22,6 +22,8 @@ export class SimSnapshotStorage {
   #forked: SimRandom | undefined;
   readonly #backing: MemorySnapshotBucket;
   #store: MemorySnapshots | undefined;
+  /** Resources whose writer an injected failure has left open. The store cannot delete them until it is reopened. */
+  readonly #leftOpen = new Set<string>();
   /** While true, every step fails. */
   away = false;
 
@@ -38,6 +40,7 @@ export class SimSnapshotStorage {
 
   /** Opens a store for a process. */
   open(process: SimProcess): MemorySnapshots {
+    this.#leftOpen.clear();
     this.#store = new MemorySnapshots({
       place: this.#backing,
       chunkBytes: 1 + this.#random.int(300_000),
@@ -52,6 +55,8 @@ export class SimSnapshotStorage {
     const { stepMax, failures } = this.settings;
     const fails = this.away || this.#random.chance(failures / 2);
     if (when === 'after' && !fails) return undefined;
+    if (fails && (when === 'after' ? what === 'create' : what === 'abort' || what === 'suspend'))
+      this.#leftOpen.add(path);
     return new Promise((resolve, reject) => {
       this.#kernel.quietly(this.#random.between(0, stepMax), () => {
         process.input(() => {
@@ -72,6 +77,13 @@ export class SimSnapshotStorage {
   heal(): void {
     this.away = false;
     this.settings = { ...this.settings, failures: 0 };
+  }
+
+  /** @internal The paths of the complete and partial resources that the owner of `tag` could delete. */
+  siblingsOf(tag: SnapshotTag): string[] {
+    const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
+    const folder = folderOf(new TextDecoder().decode(tag));
+    return this.#backing.paths.filter((path) => folderOf(path) === folder && !this.#leftOpen.has(path));
   }
 
   /** Deletes a snapshot, as an operator might by mistake. */

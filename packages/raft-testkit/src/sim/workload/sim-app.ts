@@ -83,7 +83,7 @@ export class SimApp implements RaftApp {
   }
 
   /** @internal Whether it has a state that no call is changing. */
-  protected get isIdle(): boolean {
+  get isIdle(): boolean {
     return this.#installed && !this.#busy;
   }
 

@@ -1,0 +1,22 @@
+import { expect } from 'chai';
+import { decodeReplay, encodeReplay, runScenario } from '../../src/sim/index.js';
+import { durableReplay } from '../../src/sim/scenarios/durable-scenario.js';
+
+const SEEDS = [1, 2, 3, 4, 5];
+
+describe('random clusters with durable state', function () {
+  this.timeout(300_000);
+
+  for (const seed of SEEDS) {
+    it(`lol-sim --durable --seed ${seed}`, async () => {
+      const { violation } = await runScenario(durableReplay(seed));
+      expect(violation).to.equal(undefined, violation?.what);
+    });
+  }
+
+  it('repeat a run from its file', async () => {
+    const replay = durableReplay(2);
+    const first = await runScenario(replay);
+    expect((await runScenario(decodeReplay(encodeReplay(replay)))).hash).to.equal(first.hash);
+  });
+});
