@@ -17,6 +17,7 @@ import { soak } from './modes/soak.js';
 import { start } from './modes/start.js';
 import { state } from './modes/state.js';
 import { watchers } from './modes/watchers.js';
+import { writes } from './modes/writes.js';
 import { DEFAULT_PROFILE_FOLDER, parseOptions, USAGE, type BenchOptions, type TargetName } from './options.js';
 
 /** The requested targets that are installed. @throws {UsageError} if there are none. */
@@ -50,6 +51,7 @@ async function main(): Promise<void> {
     else if (options.watchers !== undefined) await watchers(options, options.watchers);
     else if (options.repair !== undefined || options.split !== undefined) await shards(options);
     else if (options.goClient) await goClient(options);
+    else if (options.writes !== undefined) await writes(options, options.writes);
     else if (options.overview) await overview(available(options), options);
     else if (options.profile !== undefined) await profile(options.profile, options);
     else if (options.idleElections !== undefined) await soak(available(options), options, options.idleElections);

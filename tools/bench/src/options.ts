@@ -6,6 +6,9 @@ export type StorageName = 'rocksdb' | 'wal' | 'memory';
 export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
+const WRITES_PARTS = ['footprint', 'rates'] as const;
+export type WritesPart = (typeof WRITES_PARTS)[number];
+
 export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
 const MAX_FLAME_FILES = 32;
 
@@ -65,6 +68,8 @@ export interface BenchOptions {
   readonly goClient: boolean;
   /** Measure everything once, loads, outages, memory and commands, and show one table. */
   readonly overview: boolean;
+  /** If set, measures these costs of writes, as ratios to etcd. */
+  readonly writes: readonly WritesPart[] | undefined;
   /**
    * The log storage of kvs. `memory` only shows the cost of the disk, and is no fair comparison with other systems.
    */
@@ -80,8 +85,8 @@ export const USAGE = `npm run bench -- [options]
   --value-size BYTES         size of a value (256)
   --reads SHARE              share of reads, 0 to 1 (0)
   --read-level LEVEL         linearizable or local (linearizable); local reads of etcd are its "serializable" ones
-  --duration SECONDS         length of the measurement (10)
-  --warmup SECONDS           load before it, with at least 64 outstanding (2; with --app or --module 15)
+  --duration SECONDS         length of the measurement (10); with --writes 3
+  --warmup SECONDS           load before it, with at least 64 outstanding (2; with --app, --module or --writes 15)
   --clients N                connections of the client (kvs 1, etcd 8)
   --rounds N                 repetitions; targets alternate within each (2)
   --keys N                   different keys (10000)
@@ -105,6 +110,7 @@ export const USAGE = `npm run bench -- [options]
   --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while a shard of MB splits
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
+  --writes PARTS             what writes cost, as ratios to etcd: all, or a list of ${WRITES_PARTS.join(', ')}
   --help
 `;
 
@@ -141,6 +147,7 @@ const OPTIONS = {
   split: { type: 'string' },
   'go-client': { type: 'boolean' },
   overview: { type: 'boolean' },
+  writes: { type: 'string' },
   help: { type: 'boolean' },
 } as const;
 
@@ -149,10 +156,20 @@ function storageOf(name: string): StorageName {
   throw new UsageError(`--storage must be rocksdb or wal, not ${name}`);
 }
 
-/** The only options that have an effect together with `--module` and with `--flame`. */
+function writesPartsOf(text: string): readonly WritesPart[] {
+  if (text === 'all') return WRITES_PARTS;
+  return text.split(',').map((name) => {
+    const part = WRITES_PARTS.find((known) => known === name);
+    if (part !== undefined) return part;
+    throw new UsageError(`--writes must be all, or a list of ${WRITES_PARTS.join(', ')}, not ${text}`);
+  });
+}
+
+/** The only options that have an effect together with these modes. */
 const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   module: ['profile', 'app', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   flame: ['profile'],
+  writes: ['duration', 'warmup', 'rounds', 'data', 'json'],
 };
 
 function checkCombination(names: readonly string[]): void {
@@ -181,6 +198,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     throw new UsageError(`--flame takes at most ${MAX_FLAME_FILES} files`);
   const hasModule = values.module !== undefined;
   const isApp = values.app === true || hasModule;
+  const writes = values.writes === undefined ? undefined : writesPartsOf(values.writes);
   const level = values['read-level'] ?? 'linearizable';
   if (level !== 'linearizable' && level !== 'local') {
     throw new UsageError(`--read-level must be linearizable or local, not ${level}`);
@@ -197,9 +215,9 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     valueBytes: number('value-size', values['value-size'], 256, { min: 0, max: 1024 * 1024, whole: true }),
     reads: number('reads', values.reads, 0, { min: 0, max: 1 }),
     readLevel: level,
-    duration: number('duration', values.duration, 10, { min: 0.1, max: 86_400 }),
+    duration: number('duration', values.duration, writes === undefined ? 10 : 3, { min: 0.1, max: 86_400 }),
     // `start` sets no flags of V8, unlike kvs, so Node 20 takes longer to optimize its code.
-    warmup: number('warmup', values.warmup, isApp ? 15 : 2, { min: 0, max: 3_600 }),
+    warmup: number('warmup', values.warmup, isApp || writes !== undefined ? 15 : 2, { min: 0, max: 3_600 }),
     clients:
       values.clients === undefined
         ? undefined
@@ -254,6 +272,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
       values.split === undefined ? undefined : numberIn('--split', values.split, { min: 1, max: 1_000, whole: true }),
     goClient: values['go-client'] === true,
     overview: values.overview === true,
+    writes,
     storage: values.memory === true ? 'memory' : storageOf(values.storage ?? 'wal'),
   };
 }

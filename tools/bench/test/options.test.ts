@@ -55,6 +55,13 @@ describe('options', () => {
     expect(parse('--watchers', '10000').watchers).to.equal(10_000);
   });
 
+  it('select the costs of writes', () => {
+    expect(parse('--writes', 'rates')).to.deep.include({ writes: ['rates'], duration: 3, warmup: 15 });
+    expect(parse('--writes', 'all').writes).to.include.members(['footprint', 'rates']);
+    expect(() => parse('--writes', 'rates,')).to.throw('--writes must be all, or a list of footprint, rates');
+    expect(() => parse('--writes', 'all', '--keys', '5')).to.throw('--keys does not work with --writes');
+  });
+
   it('select the overview', () => {
     expect(parse().overview).to.equal(false);
     expect(parse('--overview').overview).to.equal(true);

@@ -25,6 +25,14 @@ export function processUsage(pid: number): ProcessUsage | undefined {
   }
 }
 
+/**
+ * Bytes that a process has passed to write calls, for files and sockets. Needs /proc. Its `write_bytes` would count a
+ * whole large page of the cache for each small write.
+ */
+export function bytesWritten(pid: number): number {
+  return Number(/^wchar: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1]);
+}
+
 /** Ticks of user and system time in /proc/PID/stat. The process name may itself contain spaces and parentheses. */
 export function parseStat(text: string): number {
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');

@@ -1,0 +1,33 @@
+import { expect } from 'chai';
+import { etcdVersion } from '../src/etcd/etcd-cluster.js';
+import { type BenchOptions, parseOptions } from '../src/options.js';
+import { footprintRows, rateRows } from '../src/writes/rows.js';
+
+const OPTIONS = parseOptions(['--writes', 'all', '--duration', '1', '--warmup', '0', '--rounds', '1']) as BenchOptions;
+
+describe('the costs of writes', () => {
+  before(function () {
+    if (etcdVersion() === undefined || process.platform !== 'linux') this.skip();
+  });
+
+  it('count the memory, the bytes written and the restart of kvs and etcd', async () => {
+    const rows = await footprintRows(OPTIONS, { keys: 64, valueBytes: 16 * 1024, passes: 2 });
+    expect(rows.map(({ what }) => what)).to.deep.equal([
+      'kvs: MiB resident after 128 puts of 16 KiB',
+      'kvs: MiB written for 128 puts of 16 KiB',
+      'kvs: CPU seconds to restart after 128 puts of 16 KiB',
+    ]);
+    for (const { what, lol, etcd = NaN, ratio } of rows)
+      expect(ratio, what)
+        .to.equal(lol / etcd)
+        .and.be.above(0);
+    // The values alone are 2 MiB.
+    for (const written of [rows[1]?.lol, rows[1]?.etcd]) expect(written).to.be.within(2, 20);
+  });
+
+  it('compare the rates', async () => {
+    const [row] = await rateRows(OPTIONS, { target: 'kvs', valueBytes: 256, concurrency: [4] });
+    expect(row?.what).to.equal('kvs: puts/s of 256 B at concurrency 4');
+    expect(row?.ratio).to.deep.equal(Number(row?.lol) / Number(row?.etcd));
+  });
+});
