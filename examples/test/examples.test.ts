@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -119,6 +119,23 @@ describe('the examples', function () {
       expect(await (await fetch(url)).json()).to.deep.equal({ home: visits });
       running.kill('SIGTERM');
       expect(await once(running, 'exit')).to.deep.equal([0, null]);
+    }
+  });
+
+  it('notes keeps its rows when all nodes are killed', async function () {
+    this.timeout(600_000);
+    execFileSync(process.execPath, [path.join(SOURCES, '../tools/bootstrap/build-sqlite.mjs')]);
+    await using notes = await Example.prepare('notes', folder);
+    const url = (port: number): string => `http://127.0.0.1:${notes.port(port)}/`;
+    for (const count of [1, 2]) {
+      notes.output = '';
+      const nodes = NODES.map((id) => notes.start(id));
+      await notes.prints(/(serves[^]*){3}/);
+      expect(await (await fetch(`${url(8001)}anna`, { method: 'POST', body: 'buy milk' })).json()).to.equal(count);
+      expect(await (await fetch(`${url(8002)}anna`)).json()).to.have.length(count);
+      expect(await (await fetch(url(8003))).json()).to.deep.equal([{ author: 'anna', notes: count }]);
+      for (const node of nodes) node.kill('SIGKILL');
+      await Promise.all(nodes.map((node) => once(node, 'exit')));
     }
   });
 

@@ -40,6 +40,7 @@ export const layers = {
   'health-kit': ['raft-core'],
   'service-kit': ['raft-core', 'health-kit', 'raft-metrics'],
   app: ['raft-core', 'raft-client'],
+  'app-sqlite': ['raft-core', 'app', 'storage-kit'],
   'app-kit': ['raft-core'],
   sharding: ['raft-core', 'raft-client', 'raft-wire', 'app'],
   'cli-kit': ['raft-core', 'transport-ws', 'transport-grpc'],

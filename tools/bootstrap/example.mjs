@@ -2,13 +2,14 @@
 // processes.
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import process from 'node:process';
 import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
 import { root } from './projects.mjs';
 
-const CLUSTERS = new Set(['counter', 'parts', 'job-queue', 'config-store', 'chat']);
+const CLUSTERS = new Set(['counter', 'parts', 'job-queue', 'config-store', 'chat', 'notes']);
 const folder = path.join(root, 'examples');
 
 const [name, ...exampleArgs] = process.argv.slice(2);
@@ -18,6 +19,7 @@ if (name === undefined || !existsSync(path.join(folder, `${name}.ts`))) {
   process.exit(2);
 }
 installIfNeeded();
+if (name === 'notes' && !isBuiltin('node:sqlite')) await import('./build-sqlite.mjs');
 const status = build([folder]);
 if (status !== 0) process.exit(status);
 

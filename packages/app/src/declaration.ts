@@ -58,13 +58,18 @@ export interface ClassVersion<S = unknown> {
   host(log: (line: string) => void): { readonly app: RaftApp; state(): S };
 }
 
+/** Marks a state that is a database: see `sqlite` of `@lolraft/app-sqlite`. The property exists only in the type. */
+export interface DatabaseState {
+  readonly '~database': true;
+}
+
 /** The argument of `defineApp`. */
 export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends string, QueryName extends string, Old> {
   /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
   readonly name: string;
   /** A positive integer; 1 by default. Raise it if a command or the shape of the state changes. */
   readonly version?: number;
-  /** Creates the state of a new cluster: a plain object. */
+  /** Creates the state of a new cluster: a plain object. Or the result of `sqlite` of `@lolraft/app-sqlite`. */
   readonly state: () => S;
   /** Schemas that check the input of commands and queries, by their names. */
   readonly input?: I;
@@ -76,8 +81,14 @@ export interface AppDefinition<S, C, Q, I, E extends Schemas, Name extends strin
   readonly queries?: Q & Functions<QueryName, NoInfer<S>, NoInfer<I>, QueryContext>;
   /** The version before this one, unchanged. Its rules apply until all members run this version, and at replay. */
   readonly previous?: { readonly version: number; readonly state: () => Old } | ClassVersion<Old>;
-  /** Turns the state of `previous` into the state of this version. It may change and reuse `old`. */
-  readonly migrate?: (old: NoInfer<Old>) => NoInfer<S>;
+  /**
+   * Turns the state of `previous` into the state of this version. It may change and reuse `old`. A version with a
+   * database changes `database` and returns nothing.
+   */
+  readonly migrate?: (
+    old: NoInfer<Old>,
+    ...database: NoInfer<S> extends DatabaseState ? [database: NoInfer<S>] : []
+  ) => NoInfer<S> | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : never);
 }
 
 type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;

@@ -3,6 +3,7 @@ import type { AppDefinition, ClassVersion, DeclaredApp, Schemas } from './declar
 import { errorMessage } from './errors.js';
 import { changedFields, type Manifest, manifestOf } from './manifest.js';
 import { isSchema } from './schema.js';
+import { hasDatabase } from './state/database.js';
 import { storeState } from './state/transaction.js';
 
 /** One version of an app, with the link to the version before it. */
@@ -10,7 +11,7 @@ export interface Version {
   readonly app: DeclaredApp;
   readonly manifest: Manifest;
   readonly previous: Version | ClassVersion | undefined;
-  readonly migrate: ((old: never) => unknown) | undefined;
+  readonly migrate: ((old: never, database?: unknown) => unknown) | undefined;
 }
 
 type Definition = AppDefinition<
@@ -103,6 +104,7 @@ function declare(definition: Definition): DeclaredApp {
 function checkState(name: string, state: unknown): void {
   if (typeof state !== 'function')
     throw new InvalidArgumentError(`the state of ${name} must be a function, such as () => ({ count: 0 })`);
+  if (hasDatabase({ state })) return;
   try {
     storeState((state as () => unknown)());
   } catch (error) {
@@ -155,7 +157,7 @@ function isClassVersion(value: unknown): value is ClassVersion {
   return typeof (value as Partial<ClassVersion> | null)?.host === 'function';
 }
 
-function checkedPrevious(manifest: Manifest, { previous, migrate }: Definition): Version['previous'] {
+function checkedPrevious(manifest: Manifest, { previous, migrate, state }: Definition): Version['previous'] {
   const { name, version } = manifest;
   if (migrate !== undefined && typeof migrate !== 'function')
     throw new InvalidArgumentError(`migrate of ${name} must be one function, from the state of previous`);
@@ -175,6 +177,10 @@ function checkedPrevious(manifest: Manifest, { previous, migrate }: Definition):
     throw new InvalidArgumentError(`previous of ${name} is named ${old.app.name}: the name of an app never changes`);
   if (old.app.version >= version)
     throw new InvalidArgumentError(`the version of ${name} must be above ${old.app.version}, the version of previous`);
+  if (hasDatabase(old.app) && !hasDatabase({ state }))
+    throw new InvalidArgumentError(
+      `version ${version} of ${name} follows a version in SQLite, so it must use SQLite too`,
+    );
   const changed = changedFields(old.manifest, manifest);
   if (migrate === undefined && changed.length > 0)
     throw new InvalidArgumentError(

@@ -1,7 +1,15 @@
 // Declares an app.
 export { defineApp } from './define-app.js';
 export { effect } from './schema.js';
-export type { AppDefinition, ClassVersion, Context, DeclaredApp, QueryContext, StateOf } from './declaration.js';
+export type {
+  AppDefinition,
+  ClassVersion,
+  Context,
+  DatabaseState,
+  DeclaredApp,
+  QueryContext,
+  StateOf,
+} from './declaration.js';
 export { Table, type Range } from './state/table.js';
 export type { Key } from './state/keys.js';
 export { AppError } from '@lolraft/raft-core';

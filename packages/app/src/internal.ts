@@ -6,15 +6,29 @@ export { Workers } from './host/workers.js';
 export { errorMessage } from './errors.js';
 export type { AppClock } from './host/leader.js';
 export { findMigrationError } from './host/upgrade.js';
-export { decodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
+export { decodeMessage, encodeMessage, type Entry, isMessage, textOf } from './machine/messages.js';
 export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { queueOf } from './machine/tasks.js';
 export { isSameVersion } from './manifest.js';
-export { decode } from './state/codec.js';
+export { decode, encode } from './state/codec.js';
 export { hashEncoded } from './state/digest.js';
 export { digestOf } from './state/transaction.js';
 export { decodeKey } from './state/keys.js';
+// For @lolraft/app-sqlite.
+export type {
+  DatabaseDeclaration,
+  DatabaseLoader,
+  Engine,
+  EngineMachine,
+  EngineOptions,
+  Environment,
+  MigrationStep,
+  StateTransaction,
+} from './machine/engine.js';
+export { DATABASE, type Meta } from './machine/snapshot.js';
+export { type Task, Tasks } from './machine/tasks.js';
+export { hasDatabase } from './state/database.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { DeclaredApp } from './declaration.js';
 import { isPlainObject } from './state/check-value.js';
+import { hasDatabase, SCHEMA_FIELD } from './state/database.js';
 import { Table } from './state/table.js';
 
 /** The description of an app version, as recorded in the log. */
@@ -40,12 +41,14 @@ export function fieldsOf(state: object, limit = MAX_FIELDS): string[] {
   return fields.sort();
 }
 
-export function manifestOf({ name, version, state, commands }: DeclaredApp, migrate: unknown): Manifest {
+export function manifestOf(app: DeclaredApp, migrate: unknown): Manifest {
+  const { name, version, state, commands } = app;
   const names = Object.keys(commands).sort();
   const sources = [...names.map((command) => commands[command]), migrate].map((each) =>
     createHash('sha256').update(String(each).replaceAll(/\s+/g, '')).digest('hex').slice(0, 8),
   );
-  return { name, version, commands: names, fields: fieldsOf(state()), sources };
+  const fields = hasDatabase(app) ? [SCHEMA_FIELD + app.state.database.fingerprint] : fieldsOf(state());
+  return { name, version, commands: names, fields, sources };
 }
 
 /** The commands that both have, with different source texts. */

@@ -13,6 +13,8 @@ export interface AppStatus {
   readonly effects: number;
   /** The number of timers, effects and cron runs that have failed permanently. */
   readonly failures: number;
+  /** Only for an app in SQLite: the binding, version and options of each member that has responded lately. */
+  readonly sqlite?: Readonly<Record<string, string>>;
 }
 
 /** A timer, effect or cron run that has failed permanently. It is kept until `retry` or `dismiss`. */

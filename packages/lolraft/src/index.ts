@@ -15,6 +15,7 @@ export {
   type Context,
   type CronOptions,
   type CronRun,
+  type DatabaseState,
   type DeclaredApp,
   type DeclaredClient,
   type EffectOptions,

@@ -8,6 +8,7 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
     'docs/guide.md': 'Your first app',
     'docs/apps.md': 'Commands and queries',
     'docs/background.md': 'Timers and effects',
+    'docs/sqlite.md': 'State in SQLite',
     'docs/testing.md': 'Testing',
     'docs/deploying.md': 'Deploying a new version',
     'docs/class-apps.md': 'Class apps',

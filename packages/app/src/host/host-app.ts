@@ -1,5 +1,7 @@
-import { checkOptionNames, type CodedApp } from '@lolraft/raft-core';
+import { checkOptionNames, type CodedApp, InvalidArgumentError } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
+import { versionOf } from '../define-app.js';
+import { hasDatabase } from '../state/database.js';
 import type { AppStatus } from '../status.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
@@ -8,11 +10,17 @@ import { type Background, Workers } from './workers.js';
 export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, Uint8Array>, Background<A> {
   /** The status as far as this node has applied its log, for metrics. */
   localStatus(): AppStatus;
+  /** Closes the files of an app in SQLite. Call it after the node has stopped. */
+  close(): Promise<void>;
 }
 
 export interface HostAppOptions {
   /** Gets warnings and errors, one line each. By default they go to standard error. */
   readonly log?: ((line: string) => void) | undefined;
+  /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
+  readonly sqlite?: string | undefined;
+  /** For an app in SQLite: the folder of its files, `state/GROUP` in the node's data directory. */
+  readonly folder?: string | undefined;
 }
 
 /**
@@ -20,13 +28,17 @@ export interface HostAppOptions {
  * @throws {InvalidArgumentError}
  */
 export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions = {}): HostedApp<A> {
-  checkOptionNames('hostApp', options, { log: true }, { only: true });
+  checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true }, { only: true });
   const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
+  const { sqlite, folder } = options;
+  if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
+    throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);
   const workers = new Workers(app);
-  const replica = new Replica(app, { log, workers });
+  const replica = new Replica(app, { log, workers, sqlite, folder });
   return {
     ...replica.app,
     localStatus: () => replica.requests.status(),
+    close: async () => replica.machine.engine?.close(),
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),
     lead: workers.lead.bind(workers),

@@ -7,14 +7,16 @@ import type { Manifest } from '../manifest.js';
 export interface Description extends Manifest {
   /** A random id that changes each time the member starts. */
   readonly start: string;
+  /** See `Engine.build`. */
+  readonly sqlite?: string | undefined;
 }
 
 /** The description is undefined if the member does not respond, or runs another kind of app. */
 export type Member = readonly [id: string, code: Description | undefined];
 
 /** See `RaftApp.describeCode`. Call it once for each start. */
-export function newDescription(manifest: Manifest): Uint8Array {
-  return Buffer.from(JSON.stringify({ ...manifest, start: randomUUID() } satisfies Description));
+export function newDescription(manifest: Manifest, sqlite?: string): Uint8Array {
+  return Buffer.from(JSON.stringify({ ...manifest, start: randomUUID(), sqlite } satisfies Description));
 }
 
 export async function describeMembers(host: AppHost): Promise<Member[]> {

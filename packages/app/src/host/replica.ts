@@ -11,12 +11,14 @@ import { onAbort } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
+import type { Engine, EngineOptions } from '../machine/engine.js';
 import { Machine } from '../machine/machine.js';
 import { isMessage } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner } from '../machine/runner.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import { keyOrderOf } from '../state/transaction.js';
+import { watchBuilds } from './builds.js';
 import { runLead } from './lead.js';
 import type { AppClock, Leader } from './leader.js';
 import { newDescription } from './members.js';
@@ -26,8 +28,7 @@ import { Upgrader } from './upgrade.js';
 import { Watches } from './watch-service.js';
 import type { Workers } from './workers.js';
 
-export interface ReplicaOptions {
-  readonly log: (line: string) => void;
+export interface ReplicaOptions extends EngineOptions {
   readonly workers: Workers;
   readonly clock?: AppClock | undefined;
   readonly guard?: Guard | undefined;
@@ -68,15 +69,33 @@ export class Replica {
     this.#options = options;
     this.#clock = options.clock ?? systemAppClock();
     this.#startedAt = this.#clock.date();
-    this.machine = new Machine(versionOf(declared), runner);
+    this.machine = new Machine(versionOf(declared), runner, options);
     this.requests = new Requests(this.machine, runner, () => this.#clock.date(), options.seed);
     this.requests.classError = () => this.#upgrader.classError;
-    this.app = this.#port();
+    const { engine } = this.machine;
+    this.app = engine === undefined ? this.#port() : this.#portWith(engine);
+  }
+
+  /** An engine divides a batch itself, and may wait for its disk. It also decides when a checkpoint is due. */
+  #portWith(engine: Engine): CodedApp<Uint8Array, Uint8Array> {
+    const { machine } = this;
+    const port = this.#port();
+    delete port.applyInSteps;
+    return {
+      ...port,
+      apply: (commands) => {
+        const notify = this.#beginBatch();
+        const responses = engine.apply(commands);
+        return Array.isArray(responses) ? notify(responses) : responses.then(notify);
+      },
+      durableState: engine.durableState,
+      wantsSnapshot: () => (machine.usesEngine ? engine.wantsCheckpoint : machine.wantsSnapshot),
+    };
   }
 
   #port(): CodedApp<Uint8Array, Uint8Array> {
     const { machine, requests, watches } = this;
-    const description = newDescription(machine.latest.manifest);
+    const description = newDescription(machine.latest.manifest, machine.engine?.build);
     return {
       codec: { command: bytesCodec, response: bytesCodec, query: bytesCodec, answer: bytesCodec },
       apply: (commands) => {
@@ -113,18 +132,28 @@ export class Replica {
 
   *#apply(commands: readonly AppliedCommand[]): Steps<Uint8Array[]> {
     const { machine } = this;
-    const { changes } = machine.tasks;
-    const { manifest, pausedFor } = machine.meta;
+    const notify = this.#beginBatch();
     const responses: Uint8Array[] = [];
     for (const command of commands) {
       if (responses.length > 0) yield;
       responses.push(machine.apply(command));
     }
-    const { tasks, meta } = machine;
-    if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor) this.scheduler?.wake();
-    this.watches.changed();
-    this.#warnOfOtherSource();
-    return responses;
+    return notify(responses);
+  }
+
+  /** Returns the function that ends the batch: it notifies the scheduler and the watches. */
+  #beginBatch(): (responses: Uint8Array[]) => Uint8Array[] {
+    const { machine } = this;
+    const { changes } = machine.tasks;
+    const { manifest, pausedFor } = machine.meta;
+    return (responses) => {
+      const { tasks, meta } = machine;
+      if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor)
+        this.scheduler?.wake();
+      this.watches.changed();
+      this.#warnOfOtherSource();
+      return responses;
+    };
   }
 
   /**
@@ -160,6 +189,7 @@ export class Replica {
     requests.clusterName = host.clusterName;
     this.watches.host = host;
     machine.attach(host);
+    if (machine.engine !== undefined) void watchBuilds(host, (builds) => (requests.builds = builds), this.#options.log);
     host.onLeadership((term, signal) =>
       this.#lead({ machine, requests, host, clock: this.#clock, log: this.#options.log, signal }, term),
     );

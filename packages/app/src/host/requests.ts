@@ -29,6 +29,8 @@ export class Requests {
   clusterName: string | undefined;
   /** Why this node could not migrate its class app. The log of a class app cannot record that. */
   classError: () => string | undefined = () => undefined;
+  /** See `AppStatus.sqlite`. */
+  builds: AppStatus['sqlite'];
   readonly #machine: Machine;
   readonly #runner: Runner;
   readonly #date: () => number;
@@ -91,8 +93,10 @@ export class Requests {
     const app = this.#rules(request);
     if (!Object.hasOwn(app.queries, name)) throw unknownFunction('query', request, app);
     const { rules, state, meta } = this.#machine;
-    const stored = rules === undefined ? storeState(app.state()) : state;
-    return Buffer.from(this.#runner.query(app, stored, { name, input, key, now: Math.max(this.#date(), meta.now) }));
+    const engine = this.#machine.engineOf(app);
+    const stored = rules === undefined && engine === undefined ? storeState(app.state()) : state;
+    const result = this.#runner.query(app, stored, { name, input, key, now: Math.max(this.#date(), meta.now), engine });
+    return typeof result === 'string' ? Buffer.from(result) : result.then((text) => Buffer.from(text));
   }
 
   status(): AppStatus {
@@ -105,6 +109,7 @@ export class Requests {
       timers: tasks.size(TIMERS),
       effects: effects.reduce((sum, queue) => sum + tasks.size(queue), 0),
       failures: tasks.size(FAILED),
+      ...(this.builds !== undefined && { sqlite: this.builds }),
     };
   }
 

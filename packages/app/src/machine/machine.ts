@@ -9,19 +9,28 @@ import {
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
-import type { ClassVersion } from '../declaration.js';
+import type { ClassVersion, DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, versionPending } from '../errors.js';
 import { isSameVersion, type Manifest } from '../manifest.js';
+import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
 import { digestOf, type StoredState, storeState } from '../state/transaction.js';
 import type { CommandInfo } from './context.js';
+import type {
+  DatabaseDeclaration,
+  DatabaseLoader,
+  Engine,
+  EngineMachine,
+  EngineOptions,
+  Environment,
+} from './engine.js';
 import { decodeMessage, type Entry, isMessage, type UpgradeFailure } from './messages.js';
 import { encodeResponse } from './response.js';
 import type { Runner } from './runner.js';
 import { type Contents, type Meta, readSnapshot, writeSnapshot } from './snapshot.js';
 import { begin, dismiss, retry, schedule, settle } from './task-entries.js';
 import { Tasks } from './tasks.js';
-import { classVersionOf, rulesFor, wrongCode } from './versions.js';
+import { classVersionOf, databaseSteps, rulesFor, wrongCode } from './versions.js';
 
 const NO_META: Meta = { now: 0, sequence: 0 };
 const NO_STATE: StoredState = { fields: '{}', tables: new Map() };
@@ -34,7 +43,9 @@ const CLASS_DATA =
   'the data was written by a class app: declare the app with previous: classApp(() => new YourClass()), and migrate';
 
 /** The replicated state of a declared app, as a function of its log. */
-export class Machine implements Contents {
+export class Machine implements Contents, EngineMachine {
+  /** Set if the state of the latest version is a database. While such a version is in force, `state` is empty. */
+  readonly engine: Engine | undefined;
   readonly latest: Version;
   meta = NO_META;
   state = NO_STATE;
@@ -52,15 +63,35 @@ export class Machine implements Contents {
   /** The result of `tryMigration` during a pause. */
   #migrated: { readonly from: StoredState; readonly state: StoredState } | undefined;
 
-  constructor(latest: Version, runner: Runner) {
+  constructor(latest: Version, runner: Runner, options: EngineOptions = runner) {
     this.latest = latest;
     this.#runner = runner;
     this.#classHost = classVersionOf(latest)?.host(runner.log);
     this.#class = this.#classHost;
+    if (hasDatabase(latest.app))
+      this.engine = (latest.app.state.database as DatabaseDeclaration).createEngine(this, options);
+  }
+
+  /** Undefined for a version whose state is in memory. */
+  engineOf(app: DeclaredApp | undefined): Engine | undefined {
+    return app !== undefined && hasDatabase(app) ? this.engine : undefined;
+  }
+
+  get usesEngine(): boolean {
+    return this.engineOf(this.rules?.app) !== undefined;
+  }
+
+  resume(meta: Meta, tasks: Tasks): void {
+    this.rules = meta.manifest && rulesFor(this.latest, meta.manifest);
+    this.meta = meta;
+    this.tasks = tasks;
+    this.state = NO_STATE;
+    this.#class = undefined;
   }
 
   attach(host: AppHost): void {
     this.#classHost?.app.attachToHost?.(host);
+    this.engine?.attach(host);
   }
 
   /** The class app, as long as its rules are in force. */
@@ -72,7 +103,7 @@ export class Machine implements Contents {
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     const isDeclared = snapshot !== undefined && (await beginsWithMessage(snapshot));
     const contents = isDeclared
-      ? await readSnapshot(snapshot.read(), ({ manifest }) => manifest && rulesFor(this.latest, manifest))
+      ? await this.#read(snapshot)
       : { meta: NO_META, state: NO_STATE, tasks: new Tasks(), classSnapshot: [] };
     const { meta, classSnapshot } = contents;
     const hosted = meta.manifest === undefined ? this.#classHost : undefined;
@@ -88,12 +119,29 @@ export class Machine implements Contents {
     ({ meta: this.meta, state: this.state, tasks: this.tasks } = contents);
     this.rules = meta.manifest && rulesFor(this.latest, meta.manifest);
     this.#migrated = undefined;
+    if (this.engine !== undefined && !this.usesEngine) await this.engine.clear();
+  }
+
+  /** Also installs the snapshot's database, if it has one. */
+  async #read(snapshot: StoredSnapshot): ReturnType<typeof readSnapshot> {
+    let loader: DatabaseLoader | undefined;
+    try {
+      const contents = await readSnapshot(
+        snapshot.read(),
+        ({ manifest }) => (loader = this.engineOf(manifest && rulesFor(this.latest, manifest).app)?.load()),
+        (items) => loader?.add(items),
+      );
+      await loader?.finish(contents.meta, contents.tasks);
+      return contents;
+    } finally {
+      loader?.close();
+    }
   }
 
   /** A class app keeps its own format until the upgrade begins, so that a rollback to its code stays possible. */
   snapshot(): SnapshotSource {
     const { classApp } = this;
-    if (classApp === undefined) return writeSnapshot(this);
+    if (classApp === undefined) return writeSnapshot(this, undefined, this.engineOf(this.rules?.app)?.view('snapshot'));
     // `classApp` accepts only classes with this method.
     const source = classApp.snapshot?.() as SnapshotSource;
     return this.meta.pausedFor === undefined ? source : writeSnapshot(this, source);
@@ -103,13 +151,13 @@ export class Machine implements Contents {
   comparableState(): SnapshotSource {
     const { manifest, pausedFor, pause, upgradeFailure, now, sequence } = this.meta;
     const own = Buffer.from(JSON.stringify([manifest, pausedFor, pause, upgradeFailure, now, sequence, this.#digest]));
-    const classData = this.classApp?.comparison?.state?.();
+    const rest = this.engineOf(this.rules?.app)?.view('comparison') ?? this.classApp?.comparison?.state?.();
     return {
       async *read() {
         yield own;
-        yield* classData?.read() ?? [];
+        yield* rest?.read() ?? [];
       },
-      release: () => classData?.release?.(),
+      release: () => rest?.release?.(),
     };
   }
 
@@ -139,7 +187,8 @@ export class Machine implements Contents {
   #applyEntry({ payload, index }: AppliedCommand): Uint8Array {
     const { header: entry, input } = decodeMessage<Entry>(payload);
     if (this.meta.manifest === undefined) {
-      if (entry.init !== undefined) this.initialize(entry.init);
+      if (entry.init !== undefined)
+        this.initialize(entry.init, { now: entry.now, seed: `${entry.seed} schema`, index });
       else if (this.#class === undefined) throw wrongCode(CLASS_DATA);
     }
     const behind = this.meta.now - entry.now;
@@ -174,7 +223,7 @@ export class Machine implements Contents {
         return undefined;
       case 'pause':
         if (meta.pausedFor === undefined && entry.target.version > (meta.manifest?.version ?? 0))
-          this.meta = { ...meta, pausedFor: entry.target, pause: { index: info.index, trials: 0 } };
+          this.meta = { ...meta, pausedFor: entry.target, pause: newPause(entry.target, info) };
         return undefined;
       case 'trial':
         if (meta.pause !== undefined) this.meta = { ...meta, pause: { ...meta.pause, trials: meta.pause.trials + 1 } };
@@ -209,7 +258,7 @@ export class Machine implements Contents {
   #run(name: string, input: string, info: CommandInfo): Uint8Array | AppError {
     const { app } = this.rules as Version;
     const { commands } = this.meta.manifest as Manifest;
-    const result = this.#runner.command({ app, commands, name, input, info }, this);
+    const result = this.#runner.command({ app, commands, name, input, info, engine: this.engineOf(app) }, this);
     if (result instanceof AppError) return result;
     this.state = result.state;
     result.scope.commit(() => {
@@ -242,8 +291,11 @@ export class Machine implements Contents {
   // ---- versions ----
 
   /** Puts the first version in force. @throws {AppError} `WRONG_CODE` */
-  initialize(manifest: Manifest): void {
-    this.#putInForce(manifest, storeState(rulesFor(this.latest, manifest).app.state()));
+  initialize(manifest: Manifest, environment: Environment = this.meta): void {
+    const { app } = rulesFor(this.latest, manifest);
+    const engine = this.engineOf(app);
+    engine?.migrate([{ app, run: () => undefined }], environment, false);
+    this.#putInForce(manifest, engine === undefined ? storeState(app.state()) : NO_STATE);
   }
 
   #putInForce(manifest: Manifest, state: StoredState): void {
@@ -273,7 +325,7 @@ export class Machine implements Contents {
     const rules = rulesFor(this.latest, target);
     let state: StoredState;
     try {
-      state = this.tryMigration(rules);
+      state = this.#migrate(rules, false);
     } catch (error) {
       throw wrongCode(
         `migrate to version ${target.version} succeeded at the leader and fails in this code: ${errorMessage(error)}`,
@@ -286,14 +338,29 @@ export class Machine implements Contents {
 
   /** The state after a migration to `target`. The present state does not change. @throws whatever `migrate` throws. */
   tryMigration(target: Version): StoredState {
-    const { manifest, pausedFor } = this.meta;
+    return this.#migrate(target, true);
+  }
+
+  #migrate(target: Version, isTrial: boolean): StoredState {
+    const { manifest, pausedFor, pause, now } = this.meta;
     const isPaused = pausedFor?.version === target.manifest.version;
     if (isPaused && this.#migrated?.from === this.state) return this.#migrated.state;
     const old = this.#class === undefined ? this.state : { classState: this.#class.state() };
+    const engine = this.engineOf(target.app);
+    if (engine !== undefined) {
+      const steps = databaseSteps(target, manifest?.version ?? 0, old);
+      const environment = { now, seed: '', index: pause?.index ?? 0, ...pause?.stamp };
+      this.#runner.guard(() => engine.migrate(steps, environment, isTrial));
+      return NO_STATE;
+    }
     const state = this.#runner.migrate(target, manifest?.version ?? 0, old);
     if (isPaused) this.#migrated = { from: this.state, state };
     return state;
   }
+}
+
+function newPause({ fields }: Manifest, { index, now, seed }: CommandInfo): Meta['pause'] {
+  return { index, trials: 0, ...(fields[0]?.startsWith(SCHEMA_FIELD) === true && { stamp: { now, seed } }) };
 }
 
 async function beginsWithMessage(snapshot: StoredSnapshot): Promise<boolean> {

@@ -1,10 +1,11 @@
-import { AppError } from '@lolraft/raft-core';
+import { AppError, type MaybePromise } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { callerError, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { type StoredState, Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
+import type { Engine, StateTransaction } from './engine.js';
 import type { Contents } from './snapshot.js';
 import { migrate } from './versions.js';
 
@@ -24,6 +25,8 @@ export interface CommandCall {
   /** Already validated by the leader. Schemas never run here, because they may change without a new version. */
   readonly input: string;
   readonly info: CommandInfo;
+  /** Set if the state of `app` is a database. */
+  readonly engine?: Engine | undefined;
 }
 
 export interface CommandResult {
@@ -49,20 +52,21 @@ export class Runner {
     const { app, commands, name, info } = call;
     const run = commands.includes(name) ? own(app.commands, name) : undefined;
     if (run === undefined) return new AppError('UNKNOWN_COMMAND', `version ${app.version} has no command ${name}`);
-    const transaction = new Transaction(stored, 'write', info.key);
+    const transaction: StateTransaction =
+      call.engine?.begin(app, 'write', name, info) ?? new Transaction(stored, 'write', info.key);
     const scope = new CommandScope(app, commands, tasks, info);
     let done: CommandResult;
     try {
       const input = decode(call.input);
       const result = this.guard(() => run(transaction.state as never, input as never, scope.context as never));
       const response = encode(synchronous(result, 'the command', name), () => `the result of ${name}`);
-      done = { state: transaction.commit(), response, scope };
+      done = { state: transaction.commit() ?? stored, response, scope };
     } catch (error) {
       this.#logBug(name, `the command ${name} at index ${info.index}`, error);
       return callerError(error, 'COMMAND_FAILED');
     } finally {
-      transaction.end();
       scope.end();
+      transaction.end();
     }
     // Outside the `try`: the command is already applied, so a logger error must not be reported as its failure.
     this.#warnIfLarge(done.state);
@@ -73,17 +77,24 @@ export class Runner {
   query(
     app: DeclaredApp,
     stored: StoredState,
-    call: { name: string; input: string; key?: string | undefined; now: number },
-  ): string {
-    const { name, key, now } = call;
+    call: { name: string; input: string; key?: string | undefined; now: number; engine?: Engine | undefined },
+  ): MaybePromise<string> {
+    const { name, key, now, engine } = call;
     const run = own(app.queries, name) as (state: unknown, input: unknown, context: unknown) => unknown;
-    const transaction = new Transaction(stored, 'read', key);
-    try {
-      const result = run(transaction.state, checkInput(app.input, name, decode(call.input)), { now: new Date(now) });
-      return encode(synchronous(result, 'the query', name), () => `the result of ${name}`);
-    } catch (error) {
+    const transaction: StateTransaction =
+      engine?.begin(app, 'read', name, { now }) ?? new Transaction(stored, 'read', key);
+    const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
+    const fail = (error: unknown): never => {
       this.#logBug(name, `the query ${name}`, error);
       throw callerError(error, 'QUERY_FAILED');
+    };
+    try {
+      const result = run(transaction.state, checkInput(app.input, name, decode(call.input)), { now: new Date(now) });
+      // A database may run a statement in another thread.
+      if (engine !== undefined && result instanceof Promise) return result.then(encoded).catch(fail);
+      return encoded(synchronous(result, 'the query', name));
+    } catch (error) {
+      return fail(error);
     } finally {
       transaction.end();
     }

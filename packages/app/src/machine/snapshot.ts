@@ -12,7 +12,14 @@ export interface Meta {
   /** The version for which commands are paused. */
   readonly pausedFor?: Manifest | undefined;
   /** During a pause: the index of its entry, and the number of trials of the migration that have begun. */
-  readonly pause?: { readonly index: number; readonly trials: number } | undefined;
+  readonly pause?:
+    | {
+        readonly index: number;
+        readonly trials: number;
+        /** Only before a version with a database: the date and seed of the entry, for the trial and the migration. */
+        readonly stamp?: { readonly now: number; readonly seed: string };
+      }
+    | undefined;
   readonly upgradeFailure?: UpgradeFailure | undefined;
   /** The date of the last entry, in milliseconds since 1970. */
   readonly now: number;
@@ -35,6 +42,7 @@ interface Header extends Meta {
 /** The first item of a line: the position of a table in the header, or one of these. */
 const TASKS = 'tasks';
 const CLASS = 'class';
+export const DATABASE = 'database';
 const END = 'end';
 
 /** Characters after which a line ends. A line is written and read in one step. */
@@ -46,8 +54,13 @@ const LINE_FEED = 0x0a;
  *
  * The first line is a message whose header has the `Meta`. Each further line is a JSON array.
  * @param classSnapshot the state of a class app, while its upgrade is under way.
+ * @param database see `Engine.view`.
  */
-export function writeSnapshot({ meta, state, tasks }: Contents, classSnapshot?: SnapshotSource): SnapshotSource {
+export function writeSnapshot(
+  { meta, state, tasks }: Contents,
+  classSnapshot?: SnapshotSource,
+  database?: SnapshotSource,
+): SnapshotSource {
   const { manifest, pausedFor, pause, upgradeFailure, now, sequence } = meta;
   const { fields, tables } = cloneState(state);
   const header: Header = {
@@ -67,9 +80,10 @@ export function writeSnapshot({ meta, state, tasks }: Contents, classSnapshot?: 
       for (const [position, tree] of [...tables.values()].entries()) yield* lines(position, tree.entries());
       yield* lines(TASKS, taskTexts(taskView.values()));
       for await (const piece of classSnapshot?.read() ?? []) yield line([CLASS, Buffer.from(piece).toString('base64')]);
+      yield* database?.read() ?? [];
       yield line([END]);
     },
-    release: () => classSnapshot?.release?.(),
+    release: () => (classSnapshot ?? database)?.release?.(),
   };
 }
 
@@ -115,11 +129,13 @@ async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
 
 /**
  * @param check is called with the first line, before the rows are read.
+ * @param addToDatabase gets the lines of a database.
  * @throws {CorruptionError | UnknownEntryError}
  */
 export async function readSnapshot(
   pieces: AsyncIterable<Uint8Array>,
   check: (meta: Meta) => unknown,
+  addToDatabase?: (items: readonly unknown[]) => void,
 ): Promise<Contents & { readonly classSnapshot: readonly Uint8Array[] }> {
   let header: Header | undefined;
   let trees: RowTree[] = [];
@@ -136,6 +152,7 @@ export async function readSnapshot(
     const [section, ...texts] = JSON.parse(textOf(bytes)) as [number | string, ...string[]];
     if (section === END) isComplete = true;
     else if (section === TASKS) for (const text of texts) tasks.put(JSON.parse(text) as Task);
+    else if (section === DATABASE && addToDatabase !== undefined) addToDatabase(texts);
     else if (section === CLASS) classSnapshot.push(Buffer.from(texts.join(''), 'base64'));
     else {
       const tree = trees[section as number];

@@ -66,6 +66,8 @@ export class Tasks {
   changes = 0;
   /** Depends only on the current tasks, not on their history. */
   digest = 0;
+  /** If set, it gets the former value of each task that changes, by its key in `byId`. */
+  journal: Map<string, Task | undefined> | undefined;
   readonly #queues = new Map<string, Tree<Task, undefined>>();
 
   get(key: string, id: string): Task | undefined {
@@ -96,6 +98,7 @@ export class Tasks {
 
   delete(key: string, id: string): void {
     const task = this.get(key, id);
+    if (this.journal?.has(encodeKey([key, id])) === false) this.journal.set(encodeKey([key, id]), task);
     if (task === undefined) return;
     this.byId.delete(encodeKey([key, id]));
     this.digest = (this.digest - hashOf(task)) | 0;

@@ -4,7 +4,9 @@ import type { Version } from '../define-app.js';
 import { synchronous } from '../errors.js';
 import { changedFields, fieldsOf, type Manifest, missingFrom } from '../manifest.js';
 import { isPlainObject } from '../state/check-value.js';
+import { hasDatabase } from '../state/database.js';
 import { cloneState, type StoredState, storeState, Transaction } from '../state/transaction.js';
+import type { MigrationStep } from './engine.js';
 
 /** The declared versions that the code has, the oldest first. */
 export function historyOf(latest: Version): Version[] {
@@ -85,6 +87,26 @@ export function migrate(
     }
   }
   return stored as StoredState;
+}
+
+/** The steps from version `from` to `target`, whose state is a database. `old` is as for `migrate`. */
+export function databaseSteps(...[target, from, old]: Parameters<typeof migrate>): MigrationStep[] {
+  const run = ({ previous, migrate: change, app }: Version, database: unknown): void => {
+    const call = (input: unknown): void => void synchronous(change?.(input as never, database), 'migrate of', app.name);
+    if (previous === undefined || !('app' in previous)) call('classState' in old ? old.classState : undefined);
+    else if (hasDatabase(previous.app)) call(database);
+    else {
+      const transaction = new Transaction(migrate(previous, from, old), 'write');
+      try {
+        call(transaction.state);
+      } finally {
+        transaction.end();
+      }
+    }
+  };
+  return historyOf(target)
+    .filter(({ app }) => app.version > from && hasDatabase(app))
+    .map((step) => ({ app: step.app, run: (database) => run(step, database) }));
 }
 
 /**

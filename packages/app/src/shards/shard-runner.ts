@@ -6,6 +6,7 @@ import { type CommandCall, type CommandResult, Runner } from '../machine/runner.
 import type { Contents } from '../machine/snapshot.js';
 import { classVersionOf, historyOf } from '../machine/versions.js';
 import { decode } from '../state/codec.js';
+import { hasDatabase } from '../state/database.js';
 import { decodeKey } from '../state/keys.js';
 import { diffTrees, newRowTree, type RowTree } from '../state/tree.js';
 import { cloneState, type StoredState, storeState } from '../state/transaction.js';
@@ -18,6 +19,10 @@ const MIN_CACHED_BYTES = 4 * 1024;
 /** @throws {InvalidArgumentError} unless the state of each version of the app consists of empty tables. */
 export function checkShardable(app: DeclaredApp): void {
   const latest = versionOf(app);
+  if (hasDatabase(app))
+    throw new InvalidArgumentError(
+      `${app.name} cannot run on shards, because its state is SQLite: use start of lolraft`,
+    );
   if (classVersionOf(latest) !== undefined)
     throw new InvalidArgumentError(`${app.name} cannot run on shards, because it follows a class app`);
   for (const { app: each } of historyOf(latest)) {

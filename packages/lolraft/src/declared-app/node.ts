@@ -1,9 +1,15 @@
+import { randomUUID } from 'node:crypto';
+import { rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { type Background, type DeclaredApp, DeclaredClient, hostApp } from '@lolraft/app';
 import { DEFAULT_GROUP, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/monitoring.js';
+import { idOf } from '../node/network.js';
 import { logOf, type NodeOptions } from '../node/options.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
+import { dataDirectoryOf } from '../node/stores.js';
 import { appMetrics } from './metrics.js';
 import { appNotes } from './notes.js';
 
@@ -64,8 +70,21 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
 export async function startDeclaredApp<A extends DeclaredApp>(
   options: DeclaredStartOptions<A> & NodeOptions,
 ): Promise<DeclaredNode<A>> {
-  const app = hostApp(options.app, { log: logOf(options) });
+  const isTemporary = options.storage === 'memory';
+  const folder = isTemporary
+    ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
+    : path.join(dataDirectoryOf(options, idOf(options.id)), 'state', DEFAULT_GROUP);
+  const app = hostApp(options.app, { log: logOf(options), sqlite: options.sqlite, folder });
   const node: RunningNode<Uint8Array, Uint8Array> = await startNode(app, options, {
+    checkBackup: async (backup) => {
+      // This moves a database aside that has lost its log. The backup would replace it.
+      await app.install(undefined);
+      await app.install(backup);
+    },
+    close: async () => {
+      await app.close();
+      if (isTemporary) await rm(folder, { recursive: true, force: true });
+    },
     wantsSnapshotOnClose: () => node.raft.status().appliedIndex > 0,
     metrics: appMetrics(() => app.localStatus()),
     notes: appNotes(() => app.localStatus()),

@@ -50,7 +50,7 @@ export function networkOf(options: NodeOptions): Network {
 }
 
 /** Host names such as `web-0.web` make good ids, but the wire protocol allows no dot in an id. */
-function idOf(name: string): string {
+export function idOf(name: string): string {
   return nodeId(typeof name === 'string' ? name.replaceAll('.', '_') : name);
 }
 

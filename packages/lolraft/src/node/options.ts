@@ -59,6 +59,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    * is read only if the folder is new.
    */
   readonly restore?: string;
+  /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
+  readonly sqlite?: string | undefined;
   /** Serves `/livez`, `/readyz` and `/metrics`: on this port of the loopback interface, or on `host:port`. */
   readonly http?: number | string;
   /** Serves a web page at `/status` of `http`, to all who may read `/metrics`. Default: false. */
@@ -121,6 +123,7 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
   clientTransport: true,
   services: true,
   restore: true,
+  sqlite: true,
   http: true,
   statusPage: true,
   timeout: true,

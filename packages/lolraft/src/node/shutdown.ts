@@ -11,11 +11,12 @@ const DRAIN_TIMEOUT = 30_000;
 const SNAPSHOT_TIMEOUT = 10_000;
 
 export interface ShutdownDeps {
-  readonly raft: Pick<RaftNode<unknown, unknown>, 'host' | 'shutdown' | 'status' | 'takeSnapshot'>;
+  readonly raft: Pick<RaftNode<unknown, unknown>, 'host' | 'shutdown' | 'status' | 'checkpoint'>;
   readonly client: RaftClient;
   readonly monitoring: Monitoring;
   readonly stores: Stores;
   readonly wantsSnapshot: () => boolean;
+  readonly closeApp: () => Promise<void>;
   readonly log: (line: string) => void;
 }
 
@@ -81,6 +82,7 @@ export class Shutdown {
     } finally {
       for (const cleanup of this.#cleanups) cleanup();
       await monitoring.close();
+      await this.#deps.closeApp();
       await stores.removeTemporary();
     }
   }
@@ -96,7 +98,7 @@ export class Shutdown {
       await raft.host.handOver();
       await new Promise((resolve, reject) => {
         timer = setTimeout(() => reject(new Error(`it took over ${SNAPSHOT_TIMEOUT} ms`)), SNAPSHOT_TIMEOUT);
-        raft.takeSnapshot().then(resolve, reject);
+        raft.checkpoint().then(resolve, reject);
       });
     } catch (error) {
       log(`no snapshot at this shutdown, so the next start replays the log: ${errorMessage(error)}`);

@@ -45,6 +45,8 @@ export interface AppLifecycle {
   checkBackup?(snapshot: StoredSnapshot): MaybePromise<void>;
   /** Whether a graceful shutdown takes a snapshot now. Default: no. */
   wantsSnapshotOnClose?(): boolean;
+  /** Closes the files of the app, after the node has stopped or has failed to start. */
+  close?(): Promise<void>;
   /** Metrics of the app, beside those of the node. */
   readonly metrics?: MetricSource;
   /** Problems of the app, for the status page. */
@@ -66,6 +68,7 @@ export async function startNode<C, R, Q, A>(
   const page = options.statusPage === true ? { node: network.id, notes: lifecycle.notes ?? [] } : undefined;
   const monitoring = new Monitoring(lifecycle.metrics === undefined ? [] : [lifecycle.metrics], page);
   const identity = new ClusterIdentity(options, network, stores.name);
+  const closeApp = async (): Promise<void> => lifecycle.close?.();
   const release = async (): Promise<void> => {
     await Promise.all([
       network.transport.close(),
@@ -73,6 +76,7 @@ export async function startNode<C, R, Q, A>(
       stores.snapshots.close(),
       monitoring.close(),
     ]);
+    await closeApp();
     await stores.removeTemporary();
   };
   let raft: RaftNode<C, R, Q, A>;
@@ -91,7 +95,7 @@ export async function startNode<C, R, Q, A>(
   raft.events.on('repaired', () => (hasDiverged = false));
   const wantsSnapshot = (): boolean =>
     options.storage !== 'memory' && !hasDiverged && lifecycle.wantsSnapshotOnClose?.() === true;
-  const shutdown = new Shutdown({ raft, client, monitoring, stores, wantsSnapshot, log });
+  const shutdown = new Shutdown({ raft, client, monitoring, stores, wantsSnapshot, closeApp, log });
   shutdown.after(logWarnings(raft, Object.fromEntries(network.members.map(({ id, address }) => [id, address])), log));
   if (options.endOnSignals ?? true) shutdown.onSignals();
 

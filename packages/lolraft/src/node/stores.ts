@@ -20,9 +20,14 @@ export interface Stores {
   readonly removeTemporary: () => Promise<void>;
 }
 
+export function dataDirectoryOf({ folder, cluster }: NodeOptions, id: string): string {
+  return folder ?? path.join('data', cluster, id);
+}
+
 /** @throws {RaftError} */
 export async function openStores(options: NodeOptions, id: string): Promise<Stores> {
-  const { storage: choice, cluster, folder = path.join('data', cluster, id) } = options;
+  const { storage: choice } = options;
+  const folder = dataDirectoryOf(options, id);
   const storage = await storageOf(choice, folder);
   const isTemporary = choice === 'memory' && options.snapshots === undefined;
   const snapshotFolder = isTemporary ? await mkdtemp(path.join(tmpdir(), 'lolraft-')) : path.join(folder, 'snapshots');

@@ -11,6 +11,7 @@ export interface ClusterSettings {
   /** Milliseconds since 1970. */
   readonly now: number;
   readonly seed: string;
+  readonly sqlite: string | undefined;
   /** Real milliseconds. */
   readonly timeout: number;
   readonly log: (line: string) => void;
@@ -171,12 +172,12 @@ export class Cluster {
   }
 
   #factory(code: Code, workers: Workers): () => Instance {
-    const { seed, log } = this.#settings;
+    const { seed, log, sqlite } = this.#settings;
     const report = (error: AppTestError, index?: number): void => {
       // A node that replays the entry must not fail a later call.
       if (index === undefined || index > this.nodes.comparison.lastIndex) this.#violation ??= error;
     };
-    return () => new Instance(code, { clock: this.clock, workers, seed, log, report });
+    return () => new Instance(code, { clock: this.clock, workers, seed, log, report, sqlite });
   }
 
   /** Returns the error if the new code has not come into force. */

@@ -72,14 +72,35 @@ export async function bytesOf(source: SnapshotSource): Promise<Buffer> {
 export async function stateDifference(a: Buffer, b: Buffer): Promise<Difference | undefined> {
   if (a.equals(b)) return undefined;
   if (!isMessage(a) || !isMessage(b)) return classDifference(a, b);
-  return declaredDifference(await contentsOf(a), await contentsOf(b));
+  const [one, other] = [await contentsOf(a), await contentsOf(b)];
+  return databaseDifference(one.database, other.database) ?? declaredDifference(one, other);
 }
 
-function contentsOf(bytes: Buffer): Promise<Contents> {
+/** Rows by the name of their table. */
+type DatabaseRows = Map<string, unknown[]>;
+
+async function contentsOf(bytes: Buffer): Promise<Contents & { readonly database: DatabaseRows }> {
   const pieces = async function* (): AsyncGenerator<Uint8Array> {
     yield bytes;
   };
-  return readSnapshot(pieces(), () => undefined);
+  const database: DatabaseRows = new Map();
+  const add = ([table, ...rows]: readonly unknown[]): void => {
+    const name = typeof table === 'string' ? table : 'sqlite_schema';
+    const all = database.get(name) ?? [];
+    all.push(...rows);
+    database.set(name, all);
+  };
+  return { ...(await readSnapshot(pieces(), () => undefined, add)), database };
+}
+
+function databaseDifference(a: DatabaseRows, b: DatabaseRows): Difference | undefined {
+  for (const table of new Set([...a.keys(), ...b.keys()])) {
+    const [rows = [], others = []] = [a.get(table), b.get(table)];
+    for (let i = 0; i < Math.max(rows.length, others.length); i++)
+      if (!isDeepStrictEqual(rows[i], others[i]))
+        return { path: `row ${i + 1} of the table ${table}`, values: [show(rows[i]), show(others[i])] };
+  }
+  return undefined;
 }
 
 function declaredDifference(a: Contents, b: Contents): Difference | undefined {

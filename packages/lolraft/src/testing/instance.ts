@@ -3,6 +3,7 @@ import {
   decode,
   decodeMessage,
   type Entry,
+  hasDatabase,
   isDeclaredApp,
   isMessage,
   Replica,
@@ -70,7 +71,7 @@ export class Instance {
       const value: App['apply'] = (command, context) => this.#guard(() => apply(command, context));
       Object.defineProperty(app, 'apply', { value, configurable: true });
     } else {
-      guard('state()', report, code.state);
+      if (!hasDatabase(code)) guard('state()', report, code.state);
       this.replica = new Replica(code, { ...options, guard: (run) => this.#guard(run) });
       this.app = this.replica.app;
     }

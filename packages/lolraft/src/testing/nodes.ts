@@ -139,6 +139,7 @@ export class Nodes {
     const nodes = [...this.#nodes.values()];
     this.#nodes.clear();
     await this.run(Promise.all(nodes.map(({ raft }) => raft.close())));
+    for (const { instance } of nodes) await instance.replica?.machine.engine?.close();
   }
 
   #leader(): Node | undefined {
@@ -168,6 +169,7 @@ export class Nodes {
     const leads = node === this.#leader();
     this.#nodes.delete(member.id);
     if (node !== undefined) await this.run(leads ? node.raft.shutdown() : node.raft.close());
+    await node?.instance.replica?.machine.engine?.close();
     await this.#start(member, `${member.id} (${how})`);
     await this.until(() => this.#agree());
   }

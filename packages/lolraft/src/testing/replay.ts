@@ -21,6 +21,8 @@ import { openData, type SnapshotData, type StoredData } from './stored-data.js';
 export interface ReplayOptions {
   /** The code that has written the data. With it, every command is compared, and a difference shows both values. */
   readonly against?: DeclaredApp | (() => App) | undefined;
+  /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
+  readonly sqlite?: string | undefined;
 }
 
 export interface ReplayResult {
@@ -45,7 +47,7 @@ export async function replay(
   source: string,
   options: ReplayOptions = {},
 ): Promise<ReplayResult> {
-  checkOptionNames('replay', options, { against: true }, { only: true });
+  checkOptionNames('replay', options, { against: true, sqlite: true }, { only: true });
   const { against } = options;
   checkCode('replay', app);
   if (against !== undefined) checkCode('the option against', against);
@@ -53,7 +55,7 @@ export async function replay(
     throw new InvalidArgumentError('replay needs the path of a data directory or a backup');
   const data = await openData(source);
   try {
-    const run = await replayAll(data, app, against);
+    const run = await replayAll(data, app, options);
     await checkStates(run);
     const result = { commands: run.commands, compared: run.compared, migrated: run.migrate() };
     if (result.compared > 0 || (result.commands === 0 && result.migrated)) return result;
@@ -70,18 +72,18 @@ export async function replay(
 }
 
 /** Begins before the snapshot if the log still has all entries, and the code still has the rules for them. */
-async function replayAll(data: StoredData, app: Code, against: Code | undefined): Promise<Run> {
+async function replayAll(data: StoredData, app: Code, options: ReplayOptions): Promise<Run> {
   const { snapshot, isComplete, lastIndex } = data;
   if (snapshot !== undefined && isComplete) {
     try {
-      return await new Run(data, app, against, undefined).until(lastIndex);
+      return await new Run(data, app, options, undefined).until(lastIndex);
     } catch (error) {
       const cause =
         error instanceof AppTestError && error.cause instanceof AppFailedError ? error.cause.cause : undefined;
       if (!(cause instanceof AppError && cause.appCode === 'WRONG_CODE')) throw error;
     }
   }
-  return new Run(data, app, against, snapshot).until(lastIndex);
+  return new Run(data, app, options, snapshot).until(lastIndex);
 }
 
 /** If the old and the new code end with different states, finds the command by bisection. */
@@ -126,14 +128,15 @@ class Run {
   #violation: AppTestError | undefined;
 
   /** @param base the snapshot to begin with. */
-  constructor(data: StoredData, app: Code, against: Code | undefined, base: SnapshotData | undefined) {
+  constructor(data: StoredData, app: Code, options: ReplayOptions, base: SnapshotData | undefined) {
+    const { against, sqlite } = options;
     this.#data = data;
     this.#base = base;
     this.firstIndex = base?.index ?? 0;
     this.index = this.firstIndex;
-    this.again = () => new Run(data, app, against, base);
-    this.#new = this.#instanceOf(app);
-    this.#old = against && this.#instanceOf(against);
+    this.again = () => new Run(data, app, options, base);
+    this.#new = this.#instanceOf(app, sqlite);
+    this.#old = against && this.#instanceOf(against, sqlite);
     const name = against === undefined ? 'the new code' : 'the code in the option against';
     this.#recorded = new RecordedResults(this.#old ?? this.#new, name, base);
   }
@@ -210,9 +213,14 @@ class Run {
     return table;
   }
 
-  #instanceOf(code: Code): Instance {
+  #instanceOf(code: Code, sqlite: string | undefined): Instance {
     const report = (error: AppTestError): void => void (this.#violation ??= error);
-    const instance = new Instance(code, { workers: new Workers(code as DeclaredApp), log: () => undefined, report });
+    const instance = new Instance(code, {
+      workers: new Workers(code as DeclaredApp),
+      log: () => undefined,
+      report,
+      sqlite,
+    });
     this.#throwViolation();
     return instance;
   }

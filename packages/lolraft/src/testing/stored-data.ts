@@ -16,6 +16,7 @@ import {
   type StoredGroup,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { isCheckpoint } from '@lolraft/raft-core/internal';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 
 export interface SnapshotData extends StoredSnapshot {
@@ -100,7 +101,13 @@ async function openCopy(directory: string): Promise<StoredData> {
     const [group] = groups;
     if (group?.group !== DEFAULT_GROUP || groups.length > 1)
       throw new InvalidArgumentError(`${directory} has ${groups.length} groups: replay needs a node without shards`);
-    const { tag, configuration } = group.snapshot;
+    const { configuration } = group.snapshot;
+    // A database is changed in place, so the state at its checkpoint no longer exists.
+    const tag = isCheckpoint(group.snapshot) ? undefined : group.snapshot.tag;
+    if (isCheckpoint(group.snapshot) && group.firstIndex > 1)
+      throw new InvalidArgumentError(
+        `${directory} has a database, and its log is compacted: replay a backup, or the directory of a newer cluster`,
+      );
     if (tag !== undefined && !names.includes(SNAPSHOTS))
       throw new InvalidArgumentError(`the snapshots of ${directory} are in another store: replay a backup instead`);
     return {

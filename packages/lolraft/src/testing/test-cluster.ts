@@ -16,9 +16,11 @@ export interface TestClusterOptions {
   readonly timeout?: number | undefined;
   /** Gets the log lines of the app on all nodes. By default they are dropped. */
   readonly log?: ((line: string) => void) | undefined;
+  /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
+  readonly sqlite?: string | undefined;
 }
 
-const OPTIONS: OptionNames<TestClusterOptions> = { now: true, seed: true, timeout: true, log: true };
+const OPTIONS: OptionNames<TestClusterOptions> = { now: true, seed: true, timeout: true, log: true, sqlite: true };
 const DEFAULT_NOW = Date.UTC(2030, 0, 1);
 /** Below the 5 seconds after which Vitest and Jest end a test, so that the user sees the reason. */
 const DEFAULT_TIMEOUT = 4_000;
@@ -55,7 +57,7 @@ function settingsOf(options: TestClusterOptions): ClusterSettings {
   if (!Number.isInteger(timeout) || timeout < 1 || timeout > MAX_TIMEOUT)
     throw new InvalidArgumentError(`timeout must be an integer from 1 to ${MAX_TIMEOUT}, not ${timeout}`);
   if (typeof log !== 'function') throw new InvalidArgumentError('log must be a function');
-  return { now: Number(now), seed: String(seed), timeout, log };
+  return { now: Number(now), seed: String(seed), timeout, log, sqlite: options.sqlite };
 }
 
 function isDate(milliseconds: number): boolean {

@@ -35,4 +35,7 @@ export interface AppHost {
    * if it does not respond within an election timeout, or if its build or its app has no description. Never rejects.
    */
   describeMembers(): Promise<ReadonlyMap<NodeId, Uint8Array | undefined>>;
+
+  /** @internal Stops the group on this node as a throw of `apply` does, such as after a failure of the app's files. */
+  fail?(error: unknown): void;
 }

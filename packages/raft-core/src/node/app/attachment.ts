@@ -54,6 +54,7 @@ export class Attachment {
       write: (payload) => this.#write(payload),
       read: (payload, options) => this.#read(payload, options),
       describeMembers: () => this.#describeMembers(),
+      fail: (error) => this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error)),
     };
     this.#callApp(() => app.attachToHost?.(appHost));
   }

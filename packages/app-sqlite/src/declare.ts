@@ -1,0 +1,39 @@
+import { createHash } from 'node:crypto';
+import type { DatabaseState } from '@lolraft/app';
+import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import type { Database } from './database.js';
+import type { SqliteDeclaration } from './sql/schema.js';
+import { checkStatement } from './sql/statement-rules.js';
+import { splitStatements, tokenize } from './sql/tokens.js';
+import { SqliteEngine } from './store/sqlite-engine.js';
+
+/**
+ * Declares SQLite as the `state` of `defineApp`. It loads no binding, so clients can import the app.
+ * @param schema the statements that create the database of this version in a new cluster.
+ * @param wrap makes what commands, queries and `migrate` get in place of the database, such as Drizzle's.
+ * @throws {InvalidArgumentError | AppError} `SQL_REFUSED` for a statement that replicas cannot run.
+ */
+export function sqlite<T extends object = Database>(
+  schema: string,
+  wrap?: (database: Database) => T,
+): () => T & DatabaseState {
+  if (typeof schema !== 'string' || (wrap !== undefined && typeof wrap !== 'function'))
+    throw new InvalidArgumentError("sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)')");
+  const statements = splitStatements(schema);
+  for (const statement of statements) checkStatement(statement);
+  const tokens = statements.map((statement) => tokenize(statement).map(({ text }) => text));
+  const database: SqliteDeclaration = {
+    // A checkout with CRLF must create the same schema.
+    schema: schema.replaceAll('\r\n', '\n'),
+    wrap,
+    fingerprint: createHash('sha256').update(JSON.stringify(tokens)).digest('hex').slice(0, 12),
+    createEngine: (machine, options) => new SqliteEngine(machine, options),
+  };
+  const state = (): never => {
+    throw new AppError(
+      'OUTSIDE_COMMAND',
+      'only commands, queries and migrate get the database: write state: sqlite(schema)',
+    );
+  };
+  return Object.assign(state, { database });
+}

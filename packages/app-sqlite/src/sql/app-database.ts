@@ -1,0 +1,166 @@
+import type { Environment } from '@lolraft/app/internal';
+import { AppError } from '@lolraft/raft-core';
+import type { Database, SqlValue, Statement } from '../database.js';
+import { cached, type Connection, type NativeStatement } from './binding.js';
+import { asAppError, refused } from './errors.js';
+import type { Functions } from './functions.js';
+import { indexedFunctions } from './schema.js';
+import { checkStatement, type StatementInfo } from './statement-rules.js';
+import { splitStatements } from './tokens.js';
+import { bind, fromSql, toRow } from './values.js';
+
+/** A running command, query or migration. */
+export interface Call {
+  readonly mode: 'read' | 'write' | 'schema';
+  readonly environment: Environment;
+  /** A failure of this node, or an `AppError` that has ended the transaction. It counts even if the app catches it. */
+  failure?: Error;
+  hasWritten?: boolean;
+}
+
+export type WorkerRead = (sql: string, values: SqlValue[], now: number) => Promise<SqlValue[][]>;
+
+interface Prepared extends StatementInfo {
+  readonly native: NativeStatement;
+  readonly columns: readonly string[];
+}
+
+/** What the app's code gets. It enforces the rules of the running call. */
+export class AppDatabase implements Database {
+  call: Call | undefined;
+  readonly #connection: Connection;
+  readonly #functions: Functions;
+  readonly #readInWorker: WorkerRead | undefined;
+  readonly #statements = new Map<string, Prepared>();
+
+  constructor(connection: Connection, functions: Functions, readInWorker: WorkerRead | undefined) {
+    this.#connection = connection;
+    this.#functions = functions;
+    this.#readInWorker = readInWorker;
+  }
+
+  prepare<Row>(sql: string): Statement<Row> {
+    if (typeof sql !== 'string') throw new TypeError('prepare needs the text of a statement');
+    return this.#statement(sql, false);
+  }
+
+  exec(sql: string): void {
+    for (const statement of splitStatements(sql.replaceAll('\r\n', '\n'))) this.prepare(statement).run();
+  }
+
+  transaction<P extends unknown[], R>(work: (...parameters: P) => R): (...parameters: P) => R {
+    const control = (sql: string): void => this.#attempt(() => this.#connection.run(sql));
+    const run = (...parameters: P): R => {
+      control('SAVEPOINT _lol_part');
+      try {
+        return work(...parameters);
+      } catch (error) {
+        control('ROLLBACK TO _lol_part');
+        throw error;
+      } finally {
+        control('RELEASE _lol_part');
+      }
+    };
+    // Drizzle calls these variants of better-sqlite3.
+    return Object.assign(run, { deferred: run, immediate: run, exclusive: run });
+  }
+
+  /** The cached names of columns may be wrong now. */
+  schemaChanged(): void {
+    this.#statements.clear();
+  }
+
+  #statement<Row>(text: string, isRaw: boolean): Statement<Row> {
+    const shape = (row: readonly SqlValue[], { columns }: Prepared): Row =>
+      toRow(row, isRaw ? undefined : columns) as Row;
+    return {
+      run: (...parameters) =>
+        this.#execute(text, parameters, ({ native, columns, kind }, values) => {
+          // A binding's `run` may stop at the first row.
+          if (columns.length > 0) native.all(...values);
+          const { changes, lastInsertRowid } = columns.length > 0 ? this.#counters() : native.run(...values);
+          return {
+            changes: kind === 'write' ? Number(changes) : 0,
+            lastInsertRowid: fromSql(lastInsertRowid) as number | bigint,
+          };
+        }),
+      get: (...parameters) =>
+        this.#execute(text, parameters, (prepared, values) => {
+          // A write may report a violated constraint only after its last row.
+          const row = prepared.kind === 'read' ? prepared.native.get(...values) : allRows(prepared, values)[0];
+          return row && shape(row, prepared);
+        }),
+      all: (...parameters) =>
+        this.#execute(text, parameters, (prepared, values) =>
+          allRows(prepared, values).map((row) => shape(row, prepared)),
+        ),
+      allInWorker: (...parameters) =>
+        this.#execute(text, parameters, (prepared, values, { mode, environment }) => {
+          if (mode !== 'read' || prepared.kind !== 'read')
+            throw refused('allInWorker', 'it is only for a SELECT of a query');
+          const reading =
+            this.#readInWorker?.(prepared.sql, values, environment.now) ?? Promise.resolve(allRows(prepared, values));
+          return reading.then((rows) => rows.map((row) => shape(row, prepared)));
+        }),
+      raw: () => this.#statement(text, true),
+    };
+  }
+
+  #counters(): ReturnType<NativeStatement['run']> {
+    const [changes, lastInsertRowid] = this.#connection.all('SELECT changes(), last_insert_rowid()')[0] as [
+      bigint,
+      bigint,
+    ];
+    return { changes, lastInsertRowid };
+  }
+
+  readonly #compile = (text: string): Prepared => {
+    const info = checkStatement(text);
+    const native = this.#connection.prepare(info.sql);
+    return { ...info, native, columns: native.reader === false ? [] : native.columns().map(({ name }) => name) };
+  };
+
+  #execute<T>(
+    text: string,
+    parameters: readonly unknown[],
+    run: (prepared: Prepared, values: SqlValue[], call: Call) => T,
+  ): T {
+    const prepared = this.#attempt(() => cached(this.#statements, text, this.#compile));
+    const { kind } = prepared;
+    // Outside of `#attempt`, because a getter of the app may throw.
+    const values = bind(prepared.parameters, parameters);
+    return this.#attempt((call) => {
+      if (kind === 'write' && call.mode === 'read')
+        throw new AppError('OUTSIDE_COMMAND', 'a query cannot change the state: use a command');
+      if (kind === 'schema') {
+        if (call.mode !== 'schema')
+          throw refused('a change of the schema', 'declare a new version, and change it in migrate');
+        for (const name of indexedFunctions(text)) this.#functions.indexed.add(name);
+        this.schemaChanged();
+      }
+      if (kind !== 'read') call.hasWritten = true;
+      return run(prepared, values, call);
+    });
+  }
+
+  #attempt<T>(run: (call: Call) => T): T {
+    const { call } = this;
+    if (call === undefined)
+      throw new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended');
+    if (call.failure !== undefined) throw call.failure;
+    try {
+      return run(call);
+    } catch (thrown) {
+      const error = asAppError(thrown) ?? (thrown as Error);
+      if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#connection.inTransaction))
+        call.failure = error;
+      throw error;
+    }
+  }
+}
+
+function allRows({ native, columns }: Prepared, values: readonly SqlValue[]): SqlValue[][] {
+  if (columns.length > 0) return native.all(...values);
+  native.run(...values);
+  return [];
+}

@@ -1,0 +1,140 @@
+import { createHash } from 'node:crypto';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import type { SqlValue } from '../database.js';
+
+/** Rows are arrays. An integer is a `bigint`, and a real is a `number`. */
+export interface NativeStatement {
+  run(...values: SqlValue[]): { readonly changes: number | bigint; readonly lastInsertRowid: bigint };
+  get(...values: SqlValue[]): SqlValue[] | undefined;
+  all(...values: SqlValue[]): SqlValue[][];
+  iterate(...values: SqlValue[]): IterableIterator<SqlValue[]>;
+  columns(): readonly { readonly name: string }[];
+  // better-sqlite3
+  readonly reader?: boolean;
+  safeIntegers?(on: boolean): void;
+  raw?(on: boolean): void;
+  // node:sqlite
+  setReadBigInts?(on: boolean): void;
+  setReturnArrays?(on: boolean): void;
+}
+
+interface NativeDatabase {
+  prepare(sql: string): NativeStatement;
+  exec(sql: string): void;
+  function(name: string, options: object, run: (...values: SqlValue[]) => SqlValue): void;
+  close(): void;
+  // better-sqlite3
+  readonly inTransaction?: boolean;
+  unsafeMode?(on: boolean): void;
+  // node:sqlite
+  readonly isTransaction?: boolean;
+}
+
+type NativeClass = new (file: string, options: object) => NativeDatabase;
+
+const MAX_STATEMENTS = 500;
+/** The first version in which a checkpoint may run beside a write, as major, minor and patch in base 1,000. */
+const MIN_VERSION = 3_051_003;
+const ADVICE =
+  "pass sqlite: 'node:sqlite' on a current Node 22 or newer, or install better-sqlite3 and pass sqlite: 'better-sqlite3'";
+
+/** Returns a cached value. A full cache drops its oldest one. */
+export function cached<T>(cache: Map<string, T>, sql: string, create: (sql: string) => T): T {
+  let value = cache.get(sql);
+  if (value !== undefined) return value;
+  value = create(sql);
+  if (cache.size >= MAX_STATEMENTS) cache.delete(cache.keys().next().value as string);
+  cache.set(sql, value);
+  return value;
+}
+
+/** A connection of either binding. */
+export class Connection {
+  readonly #native: NativeDatabase;
+  readonly #statements = new Map<string, NativeStatement>();
+
+  /** @param access `load` may also write the tables in which a virtual table keeps its data. */
+  constructor(module: string, file: string, access: 'read' | 'write' | 'load' = 'write') {
+    const loaded = createRequire(import.meta.url)(module) as NativeClass | { readonly DatabaseSync: NativeClass };
+    this.#native =
+      typeof loaded === 'function'
+        ? new loaded(file, { readonly: access === 'read' })
+        : new loaded.DatabaseSync(file, { readOnly: access === 'read', defensive: access !== 'load', timeout: 5_000 });
+    if (access === 'load') this.#native.unsafeMode?.(true);
+  }
+
+  get inTransaction(): boolean {
+    return (this.#native.inTransaction ?? this.#native.isTransaction) === true;
+  }
+
+  readonly prepare = (sql: string): NativeStatement => {
+    const statement = this.#native.prepare(sql);
+    statement.safeIntegers?.(true);
+    if (statement.reader === true) statement.raw?.(true);
+    statement.setReadBigInts?.(true);
+    statement.setReturnArrays?.(true);
+    return statement;
+  };
+
+  run(sql: string, ...values: SqlValue[]): void {
+    cached(this.#statements, sql, this.prepare).run(...values);
+  }
+
+  all<Row extends SqlValue[]>(sql: string, ...values: SqlValue[]): Row[] {
+    return cached(this.#statements, sql, this.prepare).all(...values) as Row[];
+  }
+
+  exec(sql: string): void {
+    this.#native.exec(sql);
+  }
+
+  define(name: string, deterministic: boolean, run: (...values: SqlValue[]) => SqlValue): void {
+    this.#native.function(name, { deterministic, varargs: true, safeIntegers: true, useBigIntArguments: true }, run);
+  }
+
+  close(): void {
+    this.#native.close();
+  }
+}
+
+export interface Binding {
+  /** A name or path that `require` can load in any thread. */
+  readonly module: string;
+  /** See `Engine.build`. */
+  readonly build: string;
+}
+
+/** @throws {InvalidArgumentError} if the binding is missing or too old. */
+export function loadBinding(name: unknown): Binding {
+  if (typeof name !== 'string')
+    throw new InvalidArgumentError(`an app in SQLite needs the name of a binding: ${ADVICE}`);
+  let connection: Connection | undefined;
+  try {
+    // lol does not depend on the binding, so a strict package manager shows it only to the program.
+    const paths = [path.dirname(process.argv[1] ?? '.'), process.cwd(), fileURLToPath(new URL('.', import.meta.url))];
+    const module = name.startsWith('file:')
+      ? fileURLToPath(name)
+      : createRequire(import.meta.url).resolve(name, { paths });
+    connection = new Connection(module, ':memory:');
+    const version = String(Object.values(connection.all('SELECT sqlite_version()')[0] ?? [])[0]);
+    if (version.split('.').reduce((sum, part) => sum * 1_000 + Number(part), 0) < MIN_VERSION)
+      throw new InvalidArgumentError(`it has SQLite ${version}, and versions before 3.51.3 can damage their file`);
+    const options = connection
+      .all<[string]>('PRAGMA compile_options')
+      .filter(([each]) => !each.startsWith('COMPILER='));
+    const hash = createHash('sha256').update(options.join()).digest('hex').slice(0, 8);
+    return {
+      module,
+      build: `${module === 'node:sqlite' ? module : 'better-sqlite3'}, SQLite ${version}, options ${hash}`,
+    };
+  } catch (error) {
+    throw new InvalidArgumentError(`${name} cannot be used (${errorMessage(error).split('\n')[0] ?? ''}): ${ADVICE}`);
+  } finally {
+    connection?.close();
+  }
+}

@@ -1,0 +1,42 @@
+import { AppError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+
+/** The names of result codes, which node:sqlite gives as numbers. */
+const NAMES: Readonly<Record<number, string>> = {
+  1: 'ERROR',
+  11: 'CORRUPT',
+  18: 'TOOBIG',
+  19: 'CONSTRAINT',
+  20: 'MISMATCH',
+  25: 'RANGE',
+  26: 'NOTADB',
+  267: 'CORRUPT_VTAB',
+};
+
+/** Results that follow from the statement and the rows. An app causes `CORRUPT_VTAB` by a wrong use of FTS5. */
+const DETERMINISTIC = new Set(['ERROR', 'TOOBIG', 'CONSTRAINT', 'MISMATCH', 'RANGE', 'CORRUPT_VTAB']);
+
+export function refused(what: string, reason: string): AppError {
+  return new AppError('SQL_REFUSED', `${what} is not allowed: ${reason}`);
+}
+
+function resultCodeOf(error: unknown): string {
+  const { code, errcode } = (error ?? {}) as { readonly code?: unknown; readonly errcode?: unknown };
+  if (typeof errcode === 'number') return NAMES[errcode] ?? NAMES[errcode & 0xff] ?? '';
+  return /^SQLITE_(CORRUPT_VTAB|[A-Z]+)/.exec(String(code))?.[1] ?? '';
+}
+
+/** The error for the app, if every node gets it. Undefined for a failure of this node, such as a full disk. */
+export function asAppError(error: unknown): AppError | undefined {
+  if (error instanceof AppError) return error;
+  const code = resultCodeOf(error);
+  if (DETERMINISTIC.has(code)) return new AppError(`SQLITE_${code}`, errorMessage(error));
+  // An endless recursion of the app may overflow the stack inside a statement.
+  return error instanceof RangeError && error.message.includes('call stack')
+    ? new AppError('COMMAND_FAILED', error.message)
+    : undefined;
+}
+
+export function isDamage(error: unknown): boolean {
+  return ['CORRUPT', 'NOTADB'].includes(resultCodeOf(error));
+}

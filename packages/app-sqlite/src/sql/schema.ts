@@ -1,0 +1,78 @@
+import type { DeclaredApp } from '@lolraft/app';
+import type { DatabaseDeclaration } from '@lolraft/app/internal';
+import type { Database } from '../database.js';
+import type { Connection } from './binding.js';
+import { refused } from './errors.js';
+import { nameOf, quoteName, tokenize } from './tokens.js';
+
+export interface SqliteDeclaration extends DatabaseDeclaration {
+  readonly schema: string;
+  readonly wrap: ((database: Database) => object) | undefined;
+}
+
+export function declarationOf({ state }: DeclaredApp): SqliteDeclaration {
+  return Reflect.get(state, 'database') as SqliteDeclaration;
+}
+
+export type SchemaObject = [type: string, name: string, sql: string];
+
+/** The app's objects: the oldest first, and triggers last. The order decides between indexes of equal cost. */
+export function objectsOf(connection: Connection): SchemaObject[] {
+  return connection.all(
+    `SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' AND name NOT GLOB '_lol_*'
+     AND name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow') ORDER BY type = 'trigger', rowid`,
+  );
+}
+
+export interface TableInfo {
+  readonly name: string;
+  /** Whether a virtual table keeps its data in it. */
+  readonly isShadow: boolean;
+  /** A name of the rowid that no column hides. Undefined for a table without rowid. */
+  readonly rowid: string | undefined;
+  /** The rowid and all columns that are not generated, as SQL. */
+  readonly columns: readonly string[];
+}
+
+/** The app's tables that store rows, by name. @throws {AppError} `SQL_REFUSED` */
+export function tablesOf(connection: Connection): TableInfo[] {
+  const tables = connection.all<[string, string, bigint]>(
+    `SELECT name, type, wr FROM pragma_table_list WHERE schema = 'main' AND type IN ('table', 'shadow')
+     AND name NOT GLOB 'sqlite_*' AND name NOT GLOB '_lol_*' ORDER BY name`,
+  );
+  return tables.map(([name, type, withoutRowid]) => {
+    const all = connection.all<[string, bigint]>('SELECT name, hidden FROM pragma_table_xinfo(?)', name);
+    const columns = all.filter(([, hidden]) => hidden === 0n).map(([column]) => quoteName(column));
+    const isShadow = type === 'shadow';
+    if (withoutRowid === 1n) return { name, isShadow, rowid: undefined, columns };
+    const rowid = ['rowid', '_rowid_', 'oid'].find((each) => all.every(([column]) => column.toLowerCase() !== each));
+    if (rowid === undefined) throw refused(`the table ${name}`, 'rename one of the columns rowid, _rowid_ and oid');
+    return { name, isShadow, rowid, columns: [rowid, ...columns] };
+  });
+}
+
+/** Names each object and column. `ALTER TABLE` and `CREATE TABLE` give the same outline, but not the same text. */
+export function outlineOf(connection: Connection): string[] {
+  return objectsOf(connection).flatMap(([type, name]) => {
+    const columns = type === 'table' ? connection.all<[string]>('SELECT name FROM pragma_table_xinfo(?)', name) : [];
+    return [`${type} ${name}`, ...columns.map(([column]) => `column ${name}.${column}`)].map((each) =>
+      each.toLowerCase(),
+    );
+  });
+}
+
+/** The names that a statement calls in an index or in a generated column. */
+export function indexedFunctions(sql: string): string[] {
+  const names = tokenize(sql).map(nameOf);
+  const calls = (from: number, to: number): string[] =>
+    names.slice(from, to).filter((_, i) => names[from + i + 1] === '(');
+  if (names.slice(1, 3).includes('index')) return calls(0, names.length);
+  if (names[1] !== 'table') return [];
+  return names.flatMap((name, start) => {
+    if (name !== 'as' || names[start + 1] !== '(') return [];
+    let end = start + 2;
+    for (let depth = 1; depth > 0 && end < names.length; end++)
+      depth += Number(names[end] === '(') - Number(names[end] === ')');
+    return calls(start, end);
+  });
+}

@@ -1,0 +1,71 @@
+import { refused } from './errors.js';
+import { nameOf, splitStatements, tokenize } from './tokens.js';
+
+export interface StatementInfo {
+  readonly kind: 'read' | 'write' | 'schema' | 'savepoint';
+  /** The statement with `?` for each parameter, because bindings treat names differently. */
+  readonly sql: string;
+  /** The name of each parameter; empty for `?`. */
+  readonly parameters: readonly string[];
+}
+
+const ATOMIC = 'each command is a transaction already. Throw to undo it, or use transaction() for a part of it';
+const ONE_FILE = 'only the main database is replicated';
+const REFUSED = new Map([
+  ['begin', ATOMIC],
+  ['commit', ATOMIC],
+  ['end', ATOMIC],
+  ['attach', ONE_FILE],
+  ['detach', ONE_FILE],
+  ['pragma', 'it concerns only one connection of one node. Foreign keys are on, and off during a migration'],
+  ['analyze', 'statistics change the order of rows, and differ between builds. Use INDEXED BY to choose a plan'],
+  ['vacuum', 'it renumbers rows. SQLite reuses free pages without it'],
+]);
+
+/** Tables, columns and functions that depend on the file or the connection. */
+const LOCAL_NAME =
+  /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
+
+/**
+ * Classifies one statement. better-sqlite3 has no authorizer, so this reads the tokens. It finds mistakes, and is no
+ * barrier against hostile SQL.
+ * @throws {AppError} `SQL_REFUSED`
+ */
+export function checkStatement(text: string): StatementInfo {
+  const [statement, second] = splitStatements(text);
+  if (statement === undefined || second !== undefined)
+    throw refused('this text', 'prepare takes one statement. Use exec for several');
+  const tokens = tokenize(statement);
+  const kind = kindOf(tokens.map((token) => token.text));
+  const names = tokens.map(nameOf);
+  const local = names.find((name) => LOCAL_NAME.test(name));
+  if (local !== undefined) throw refused(local, 'it differs between nodes');
+  if (kind !== 'read' && names.includes('sqlite_sequence'))
+    throw refused('a write with sqlite_sequence', 'insert a row with the id instead');
+  // The name of a new object is at most the seventh token: CREATE VIRTUAL TABLE IF NOT EXISTS temp.name
+  if (kind === 'schema' && /^create temp(orary)? | '?temp'? \./.test(names.slice(0, 8).join(' ')))
+    throw refused('a temporary object', ONE_FILE);
+  const parameters: string[] = [];
+  let sql = '';
+  let copied = 0;
+  for (const token of tokens.filter((each) => /^[?:@$]/.test(each.text))) {
+    if (/^\?\d/.test(token.text)) throw refused(token.text, 'use ? or :name');
+    parameters.push(token.text.slice(1));
+    sql += `${statement.slice(copied, token.start)}?`;
+    copied = token.end;
+  }
+  if (new Set(parameters.map((name) => name === '')).size > 1) throw refused('a mix of ? and names', 'use one of them');
+  return { kind, sql: sql + statement.slice(copied), parameters };
+}
+
+function kindOf(words: readonly string[]): StatementInfo['kind'] {
+  const [first = ''] = words;
+  const reason = first === 'rollback' && !words.includes('to') ? ATOMIC : REFUSED.get(first);
+  if (reason !== undefined) throw refused(first.toUpperCase(), reason);
+  // Some pragmas take effect when they are prepared.
+  if (first === 'explain') kindOf(words.slice(words[1] === 'query' ? 3 : 1));
+  if (['create', 'alter', 'drop', 'reindex'].includes(first)) return 'schema';
+  if (['savepoint', 'release', 'rollback'].includes(first)) return 'savepoint';
+  // These words are reserved, so they are never bare names.
+  return first !== 'explain' && words.some((word) => ['into', 'update', 'delete'].includes(word)) ? 'write' : 'read';
+}

@@ -1,0 +1,41 @@
+export interface Token {
+  /** A bare word is in lower case. Quotes are kept. */
+  readonly text: string;
+  /** Offsets in the SQL text. */
+  readonly start: number;
+  readonly end: number;
+}
+
+/** White space and comments, or else one token. */
+const TOKEN =
+  /\s+|--[^\n]*|\/\*[^]*?(?:\*\/|$)|((?:'[^']*')+|(?:"[^"]*")+|(?:`[^`]*`)+|\[[^\]]*\]|\?\d*|[:@]?[\w$\u0080-\uffff]+|[^])/g;
+
+export function tokenize(sql: string): Token[] {
+  const tokens: Token[] = [];
+  for (const { 1: text, index } of sql.matchAll(TOKEN))
+    if (text !== undefined)
+      tokens.push({ text: /^\w/.test(text) ? text.toLowerCase() : text, start: index, end: index + text.length });
+  return tokens;
+}
+
+/** A token without the quotes of an identifier, in lower case. */
+export function nameOf({ text }: Token): string {
+  return /^["`[]/.test(text) ? text.slice(1, -1).toLowerCase() : text;
+}
+
+export function quoteName(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
+}
+
+/** The statements of a text, without their semicolons. A trigger ends only after `; END`. */
+export function splitStatements(sql: string): string[] {
+  const statements: Token[][] = [];
+  let current: Token[] = [];
+  for (const token of tokenize(sql)) {
+    const isTrigger = current[0]?.text === 'create' && current[1]?.text === 'trigger';
+    if (token.text === ';' && (!isTrigger || (current.at(-1)?.text === 'end' && current.at(-2)?.text === ';')))
+      current = [];
+    else if (current.push(token) === 1) statements.push(current);
+  }
+  return statements.map((tokens) => sql.slice(tokens[0]?.start, tokens.at(-1)?.end));
+}

@@ -1,0 +1,187 @@
+import type { DeclaredApp } from '@lolraft/app';
+import type { Environment, MigrationStep, StateTransaction } from '@lolraft/app/internal';
+import { AppError } from '@lolraft/raft-core';
+import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
+import { Connection } from './binding.js';
+import { asAppError } from './errors.js';
+import { Functions } from './functions.js';
+import { declarationOf, indexedFunctions, objectsOf, outlineOf, type TableInfo, tablesOf } from './schema.js';
+import { quoteName, tokenize } from './tokens.js';
+
+const MAX_ROWID = 2n ** 63n - 1n;
+const ROWID_ERROR = 'the largest rowid is not allowed, because SQLite would choose random ones after it';
+
+/** A command has failed in a way that also undoes the earlier commands of its transaction. */
+export class TransactionLost extends Error {
+  readonly code = 'TRANSACTION_LOST';
+  readonly response: AppError;
+
+  constructor(response: AppError) {
+    super(response.message);
+    this.response = response;
+  }
+}
+
+/** Runs the app's functions on the connection that writes. Commands share a transaction, each in a savepoint. */
+export class Writer {
+  readonly connection: Connection;
+  /** Such keys are checked only by COMMIT, so each command needs a transaction of its own. */
+  hasDeferredKeys = false;
+  readonly #module: string;
+  readonly #functions: Functions;
+  readonly #database: AppDatabase;
+  readonly #states = new Map<DeclaredApp, object>();
+  /** Shadow tables that have the rowids of a virtual table, which cannot have a trigger. */
+  #virtualRows: readonly TableInfo[] = [];
+  #isMigrating = false;
+
+  constructor(module: string, connection: Connection, readInWorker?: WorkerRead) {
+    this.#module = module;
+    this.connection = connection;
+    this.#functions = new Functions(module, connection);
+    this.#database = new AppDatabase(connection, this.#functions, readInWorker);
+    connection.exec('CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)');
+    this.#adoptSchema();
+  }
+
+  /** Begins the shared transaction, unless it is open. */
+  open(): void {
+    if (!this.connection.inTransaction) this.connection.run('BEGIN IMMEDIATE');
+  }
+
+  /** @throws {TransactionLost} for a deferred foreign key. */
+  commit(): void {
+    try {
+      this.connection.run('COMMIT');
+    } catch (error) {
+      const response = asAppError(error);
+      throw response?.appCode === 'SQLITE_CONSTRAINT' ? new TransactionLost(response) : error;
+    }
+    if (this.#isMigrating) this.#adoptSchema();
+  }
+
+  rollBack(): void {
+    if (this.connection.inTransaction) this.connection.run('ROLLBACK');
+    if (this.#isMigrating) this.#adoptSchema();
+  }
+
+  begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment): StateTransaction {
+    const { connection } = this;
+    const state = this.#stateOf(app);
+    if (mode === 'write') this.open();
+    const call = this.#enter(mode, environment);
+    if (mode === 'write') connection.run('SAVEPOINT _lol_command');
+    let isKept = false;
+    return {
+      state,
+      commit: () => {
+        this.#checkRowids(this.#virtualRows);
+        isKept = true;
+        return undefined;
+      },
+      end: () => {
+        this.#database.call = undefined;
+        // A query may have left a savepoint open.
+        if (mode === 'read') this.rollBack();
+        if (call.failure !== undefined)
+          throw call.failure instanceof AppError ? new TransactionLost(call.failure) : call.failure;
+        if (mode === 'read') return;
+        if (!isKept) connection.run('ROLLBACK TO _lol_command');
+        connection.run('RELEASE _lol_command');
+      },
+    };
+  }
+
+  /**
+   * Begins a transaction, and leaves it open. Foreign keys are off in it, or the rebuild of a table would cascade.
+   * @param isNew whether the database is empty, and first gets the schema of the first step.
+   */
+  migrate(steps: readonly MigrationStep[], environment: Environment, isNew: boolean): void {
+    const { connection } = this;
+    this.#isMigrating = true;
+    for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_temp_schema WHERE type = 'trigger'"))
+      connection.exec(`DROP TRIGGER temp.${name}`);
+    connection.exec('PRAGMA foreign_keys = OFF');
+    this.open();
+    const call = this.#enter('schema', environment);
+    try {
+      for (const [position, { app, run }] of steps.entries()) {
+        if (isNew && position === 0) this.#database.exec(declarationOf(app).schema);
+        run(this.#stateOf(app));
+        if (call.failure !== undefined) throw call.failure;
+        this.#checkOutline(app);
+      }
+      // The check of foreign keys reads whole tables.
+      if (call.hasWritten !== true) return;
+      this.#checkRowids(tablesOf(connection));
+      const [orphan] = connection.all<[string, string]>('SELECT "table", parent FROM pragma_foreign_key_check LIMIT 1');
+      if (orphan !== undefined)
+        throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);
+    } finally {
+      this.#database.call = undefined;
+    }
+  }
+
+  #enter(mode: Call['mode'], environment: Environment): Call {
+    // This gives `last_insert_rowid()` and `changes()` values that do not depend on earlier commands.
+    if (mode !== 'read') this.connection.run('REPLACE INTO _lol_reset VALUES (0)');
+    this.#functions.use(environment);
+    this.#database.call = { mode, environment };
+    return this.#database.call;
+  }
+
+  #stateOf(app: DeclaredApp): object {
+    const state = this.#states.get(app) ?? declarationOf(app).wrap?.(this.#database) ?? this.#database;
+    this.#states.set(app, state);
+    return state;
+  }
+
+  /** Prepares the connection for commands. It reads only the schema. */
+  #adoptSchema(): void {
+    const { connection } = this;
+    this.#isMigrating = false;
+    this.#database.schemaChanged();
+    connection.exec('PRAGMA foreign_keys = ON');
+    const texts = objectsOf(connection).map(([, , sql]) => sql);
+    this.hasDeferredKeys = texts.some((sql) => tokenize(sql).some(({ text }) => text === 'deferred'));
+    this.#functions.indexed = new Set(texts.flatMap(indexedFunctions));
+    const tables = tablesOf(connection);
+    this.#virtualRows = tables.filter(({ name, isShadow }) => isShadow && /_(content|docsize|rowid)$/.test(name));
+    for (const [position, { name, isShadow, rowid }] of tables.entries()) {
+      if (isShadow || rowid === undefined) continue;
+      for (const event of ['INSERT', 'UPDATE'])
+        connection.exec(
+          `CREATE TEMP TRIGGER _lol_${event}_${position} AFTER ${event} ON main.${quoteName(name)}
+           WHEN new.${rowid} = ${MAX_ROWID} BEGIN SELECT RAISE(ABORT, '${ROWID_ERROR}'); END`,
+        );
+    }
+  }
+
+  #checkRowids(tables: readonly TableInfo[]): void {
+    for (const { name, rowid } of tables) {
+      if (rowid === undefined) continue;
+      if (this.#database.prepare(`SELECT 1 FROM ${quoteName(name)} WHERE ${rowid} = ?`).get(MAX_ROWID) !== undefined)
+        throw new AppError('SQLITE_CONSTRAINT', ROWID_ERROR);
+    }
+  }
+
+  /** A migrated cluster must have the objects and columns of a new one, on which the app's tests run. */
+  #checkOutline(app: DeclaredApp): void {
+    const fresh = new Connection(this.#module, ':memory:');
+    try {
+      fresh.exec(`PRAGMA foreign_keys = OFF; ${declarationOf(app).schema}`);
+      const [declared, present] = [outlineOf(fresh), outlineOf(this.connection)];
+      const problems = [
+        ...declared.filter((part) => !present.includes(part)).map((part) => `the ${part} is missing`),
+        ...present.filter((part) => !declared.includes(part)).map((part) => `the ${part} is not declared`),
+      ];
+      if (problems.length > 0)
+        throw new AppError(
+          'INVALID_VALUE',
+          `migrate does not give the schema of version ${app.version}: ${problems.join(', ')}`,
+        );
+    } finally {
+      fresh.close();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+// A database as lines of a snapshot: the schema, then the rows of each table with their rowids. Pages are not copied,
+// so equal rows give equal bytes, and a damaged index does not reach another node.
+import { isUtf8 } from 'node:buffer';
+import { DATABASE } from '@lolraft/app/internal';
+import { CorruptionError } from '@lolraft/raft-core';
+import type { SqlValue } from '../database.js';
+import type { Connection } from '../sql/binding.js';
+import { objectsOf, type SchemaObject, type TableInfo, tablesOf } from '../sql/schema.js';
+import { quoteName, tokenize } from '../sql/tokens.js';
+import { toBlob } from '../sql/values.js';
+
+/** A number is an integer. A blob, and a text that is not UTF-8, are in base64. */
+type Cell = null | number | string | [type: 'integer' | 'real' | 'blob' | 'text', value: string];
+
+/** Characters after which a line ends. A line is written and read in one step. */
+const LINE_LENGTH = 32 * 1024;
+const SEQUENCES: TableInfo = { name: 'sqlite_sequence', isShadow: false, rowid: undefined, columns: ['name', 'seq'] };
+/** The layout of a full-text index depends on the borders of transactions. */
+const FULL_TEXT_INDEX = /_(data|idx|segments|segdir|stat)$/;
+
+/** The connection must be in a transaction. */
+export function* dump(connection: Connection, purpose: 'snapshot' | 'comparison'): Generator<Uint8Array, void> {
+  const objects = objectsOf(connection);
+  // Comments and white space of the schema may change without a new version.
+  const words = (sql: string): string =>
+    tokenize(sql)
+      .map(({ text }) => text)
+      .join(' ');
+  yield line(
+    null,
+    objects.map(([type, name, sql]) => JSON.stringify([type, name, purpose === 'snapshot' ? sql : words(sql)])),
+  );
+  const tables = tablesOf(connection);
+  if (hasSequences(connection)) tables.push(SEQUENCES);
+  for (const table of tables)
+    if (purpose === 'snapshot' || !table.isShadow || !FULL_TEXT_INDEX.test(table.name))
+      yield* dumpTable(connection, table);
+}
+
+function hasSequences(connection: Connection): boolean {
+  return connection.all('SELECT 1 FROM sqlite_schema WHERE name = ?', SEQUENCES.name).length > 0;
+}
+
+function line(table: string | null, rows: readonly string[]): Uint8Array {
+  return Buffer.from(`[${[JSON.stringify(DATABASE), JSON.stringify(table), ...rows].join()}]\n`);
+}
+
+function* dumpTable(connection: Connection, table: TableInfo): Generator<Uint8Array, void> {
+  const { name, columns } = table;
+  // Bindings change a text that is not UTF-8. So a text is read as bytes, and a blob as a hex string.
+  const cells = columns.map(
+    (c) => `CASE typeof(${c}) WHEN 'text' THEN CAST(${c} AS BLOB) WHEN 'blob' THEN hex(${c}) ELSE ${c} END`,
+  );
+  const statement = connection.prepare(
+    `SELECT ${cells.join()} FROM ${quoteName(name)} ORDER BY ${orderOf(connection, table)}`,
+  );
+  let rows: string[] = [];
+  let length = 0;
+  for (const row of statement.iterate()) {
+    const text = JSON.stringify(row.map(toCell));
+    rows.push(text);
+    length += text.length;
+    if (length < LINE_LENGTH) continue;
+    yield line(name, rows);
+    rows = [];
+    length = 0;
+  }
+  if (length > 0) yield line(name, rows);
+}
+
+/** The order in which the table is stored, so that SQLite need not sort. */
+function orderOf(connection: Connection, table: TableInfo): string {
+  if (table === SEQUENCES) return 'name';
+  if (table.rowid !== undefined) return table.rowid;
+  return connection
+    .all<[string, string, bigint]>('SELECT name, coll, "desc" FROM pragma_index_xinfo(?) WHERE key', table.name)
+    .map(([name, collation, descends]) => `${quoteName(name)} COLLATE ${collation}${descends === 1n ? ' DESC' : ''}`)
+    .join();
+}
+
+function toCell(value: SqlValue): Cell {
+  if (value === null) return null;
+  if (typeof value === 'bigint')
+    return Number.isSafeInteger(Number(value)) ? Number(value) : ['integer', String(value)];
+  if (typeof value === 'number') return ['real', Object.is(value, -0) ? '-0' : String(value)];
+  if (typeof value === 'string') return ['blob', Buffer.from(value, 'hex').toString('base64')];
+  const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
+  return isUtf8(bytes) ? bytes.toString() : ['text', bytes.toString('base64')];
+}
+
+function fromCell(cell: Cell): SqlValue {
+  if (!Array.isArray(cell)) return typeof cell === 'number' ? BigInt(cell) : cell;
+  const [type, value] = cell;
+  if (type === 'integer') return BigInt(value);
+  return type === 'real' ? Number(value) : toBlob(Buffer.from(value, 'base64'));
+}
+
+/** Fills an empty database from the lines of `dump`. Indexes grow with the rows, so that no step is long. */
+export class DumpReader {
+  readonly #connection: Connection;
+  #objects: readonly SchemaObject[] = [];
+  #tables: readonly TableInfo[] = [];
+  #current: TableInfo | undefined;
+
+  constructor(connection: Connection) {
+    this.#connection = connection;
+    // The rows were checked when they were written, and a check may depend on that date.
+    connection.exec('PRAGMA foreign_keys = OFF; PRAGMA ignore_check_constraints = ON; BEGIN');
+  }
+
+  add([name, ...rows]: readonly unknown[]): void {
+    const connection = this.#connection;
+    if (name === null) {
+      this.#objects = rows as SchemaObject[];
+      for (const [type, , sql] of this.#objects) if (type !== 'trigger') connection.run(sql);
+      this.#tables = [...tablesOf(connection), SEQUENCES];
+      return;
+    }
+    const table = this.#tables.find((each) => each.name === name);
+    if (table === undefined) throw new CorruptionError('the snapshot of the app has rows of an unknown table');
+    // SQLite itself has put rows into shadow tables and `sqlite_sequence`.
+    if (table !== this.#current) connection.run(`DELETE FROM ${quoteName(table.name)}`);
+    this.#current = table;
+    const isBytes = (cell: Cell): boolean => Array.isArray(cell) && cell[0] === 'text';
+    const insert = (row: readonly Cell[]): string =>
+      `INSERT OR ABORT INTO ${quoteName(table.name)} (${table.columns.join()}) ` +
+      `VALUES (${row.map((cell) => (isBytes(cell) ? 'CAST(? AS TEXT)' : '?')).join()})`;
+    const usual = insert(table.columns);
+    for (const row of rows as Cell[][]) connection.run(row.some(isBytes) ? insert(row) : usual, ...row.map(fromCell));
+  }
+
+  /** Adds the triggers, which must not fire for the copied rows, and commits. */
+  finish(): void {
+    for (const [type, , sql] of this.#objects) if (type === 'trigger') this.#connection.run(sql);
+    this.#connection.exec('COMMIT; PRAGMA ignore_check_constraints = OFF');
+  }
+}

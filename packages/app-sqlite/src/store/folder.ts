@@ -1,0 +1,76 @@
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtemp, open, rename, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { CorruptionError } from '@lolraft/raft-core';
+import { syncDirectory } from '@lolraft/storage-kit';
+
+/** Beside the database: damage was found in it, which the next start would not notice. */
+const DAMAGED = '-damaged';
+const SUFFIXES = ['', '-wal', '-shm', '-journal', DAMAGED];
+
+export async function syncFile(file: string): Promise<void> {
+  const handle = await open(file, 'r+');
+  try {
+    await handle.datasync();
+  } finally {
+    await handle.close();
+  }
+}
+
+/** The files of one replica. The database must be closed while they are moved. */
+export class Folder {
+  readonly database: string;
+  readonly #path: string;
+  /** A database that is being built, from a snapshot or by a migration. */
+  readonly #draft: string;
+
+  constructor(folder: string) {
+    this.#path = path.resolve(folder);
+    this.database = path.join(this.#path, 'app.db');
+    this.#draft = path.join(this.#path, 'draft.db');
+  }
+
+  /** @throws {CorruptionError} */
+  check(): void {
+    if (!existsSync(this.database)) throw new CorruptionError('it is missing');
+    if (existsSync(this.database + DAMAGED))
+      throw new CorruptionError(`damage was found earlier, see app.db${DAMAGED}`);
+  }
+
+  markDamaged(reason: string): void {
+    writeFileSync(this.database + DAMAGED, `${reason}\n`);
+  }
+
+  /** Returns the path for a new draft. */
+  newDraft(): string {
+    mkdirSync(this.#path, { recursive: true });
+    this.deleteDraft();
+    return this.#draft;
+  }
+
+  deleteDraft(): void {
+    for (const suffix of SUFFIXES) rmSync(this.#draft + suffix, { force: true });
+  }
+
+  /** Deletes the database durably, so that its WAL can never meet the next one. */
+  async deleteDatabase(): Promise<void> {
+    for (const suffix of SUFFIXES) await rm(this.database + suffix, { force: true });
+    await syncDirectory(this.#path);
+  }
+
+  /** The draft must be closed and synced, and there must be no database. */
+  adoptDraft(): void {
+    renameSync(this.#draft, this.database);
+  }
+
+  /** Moves the database into a new folder, and returns that. Undefined if there is no database. */
+  async moveAside(): Promise<string | undefined> {
+    const files = SUFFIXES.map((suffix) => this.database + suffix).filter((file) => existsSync(file));
+    if (files.length === 0) return undefined;
+    const target = await mkdtemp(path.join(this.#path, 'kept-'));
+    for (const file of files) await rename(file, path.join(target, path.basename(file)));
+    await syncDirectory(target);
+    await syncDirectory(this.#path);
+    return target;
+  }
+}

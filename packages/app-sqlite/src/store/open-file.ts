@@ -1,0 +1,148 @@
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { syncDirectory } from '@lolraft/storage-kit';
+import type { WorkerRead } from '../sql/app-database.js';
+import { Connection } from '../sql/binding.js';
+import { isDamage } from '../sql/errors.js';
+import { syncFile } from './folder.js';
+import { Thread } from './thread.js';
+import { View } from './view.js';
+
+/** Sizes of SQLite's WAL, in bytes. */
+export interface WalLimits {
+  /** Above this, its pages are copied into the database. A start after a kill reads the whole WAL. */
+  readonly copy: number;
+  /** Above this, views get as much time as commands, so that they end. */
+  readonly spill: number;
+  /** Above this, commands wait until it is empty. */
+  readonly max: number;
+}
+
+const MIB = 1024 * 1024;
+const WAL_LIMITS: WalLimits = { copy: 32 * MIB, spill: 128 * MIB, max: 256 * MIB };
+/** Milliseconds for which views are spilled in one turn of the event loop. */
+const SPILL_SLICE = 8;
+
+/** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
+export class OpenFile {
+  readonly connection: Connection;
+  /** See `ThreadData.applying`. */
+  readonly applying = new Float64Array(new SharedArrayBuffer(8));
+  readonly #module: string;
+  readonly #file: string;
+  readonly #failed: (error: unknown) => void;
+  readonly #limits: WalLimits;
+  readonly #views = new Set<View>();
+  readonly #copier: Thread;
+  #reader: Thread | undefined;
+  #copying: Promise<void> | undefined;
+  /** The last pass of a copy. SQLite reuses the WAL only if nothing was written during that pass. */
+  #lastPass: Promise<unknown> | undefined;
+  /** The size of the WAL after a copy, until it shrinks. A reader can prevent that. */
+  #copiedSize = 0;
+  #syncing: Promise<unknown> | undefined;
+  #hasSyncedNames = false;
+  #isClosed = false;
+
+  /** @param failed gets errors of background work that must stop the node. */
+  constructor(module: string, file: string, failed: (error: unknown) => void, limits = WAL_LIMITS) {
+    this.#module = module;
+    this.#file = file;
+    this.#failed = failed;
+    this.#limits = limits;
+    this.connection = new Connection(module, file);
+    try {
+      this.connection.exec(
+        `PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA checkpoint_fullfsync = ON;
+         PRAGMA wal_autocheckpoint = 0; PRAGMA journal_size_limit = ${limits.copy};
+         PRAGMA cache_size = -16000; PRAGMA cell_size_check = ON`,
+      );
+    } catch (error) {
+      this.connection.close();
+      throw error;
+    }
+    this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
+  }
+
+  /** Makes all commits so far durable. Pages that have left the WAL were synced when they were copied. */
+  sync(): Promise<void> {
+    const syncing = this.#sync();
+    this.#syncing = Promise.allSettled([syncing]);
+    return syncing;
+  }
+
+  async #sync(): Promise<void> {
+    // Closing the last connection syncs the database.
+    if (this.#isClosed) return;
+    // The database itself is never opened here: closing any descriptor of it would drop SQLite's locks.
+    await syncFile(`${this.#file}-wal`);
+    if (this.#hasSyncedNames) return;
+    for (const parent of ['..', '../..', '../../..']) await syncDirectory(path.resolve(this.#file, parent));
+    this.#hasSyncedNames = true;
+  }
+
+  view(purpose: 'snapshot' | 'comparison'): View {
+    const view = new View(this.#module, this.#file, purpose, (error) => {
+      this.#views.delete(view);
+      if (isDamage(error)) this.#failed(error);
+    });
+    this.#views.add(view);
+    return view;
+  }
+
+  readonly read: WorkerRead = async (sql, values, now) => {
+    // Slow statements must not follow each other without a gap in which the WAL is emptied.
+    while (this.#lastPass !== undefined) await this.#copying;
+    if (this.#reader?.hasFailed !== false)
+      this.#reader = new Thread({ module: this.#module, file: this.#file, access: 'read' });
+    try {
+      return await this.#reader.run({ sql, values, now });
+    } catch (error) {
+      if (isDamage(error)) this.#failed(error);
+      throw error;
+    }
+  };
+
+  /** Call it before each transaction, and await the promise, if any. It never rejects. */
+  backpressure(): Promise<void> | undefined {
+    const { copy, spill, max } = this.#limits;
+    const { size } = statSync(`${this.#file}-wal`);
+    if (size < this.#copiedSize) this.#copiedSize = 0;
+    if (this.#views.size > 0) return size > spill ? this.#spill(size > max) : undefined;
+    if (size > this.#copiedSize + copy) this.#copying ??= this.#copy(size > max);
+    return this.#lastPass !== undefined || size > spill ? this.#copying : undefined;
+  }
+
+  async #spill(completely: boolean): Promise<void> {
+    do {
+      const end = performance.now() + SPILL_SLICE;
+      while (this.#views.size > 0 && performance.now() < end) for (const view of this.#views) view.spill();
+      await setImmediate();
+    } while (completely && this.#views.size > 0);
+  }
+
+  async #copy(waitsForReader: boolean): Promise<void> {
+    const pass = (): Promise<unknown> =>
+      this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 });
+    try {
+      await pass();
+      this.#lastPass = Promise.resolve(waitsForReader ? this.#reader?.idle : undefined).then(pass);
+      await this.#lastPass;
+      this.#copiedSize = statSync(`${this.#file}-wal`).size;
+    } catch (error) {
+      this.#failed(error);
+    } finally {
+      this.#lastPass = undefined;
+      this.#copying = undefined;
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const view of this.#views) view.release();
+    await Promise.all([this.#copying, this.#syncing]);
+    await Promise.all([this.#copier.close(), this.#reader?.close()]);
+    this.connection.close();
+  }
+}

@@ -1,0 +1,104 @@
+// lol's own tables in the database. They change in the transaction of the commands.
+import { randomUUID } from 'node:crypto';
+import { crc32 } from 'node:zlib';
+import { type Meta, type Task, Tasks } from '@lolraft/app/internal';
+import { type AppliedCommand, type AppliedPosition, CorruptionError, UnknownEntryError } from '@lolraft/raft-core';
+import type { Connection } from '../sql/binding.js';
+
+const FORMAT = 1;
+/** Before each response: its index as a double, and its length. */
+const HEAD_BYTES = 12;
+
+export interface Records {
+  readonly position: AppliedPosition;
+  readonly meta: Meta;
+  readonly tasks: Tasks;
+}
+
+export function newPosition(): AppliedPosition {
+  return { id: randomUUID(), index: 0, term: 0 };
+}
+
+export function createRecords(connection: Connection, tasks: Tasks): void {
+  connection.exec(
+    `CREATE TABLE _lol_state (id INTEGER PRIMARY KEY, json TEXT NOT NULL, checksum INTEGER NOT NULL);
+     CREATE TABLE _lol_tasks (id TEXT PRIMARY KEY, json TEXT NOT NULL);
+     CREATE TABLE _lol_responses (last_index INTEGER PRIMARY KEY, bytes BLOB NOT NULL, checksum INTEGER NOT NULL)`,
+  );
+  saveTasks(connection, tasks, tasks.byId.keys());
+}
+
+export function saveTasks(connection: Connection, tasks: Tasks, ids: Iterable<string>): void {
+  for (const id of ids) {
+    const task = tasks.byId.get(id);
+    if (task === undefined) connection.run('DELETE FROM _lol_tasks WHERE id = ?', JSON.stringify(id));
+    else connection.run('REPLACE INTO _lol_tasks VALUES (?, ?)', JSON.stringify(id), JSON.stringify(task));
+  }
+}
+
+export function saveState(connection: Connection, { position, meta, tasks }: Records): void {
+  const json = JSON.stringify({ format: FORMAT, position, meta, taskDigest: tasks.digest });
+  connection.run('REPLACE INTO _lol_state VALUES (0, ?, ?)', json, crc32(json));
+}
+
+/** SQLite has no checksums, so these records have their own. @throws {CorruptionError | UnknownEntryError} */
+export function readRecords(connection: Connection): Records {
+  const [[json, checksum] = []] = connection.all('SELECT json, checksum FROM _lol_state');
+  if (typeof json !== 'string' || crc32(json) !== Number(checksum))
+    throw new CorruptionError('its position is damaged');
+  const { format, position, meta, taskDigest } = JSON.parse(json) as Omit<Records, 'tasks'> & {
+    format: number;
+    taskDigest: number;
+  };
+  if (format !== FORMAT) throw new UnknownEntryError(`the database has format ${format}: run a newer build of lol`);
+  const tasks = new Tasks();
+  for (const [text] of connection.all<[string]>('SELECT json FROM _lol_tasks')) tasks.put(JSON.parse(text) as Task);
+  if (tasks.digest !== taskDigest) throw new CorruptionError('its timers and effects are damaged');
+  return { position, meta, tasks };
+}
+
+/** Stores the responses of one transaction in one row. */
+export function saveResponses(
+  connection: Connection,
+  commands: readonly AppliedCommand[],
+  responses: readonly Uint8Array[],
+): void {
+  const bytes = Buffer.allocUnsafe(responses.reduce((sum, { length }) => sum + HEAD_BYTES + length, 0));
+  let offset = 0;
+  let index = 0;
+  for (const [position, response] of responses.entries()) {
+    ({ index } = commands[position] as AppliedCommand);
+    offset = bytes.writeUInt32LE(response.length, bytes.writeDoubleLE(index, offset));
+    bytes.set(response, offset);
+    offset += response.length;
+  }
+  connection.run('INSERT INTO _lol_responses VALUES (?, ?, ?)', BigInt(index), bytes, crc32(bytes));
+}
+
+export function deleteResponses(connection: Connection, upTo: number): void {
+  connection.run('DELETE FROM _lol_responses WHERE last_index <= ?', BigInt(upTo));
+}
+
+/** @throws {CorruptionError} */
+export function readResponses(connection: Connection, commands: readonly AppliedCommand[]): Uint8Array[] {
+  let row = new Map<number, Uint8Array>();
+  return commands.map(({ index }) => {
+    if (!row.has(index)) row = readRow(connection, index);
+    const response = row.get(index);
+    if (response === undefined) throw new CorruptionError(`the response to entry ${index} is missing or damaged`);
+    return response;
+  });
+}
+
+function readRow(connection: Connection, index: number): Map<number, Uint8Array> {
+  const sql = 'SELECT bytes, checksum FROM _lol_responses WHERE last_index >= ? ORDER BY last_index LIMIT 1';
+  const [[blob, checksum] = []] = connection.all(sql, BigInt(index));
+  const bytes = Buffer.from(blob instanceof Uint8Array && crc32(blob) === Number(checksum) ? blob : []);
+  const responses = new Map<number, Uint8Array>();
+  for (let offset = 0; offset < bytes.length; ) {
+    const end = offset + HEAD_BYTES + bytes.readUInt32LE(offset + 8);
+    responses.set(bytes.readDoubleLE(offset), new Uint8Array(bytes.subarray(offset + HEAD_BYTES, end)));
+    offset = end;
+  }
+  return responses;
+}

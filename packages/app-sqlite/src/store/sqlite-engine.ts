@@ -1,0 +1,272 @@
+import { setImmediate } from 'node:timers/promises';
+import type { DeclaredApp } from '@lolraft/app';
+import type {
+  DatabaseLoader,
+  Engine,
+  EngineMachine,
+  EngineOptions,
+  Environment,
+  MigrationStep,
+  StateTransaction,
+  Task,
+} from '@lolraft/app/internal';
+import {
+  type AppError,
+  AppFailedError,
+  type AppHost,
+  type AppliedCommand,
+  type DurableState,
+  type MaybePromise,
+  type SnapshotSource,
+} from '@lolraft/raft-core';
+import { Connection, loadBinding } from '../sql/binding.js';
+import { isDamage } from '../sql/errors.js';
+import { TransactionLost, Writer } from '../sql/writer.js';
+import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
+import { Store } from './store.js';
+
+/** Milliseconds after which a batch commits and yields. No transaction is open between turns of the event loop. */
+const SLICE = 8;
+/** Bytes of commands and responses between two checkpoints. A start reads that much. */
+const CHECKPOINT_BYTES = 4 * 1024 * 1024;
+/** Milliseconds from which a call is logged as slow, and between two such lines for one function. */
+const SLOW_CALL = 100;
+const SLOW_LOG_INTERVAL = 10_000;
+
+interface Batch {
+  readonly commands: readonly AppliedCommand[];
+  /** Those of the committed commands. */
+  readonly responses: Uint8Array[];
+  /** Set after a lost transaction: each remaining command gets its own. */
+  isOneByOne: boolean;
+}
+
+/** Applies batches in transactions whose borders do not affect any result. */
+export class SqliteEngine implements Engine {
+  readonly build: string;
+  readonly durableState: DurableState | undefined;
+  readonly #module: string;
+  readonly #machine: EngineMachine;
+  readonly #store: Store;
+  readonly #log: (line: string) => void;
+  readonly #slowLoggedAt = new Map<string, number>();
+  #bytesSinceCheckpoint = 0;
+  /** The next transaction deletes the responses up to this index. */
+  #recordedIndex: number | undefined;
+  /** Set while a command that has lost its own transaction is applied again, to fail without running. */
+  #knownFailure: AppError | undefined;
+
+  constructor(machine: EngineMachine, options: EngineOptions) {
+    ({ module: this.#module, build: this.build } = loadBinding(options.sqlite));
+    this.#machine = machine;
+    this.#log = options.log;
+    this.#store = new Store(this.#module, options);
+    this.durableState = options.folder === undefined ? undefined : this.#port();
+  }
+
+  #port(): DurableState {
+    const machine = this.#machine;
+    const store = this.#store;
+    return {
+      // While a version in memory is in force, the node takes snapshots, which the previous code can open too.
+      get sinceClusterVersion(): number {
+        return machine.usesEngine ? 0 : Infinity;
+      },
+      open: async () => {
+        const { meta, tasks } = await store.open();
+        machine.resume(meta, tasks);
+      },
+      checkpoint: () => {
+        const { file } = store;
+        store.needsCheckpoint = false;
+        this.#bytesSinceCheckpoint = 0;
+        return { sync: () => file?.sync(), read: () => [] };
+      },
+      checkpointRecorded: (index) => void (this.#recordedIndex = index),
+      applied: {
+        position: () => store.position,
+        responses: (commands) => {
+          const responses = store.recover(() => readResponses(store.writer.connection, commands));
+          this.#count(commands, responses);
+          return responses;
+        },
+      },
+    };
+  }
+
+  attach(host: AppHost): void {
+    this.#store.stop = (error) => host.fail?.(error);
+  }
+
+  get wantsCheckpoint(): boolean {
+    return (
+      this.#store.file !== undefined && (this.#store.needsCheckpoint || this.#bytesSinceCheckpoint >= CHECKPOINT_BYTES)
+    );
+  }
+
+  apply(commands: readonly AppliedCommand[]): MaybePromise<Uint8Array[]> {
+    return this.#continue({ commands, responses: [], isOneByOne: false });
+  }
+
+  #continue(batch: Batch): MaybePromise<Uint8Array[]> {
+    return this.#store.file?.backpressure()?.then(() => this.#slice(batch)) ?? this.#slice(batch);
+  }
+
+  #slice(batch: Batch): MaybePromise<Uint8Array[]> {
+    const { commands, responses } = batch;
+    const deadline = this.durableState === undefined ? Infinity : performance.now() + SLICE;
+    while (responses.length < commands.length) {
+      if (performance.now() >= deadline) return setImmediate().then(() => this.#continue(batch));
+      this.#transact(batch, deadline);
+    }
+    return responses;
+  }
+
+  /** Applies commands in one transaction. If that is lost, it rewinds the machine and prepares another attempt. */
+  #transact(batch: Batch, deadline: number): void {
+    const machine = this.#machine;
+    const store = this.#store;
+    const { meta, tasks } = machine;
+    const journal = new Map<string, Task | undefined>();
+    const commands: AppliedCommand[] = [];
+    const responses: Uint8Array[] = [];
+    const isAlone =
+      batch.isOneByOne || !machine.usesEngine || store.writer.hasDeferredKeys || meta.pausedFor !== undefined;
+    tasks.journal = journal;
+    try {
+      for (let next = batch.responses.length; next < batch.commands.length; next++) {
+        const command = batch.commands[next] as AppliedCommand;
+        commands.push(command);
+        store.file?.applying.fill(command.index);
+        responses.push(machine.apply(command));
+        // A migration may follow a pause, and must begin its own transaction.
+        if (isAlone || machine.meta.pausedFor !== undefined || performance.now() >= deadline) break;
+      }
+      if (machine.usesEngine) this.#commit(commands, responses, journal.keys());
+      batch.responses.push(...responses);
+      this.#knownFailure = undefined;
+    } catch (error) {
+      const cause = error instanceof AppFailedError ? error.cause : error;
+      if (!(cause instanceof TransactionLost) || this.#knownFailure !== undefined)
+        throw new AppFailedError(commands.at(-1)?.index ?? 0, store.fail(cause));
+      store.writer.rollBack();
+      for (const [id, old] of journal) {
+        const task = tasks.byId.get(id);
+        if (old !== undefined) tasks.put(old);
+        else if (task !== undefined) tasks.delete(task.key, task.id);
+      }
+      // If this entry has created the database, that is committed already.
+      machine.resume({ ...meta, manifest: meta.manifest ?? machine.meta.manifest }, tasks);
+      batch.isOneByOne = true;
+      if (commands.length === 1) this.#knownFailure = cause.response;
+    } finally {
+      tasks.journal = undefined;
+      store.file?.applying.fill(0);
+    }
+  }
+
+  #commit(commands: readonly AppliedCommand[], responses: readonly Uint8Array[], changedTasks: Iterable<string>): void {
+    const { writer } = this.#store;
+    const { connection } = writer;
+    const { meta, tasks } = this.#machine;
+    const { index, term } = commands.at(-1) as AppliedCommand;
+    const position = { id: this.#store.position.id, index, term };
+    writer.open();
+    if (this.#recordedIndex !== undefined) deleteResponses(connection, this.#recordedIndex);
+    saveTasks(connection, tasks, changedTasks);
+    saveResponses(connection, commands, responses);
+    saveState(connection, { position, meta, tasks });
+    writer.commit();
+    this.#recordedIndex = undefined;
+    this.#store.position = position;
+    this.#count(commands, responses);
+  }
+
+  #count(commands: readonly AppliedCommand[], responses: readonly Uint8Array[]): void {
+    for (const { payload } of commands) this.#bytesSinceCheckpoint += payload.length;
+    for (const { length } of responses) this.#bytesSinceCheckpoint += length;
+  }
+
+  begin(app: DeclaredApp, mode: 'read' | 'write', name: string, environment: Environment): StateTransaction {
+    if (mode === 'write' && this.#knownFailure !== undefined) return failing(this.#knownFailure);
+    if (!this.#machine.usesEngine) return this.#beforeFirstEntry(app, environment);
+    const transaction = this.#store.writer.begin(app, mode, environment);
+    const startedAt = performance.now();
+    return {
+      state: transaction.state,
+      commit: () => transaction.commit(),
+      end: () => {
+        try {
+          transaction.end();
+        } catch (error) {
+          throw isDamage(error) ? this.#store.fail(error) : error;
+        }
+        this.#logIfSlow(name, environment.index, startedAt);
+      },
+    };
+  }
+
+  /** A query that arrives before the first entry reads the initial schema. */
+  #beforeFirstEntry(app: DeclaredApp, environment: Environment): StateTransaction {
+    const writer = new Writer(this.#module, new Connection(this.#module, ':memory:'));
+    writer.migrate([{ app, run: () => undefined }], environment, true);
+    writer.commit();
+    return { ...writer.begin(app, 'read', environment), end: () => writer.connection.close() };
+  }
+
+  #logIfSlow(name: string, index: number | undefined, startedAt: number): void {
+    const now = performance.now();
+    if (now - startedAt < SLOW_CALL || now - (this.#slowLoggedAt.get(name) ?? -Infinity) < SLOW_LOG_INTERVAL) return;
+    this.#slowLoggedAt.set(name, now);
+    const blocked = `has blocked this node for ${Math.round(now - startedAt)} ms: add an index`;
+    this.#log(
+      index === undefined
+        ? `the query ${name} ${blocked}, or use allInWorker`
+        : `the command ${name} at index ${index} ${blocked}, or split its work`,
+    );
+  }
+
+  migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
+    const store = this.#store;
+    store.needsCheckpoint ||= !isTrial;
+    if (!this.#machine.usesEngine) {
+      store.create(this.#machine.tasks, (writer) => writer.migrate(steps, environment, true), isTrial);
+      return;
+    }
+    const { writer } = store;
+    try {
+      writer.migrate(steps, environment, false);
+    } catch (error) {
+      throw isDamage(error) ? store.fail(error) : error;
+    } finally {
+      if (isTrial) writer.rollBack();
+    }
+  }
+
+  view(purpose: 'snapshot' | 'comparison'): SnapshotSource {
+    return this.#store.view(purpose);
+  }
+
+  load(): DatabaseLoader {
+    return this.#store.load();
+  }
+
+  clear(): Promise<void> {
+    return this.#store.clear();
+  }
+
+  close(): Promise<void> {
+    return this.#store.close();
+  }
+}
+
+/** A transaction whose command fails before it runs. */
+function failing(error: AppError): StateTransaction {
+  return {
+    get state(): never {
+      throw error;
+    },
+    commit: () => undefined,
+    end: () => undefined,
+  };
+}

@@ -1,0 +1,176 @@
+import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } from '@lolraft/app/internal';
+import { ClosedError, CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
+import { Connection } from '../sql/binding.js';
+import { asAppError, isDamage } from '../sql/errors.js';
+import { Writer } from '../sql/writer.js';
+import { dump, DumpReader } from './dump.js';
+import { Folder, syncFile } from './folder.js';
+import { OpenFile } from './open-file.js';
+import { createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
+
+/** Creates, opens, replaces and closes the database of a replica. */
+export class Store {
+  position = newPosition();
+  /** Undefined without a database, and for one in memory. */
+  file: OpenFile | undefined;
+  /** Whether a start could not use this database yet, or would repeat a migration after a power loss. */
+  needsCheckpoint = false;
+  /** Stops the group, also if no command follows a failure. */
+  stop: ((error: Error) => void) | undefined;
+  readonly #module: string;
+  readonly #folder: Folder | undefined;
+  readonly #log: (line: string) => void;
+  #writer: Writer | undefined;
+  #failure: Error | undefined;
+
+  constructor(module: string, { folder, log }: EngineOptions) {
+    this.#module = module;
+    this.#folder = folder === undefined ? undefined : new Folder(folder);
+    this.#log = log;
+  }
+
+  /** @throws the failure, after `fail`. */
+  get writer(): Writer {
+    if (this.#failure !== undefined) throw this.#failure;
+    if (this.#writer === undefined) throw new ClosedError('the database');
+    return this.#writer;
+  }
+
+  /** Refuses all further use of this database. Returns the error to throw. */
+  fail(error: unknown): Error {
+    if (this.#failure !== undefined) return this.#failure;
+    this.#failure = error as Error;
+    // Deferred, so that a failing batch names its entry first.
+    setImmediate(() => this.#failure && this.stop?.(this.#failure));
+    if (!isDamage(error) || this.#folder === undefined) return this.#failure;
+    this.#failure = new CorruptionError(
+      `${this.#folder.database} is damaged (${errorMessage(error)}): restart this node, and a peer repairs it`,
+      error,
+    );
+    try {
+      this.#folder.markDamaged(errorMessage(error));
+    } catch (cause) {
+      this.#log(`the damage cannot be recorded, so move the file away before a restart: ${errorMessage(cause)}`);
+    }
+    return this.#failure;
+  }
+
+  /** @throws {CorruptionError} */
+  async open(): Promise<Records> {
+    await this.close();
+    return this.recover(() => {
+      this.#folder?.check();
+      this.#folder?.deleteDraft();
+      this.#openFile(this.#folder as Folder);
+      const records = readRecords(this.writer.connection);
+      this.position = records.position;
+      return records;
+    });
+  }
+
+  /** Runs a read of a start. @throws {CorruptionError} if the file is damaged, or is no database of lol. */
+  recover<T>(read: () => T): T {
+    try {
+      return read();
+    } catch (error) {
+      if (
+        error instanceof CorruptionError ||
+        error instanceof SyntaxError ||
+        isDamage(error) ||
+        asAppError(error) !== undefined
+      )
+        throw new CorruptionError(`${this.#folder?.database ?? ''} cannot be used: ${errorMessage(error)}`, error);
+      throw error;
+    }
+  }
+
+  /** Builds the first database. `fill` leaves a transaction open. A trial keeps nothing. */
+  create(tasks: Tasks, fill: (writer: Writer) => void, isTrial: boolean): void {
+    const folder = this.#folder;
+    const connection = new Connection(this.#module, folder?.newDraft() ?? ':memory:');
+    try {
+      const writer = new Writer(this.#module, connection);
+      fill(writer);
+      if (isTrial) return;
+      createRecords(connection, tasks);
+      writer.commit();
+      if (folder === undefined) this.#writer = writer;
+    } finally {
+      if (this.#writer?.connection !== connection) connection.close();
+      if (isTrial) folder?.deleteDraft();
+    }
+    if (folder === undefined) return;
+    folder.adoptDraft();
+    this.#openFile(folder);
+  }
+
+  load(): DatabaseLoader {
+    const folder = this.#folder;
+    const draft = folder?.newDraft() ?? ':memory:';
+    const connection = new Connection(this.#module, draft, 'load');
+    // A crash repeats the load, so a draft needs no journal.
+    if (folder !== undefined)
+      connection.exec('PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -32000');
+    const reader = new DumpReader(connection);
+    let isFinished = false;
+    return {
+      add: (items) => reader.add(items),
+      finish: async (meta, tasks) => {
+        const position = newPosition();
+        createRecords(connection, tasks);
+        saveState(connection, { position, meta, tasks });
+        reader.finish();
+        isFinished = true;
+        if (folder === undefined) {
+          await this.close();
+          // Virtual tables have cached their empty shadow tables.
+          connection.exec('PRAGMA writable_schema = RESET');
+          this.#writer = new Writer(this.#module, connection);
+        } else {
+          connection.close();
+          await syncFile(draft);
+          await this.close();
+          await folder.deleteDatabase();
+          folder.adoptDraft();
+          this.#openFile(folder);
+        }
+        this.position = position;
+        this.needsCheckpoint = true;
+      },
+      close: () => {
+        if (!isFinished) connection.close();
+        folder?.deleteDraft();
+      },
+    };
+  }
+
+  view(purpose: 'snapshot' | 'comparison'): SnapshotSource {
+    const { connection } = this.writer;
+    if (this.file !== undefined) return this.file.view(purpose);
+    const lines = [...dump(connection, purpose)];
+    return { read: () => lines };
+  }
+
+  async clear(): Promise<void> {
+    await this.close();
+    this.position = newPosition();
+    const kept = await this.#folder?.moveAside();
+    if (kept !== undefined)
+      this.#log(
+        `the log of this node does not refer to its database, so that was moved to ${kept}. Delete it once the cluster has all data`,
+      );
+  }
+
+  async close(): Promise<void> {
+    const open = this.file ?? this.#writer?.connection;
+    this.file = undefined;
+    this.#writer = undefined;
+    await open?.close();
+    this.#failure = undefined;
+  }
+
+  #openFile({ database }: Folder): void {
+    this.file = new OpenFile(this.#module, database, (error) => this.fail(error));
+    this.#writer = new Writer(this.#module, this.file.connection, this.file.read);
+  }
+}

@@ -1,0 +1,32 @@
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect } from 'chai';
+import { transformSync } from 'esbuild';
+import { ROOT } from './support/binding.js';
+import { run } from './support/cluster.js';
+
+describe('docs/sqlite.md', function () {
+  this.timeout(120_000);
+
+  it('has programs that run, and end by themselves', async () => {
+    const cwd = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
+    try {
+      symlinkSync(`${ROOT}node_modules`, path.join(cwd, 'node_modules'));
+      for (const [, name, code] of readFileSync(`${ROOT}docs/sqlite.md`, 'utf8').matchAll(
+        /^\/\/ (\w+)\.mts\n([^]*?)^```/gm,
+      ))
+        writeFileSync(path.join(cwd, `${name}.mjs`), transformSync(code!, { loader: 'ts' }).code);
+      const outputOf = async (name: string): Promise<string> =>
+        (
+          await run(process.execPath, [`${name}.mjs`], { cwd, env: { ...process.env, FORCE_COLOR: '0' } })
+        ).stdout.trim();
+      expect(await outputOf('bank')).to.equal('bert has 30');
+      expect(await outputOf('bank')).to.equal('bert has 60');
+      expect(await outputOf('drizzle')).to.equal("{ id: 1, name: 'anna' }");
+      expect(await outputOf('migrate')).to.equal("[ { name: 'urgent', colour: 'grey' } ]");
+    } finally {
+      rmSync(cwd, { recursive: true });
+    }
+  });
+});

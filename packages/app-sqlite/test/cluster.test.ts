@@ -1,0 +1,191 @@
+import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { connect, type DeclaredNode, defineApp } from 'lolraft';
+import { replay } from 'lolraft/testing';
+import { Connection } from '../src/sql/binding.js';
+import { numbers, ROWS, type SqlApp, sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { Cluster, failure, raftctl } from './support/cluster.js';
+
+const ADD = 'INSERT INTO t (v) VALUES (1) RETURNING id';
+const COUNT = 'SELECT count(*) FROM t';
+const FILE = 'state/main/app.db';
+
+function inFile(file: string, sql: string): unknown {
+  const connection = new Connection(BINDING, file);
+  try {
+    return connection.all(sql)[0]?.[0];
+  } finally {
+    connection.close();
+  }
+}
+
+describe('nodes with SQLite', function () {
+  this.timeout(180_000);
+
+  it('repair a lost, old, foreign, damaged or changed file from a peer', async () => {
+    await using cluster = await Cluster.of(3);
+    const [n1] = [await cluster.start('n1'), await cluster.start('n2')];
+    const file = cluster.path('n3', FILE);
+    let rows = 0n;
+    const catchUp = async (node: DeclaredNode<SqlApp>): Promise<void> => {
+      await n1.commands.sql(ADD);
+      await until(
+        () =>
+          node.raft.status().appliedIndex >= n1.raft.status().commitIndex &&
+          node.raft.status().snapshot.activity === 'idle',
+        'n3 is current',
+      );
+      expect(await node.queries.read(COUNT)).to.deep.equal([[Number(++rows)]]);
+      await until(() => inFile(file, 'SELECT sum(v) FROM t') === rows, 'n3 has all rows');
+      await cluster.stop('n3');
+    };
+    await catchUp(await cluster.start('n3'));
+    cpSync(file, cluster.path('old'));
+    await catchUp(await cluster.start('n3'));
+    const old = (): void => cpSync(cluster.path('old'), file);
+    // After the first repair the copy has another id, as the file of another node does.
+    for (const harm of [
+      old,
+      old,
+      (): void => rmSync(file),
+      (): void => writeFileSync(file, 'x'.repeat(9_000)),
+      (): void => writeFileSync(file, ''),
+    ]) {
+      harm();
+      await catchUp(await cluster.start('n3'));
+    }
+    expect(cluster.output).to.include('an old copy').and.include('another node').and.include('it is missing');
+
+    // A start does not read the page of the table.
+    const page = Number(inFile(file, "SELECT rootpage FROM sqlite_schema WHERE name = 't'"));
+    writeFileSync(file, readFileSync(file).fill(0xff, (page - 1) * 4096, page * 4096));
+    await failure(cluster.start('n3'));
+    await n1.commands.attempt([ADD]);
+    rows++;
+    await until(() => existsSync(`${file}-damaged`), 'n3 finds the damage');
+    await catchUp(await cluster.start('n3'));
+
+    inFile(file, 'UPDATE t SET v = 7 RETURNING 1');
+    const changed = await cluster.start('n3');
+    const repaired = new Promise((resolve) => changed.raft.events.on('repaired', resolve));
+    await n1.commands.exec('');
+    await repaired;
+    await catchUp(changed);
+  });
+
+  it('back up, restore and replay, and keep a file that has lost its log', async () => {
+    await using cluster = await Cluster.of(1);
+    const node = await cluster.start('n1');
+    await node.commands.later({ now: ADD, then: 'SELECT 1' });
+    const backup = cluster.path('backup');
+    await raftctl('snapshot', 'save', backup, '--node', cluster.members['n1']!, '--endpoints', cluster.members['n1']!);
+    await node.commands.sql(ADD);
+    await cluster.stop('n1');
+    const [app, options] = [sqlApp(ROWS), { sqlite: BINDING }];
+    expect((await replay(app, cluster.path('n1'), options)).compared).to.be.above(0);
+    const changed = defineApp({ ...app, commands: { ...app.commands, later: () => undefined } });
+    expect(await failure(replay(changed, cluster.path('n1'), options))).to.include('another');
+    const v2 = defineApp({ ...app, version: 2, previous: app, migrate: (db) => db.exec('DELETE FROM t') });
+    expect((await replay(v2, backup, options)).migrated).to.equal(true);
+
+    renameSync(cluster.path('n1'), cluster.path('lost'));
+    cpSync(cluster.path('lost', 'state'), cluster.path('n1', 'state'), { recursive: true });
+    const restored = await cluster.start('n1', { restore: backup });
+    expect(await restored.queries.read(COUNT)).to.deep.equal([[1]]);
+    expect((await restored.status()).effects).to.equal(1);
+    expect(inFile(`${/moved to (\S+)\. /.exec(cluster.output)![1]}/app.db`, COUNT)).to.equal(2n);
+  });
+
+  it('migrate from memory to SQLite and on, and restart after each step', async () => {
+    await using cluster = await Cluster.of(1);
+    const v1 = defineApp({
+      name: 'sql',
+      state: () => ({ text: '' }),
+      commands: { exec: (state, text: string) => void (state.text = text) },
+    });
+    const v2 = defineApp({
+      ...sqlApp(ROWS),
+      version: 2,
+      previous: v1,
+      migrate: (old, db) => void db.prepare('INSERT INTO t (v) VALUES (?)').run(old.text),
+    });
+    const v3 = defineApp({
+      ...sqlApp(`${ROWS}; CREATE TABLE u (a)`),
+      version: 3,
+      previous: v2,
+      migrate: (db) => db.exec('CREATE TABLE u (a)'),
+    });
+    await (await cluster.start('n1', {}, v1)).commands.exec('kept');
+    for (const app of [v2, v2, v3, v3]) {
+      const node = await cluster.start('n1', {}, app);
+      await until(async () => (await node.status()).version === app.version, 'the version is in force');
+      expect(await node.commands.sql('SELECT v FROM t')).to.deep.equal([['kept']]);
+    }
+    expect(await failure(cluster.start('n1', {}, v2))).to.include('deploy version 3');
+    expect(readdirSync(cluster.path('n1', 'state/main'))).to.deep.equal(['app.db']);
+  });
+
+  it('apply commands during a slow query, and leave no file with a storage in memory', async () => {
+    await using cluster = await Cluster.of(1);
+    const node = await cluster.start('n1', { storage: 'memory', timeout: 60_000 });
+    await node.commands.sql(ADD);
+    let result: unknown;
+    const slow = node.queries.inWorker(`${numbers(5e6)} SELECT count(*) FROM n`).then((rows) => (result = rows));
+    for (let i = 0; i < 3; i++) await node.commands.sql(ADD);
+    expect(result).to.equal(undefined);
+    expect(await slow).to.deep.equal([[5e6]]);
+    expect(await failure(node.queries.inWorker("SELECT json('{')"))).to.include('malformed JSON');
+    expect(readdirSync(cluster.folder)).to.deep.equal([]);
+  });
+
+  it('apply each command once across kills', async () => {
+    await using cluster = await Cluster.of(1);
+    cluster.spawn('n1');
+    await using client = await connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
+    const ids: unknown[] = [];
+    let isDone = false;
+    const writers = Array.from({ length: 32 }, async () => {
+      while (!isDone) ids.push((await client.commands.sql(ADD))[0]![0]);
+    });
+    for (let kills = 0; kills < 2; kills++) {
+      const goal = ids.length + 500;
+      await until(() => ids.length > goal, 'more writes');
+      await cluster.stop('n1');
+      cluster.spawn('n1');
+    }
+    isDone = true;
+    await Promise.all(writers);
+    expect(await client.queries.read(COUNT)).to.deep.equal([[ids.length]]);
+    expect(new Set(ids).size).to.equal(ids.length);
+  });
+
+  it('stop at a write error that the command catches, and apply it after a restart', async function () {
+    if (process.platform !== 'linux') this.skip();
+    await using cluster = await Cluster.of(1);
+    cluster.spawn('n1', BINDING, ['prlimit', '--fsize=70000000', process.execPath]);
+    await using client = await connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
+    const write = Promise.allSettled([
+      client.commands.attempt([`${numbers(500)} INSERT INTO t SELECT i, zeroblob(1e5) FROM n`]),
+    ]);
+    await cluster.prints(/disk I\/O error/);
+    expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[500]]);
+    expect(await write).to.not.deep.include({ status: 'fulfilled', value: ['failed'] });
+  });
+
+  it('name an endless command, which raftctl then skips', async () => {
+    await using cluster = await Cluster.of(1);
+    cluster.spawn('n1');
+    await using client = await connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
+    await client.commands.sql(ADD);
+    const endless = failure(client.commands.sql(`${numbers(1e18)} INSERT INTO t (v) SELECT count(*) FROM n`));
+    const blocked = /the entry at index (\d+) has blocked/;
+    await cluster.prints(blocked);
+    await cluster.stop('n1');
+    await client.close();
+    await endless;
+    await raftctl('log', 'skip', cluster.path('n1'), blocked.exec(cluster.output)![1]!, '--yes');
+    expect(await (await cluster.start('n1')).commands.sql(ADD)).to.deep.equal([[2]]);
+  });
+});

@@ -1,0 +1,89 @@
+import { checkShardable } from '@lolraft/app/internal';
+import { expect } from 'chai';
+import { eq } from 'drizzle-orm';
+import { drizzle } from 'drizzle-orm/better-sqlite3';
+import { integer, sqliteTable, text } from 'drizzle-orm/sqlite-core';
+import { defineApp } from 'lolraft';
+import { testCluster } from 'lolraft/testing';
+import { sqlite } from '../src/index.js';
+import { ROWS, type SqlApp, sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { failure } from './support/cluster.js';
+
+const OPTIONS = { sqlite: BINDING, timeout: 60_000 };
+
+describe('a declared app in SQLite', () => {
+  it('has timers, effects, watches and full-text search', async () => {
+    await using cluster = await testCluster(sqlApp('CREATE VIRTUAL TABLE f USING fts5(a)'), OPTIONS);
+    const mails: string[] = [];
+    cluster.handle('mail', (mail) => void mails.push(mail));
+    const watch = cluster.watch.inWorker("SELECT a FROM f('fox')");
+    expect((await watch.next()).value).to.deep.equal([]);
+    await cluster.commands.later({
+      now: "INSERT INTO f VALUES ('hen')",
+      then: "INSERT INTO f VALUES ('fox ' || time('subsec'))",
+    });
+    await cluster.advance(100);
+    expect((await watch.next()).value).to.deep.equal([['fox 00:00:00.100']]);
+    expect(mails).to.have.length(1);
+    expect(await failure(cluster.queries.read('WITH x AS (SELECT 1) DELETE FROM f'))).to.include(
+      'a query cannot change',
+    );
+  });
+
+  it('is compared by its rows', async () => {
+    let calls = 0;
+    const app = defineApp({
+      name: 'a',
+      state: sqlite(ROWS),
+      commands: { add: (db) => db.exec(`INSERT INTO t (v) VALUES (${calls++})`) },
+    });
+    await using cluster = await testCluster(app, OPTIONS);
+    expect(await failure(cluster.commands.add())).to.include('row 1 of the table t');
+  });
+
+  it('rebuilds a table without a cascade, and keeps the old version after a bad migration', async () => {
+    const child = 'CREATE TABLE c (p REFERENCES p ON DELETE CASCADE)';
+    const v1 = sqlApp(`CREATE TABLE p (id INTEGER PRIMARY KEY); ${child}`);
+    const state = sqlite(`CREATE TABLE p (id INTEGER PRIMARY KEY, r); ${child}`);
+    const v2 = (sql: string): SqlApp =>
+      defineApp({ ...v1, version: 2, previous: v1, state, migrate: (db) => db.exec(sql) });
+    await using cluster = await testCluster(v1, OPTIONS);
+    await cluster.commands.exec('INSERT INTO p VALUES (1); INSERT INTO c VALUES (1)');
+    expect(await failure(cluster.deploy(v2('')))).to.include('the column p.r is missing');
+    expect(await failure(cluster.deploy(v2('ALTER TABLE p ADD r; DELETE FROM p')))).to.include('a missing row of p');
+    await cluster.deploy(
+      v2(`CREATE TABLE n (id INTEGER PRIMARY KEY, r); INSERT INTO n SELECT id, random() FROM p;
+      DROP TABLE p; ALTER TABLE n RENAME TO p`),
+    );
+    expect(await cluster.queries.read('SELECT * FROM c')).to.deep.equal([[1]]);
+    await cluster.commands.exec('DELETE FROM p');
+    expect(await cluster.queries.read('SELECT * FROM c')).to.deep.equal([]);
+  });
+
+  it('runs Drizzle, with nested transactions and relational queries', async () => {
+    const t = sqliteTable('t', { id: integer().primaryKey(), v: text() });
+    const app = defineApp({
+      name: 'a',
+      state: sqlite(ROWS, (db) => drizzle(db as never, { schema: { t } })),
+      commands: {
+        add: (db, v: string) =>
+          db.transaction((outer) => outer.transaction((inner) => inner.insert(t).values({ v }).returning().get())),
+      },
+      queries: { find: (db, v: string) => db.query.t.findFirst({ where: eq(t.v, v) }).sync() },
+    });
+    await using cluster = await testCluster(app, OPTIONS);
+    expect((await cluster.commands.add('x')).id).to.equal(1);
+    expect(await cluster.queries.find('x')).to.deep.equal({ id: 1, v: 'x' });
+  });
+
+  it('explains a missing binding, a changed schema, and shards', async () => {
+    const app = sqlApp(ROWS);
+    expect(await failure(testCluster(app))).to.include("pass sqlite: 'node:sqlite'");
+    expect(await failure(testCluster(app, { sqlite: './absent.js' }))).to.include('cannot be used');
+    expect(await failure(testCluster(sqlApp('CREATE TABEL t (a)'), OPTIONS))).to.include('TABEL');
+    expect(() => checkShardable(app)).to.throw('its state is SQLite');
+    expect(() => defineApp({ ...sqlApp('CREATE TABLE t (a)'), version: 2, previous: app })).to.throw('needs migrate');
+    defineApp({ ...sqlApp(`\uFEFF-- rows\r\n${ROWS.toLowerCase()};`), version: 2, previous: app });
+  });
+});

@@ -1,0 +1,86 @@
+import type { AppHost, AppliedCommand, DurableState, MaybePromise, SnapshotSource } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import type { StoredState } from '../state/transaction.js';
+import type { Meta } from './snapshot.js';
+import type { Tasks } from './tasks.js';
+
+/** The state during one command or query, in memory or in a database. */
+export interface StateTransaction {
+  /** The first argument of the app's function. */
+  readonly state: unknown;
+  /** Keeps the changes. Returns the new state if that is in memory. A throw fails the command. */
+  commit(): StoredState | undefined;
+  /** Drops changes that are not committed. A throw is a failure of this node, and never becomes a response. */
+  end(): void;
+}
+
+/** The source of a database's time and random functions. */
+export interface Environment {
+  /** Milliseconds since 1970. */
+  readonly now: number;
+  /** Undefined in a query, whose random numbers need not repeat. */
+  readonly seed?: string;
+  readonly index?: number;
+}
+
+export interface MigrationStep {
+  readonly app: DeclaredApp;
+  readonly run: (database: unknown) => void;
+}
+
+/** The part of the `Machine` that an engine drives and stores. */
+export interface EngineMachine {
+  readonly meta: Meta;
+  readonly tasks: Tasks;
+  /** Whether the version in force has its state in the database. */
+  readonly usesEngine: boolean;
+  apply(command: AppliedCommand): Uint8Array;
+  /** Continues with the metadata and tasks that belong to the database. @throws {AppError} `WRONG_CODE` */
+  resume(meta: Meta, tasks: Tasks): void;
+}
+
+/** Builds a database from a snapshot, beside the present one. */
+export interface DatabaseLoader {
+  /** @param items a line of `Engine.view`, without its first item. */
+  add(items: readonly unknown[]): void;
+  /** Replaces the present database. */
+  finish(meta: Meta, tasks: Tasks): Promise<void>;
+  /** Deletes what `finish` has not used. */
+  close(): void;
+}
+
+/** The database of one replica. `@lolraft/app-sqlite` implements it. */
+export interface Engine {
+  /** Names the binding, version and build options. */
+  readonly build: string;
+  readonly durableState: DurableState | undefined;
+  readonly wantsCheckpoint: boolean;
+  attach(host: AppHost): void;
+  /** Passes the commands to the machine, and stores all that they change. */
+  apply(commands: readonly AppliedCommand[]): MaybePromise<Uint8Array[]>;
+  begin(app: DeclaredApp, mode: 'read' | 'write', name: string, environment: Environment): StateTransaction;
+  /** Runs all steps or none. If the machine does not use the engine yet, the first step gets a new database. */
+  migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void;
+  /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */
+  view(purpose: 'snapshot' | 'comparison'): SnapshotSource;
+  load(): DatabaseLoader;
+  /** Continues without a database. An existing file is kept under another name. */
+  clear(): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface EngineOptions {
+  /** The module of the binding. */
+  readonly sqlite?: string | undefined;
+  /** Without a folder, the database is in memory, and each view copies it. That is only for tests. */
+  readonly folder?: string | undefined;
+  readonly log: (line: string) => void;
+}
+
+/** Describes a state that is a database. */
+export interface DatabaseDeclaration {
+  /** Changes with the schema. */
+  readonly fingerprint: string;
+  /** Touches no file. @throws {InvalidArgumentError} */
+  createEngine(machine: EngineMachine, options: EngineOptions): Engine;
+}
