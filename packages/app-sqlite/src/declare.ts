@@ -7,6 +7,10 @@ import { checkStatement } from './sql/statement-rules.js';
 import { splitStatements, tokenize } from './sql/tokens.js';
 import { SqliteEngine } from './store/sqlite-engine.js';
 
+// With a plain function type, TypeScript would infer `T` only after it has checked the commands.
+/** The `state` of an app whose functions get a `T`. */
+export type SqliteState<T> = (() => T & DatabaseState) & { readonly database: object };
+
 /**
  * Declares SQLite as the `state` of `defineApp`. It loads no binding, so clients can import the app.
  * @param schema the statements that create the database of this version in a new cluster.
@@ -16,7 +20,7 @@ import { SqliteEngine } from './store/sqlite-engine.js';
 export function sqlite<T extends object = Database>(
   schema: string,
   wrap?: (database: Database) => T,
-): () => T & DatabaseState {
+): SqliteState<NoInfer<T>> {
   if (typeof schema !== 'string' || (wrap !== undefined && typeof wrap !== 'function'))
     throw new InvalidArgumentError("sqlite needs the text of a schema, such as sqlite('CREATE TABLE notes (text)')");
   const statements = splitStatements(schema);

@@ -1,2 +1,2 @@
-export { sqlite } from './declare.js';
+export { sqlite, type SqliteState } from './declare.js';
 export type { Database, RunResult, SqlParameters, SqlValue, Statement } from './database.js';

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { connect, type DeclaredNode, defineApp } from 'lolraft';
+import { connect, type DeclaredNode, defineApp, openStorage } from 'lolraft';
 import { replay } from 'lolraft/testing';
 import { Connection } from '../src/sql/binding.js';
 import { numbers, ROWS, type SqlApp, sqlApp } from './support/app.js';
@@ -91,6 +91,7 @@ describe('nodes with SQLite', function () {
     expect((await replay(v2, backup, options)).migrated).to.equal(true);
 
     renameSync(cluster.path('n1'), cluster.path('lost'));
+    await (await openStorage(cluster.path('n1'))).close();
     cpSync(cluster.path('lost', 'state'), cluster.path('n1', 'state'), { recursive: true });
     const restored = await cluster.start('n1', { restore: backup });
     expect(await restored.queries.read(COUNT)).to.deep.equal([[1]]);

@@ -15,7 +15,7 @@ export type { Key } from './state/keys.js';
 export { AppError } from '@lolraft/raft-core';
 
 // Runs it on a node.
-export { hostApp, type HostAppOptions, type HostedApp } from './host/host-app.js';
+export { hostApp, type HostAppOptions, type HostedApp, type SqliteOptions } from './host/host-app.js';
 export type { Background, CronOptions, CronRun, EffectOptions, Lead, RetryOptions, Run } from './host/workers.js';
 export type { AppStatus, Failure } from './status.js';
 

@@ -8,6 +8,9 @@ function invalid(message: string): AppError {
 
 /** Bindings differ in the type that they give to a whole number, and in the values that they refuse. */
 function toSql(value: unknown, name: string | number): SqlValue {
+  // node:sqlite of Node 22 reads a text only up to its first NUL.
+  if (typeof value === 'string' && value.includes('\0'))
+    throw invalid(`the SQL parameter ${name} contains the character NUL: remove it, or pass a Uint8Array`);
   if (typeof value === 'string' || value === null) return value;
   if (typeof value === 'number') return Number.isSafeInteger(value) ? BigInt(value) : value;
   if (typeof value === 'boolean') return BigInt(value);

@@ -17,6 +17,10 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
 export interface HostAppOptions {
   /** Gets warnings and errors, one line each. By default they go to standard error. */
   readonly log?: ((line: string) => void) | undefined;
+}
+
+/** Further options of `hostApp`. */
+export interface SqliteOptions {
   /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
   /** For an app in SQLite: the folder of its files, `state/GROUP` in the node's data directory. */
@@ -27,7 +31,7 @@ export interface HostAppOptions {
  * Prepares a declared app for a node that you compose yourself. Call it once for each node.
  * @throws {InvalidArgumentError}
  */
-export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions = {}): HostedApp<A> {
+export function hostApp<A extends DeclaredApp>(app: A, options: HostAppOptions & SqliteOptions = {}): HostedApp<A> {
   checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true }, { only: true });
   const { log = (line) => console.error(`${app.name}: ${line}`) } = options;
   const { sqlite, folder } = options;
