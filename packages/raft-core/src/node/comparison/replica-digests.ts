@@ -55,7 +55,8 @@ export class ReplicaDigests {
 
   /** Bytes of the state when it was last digested, or of the snapshot. */
   get stateSize(): number {
-    return this.#stateSize ?? this.#deps.consensus.state.snapshot.size;
+    const { app, consensus } = this.#deps;
+    return this.#stateSize ?? Math.max(consensus.state.snapshot.size, app.durableState?.size?.() ?? 0);
   }
 
   /** The part of a batch that is applied at once: the state is digested between two batches. */
