@@ -130,7 +130,7 @@ describe('nodes with SQLite', function () {
 
   it('apply commands during a slow query, and leave no file with a storage in memory', async () => {
     await using cluster = await Cluster.of(1);
-    const node = await cluster.start('n1', { storage: 'memory', timeout: 60_000 });
+    const node = await cluster.start('n1', { storage: 'memory', timeout: 60_000, attemptTimeout: 60_000 });
     await node.commands.sql(ADD);
     let result: unknown;
     const slow = node.queries.inWorker(`${numbers(5e6)} SELECT count(*) FROM n`).then((rows) => (result = rows));

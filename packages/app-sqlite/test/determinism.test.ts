@@ -52,7 +52,13 @@ describe('SQL on replicas', () => {
       await node.sql(['SELECT ?/2, ?/2, ?, ?, ?, ?', 5, 5.5, true, 2n ** 62n, new Uint8Array(), 'é']),
     ).to.deep.equal([[2, 2.75, 1, 2n ** 62n, Buffer.alloc(0), 'é']]);
     expect(await node.sql(["SELECT :aB, @aB, $c, ':d'", { aB: 1, c: 2, more: 3 }])).to.deep.equal([[1, 1, 2, ':d']]);
-    for (const sql of [['SELECT ?'], ['SELECT ?', 'a\0b'], ['SELECT :a', {}], ['SELECT ?', new Date(0)], ['SELECT ?', 2n ** 63n]] as const)
+    for (const sql of [
+      ['SELECT ?'],
+      ['SELECT ?', 'a\0b'],
+      ['SELECT :a', {}],
+      ['SELECT ?', new Date(0)],
+      ['SELECT ?', 2n ** 63n],
+    ] as const)
       expect(await node.sql(sql)).to.equal('INVALID_VALUE');
     for (const sql of ['SELEC 1', "SELECT json('{')", 'SELECT "nothing"'])
       expect(await node.sql(sql)).to.equal('SQLITE_ERROR');

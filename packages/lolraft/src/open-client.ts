@@ -8,6 +8,8 @@ export interface ConnectOptions {
   readonly cluster?: string;
   /** Timeout in milliseconds of calls that have none of their own. Default: 10,000. */
   readonly timeout?: number;
+  /** Milliseconds after which a query is sent again. Raise it for slower queries. Default: 3,000. */
+  readonly attemptTimeout?: number;
   /** For `wss:` addresses. */
   readonly tls?: ClientTlsOptions;
   /** Token to send with every call, if the nodes have an access policy. */
@@ -23,6 +25,7 @@ const NAMES: OptionNames<ConnectOptions> = {
   transport: true,
   log: true,
   timeout: true,
+  attemptTimeout: true,
   tls: true,
   credential: true,
 };
@@ -33,7 +36,7 @@ const NAMES: OptionNames<ConnectOptions> = {
  */
 export function openClient(addresses: string | readonly string[], options: ConnectOptions): RaftClient {
   checkOptionNames('connect', options, NAMES, { only: true });
-  const { cluster, tls, timeout, credential } = options;
+  const { cluster, tls, timeout, attemptTimeout, credential } = options;
   if (cluster !== undefined) checkClusterName(cluster);
   if (options.transport !== undefined && tls !== undefined)
     throw new InvalidArgumentError('tls is for the default transport: give it to your own transport instead');
@@ -47,6 +50,7 @@ export function openClient(addresses: string | readonly string[], options: Conne
     transport,
     endpoints,
     ...(timeout === undefined ? undefined : { timeout }),
+    ...(attemptTimeout === undefined ? undefined : { attemptTimeout }),
     ...(credential === undefined ? undefined : { credential }),
   });
 }

@@ -65,6 +65,11 @@ export class OpenFile {
     this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
   }
 
+  /** Bytes, without the WAL. */
+  get size(): number {
+    return statSync(this.#file, { throwIfNoEntry: false })?.size ?? 0;
+  }
+
   /** Makes all commits so far durable. Pages that have left the WAL were synced when they were copied. */
   sync(): Promise<void> {
     const syncing = this.#sync();

@@ -82,6 +82,7 @@ export class SqliteEngine implements Engine {
         this.#bytesSinceCheckpoint = 0;
         return { sync: () => file?.sync(), read: () => [] };
       },
+      size: () => store.file?.size ?? 0,
       checkpointRecorded: (index) => void (this.#recordedIndex = index),
       applied: {
         position: () => store.position,

@@ -50,7 +50,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   /** `stop` kills such a node. @param command ends with the path of Node. */
-  spawn(id: string, sqlite = BINDING, [program = '', ...args] = [process.execPath]): ChildProcess {
+  spawn(id: string, sqlite = BINDING, [program = '', ...args]: readonly string[] = [process.execPath]): ChildProcess {
     const server = fileURLToPath(new URL('server.js', import.meta.url));
     const child = spawn(program, [...args, server, JSON.stringify({ ...this.#options(id), sqlite })]);
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (this.output += String(chunk)));

@@ -70,6 +70,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    * made before this node has seen its first leader wait until the cluster is up.
    */
   readonly timeout?: number;
+  /** Milliseconds after which a query is sent again. Raise it for slower queries. Default: 3,000. */
+  readonly attemptTimeout?: number;
   /** Address at which others reach this node. Default: the one in `members`. */
   readonly address?: string;
   /**
@@ -127,6 +129,7 @@ const NAMES: OptionNames<NodeOptions & { readonly app: unknown }> = {
   http: true,
   statusPage: true,
   timeout: true,
+  attemptTimeout: true,
   consensus: true,
   compaction: true,
   limits: true,
@@ -153,8 +156,9 @@ export function checkStartOptions(options: NodeOptions & { readonly app: unknown
   }
   if (restore !== undefined && (typeof restore !== 'string' || restore === ''))
     throw new InvalidArgumentError('restore must be the path of a file from "raftctl snapshot save"');
-  if (timeout !== undefined && !(Number.isFinite(timeout) && timeout > 0))
-    throw new InvalidArgumentError(`timeout must be a number of milliseconds above 0, not ${timeout}`);
+  for (const [name, value] of Object.entries({ timeout, attemptTimeout: options.attemptTimeout }))
+    if (value !== undefined && !(Number.isFinite(value) && value > 0))
+      throw new InvalidArgumentError(`${name} must be a number of milliseconds above 0, not ${value}`);
   if (options.statusPage !== undefined && typeof options.statusPage !== 'boolean')
     throw new InvalidArgumentError('statusPage must be true or false');
   if (options.statusPage === true && options.http === undefined)

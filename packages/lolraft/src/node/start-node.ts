@@ -202,12 +202,13 @@ function waitUntilSignal(
 function clientOf(
   { address, clusterId }: { readonly address: string; readonly clusterId: string },
   { members, clientTransport }: Network,
-  { timeout, credential }: NodeOptions,
+  { timeout, attemptTimeout, credential }: NodeOptions,
 ): NodeClient {
   return new NodeClient({
     transport: onlyClusterWithId(clusterId, clientTransport, credential),
     endpoints: [address, ...members.map((member) => member.address).filter((each) => !hasPortZero(each))],
     ...(timeout !== undefined && { timeout }),
+    ...(attemptTimeout !== undefined && { attemptTimeout }),
     ...(credential !== undefined && { credential }),
   });
 }
