@@ -31,6 +31,7 @@ import { quotaReport } from './service/quota-report.js';
 import { neededBytes, type QuotaUse, useOf } from './machine/quota-use.js';
 import { refuseStoredShards } from './shards/stored-shards.js';
 import { STATS_QUERY } from './machine/state/stats-query.js';
+import { StateFolders } from './service/state-folders.js';
 
 export interface KvsSettings {
   readonly maxValueBytes: number;
@@ -164,8 +165,7 @@ export const KVS: NodeApp<KvsSettings> = {
     {
       key: 'quotaBytes',
       flag: '--quota-bytes <bytes>',
-      description:
-        'memory for keys, values and history; beyond it, puts are refused (default: under half of the memory)',
+      description: 'size of keys, values and history; beyond it, puts are refused (default: under half of the memory)',
     },
     {
       key: 'historyTime',
@@ -265,10 +265,11 @@ export const KVS: NodeApp<KvsSettings> = {
     const watches = new WatchService(undefined, whenReady);
     const quota = Math.ceil(quotaBytes / groups.length);
     const warnings = new EarlyWarnings();
+    const folders = new StateFolders(settings, warnings.warn);
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
       const options = { maxValueBytes, quotaBytes: quota, onWarning, whenReady: () => whenReady(id) };
-      const app: KvsApp = new App({ ...options, ...watches.add(id, () => app.store) });
+      const app: KvsApp = new App({ ...options, folder: folders.of(id), ...watches.add(id, () => app.store) });
       return app;
     };
     const apps = new Map(groups.map((id) => [id, newApp(groupId(id))]));
@@ -286,6 +287,7 @@ export const KVS: NodeApp<KvsSettings> = {
         invariant(app !== undefined, 'a group that the settings do not name');
         return { app };
       },
+      failed: folders.damaged,
       checkStored: (stored) => refuseStoredShards(stored, groups),
       maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
       isWriter: etcdListen !== undefined,
@@ -327,6 +329,11 @@ export const KVS: NodeApp<KvsSettings> = {
           const own = {
             host,
             state: () => app.store,
+            defragment: async (): Promise<void> => {
+              if (app.durableState === undefined) return;
+              await app.durableState.defragment();
+              await host.group(DEFAULT_GROUP).checkpoint();
+            },
             memory,
             security,
             watches,

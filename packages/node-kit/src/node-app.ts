@@ -4,6 +4,7 @@ import type {
   GroupOptions,
   MaybePromise,
   MountedService,
+  RaftError,
   RaftHost,
   StoredState,
 } from '@lolraft/raft-core';
@@ -63,6 +64,8 @@ export interface Composition {
    * @throws {InvalidArgumentError} that names the setting.
    */
   checkStored?(stored: StoredState): void;
+  /** Resolves if the app cannot continue without a restart. The node then ends, as if all groups had failed. */
+  readonly failed?: Promise<RaftError>;
   /** Size of the largest command in bytes. */
   readonly maxEntryBytes?: number;
   /** Whether the app issues writes itself, even on followers. */

@@ -142,11 +142,13 @@ export class View {
   readonly store: Store;
   readonly #gone: AbortSignal;
   readonly #budget: Budget;
+  readonly #unpin: () => void;
   #keys = 0;
   #isClosed = false;
 
   constructor(store: Store, gone: AbortSignal, budget: Budget) {
     this.store = store;
+    this.#unpin = store.pin();
     this.#gone = gone;
     this.#budget = budget;
     gone.addEventListener('abort', this.close);
@@ -182,6 +184,7 @@ export class View {
   readonly close = (): void => {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#unpin();
     this.#gone.removeEventListener('abort', this.close);
     this.#budget.release(this.#keys);
   };

@@ -9,6 +9,7 @@ import {
 import {
   type AccessRole,
   type AppComparison,
+  type AppHost,
   type AppliedCommand,
   ClosedError,
   type ValidationInfo,
@@ -44,6 +45,9 @@ import {
   readQuery,
 } from './users/requests.js';
 import { openEnvelope } from './users/envelope.js';
+import { comparedState } from './values/compared-state.js';
+import { type FolderOptions, SegmentFolder } from './values/segment-folder.js';
+import { StateFiles } from './values/state-files.js';
 
 export interface KvsAppOptions {
   /**
@@ -52,7 +56,7 @@ export interface KvsAppOptions {
    */
   readonly maxValueBytes?: number;
   /**
-   * The memory that the state may use before this node, as leader, rejects puts, in bytes. Default: less than half of
+   * The size that the state may have before this node, as leader, rejects puts, in bytes. Default: less than half of
    * the memory of the machine or container. Deletes, reads and compaction continue. Commands that are already in the
    * log are always applied.
    */
@@ -65,6 +69,8 @@ export interface KvsAppOptions {
   readonly onChange?: () => void;
   /** Called before a command that discards history of `store`. Must not throw. */
   readonly onCompaction?: () => void;
+  /** @internal Where large and replaced values are kept. Default: in memory. */
+  readonly folder?: FolderOptions | undefined;
   /** @internal A promise while local reads of keys have to wait: see `Readiness`. */
   readonly whenReady?: () => Promise<void> | undefined;
 }
@@ -92,14 +98,15 @@ export interface KvsAppNode {
 export class KvsApp implements RaftApp {
   /** Change `format` if a response, or the encoding of a state, changes by a single byte. */
   readonly comparison: AppComparison = {
-    format: 'kvs 1',
+    format: 'kvs 2',
     repair: true,
     state: () => {
-      const view = this.snapshot();
-      // The digest needs no checksum at the end, which would take a second pass over the bytes.
-      return { read: () => view.read({ checksum: 0 }), release: () => view.release?.() };
+      const view = this.#store.clone();
+      return { read: () => comparedState(view) };
     },
   };
+  /** @internal Undefined without a folder. */
+  readonly durableState: StateFiles | undefined;
   readonly #maxValueBytes: number;
   readonly #quota: Quota;
   readonly #warnings: QuotaWarnings;
@@ -127,6 +134,15 @@ export class KvsApp implements RaftApp {
     this.#onChange = options.onChange ?? (() => undefined);
     this.#onCompaction = options.onCompaction ?? (() => undefined);
     this.#whenReady = options.whenReady;
+    this.durableState =
+      options.folder &&
+      new StateFiles(new SegmentFolder(options.folder), {
+        current: () => this.#store,
+        replace: async (load) => {
+          this.replacing?.();
+          this.#replace(await load());
+        },
+      });
     const warning = heapWarning(quotaBytes);
     if (warning !== undefined) warn(warning);
   }
@@ -135,6 +151,19 @@ export class KvsApp implements RaftApp {
   attach(node: KvsAppNode): void {
     this.#node = node;
   }
+
+  /** @internal */
+  attachToHost({ signal }: AppHost): void {
+    signal.addEventListener('abort', () => this.durableState?.close(), { once: true });
+  }
+
+  /** @internal */
+  wantsSnapshot(): boolean {
+    return this.durableState?.wantsCheckpoint === true;
+  }
+
+  /** @internal Called when a snapshot or checkpoint begins to replace the state. */
+  protected replacing?(): void;
 
   /** The state as of the last command; for reading. */
   get store(): Store {
@@ -145,6 +174,7 @@ export class KvsApp implements RaftApp {
   protected changed(): void {
     this.#warnings.update({ quota: this.#quota.bytes, used: this.#usedBytes, history: this.#store.history.bytes });
     this.#onChange();
+    this.durableState?.changed();
   }
 
   /** @internal Absent in a store that has all keys. */
@@ -248,18 +278,25 @@ export class KvsApp implements RaftApp {
   *#runQuery(decoded: DecodedRequest<Query>): Stepwise<Uint8Array> {
     const store = this.#store;
     const work = serveQuery(store, decoded, new WorkBudget());
-    for (;;) {
-      const step = work.next();
-      if (step.done === true) return step.value;
-      // Later commands change a clone, so the query continues on the state that it began with.
-      if (this.#store === store) this.#store = store.clone();
-      yield;
+    const unpin = store.pin();
+    try {
+      for (;;) {
+        const step = work.next();
+        if (step.done === true) return step.value;
+        // Later commands change a clone, so the query continues on the state that it began with.
+        if (this.#store === store) this.#store = store.clone();
+        yield;
+      }
+    } finally {
+      unpin();
     }
   }
 
   /** Captures the current state at a cost that is independent of its size. `apply` continues while it is read. */
   snapshot(): SnapshotSource {
     let view: Store | undefined = this.#store.clone();
+    const unpin = view.pin();
+    this.durableState?.saved();
     return {
       read: (options) => {
         if (view === undefined) throw new ClosedError('the view of the state');
@@ -267,6 +304,7 @@ export class KvsApp implements RaftApp {
       },
       release: () => {
         view = undefined;
+        unpin();
       },
     };
   }
@@ -276,7 +314,13 @@ export class KvsApp implements RaftApp {
    * @throws {CorruptionError | UnknownEntryError} if this build cannot decode the snapshot; the old state stays.
    */
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
-    this.#store = snapshot === undefined ? Store.empty() : await decodeState(snapshot.read());
+    if (this.durableState !== undefined) return this.durableState.install(snapshot);
+    this.replacing?.();
+    this.#replace(snapshot === undefined ? Store.empty() : await decodeState(snapshot.read()));
+  }
+
+  #replace(store: Store): void {
+    this.#store = store;
     this.changed();
     this.#node?.leases.replaced();
   }

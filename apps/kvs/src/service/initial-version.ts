@@ -1,27 +1,27 @@
 import { EntryKind, RaftError, supports, type Timer } from '@lolraft/raft-core';
-import { CHECKPOINTS_SINCE, USERS_SINCE } from '../machine/state/commands-since.js';
+import { CHECKPOINTS_SINCE, STATE_FILES_SINCE, USERS_SINCE } from '../machine/state/commands-since.js';
 import type { StoreDeps } from './store-deps.js';
 
 /** The interval between checks of whether all members are connected. */
 const INTERVAL_MS = 100;
 
 /**
- * Raises the cluster version of a new store as soon as all members are connected: to that of checkpoints
- * if all support it, and else to that of users. The first use of leases and users then needs only a majority. All other
+ * Raises the cluster version of a new store as soon as all members are connected: to the highest one
+ * that all support, from that of users on. The first use of leases and users then needs only a majority. All other
  * stores keep their way back to an older build until that first use: see `NeededVersion`.
  */
 export class InitialVersion {
   readonly #deps: StoreDeps;
   /** The index at which the log began; undefined if the store is older than this process, or has an older member. */
   #baseIndex: number | undefined;
-  readonly #wantsCheckpoints: () => boolean;
+  readonly #maxVersion: () => number;
   #term: number | undefined;
   #timer: Timer | undefined;
 
-  /** @param wantsCheckpoints false if the group may later need a member whose build has no checkpoints. */
-  constructor(deps: StoreDeps, wantsCheckpoints = (): boolean => true) {
+  /** @param maxVersion A limit, if the group may later need a member with an older build. */
+  constructor(deps: StoreDeps, maxVersion = (): number => Infinity) {
     this.#deps = deps;
-    this.#wantsCheckpoints = wantsCheckpoints;
+    this.#maxVersion = maxVersion;
     if (deps.group.consensusState.log.lastIndex === 0) this.#baseIndex = 0;
   }
 
@@ -54,7 +54,10 @@ export class InitialVersion {
     const state = group.consensusState;
     if (leadership.term !== term || state.configuration.clusterVersion >= USERS_SINCE) return;
     const builds = [state.build, ...[...state.others()].map(({ id }) => state.peerBuilds.get(id))];
-    const versions = this.#wantsCheckpoints() ? [CHECKPOINTS_SINCE, USERS_SINCE] : [USERS_SINCE];
+    const versions = [
+      ...[STATE_FILES_SINCE, CHECKPOINTS_SINCE].filter((each) => each <= this.#maxVersion()),
+      USERS_SINCE,
+    ];
     const version = versions.find((each) => builds.every((build) => build === undefined || supports(build, each)));
     if (version === undefined) {
       // If that member is upgraded later, its operator may still want to go back.

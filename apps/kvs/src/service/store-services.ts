@@ -19,11 +19,11 @@ export class StoreServices {
   readonly neededVersion: NeededVersion;
   readonly #initialVersion: InitialVersion;
 
-  /** @param wantsCheckpoints See `InitialVersion`. */
-  constructor(deps: StoreDeps, options: StoreServicesOptions, wantsCheckpoints?: () => boolean) {
+  /** @param maxVersion See `InitialVersion`. */
+  constructor(deps: StoreDeps, options: StoreServicesOptions, maxVersion?: () => number) {
     this.leases = new StoreLeases(deps, options.leases);
     this.neededVersion = new NeededVersion(deps.group, deps.clock);
-    this.#initialVersion = new InitialVersion(deps, wantsCheckpoints);
+    this.#initialVersion = new InitialVersion(deps, maxVersion);
     this.history = new StoreHistory(deps, options);
   }
 

@@ -60,12 +60,12 @@ function encodeRecords(
   const walk = store.walk(from);
   for (let found = walk.next(); found !== undefined; found = walk.next()) {
     if (end !== undefined && found.compareKey(end) >= 0) break;
-    const length = found.recordEnd - found.start;
+    const length = found.recordLength;
     if (parts.length > 1 && size + LENGTH_BYTES + length > maxBytes)
       return { bytes: Buffer.concat(parts), next: found.key };
     const item = Buffer.allocUnsafe(LENGTH_BYTES + length);
     item.writeUInt32LE(length);
-    found.bytes.copy(item, LENGTH_BYTES, found.start, found.recordEnd);
+    found.copyRecord(item, LENGTH_BYTES);
     parts.push(item);
     size += item.length;
   }

@@ -17,7 +17,6 @@ import { compactForQuota, stepBytes } from '../service/quota-compaction.js';
 import type { ServedGroup } from '../service/store-deps.js';
 import type { StoreLeases } from '../service/store-leases.js';
 import { StoreServices } from '../service/store-services.js';
-import { CHECKPOINTS_SINCE } from '../machine/state/commands-since.js';
 import { EndedLeases } from './leases/ended-leases.js';
 import { LeaseEndFeed } from './leases/lease-end-feed.js';
 import { LeaseSweeper } from './leases/lease-sweeper.js';
@@ -143,7 +142,7 @@ export class ShardService {
     const leadership = new Leadership(group, query, clock);
     const deps = { group, app, clock, leadership };
     const isFirst = group.id === DEFAULT_GROUP;
-    const services = new StoreServices(deps, { historyTime }, () => isFirst || this.#hasCheckpointVersion);
+    const services = new StoreServices(deps, { historyTime }, () => (isFirst ? Infinity : this.#highestVersion));
     const { leases, neededVersion } = services;
     const sweeper = new LeaseSweeper({
       store: () => app.store,
@@ -172,10 +171,11 @@ export class ShardService {
     this.stateChanged(group.id);
   }
 
-  /** Until a shard has that version, hosts may go back to an older build. A split must not take that away. */
-  get #hasCheckpointVersion(): boolean {
-    return [...this.#shards.values()].some(
-      ({ group }) => group.consensusState.configuration.clusterVersion >= CHECKPOINTS_SINCE,
+  /** Until a shard has a version, hosts may go back to an older build. A split must not take that away. */
+  get #highestVersion(): number {
+    return [...this.#shards.values()].reduce(
+      (highest, { group }) => Math.max(highest, group.consensusState.configuration.clusterVersion),
+      0,
     );
   }
 

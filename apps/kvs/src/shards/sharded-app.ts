@@ -1,6 +1,6 @@
 import { complete, WorkBudget } from '@lolraft/app-kit';
 import { type Command, keysOf, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
-import type { ValidationInfo, StoredSnapshot } from '@lolraft/raft-core';
+import type { ValidationInfo } from '@lolraft/raft-core';
 import {
   ALL_KEYS,
   endsAfter,
@@ -73,10 +73,9 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
     return this.#serving.settled > 0;
   }
 
-  /** The served ranges are stale until `onServing` follows the installation. */
-  override async install(snapshot: StoredSnapshot | undefined): Promise<void> {
+  /** @internal The served ranges are stale until `onServing` follows the installation. */
+  protected override replacing(): void {
     this.#isInstalling = true;
-    await super.install(snapshot);
   }
 
   /** Rejects no kind of command, since the log may have any command from before the store was sharded. */

@@ -25,6 +25,7 @@ import type { CoverageLookup } from '../service/watch/coverage.js';
 import { WatchService } from '../service/watch/watch-service.js';
 import { FailureReporter } from './failure-reporter.js';
 import { tlsOnly } from './tls-only.js';
+import { StateFolders } from '../service/state-folders.js';
 
 const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
 const DEFAULT_REPLICAS = 3;
@@ -33,7 +34,8 @@ const USERS_ENABLED =
   'restart the nodes without --shards, and run "etcdctl auth disable" first';
 const ANY_MAP = directoryCodec.query.encode({});
 
-export interface ShardedSettings extends Pick<Settings, 'initial' | 'members' | 'join'> {
+export interface ShardedSettings
+  extends Pick<Settings, 'initial' | 'members' | 'join' | 'dataDir' | 'storage' | 'snapshots'> {
   readonly maxValueBytes: number;
   /** The quota of all shards on the node together. */
   readonly quotaBytes: number;
@@ -115,6 +117,7 @@ export function composeSharded(
   const apps = new Map<string, ShardedKvsApp>();
   const warnings = new EarlyWarnings();
   const { warn } = warnings;
+  const folders = new StateFolders(settings, warn);
   const restore = restoreOf(warn);
   const quotaWarnings = new QuotaWarnings(warn);
   const smallHeap = heapWarning(quotaBytes);
@@ -139,6 +142,7 @@ export function composeSharded(
     const app: ShardedKvsApp = new ShardedKvsApp({
       maxValueBytes,
       quotaBytes,
+      folder: folders.of(group),
       knowsMap: () => (runtime.directory?.known.epoch ?? 0) > 0,
       othersBytes: () => memory.othersThan(group),
       // The node warns once for all its shards.
@@ -198,6 +202,8 @@ export function composeSharded(
       { name: 'conversion', problem: () => runtime.conversionProblem },
     ],
     group: (id) => runtime.storedGroups(id),
+    checkStored: (stored) => folders.removeOthersThan(stored),
+    failed: folders.damaged,
     placedGroup: (id) => runtime.storedGroups(id),
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
     readYourWrites: true,
@@ -220,7 +226,9 @@ export function composeSharded(
         memory.delete(group);
         history.delete(group);
         apps.delete(group);
-        if (change === 'removed') watches.remove(group);
+        if (change !== 'removed') return;
+        watches.remove(group);
+        folders.remove(group);
       });
       return [...runtime.services, watched, ...service.mounted];
     },

@@ -19,7 +19,7 @@ const RELEASED = process.env['LOL_RELEASED_KVS'];
 
 /** The entry that raises the version of a new store must not be counted as a report. */
 async function versionRaised(fleet: Fleet): Promise<void> {
-  await fleet.waitForStatus('n1', 'has raised its version', ({ clusterVersion }) => clusterVersion === 5);
+  await fleet.waitForStatus('n1', 'has raised its version', ({ clusterVersion }) => clusterVersion === 6);
 }
 
 describe('the comparison of replicas', function () {

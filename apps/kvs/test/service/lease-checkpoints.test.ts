@@ -19,7 +19,7 @@ describe('a leader that prepares a handover', () => {
   for (const [how, prepare] of Object.entries(preparations)) {
     it(`hands over also if that ${how}`, async () => {
       await using cluster = await Cluster.start();
-      await hasVersion(cluster, 5);
+      await hasVersion(cluster, 6);
       const old = await cluster.leader();
       old.app.prepareHandover = prepare;
       await cluster.done(old.host.handOver());
@@ -34,7 +34,7 @@ describe('a lease that nobody renews', function () {
   for (const how of ['shutdown', 'transfer']) {
     it(`keeps its time through a ${how} of the leader`, async () => {
       await using cluster = await Cluster.start();
-      await hasVersion(cluster, 5);
+      await hasVersion(cluster, 6);
       const client = cluster.client();
       const { id } = await cluster.done(client.leases.grant(TTL));
       await cluster.clock.advance(10_000);
@@ -47,7 +47,7 @@ describe('a lease that nobody renews', function () {
 
   it('ends while leaders are lost more often than its time to live, and a renewed one stays', async () => {
     await using cluster = await Cluster.start();
-    await hasVersion(cluster, 5);
+    await hasVersion(cluster, 6);
     const client = cluster.client();
     const idle = await cluster.done(client.leases.grant(10_000));
     const held = await cluster.done(client.leases.hold(10_000));

@@ -181,7 +181,7 @@ describe('the first use of leases', function () {
   it('needs only a majority in a new store', async () => {
     await using cluster = await Cluster.start(3);
     const nodes = [...cluster.nodes.values()];
-    await cluster.clock.until(() => nodes.every((node) => versionOf(node) === 5), 'the version is raised');
+    await cluster.clock.until(() => nodes.every((node) => versionOf(node) === 6), 'the version is raised');
     const leader = await cluster.leader();
     await cluster.stop(cluster.followers(leader)[0]!.id);
     await cluster.done(cluster.client(leader.id).leases.grant(1_000));

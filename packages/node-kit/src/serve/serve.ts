@@ -156,9 +156,10 @@ export async function serve<Own extends object>(
     const resources = { operations, metrics, secretsWatcher, moved, detach };
     const isPlaced = composition.placedGroup !== undefined;
     const knowsOthers = settings.join !== undefined || settings.members.length > 1;
+    const stopped = lastFailure(host, isPlaced, knowsOthers);
     return {
       host,
-      failed: lastFailure(host, isPlaced, knowsOthers),
+      failed: Promise.race([stopped, composition.failed ?? stopped]),
       close: () => shutDown(host, resources, settings, log),
     };
   } catch (error) {

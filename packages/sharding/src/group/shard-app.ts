@@ -4,6 +4,7 @@ import {
   type AppComparison,
   type AppHost,
   type AppliedCommand,
+  type DurableState,
   type ValidationInfo,
   encodeError,
   InvalidArgumentError,
@@ -55,6 +56,7 @@ export class ShardApp implements RaftApp {
   readonly prepareHandover?: () => Promise<void>;
   readonly describeCode?: () => Uint8Array;
   readonly comparison?: AppComparison;
+  readonly durableState?: DurableState;
 
   /** @throws {InvalidArgumentError} on an app that makes snapshots only by `fold`. */
   constructor(app: ShardableApp, { begins }: ShardAppOptions) {
@@ -83,6 +85,31 @@ export class ShardApp implements RaftApp {
     if (app.commandAfterRestore !== undefined) this.commandAfterRestore = app.commandAfterRestore.bind(app);
     if (app.describeCode !== undefined) this.describeCode = app.describeCode.bind(app);
     if (app.comparison !== undefined) this.comparison = shardComparison(app.comparison, () => this.#ownership.freeze());
+    // Files that are ahead of a checkpoint would also be ahead of its key ranges, so such an app takes snapshots.
+    if (app.durableState !== undefined && app.durableState.applied === undefined)
+      this.durableState = this.#withOwnership(app.durableState);
+  }
+
+  /** A checkpoint of a shard begins with its key ranges, as a snapshot does. */
+  #withOwnership(durable: DurableState): DurableState {
+    return {
+      sinceClusterVersion: durable.sinceClusterVersion ?? 0,
+      checkpoint: (index) => {
+        const checkpoint = durable.checkpoint(index);
+        const source = shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, checkpoint);
+        return {
+          sync: () => checkpoint.sync(),
+          read: (written) => source.read(written),
+          release: () => source.release?.(),
+        };
+      },
+      checkpointRecorded: (index) => durable.checkpointRecorded?.(index),
+      open: async (checkpoint) => {
+        const { shard, app } = await openShardSnapshot(checkpoint);
+        await durable.open(app);
+        this.#replaced(shard?.holdings, checkpoint.time);
+      },
+    };
   }
 
   /** A read-only view of the served ranges, as of the last batch. */
@@ -106,8 +133,12 @@ export class ShardApp implements RaftApp {
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     const opened = snapshot === undefined ? undefined : await openShardSnapshot(snapshot);
     await this.#app.install(opened?.app);
-    this.#ownership = new RangeOwnership(opened?.shard?.holdings ?? this.#initialOwnership);
-    this.#time = snapshot?.time ?? 0;
+    this.#replaced(opened?.shard?.holdings, snapshot?.time ?? 0);
+  }
+
+  #replaced(holdings: StoredOwnership | undefined, time: number): void {
+    this.#ownership = new RangeOwnership(holdings ?? this.#initialOwnership);
+    this.#time = time;
     this.#app.onServing?.(this.#ownership.serving());
   }
 

@@ -28,6 +28,8 @@ export interface EtcdServerOptions {
   readonly host: RaftHost;
   /** This node's state of the default group. */
   readonly state: () => Store;
+  /** Frees the unused disk space of this node. */
+  readonly defragment: () => Promise<void>;
   readonly quotaUse: () => QuotaUse;
   readonly memory: NodeMemory;
   readonly security: AppSecurity;
@@ -78,6 +80,7 @@ export class EtcdServer implements AsyncDisposable {
     host,
     state,
     quotaUse,
+    defragment,
     memory,
     security,
     watches,
@@ -108,6 +111,7 @@ export class EtcdServer implements AsyncDisposable {
       group,
       state,
       memory,
+      defragment,
       isFull: isStoreFull,
       callers,
       store: (credential) => callers.store(credential),

@@ -7,6 +7,8 @@ import { NetChanges } from './net-changes.js';
 import type { Change } from './records.js';
 import { Version } from '../tree/version.js';
 import { VersionTree } from '../tree/version-tree.js';
+import { MAX_TINY_VALUE_BYTES } from '../values/reference.js';
+import type { ValueLog } from '../values/value-log.js';
 
 /** Full chunks form a group once there are this many, or once they create or delete `GROUP_KEYS` keys. */
 const GROUP_CHUNKS = 64;
@@ -21,6 +23,8 @@ export const CHANGE_BYTES = 160;
  * version that it replaced. So the history of a key is found from its newest version, and needs no index.
  */
 export class History {
+  /** Has the replaced values, and the large values of live keys. Undefined if all are in memory. */
+  readonly values: ValueLog | undefined;
   /** The live keys; read-only. */
   readonly #live: VersionTree;
   readonly #log: ChangeLog;
@@ -28,7 +32,8 @@ export class History {
   readonly #deleted: VersionTree;
   #bytes: number;
 
-  private constructor(live: VersionTree, log: ChangeLog, deleted: VersionTree, bytes: number) {
+  private constructor(live: VersionTree, log: ChangeLog, deleted: VersionTree, bytes: number, values?: ValueLog) {
+    this.values = values;
     this.#live = live;
     this.#log = log;
     this.#deleted = deleted;
@@ -36,13 +41,13 @@ export class History {
   }
 
   /** An empty history for these live keys. */
-  static of(live: VersionTree): History {
-    return new History(live, ChangeLog.empty(), new VersionTree(), 0);
+  static of(live: VersionTree, values?: ValueLog): History {
+    return new History(live, ChangeLog.empty(), new VersionTree(), 0, values);
   }
 
   /** An independent copy. @param live A clone of the live keys. */
   clone(live: VersionTree): History {
-    return new History(live, this.#log.clone(), this.#deleted.clone(), this.#bytes);
+    return new History(live, this.#log.clone(), this.#deleted.clone(), this.#bytes, this.values);
   }
 
   /** The number of retained changes. */
@@ -99,11 +104,12 @@ export class History {
   /** Records that a key has moved out, at the newest revision. Its history stays for watches that are behind. */
   depart(key: Uint8Array, revision: number, current: Version): void {
     if (this.#log.at(current.change) !== undefined) this.loadDeletion(this.#add(false, revision, current, true), key);
+    else this.values?.release(current);
   }
 
   #add(exists: boolean, revision: number, replaced: Version, isMove = false): number {
     this.#bytes += bytesOf(replaced);
-    return this.#log.push(exists, revision, replaced, isMove);
+    return this.#log.push(exists, revision, this.values?.spill(replaced, MAX_TINY_VALUE_BYTES) ?? replaced, isMove);
   }
 
   /**
@@ -165,6 +171,7 @@ export class History {
     const number = this.#log.first;
     const { exists, replaced } = this.#log.at(number) as LoggedChange;
     this.#bytes -= bytesOf(replaced);
+    this.values?.release(replaced);
     // Remove the tombstone, unless the key has changed since.
     if (!exists && this.#deleted.seek(replaced.keyBytes)?.change === number) this.#deleted.remove();
     this.#log.shift();

@@ -3,6 +3,7 @@ import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
 import { MAX_ITEM_BYTES, SECTIONS_STATE_VERSION, STATE_VERSION } from './format.js';
 import { type RecordSink, StateBuilder } from './state-builder.js';
+import type { DecodeOptions } from './item-reader.js';
 
 /** The bytes between two checks of the time slice: a few thousand items. */
 const STEP_BYTES = 64 * 1024;
@@ -12,8 +13,8 @@ const STEP_BYTES = 64 * 1024;
  * @throws {CorruptionError} if the state is incomplete or inconsistent.
  * @throws {UnknownEntryError} if a newer build wrote it.
  */
-export function decodeState(source: AsyncIterable<Uint8Array>): Promise<Store> {
-  return build(source, new StateBuilder());
+export function decodeState(source: AsyncIterable<Uint8Array>, options?: DecodeOptions): Promise<Store> {
+  return build(source, new StateBuilder(undefined, options));
 }
 
 /** Like `decodeState`, but `sink` gets the records, and the store has no keys and no history. */

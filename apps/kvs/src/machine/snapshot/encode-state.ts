@@ -19,7 +19,7 @@ import {
 } from './format.js';
 import { LEASE_SECTIONS } from './lease-sections.js';
 import { hasBcryptHash, writeUsers } from './users-items.js';
-import { ItemWriter } from './item-writer.js';
+import { ItemWriter, type RecordFormat, RECORDS_WITH_VALUES } from './item-writer.js';
 
 /** The keys of a state, in order. */
 export interface Records {
@@ -39,6 +39,7 @@ export function* encodeState(
   store: Store,
   consumed?: WrittenBytes,
   records: Records = store,
+  format = RECORDS_WITH_VALUES,
 ): Generator<Uint8Array, void, undefined> {
   const items = new ItemWriter(consumed);
   const version = versionOf(store);
@@ -68,13 +69,16 @@ export function* encodeState(
     items.end();
   }
   const walk = records.walk();
-  for (let left = writeRecords(items, walk, walk.next()); left !== undefined; left = writeRecords(items, walk, left))
-    yield* items.flush(left.size);
+  for (let left = walk.next(); left !== undefined; ) {
+    left = writeRecords(items, format, walk, left);
+    if (left !== undefined) yield* items.flush(format.size(left));
+  }
   const { history } = store;
-  for (let left = writeChanges(items, history, history.firstAfter(0)); ; left = writeChanges(items, history, left)) {
+  for (let left = history.firstAfter(0); ; ) {
+    left = writeChanges(items, format, history, left);
     const change = history.logged(left);
     if (change === undefined) break;
-    yield* items.flush(change.replaced.size);
+    yield* items.flush(format.size(change.replaced));
   }
   for (const [guard, token] of store.guards.entries()) {
     const name = toKey(Buffer.from(guard));
@@ -96,27 +100,32 @@ export function* encodeState(
 // These two loops take nearly all the time. They are plain functions, because a loop in a generator is slower.
 
 /** Writes records from `first` on until the buffer is full. @returns the first record that is not written. */
-function writeRecords(items: ItemWriter, walk: Pick<Walk, 'next'>, first: Version | undefined): Version | undefined {
+function writeRecords(
+  items: ItemWriter,
+  format: RecordFormat,
+  walk: Pick<Walk, 'next'>,
+  first: Version | undefined,
+): Version | undefined {
   let found = first;
-  for (; found !== undefined && items.fits(found.size); found = walk.next()) {
+  for (; found !== undefined && items.fits(format.size(found)); found = walk.next()) {
     items.begin();
-    items.record(found);
+    format.write(items, found);
     items.end();
   }
   return found;
 }
 
 /** The same for changes, by their numbers. */
-function writeChanges(items: ItemWriter, history: History, first: number): number {
+function writeChanges(items: ItemWriter, format: RecordFormat, history: History, first: number): number {
   for (let number = first; ; number++) {
     const change = history.logged(number);
     if (change === undefined) return number;
     const { revision, replaced, isMove } = change;
-    if (!items.fits(replaced.size)) return number;
+    if (!items.fits(format.size(replaced))) return number;
     items.begin();
     items.varint(revision);
     items.byte((replaced.exists ? 1 : 0) + (isMove ? 2 : 0));
-    items.record(replaced);
+    format.write(items, replaced);
     items.end();
   }
 }

@@ -39,12 +39,12 @@ export class HistoryBuilder {
     return this.#history.logged(Math.abs(number)) as LoggedChange;
   }
 
-  add(reader: ItemReader): void {
+  add(reader: ItemReader, readVersion: (exists: boolean) => Version): void {
     const revision = reader.varint();
     const kind = reader.byte();
     check(kind <= (this.#hasMoved ? 3 : 1), 'a change has an unknown kind');
     const isMove = kind >= 2;
-    const replaced = reader.version(kind % 2 === 1);
+    const replaced = readVersion(kind % 2 === 1);
     this.#checkOrder(revision);
     const changeNumber = this.#last.seek(replaced);
     const before = changeNumber === 0 ? undefined : this.#changeOf(changeNumber);

@@ -74,9 +74,27 @@ export class ItemWriter {
     this.#at += this.#buffer.write(key, this.#at, 'latin1');
   }
 
-  /** Copies a record from memory. For a key that does not exist, that is only the key. */
-  record({ bytes, start, recordEnd }: Version): void {
-    copyInto(this.#buffer, this.#at, bytes, start, recordEnd);
-    this.#at += recordEnd - start;
+  raw(bytes: Uint8Array, start: number, end: number): void {
+    copyInto(this.#buffer, this.#at, bytes, start, end);
+    this.#at += end - start;
+  }
+
+  /** Copies a record with its value. For a key that does not exist, that is only the key. */
+  record(version: Version): void {
+    version.copyRecord(this.#buffer, this.#at);
+    this.#at += version.recordLength;
   }
 }
+
+/** How the records of a state are written. */
+export interface RecordFormat {
+  /** The argument for `ItemWriter.fits`. */
+  size(version: Version): number;
+  write(items: ItemWriter, version: Version): void;
+}
+
+/** The records of a snapshot. */
+export const RECORDS_WITH_VALUES: RecordFormat = {
+  size: ({ size }) => size,
+  write: (items, version) => items.record(version),
+};

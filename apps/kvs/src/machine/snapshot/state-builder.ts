@@ -25,10 +25,11 @@ import {
   USERS_STATE_VERSION,
 } from './format.js';
 import { check } from './check.js';
-import { ItemReader } from './item-reader.js';
+import { type DecodeOptions, ItemReader } from './item-reader.js';
 import { LEASE_SECTIONS, type LeaseSection } from './lease-sections.js';
 import { isRecord, HistoryBuilder } from './history-builder.js';
 import { UsersBuilder } from './users-items.js';
+import { MAX_SMALL_VALUE_BYTES } from '../values/reference.js';
 
 /** Receives a record, which is valid only during the call. */
 export type RecordSink = (record: Version) => void;
@@ -40,7 +41,8 @@ export type RecordSink = (record: Version) => void;
 export class StateBuilder {
   #head: Head | undefined;
   readonly #live = new VersionTree();
-  readonly #history = History.of(this.#live);
+  readonly #history: History;
+  readonly #readVersion: (exists: boolean) => Version;
   #bytes = 0;
   /** Created at the first change, or at the end. */
   #historyBuilder: HistoryBuilder | undefined;
@@ -68,8 +70,10 @@ export class StateBuilder {
    * @param sinkFor If it returns a sink, that gets the records, and the store has no keys and no history. Only the
    * checksum covers the history then.
    */
-  constructor(sinkFor?: (head: Head) => RecordSink | undefined) {
+  constructor(sinkFor?: (head: Head) => RecordSink | undefined, { values, read }: DecodeOptions = {}) {
     this.#sinkFor = sinkFor;
+    this.#history = History.of(this.#live, values);
+    this.#readVersion = (exists) => read?.(this.#reader, exists) ?? this.#reader.version(exists);
   }
 
   /** Call it before the first item. */
@@ -87,7 +91,7 @@ export class StateBuilder {
     if (head === undefined) this.#addHead(reader);
     else if (counts === undefined) this.#addCounts(reader, head);
     else if (this.#leases.size < counts.leases) this.#addLease(reader);
-    else if (this.#keys < head.keys) this.#addRecord(reader.version(true), head);
+    else if (this.#keys < head.keys) this.#addRecord(this.#readVersion(true), head);
     else if (this.#history.size + this.#skippedChanges < head.changes) this.#addChange(reader, head);
     else if (this.#guards.size < counts.guards) this.#addGuard(reader);
     else if (this.#users?.isComplete === false) this.#users.add(reader);
@@ -153,7 +157,7 @@ export class StateBuilder {
     const last = this.#live.seekEnd();
     check(last === undefined || last.compareWith(record) < 0, 'keys are out of order');
     const key = lease === 0 ? undefined : record.keyBytes;
-    this.#live.put(record);
+    this.#live.put(this.#history.values?.spill(record, MAX_SMALL_VALUE_BYTES) ?? record);
     if (key !== undefined) this.#leases.move(key, 0, lease);
   }
 
@@ -165,7 +169,7 @@ export class StateBuilder {
 
   #addChange(reader: ItemReader, head: Head): void {
     if (this.#sink === undefined) {
-      this.#historyBuilderFor(head).add(reader);
+      this.#historyBuilderFor(head).add(reader, this.#readVersion);
       return;
     }
     reader.skip();

@@ -26,6 +26,9 @@ export const USERS_SINCE = 3;
 /** The cluster version since which leaders write checkpoints of leases. They never raise the version for that. */
 export const CHECKPOINTS_SINCE = SINCE.leaseCheckpoint;
 
+/** The cluster version since which the files of values are the base of the log. Older builds cannot open them. */
+export const STATE_FILES_SINCE = 6;
+
 /**
  * Up to this version, the first command that needs a version raises the cluster to it, if every member supports it. An
  * administrator raises all later versions: a raise cannot be undone.

@@ -11,6 +11,8 @@ import { VersionTree } from '../tree/version-tree.js';
 import type { Walk } from '../tree/walk.js';
 import type { UserChange, UserRefusal } from '../users/user-change.js';
 import { Users } from '../users/users.js';
+import { MAX_SMALL_VALUE_BYTES } from '../values/reference.js';
+import type { ValueLog } from '../values/value-log.js';
 
 export const DEFAULT_RETENTION: Retention = { revisions: 10_000, bytes: 128 * 1024 * 1024 };
 
@@ -89,11 +91,12 @@ export class Store {
     this.#isHomeOf = contents.isHomeOf;
   }
 
-  static empty(): Store {
+  /** @param values Default: all values stay in memory. */
+  static empty(values?: ValueLog): Store {
     const live = new VersionTree();
     return new Store({
       live,
-      history: History.of(live),
+      history: History.of(live, values),
       bytes: 0,
       revision: FIRST_REVISION,
       compactRevision: 0,
@@ -125,6 +128,14 @@ export class Store {
     copy.#isPruned = this.#isPruned;
     copy.#retentionListener = this.#retentionListener;
     return copy;
+  }
+
+  /**
+   * Keeps the files of the app's current state until the result is called. Call it together with `clone`, if values
+   * are read from the clone after later commands.
+   */
+  pin(): () => void {
+    return this.#history.values?.pin() ?? (() => undefined);
   }
 
   /** Sets the one listener, which later clones have too. It is no part of the replicated state. */
@@ -188,7 +199,9 @@ export class Store {
       const { keyBytes: key, size, lease } = new Version(unnumbered.bytes, unnumbered.start, unnumbered.end);
       const change = this.#history.arrive(key, this.#revision);
       this.#live.seek(key);
-      this.#live.put(change === 0 ? unnumbered : encodeRecord(change, true, record));
+      const { bytes, start, end } = change === 0 ? unnumbered : encodeRecord(change, true, record);
+      const version = new Version(bytes, start, end);
+      this.#live.put(this.#history.values?.spill(version, MAX_SMALL_VALUE_BYTES) ?? version);
       this.#leases.move(key, 0, lease);
       this.#bytes += size;
     }
@@ -273,7 +286,7 @@ export class Store {
     return this.#bytes;
   }
 
-  /** The approximate memory of keys, values, history and leases. */
+  /** The approximate memory of keys, values, history and leases, if no value were in a file. The quota counts it. */
   get memoryBytes(): number {
     return this.#live.size * KEY_BYTES + this.#bytes + this.#history.bytes + this.#leases.memoryBytes;
   }
@@ -323,7 +336,10 @@ export class Store {
     const change = this.#history.put(key, revision, current);
     const created = current?.createRevision ?? revision;
     this.#bytes += key.length + value.length - (current?.size ?? 0);
-    this.#live.put(encodeVersion(change, key, created, revision, (current?.version ?? 0) + 1, lease, value));
+    const version = (current?.version ?? 0) + 1;
+    const reference = value.length > MAX_SMALL_VALUE_BYTES ? this.#history.values?.add(value) : undefined;
+    const isReference = reference !== undefined;
+    this.#live.put(encodeVersion(change, key, created, revision, version, lease, reference ?? value, isReference));
     this.#uncommitted++;
   }
 
@@ -348,6 +364,7 @@ export class Store {
       const current = this.#live.seek(key);
       this.#leases.move(key, current?.lease ?? 0, before.lease);
       this.#bytes += (before.exists ? before.size : 0) - (current?.size ?? 0);
+      if (current !== undefined) this.#history.values?.release(current);
       if (before.exists) this.#live.put(before);
       else this.#live.remove();
       if (budget.spend(before.keyLength)) yield;

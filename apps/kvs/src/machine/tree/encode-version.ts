@@ -17,12 +17,12 @@ const scratch = Buffer.allocUnsafeSlow(MAX_INLINE_BYTES);
  */
 const scratches = new Array<Buffer | undefined>(MAX_INLINE_BYTES + 1).fill(undefined);
 
-/** Enough for the changes of forty years, at a hundred thousand in a second. */
+/** Enough for the changes of twenty years, at a hundred thousand in a second. */
 export const ORIGIN_BYTES = 6;
 
 /** The number of the change that wrote the version that ends at `end`. */
 export function readChangeNumber(bytes: Buffer, end: number): number {
-  return Math.floor(bytes.readUIntLE(end - ORIGIN_BYTES, ORIGIN_BYTES) / 2);
+  return Math.floor(bytes.readUIntLE(end - ORIGIN_BYTES, ORIGIN_BYTES) / 4);
 }
 
 /** False if the version is a tombstone. */
@@ -30,20 +30,29 @@ export function readExists(bytes: Buffer, end: number): boolean {
   return ((bytes[end - ORIGIN_BYTES] as number) & 1) === 1;
 }
 
-function writeOrigin(bytes: Buffer, at: number, change: number, exists: boolean): void {
-  bytes.writeUIntLE(2 * change + (exists ? 1 : 0), at, ORIGIN_BYTES);
+/** Whether the version has a reference in place of its value. */
+export function readIsReference(bytes: Buffer, end: number): boolean {
+  return ((bytes[end - ORIGIN_BYTES] as number) & 2) === 2;
 }
 
-/** The fields of a `Version` that locate its origin. */
+function writeOrigin(bytes: Buffer, at: number, change: number, exists: boolean, isReference = false): void {
+  bytes.writeUIntLE(4 * change + (isReference ? 2 : 0) + (exists ? 1 : 0), at, ORIGIN_BYTES);
+}
+
+/** The fields of a `Version` that locate its parts. */
 interface StoredVersion {
   readonly bytes: Buffer;
+  readonly start: number;
+  readonly valueAt: number;
   readonly recordEnd: number;
+  readonly change: number;
+  readonly isReference: boolean;
   readonly exists: boolean;
 }
 
 /** Sets the change number of a version that has none yet, in place. Its tree must have no clones. */
 export function setChangeNumber(version: StoredVersion, change: number): void {
-  writeOrigin(version.bytes, version.recordEnd, change, version.exists);
+  writeOrigin(version.bytes, version.recordEnd, change, version.exists, version.isReference);
 }
 
 function spaceFor(length: number): Buffer {
@@ -61,6 +70,7 @@ export function encodeVersion(
   version: number,
   lease: number,
   value: Uint8Array,
+  isReference = false,
 ): Span {
   const numbers =
     varintLength(key.length) +
@@ -77,16 +87,34 @@ export function encodeVersion(
   at = writeVarint(bytes, at, version);
   at = writeVarint(bytes, at, lease);
   copyInto(bytes, at, value, 0, value.length);
-  writeOrigin(bytes, at + value.length, change, true);
+  writeOrigin(bytes, at + value.length, change, true, isReference);
   return { bytes, start: 0, end };
 }
 
 /** Encodes a version from a snapshot record. If the key does not exist, the record has only the key. */
-export function encodeRecord(change: number, exists: boolean, record: Uint8Array, from = 0, to = record.length): Span {
+export function encodeRecord(
+  change: number,
+  exists: boolean,
+  record: Uint8Array,
+  from = 0,
+  to = record.length,
+  isReference = false,
+): Span {
   const end = to - from + ORIGIN_BYTES;
   const bytes = spaceFor(end);
   copyInto(bytes, 0, record, from, to);
-  writeOrigin(bytes, to - from, change, exists);
+  writeOrigin(bytes, to - from, change, exists, isReference);
+  return { bytes, start: 0, end };
+}
+
+/** Encodes the version of an existing key again, with a reference in place of its value. */
+export function encodeWithReference(version: StoredVersion, reference: Uint8Array): Span {
+  const valueAt = version.valueAt - version.start;
+  const end = valueAt + reference.length + ORIGIN_BYTES;
+  const bytes = spaceFor(end);
+  copyInto(bytes, 0, version.bytes, version.start, version.valueAt);
+  copyInto(bytes, valueAt, reference, 0, reference.length);
+  writeOrigin(bytes, end - ORIGIN_BYTES, version.change, true, true);
   return { bytes, start: 0, end };
 }
 

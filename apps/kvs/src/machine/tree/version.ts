@@ -1,18 +1,21 @@
-import { compareWith, copyOf, readVarint, varintLength } from './bytes.js';
-import { MAX_INLINE_BYTES, ORIGIN_BYTES, readExists, readChangeNumber } from './encode-version.js';
+import { crc32c } from '@lolraft/raft-core';
+import { compareWith, copyInto, copyOf, readVarint, varintLength } from './bytes.js';
+import { MAX_INLINE_BYTES, ORIGIN_BYTES, readExists, readChangeNumber, readIsReference } from './encode-version.js';
 import type { Key } from './keys.js';
 import type { KeyRecord } from '../history/records.js';
+import { readReferenced, Reference } from '../values/reference.js';
 
 /**
  * One version of a key, as bytes in two parts:
  *
  * - The record, as in a snapshot: key length, key, createRevision, modRevision, version, lease and value. A tombstone
  *   has only the first two.
- * - The origin, 6 bytes: twice the number of the change that wrote the version, plus 1 if the key exists. See
+ * - The origin, 6 bytes: four times the number of the change that wrote the version, plus 2 if the record has a
+ *   reference in place of its value, plus 1 if the key exists. See
  *   `ChangeLog`; the number 0 means that the change is not retained.
  *
  * The numbers of a record are base-128 varints. So the overhead is about fifteen bytes, and a snapshot copies the
- * record unchanged.
+ * record unchanged. Reading a value through a reference throws as `Segment.read`.
  */
 export class Version {
   // Declared, and not defined: millions of versions are made, and each field that is defined is written twice.
@@ -62,8 +65,36 @@ export class Version {
     return this.end - ORIGIN_BYTES;
   }
 
+  /** Whether the value is in a segment. The record then ends with a reference to it. */
+  get isReference(): boolean {
+    return readIsReference(this.bytes, this.end);
+  }
+
   get valueLength(): number {
-    return this.recordEnd - this.valueAt;
+    return this.isReference ? this.bytes.readUInt32LE(this.valueAt + Reference.length) : this.recordEnd - this.valueAt;
+  }
+
+  /** The CRC-32C of the value. It reads no segment. */
+  get valueChecksum(): number {
+    if (this.isReference) return this.bytes.readUInt32LE(this.valueAt + Reference.checksum);
+    return crc32c(this.bytes, this.valueAt, this.recordEnd);
+  }
+
+  /** The length of the record with its value. */
+  get recordLength(): number {
+    return this.valueAt - this.start + this.valueLength;
+  }
+
+  /** Copies the record with its value, as a snapshot has it. */
+  copyRecord(target: Uint8Array, at: number): void {
+    const { isReference, start, valueAt } = this;
+    copyInto(target, at, this.bytes, start, isReference ? valueAt : this.recordEnd);
+    if (isReference) this.copyValue(target, at + valueAt - start);
+  }
+
+  copyValue(target: Uint8Array, at: number): void {
+    if (this.isReference) readReferenced(this.bytes, this.valueAt, target, at);
+    else copyInto(target, at, this.bytes, this.valueAt, this.recordEnd);
   }
 
   /** The size of key and value. */
@@ -82,13 +113,16 @@ export class Version {
 
   /** Stays valid: a copy, or a view of immutable memory. */
   get value(): Uint8Array {
-    if (this.end - this.start > MAX_INLINE_BYTES) return this.valueView;
+    if (this.isReference || this.end - this.start > MAX_INLINE_BYTES) return this.valueView;
     return copyOf(this.bytes, this.valueAt, this.recordEnd);
   }
 
   /** Valid as long as the version is. */
   get valueView(): Uint8Array {
-    return this.bytes.subarray(this.valueAt, this.recordEnd);
+    if (!this.isReference) return this.bytes.subarray(this.valueAt, this.recordEnd);
+    const value = Buffer.allocUnsafe(this.valueLength);
+    this.copyValue(value, 0);
+    return value;
   }
 
   /** Negative, 0 or positive if this version's key sorts before, equal to or after `key`. */
@@ -103,6 +137,7 @@ export class Version {
 
   /** The same for its value. */
   compareValue(value: Uint8Array): number {
+    if (this.isReference) return Buffer.compare(this.valueView, value);
     return this.bytes.compare(value, 0, value.length, this.valueAt, this.recordEnd);
   }
 

@@ -1,5 +1,5 @@
 import type { Stepwise } from '@lolraft/app-kit';
-import { systemClock } from '@lolraft/raft-core';
+import { CorruptionError, systemClock } from '@lolraft/raft-core';
 import { TimeSlicer } from '@lolraft/raft-core/internal';
 import type { LoggedChange } from '../../machine/history/chunk.js';
 import type { History } from '../../machine/history/history.js';
@@ -70,7 +70,9 @@ export class WatchHub {
   /** The step under way. Its cohort is not in `#cohorts`, so no watch joins it in the middle of a revision. */
   #current: { readonly cohort: Cohort; readonly step: Stepwise<void> } | undefined;
   /** Views of the store from before its last compactions, with the timers that free them. */
-  readonly #views = new Map<Store, NodeJS.Timeout>();
+  readonly #views = new Map<Store, { readonly timer: NodeJS.Timeout; readonly unpin: () => void }>();
+  /** Releases the files that the current step may read. */
+  readonly #stepPins: (() => void)[] = [];
   /** The number of watches under backpressure, by their revision. */
   readonly #waiting = new Map<number, number>();
   /** A lower bound for the revisions of all watches that can continue. It saves a search on most writes. */
@@ -213,17 +215,22 @@ export class WatchHub {
   };
 
   #keepView(view: Store): void {
-    this.#views.set(view, setTimeout(() => this.#views.delete(view), this.#keep).unref());
+    this.#views.set(view, { timer: setTimeout(() => this.#dropView(view), this.#keep).unref(), unpin: view.pin() });
+  }
+
+  #dropView(view: Store): void {
+    const kept = this.#views.get(view);
+    if (kept === undefined) return;
+    clearTimeout(kept.timer);
+    this.#views.delete(view);
+    if (this.#current === undefined) kept.unpin();
+    else this.#stepPins.push(kept.unpin);
   }
 
   /** Frees the views that every watch has passed. */
   #releaseViews(): void {
     const slowest = this.#slowest();
-    for (const [view, timer] of this.#views) {
-      if (view.revision > slowest) continue;
-      clearTimeout(timer);
-      this.#views.delete(view);
-    }
+    for (const view of this.#views.keys()) if (view.revision <= slowest) this.#dropView(view);
   }
 
   /** The lowest revision of the watches whose next changes still exist. */
@@ -280,8 +287,12 @@ export class WatchHub {
         const cohort = this.#next();
         if (cohort === undefined) break;
         this.#current = { cohort, step: this.#advance(cohort) };
+        this.#stepPins.push(this.#store().pin());
       }
-      if (this.#current.step.next().done === true) this.#current = undefined;
+      if (runStep(this.#current.step)) {
+        this.#current = undefined;
+        for (const unpin of this.#stepPins.splice(0)) unpin();
+      }
       if (this.#current === undefined && !slicer.isDue()) continue;
       this.#schedule();
       break;
@@ -465,4 +476,15 @@ function isWaiting({ hasEnded, startsCompacted, range }: Watch): boolean {
 
 function bytesOf({ keyLength, valueLength, previousLength }: WatchedChange): number {
   return EVENT_BYTES + keyLength + valueLength + previousLength;
+}
+
+/** @returns whether the work has ended. */
+function runStep(work: Stepwise<void>): boolean {
+  try {
+    return work.next().done === true;
+  } catch (error) {
+    // The read has reported the damage, so the node is stopping. The cohort stays behind until its streams end.
+    if (error instanceof CorruptionError) return true;
+    throw error;
+  }
 }

@@ -82,7 +82,7 @@ const KVS = fileURLToPath(new URL('../../../../bin/kvs.cjs', import.meta.url));
 
     await raftctl(KVS, 'cluster-version', 'raise', '--yes');
     await raftctl(KVS, 'shards', 'resume');
-    expect(new Set(await versions())).to.deep.equal(new Set([5]));
+    expect(new Set(await versions())).to.deep.equal(new Set([6]));
     await raftctl(KVS, 'shards', 'policy', 'replaceAfter=3s');
     await makesProgress();
 

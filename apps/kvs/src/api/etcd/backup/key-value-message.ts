@@ -36,13 +36,15 @@ export function writeKeyValue(
   aliases: LeaseAliases,
   isDeleted = false,
 ): void {
-  const { bytes, keyAt, keyLength, valueAt, valueLength } = from;
+  const { bytes, keyAt, keyLength, valueLength } = from;
   let at = writeBytes(target, start, KEY, bytes, keyAt, keyLength);
   if (isDeleted) return;
   at = writeNumber(target, at, CREATE_REVISION, from.createRevision);
   at = writeNumber(target, at, MOD_REVISION, from.modRevision);
   at = writeNumber(target, at, VERSION, from.version);
-  at = writeBytes(target, at, VALUE, bytes, valueAt, valueLength);
+  at = writeNumber(target, at, VALUE, valueLength);
+  from.copyValue(target, at);
+  at += valueLength;
   const alias = aliasField(from, aliases);
   if (alias === undefined) writeNumber(target, at, LEASE, from.lease);
   else target.set(alias, at);

@@ -13,7 +13,14 @@ import { ChangeList } from './change-list.js';
  * @param version The version of etcd that can read the database.
  */
 export async function streamSnapshot(state: () => Store, version: string, writer: ResponseWriter): Promise<void> {
-  const store = await cloneOf(state);
+  // A store can be cloned only between two transactions, and a large one is applied over several turns.
+  while (state().visibleRevision !== state().revision) await setImmediate();
+  const store = state().clone();
+  const unpin = store.pin();
+  await sendDatabase(store, version, writer).finally(unpin);
+}
+
+async function sendDatabase(store: Store, version: string, writer: ResponseWriter): Promise<void> {
   const changes = await runInBackground(ChangeList.of(store));
   const database = await BoltDatabase.of(bucketsOf(store, changes));
   const hash = createHash('sha256');
@@ -24,13 +31,4 @@ export async function streamSnapshot(state: () => Store, version: string, writer
     await writer.send({ remaining_bytes, blob, version });
   }
   await writer.send({ remaining_bytes, blob: hash.digest(), version });
-}
-
-/** Clones the state between two transactions. A large one is applied over several turns. */
-async function cloneOf(state: () => Store): Promise<Store> {
-  for (;;) {
-    const store = state();
-    if (store.visibleRevision === store.revision) return store.clone();
-    await setImmediate();
-  }
 }

@@ -41,6 +41,8 @@ export interface EtcdDeps {
   readonly group: RaftGroup;
   /** This node's state of the group. */
   readonly state: () => Store;
+  /** Frees the unused disk space of this node. */
+  readonly defragment: () => Promise<void>;
   /** Whether the store has reached its quota: etcd's alarm NOSPACE. */
   readonly isFull: () => boolean;
   /** The store, for a caller. */
@@ -342,7 +344,7 @@ function clusterMethods({ group, urls, nodeIdAt }: EtcdDeps): EtcdMethod[] {
   ];
 }
 
-function maintenanceMethods({ group, state, store, isFull, callers }: EtcdDeps): EtcdMethod[] {
+function maintenanceMethods({ group, state, store, isFull, callers, defragment }: EtcdDeps): EtcdMethod[] {
   return [
     method(
       ['Maintenance', 'Status'],
@@ -397,13 +399,15 @@ function maintenanceMethods({ group, state, store, isFull, callers }: EtcdDeps):
         hashKv(store(call.credential), request),
       ),
     ),
-    // Memory is freed when keys are deleted and history is compacted.
     method(
       ['Maintenance', 'Defragment'],
       '/v3/maintenance/defragment',
       ['DefragmentRequest', 'DefragmentResponse'],
       'admin',
-      () => Promise.resolve({ revision: 0, body: {} }),
+      async () => {
+        await defragment();
+        return { revision: 0, body: {} };
+      },
     ),
     method(
       ['Maintenance', 'MoveLeader'],

@@ -1,0 +1,64 @@
+import { closeSync, openSync } from 'node:fs';
+import { devNull } from 'node:os';
+import { errorCode } from '@lolraft/storage-kit';
+
+/** The limit is for the process, because a node can have thousands of shards. */
+export const MAX_OPEN_SEGMENTS = 64;
+
+interface File {
+  readonly path: string;
+}
+
+/** The least recently used comes first. */
+const descriptors = new Map<File, number>();
+let newest: File | undefined;
+
+/** Whether the process or the system has too many open files. */
+export function lacksDescriptors(error: unknown): boolean {
+  return errorCode(error) === 'EMFILE' || errorCode(error) === 'ENFILE';
+}
+
+/** A descriptor for reading and writing, valid until the next call. @throws the errors of `openSync`. */
+export function descriptorOf(file: File, flags: 'r+' | 'wx+' = 'r+'): number {
+  const known = descriptors.get(file);
+  if (known !== undefined && file === newest) return known;
+  const descriptor = known ?? open(file, flags);
+  descriptors.delete(file);
+  descriptors.set(file, descriptor);
+  newest = file;
+  return descriptor;
+}
+
+function open(file: File, flags: string): number {
+  if (descriptors.size >= MAX_OPEN_SEGMENTS) closeOldest();
+  for (;;) {
+    try {
+      return openSync(file.path, flags, 0o600);
+    } catch (error) {
+      if (!lacksDescriptors(error) || descriptors.size === 0) throw error;
+      closeOldest();
+    }
+  }
+}
+
+function closeOldest(): void {
+  const [oldest] = descriptors.keys();
+  if (oldest !== undefined) closeDescriptor(oldest);
+}
+
+/** Does nothing if the file is not open. */
+export function closeDescriptor(file: File): void {
+  const descriptor = descriptors.get(file);
+  descriptors.delete(file);
+  if (file === newest) newest = undefined;
+  if (descriptor !== undefined) closeSync(descriptor);
+}
+
+/** Holds one descriptor if none is open, so that a segment can be read after connections have taken all others. */
+export function reserveDescriptor(): void {
+  try {
+    if (descriptors.size === 0) descriptorOf({ path: devNull });
+  } catch (error) {
+    if (!lacksDescriptors(error)) throw error;
+  }
+}

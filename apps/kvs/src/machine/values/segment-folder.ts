@@ -1,0 +1,190 @@
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ClosedError, CorruptionError, RaftError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import { syncDirectory } from '@lolraft/storage-kit';
+import { closeDescriptor, descriptorOf, lacksDescriptors } from './descriptors.js';
+import { ID_BYTES, Segment, SEGMENT_SUFFIX, type SegmentOwner } from './segment.js';
+
+/** While this empty file exists, a start verifies every value. */
+const DAMAGE_MARK = 'damaged';
+/** Half of the log's reserve, so that segments leave space for the log and for a checkpoint. */
+const MIN_FREE_BYTES = 128 * 2 ** 20;
+const DESCRIPTOR_RETRY_MS = 100;
+
+export interface FolderOptions {
+  /** A folder for this replica alone. It is created with the first file. */
+  readonly path: string;
+  /** Called when a file cannot be written or deleted. */
+  readonly onWarning: (text: string) => void;
+  /** Called when a read finds damage. The replica must then be restarted, to get the state of a peer. */
+  readonly onDamage?: (error: CorruptionError) => void;
+  /** With less free space on the disk, no segment is begun. Default: 128 MiB. */
+  readonly minFreeBytes?: number;
+  /** The least size of a full segment, in bytes. Default: 1 MiB. */
+  readonly segmentBytes?: number;
+}
+
+/** Creates and deletes the segments of a replica. It deletes one when no state, checkpoint or view needs it. */
+export class SegmentFolder implements SegmentOwner {
+  readonly path: string;
+  readonly segmentBytes: number;
+  readonly warn: (text: string) => void;
+  /** Whether the group runs. Otherwise the folder may belong to a later replica, and is not changed. */
+  isOpen = false;
+  /** Whether damage is left to the caller, because the node is starting and can still ask a peer. */
+  isVerifying = false;
+  readonly #options: FolderOptions;
+  readonly #segments = new Set<Segment>();
+  /** The segments that the state no longer uses, each with the number of the last pin that may read it. */
+  readonly #retired = new Map<Segment, number>();
+  /** In ascending order. */
+  readonly #pins = new Set<number>();
+  #lastPin = 0;
+  /** The segments of all checkpoints that a start may open. */
+  #checkpointed = new Set<Segment>();
+
+  constructor(options: FolderOptions) {
+    this.path = options.path;
+    this.segmentBytes = options.segmentBytes ?? 2 ** 20;
+    this.#options = options;
+    this.warn = options.onWarning;
+  }
+
+  /** @throws the errors of the file system, or `STORAGE_FULL`. */
+  create(): Segment {
+    mkdirSync(this.path, { recursive: true, mode: 0o700 });
+    const { bavail, bsize } = statfsSync(this.path);
+    if (bavail * bsize < (this.#options.minFreeBytes ?? MIN_FREE_BYTES))
+      throw new RaftError('STORAGE_FULL', 'the disk is nearly full');
+    const segment = new Segment(this, randomBytes(ID_BYTES).toString('hex'), 0);
+    descriptorOf(segment, 'wx+');
+    this.#segments.add(segment);
+    return segment;
+  }
+
+  /** Finds a segment of a checkpoint. @throws {CorruptionError} if it is missing, or has less than `size` bytes. */
+  find(id: string, size: number): Segment {
+    const file = path.join(this.path, id + SEGMENT_SUFFIX);
+    const found = statSync(file, { throwIfNoEntry: false });
+    if (found === undefined) throw new CorruptionError(`${file} is missing`);
+    if (found.size < size) throw new CorruptionError(`${file} is cut short: it has ${found.size} of ${size} bytes`);
+    return new Segment(this, id, found.size);
+  }
+
+  /** Continues with only the segments of a checkpoint that was opened. */
+  adopt(segments: readonly Segment[]): void {
+    for (const segment of this.#segments) closeDescriptor(segment);
+    this.#segments.clear();
+    this.#retired.clear();
+    for (const segment of segments) this.#segments.add(segment);
+    this.keepOnly(segments);
+  }
+
+  /** Deletes the files that an earlier process has left. */
+  deleteLeftovers(): void {
+    if (!this.isOpen || !existsSync(this.path)) return;
+    const known = new Set(Array.from(this.#segments, ({ id }) => id + SEGMENT_SUFFIX));
+    for (const name of readdirSync(this.path))
+      if (name === DAMAGE_MARK || (name.endsWith(SEGMENT_SUFFIX) && !known.has(name)))
+        rmSync(path.join(this.path, name), { force: true });
+  }
+
+  /** Makes the flushed bytes of the segments durable, and their names. */
+  async sync(segments: readonly Segment[]): Promise<void> {
+    if (segments.length === 0) return;
+    // An installed snapshot can delete the segments of a checkpoint that it has aborted.
+    const unpin = this.pin();
+    try {
+      for (const segment of segments) if (!segment.isSynced) await this.#withDescriptor(() => segment.sync());
+      // The folder and its parent may be new too.
+      for (const up of ['.', '..', '../..']) await this.#withDescriptor(() => syncDirectory(path.join(this.path, up)));
+    } finally {
+      unpin();
+    }
+  }
+
+  /** A failed sync stops the group, and a burst of connections must not cause that. */
+  async #withDescriptor(work: () => Promise<void>): Promise<void> {
+    for (;;) {
+      try {
+        await work();
+        return;
+      } catch (error) {
+        if (!lacksDescriptors(error) || !this.isOpen) throw error;
+        await sleep(DESCRIPTOR_RETRY_MS);
+      }
+    }
+  }
+
+  /** Keeps the segments of the current state until the result is called. That call is idempotent. */
+  pin(): () => void {
+    const pin = ++this.#lastPin;
+    this.#pins.add(pin);
+    return () => {
+      this.#pins.delete(pin);
+      this.#deleteUnneeded();
+    };
+  }
+
+  /** Keeps the segments of a checkpoint that has begun. */
+  keep(segments: readonly Segment[]): void {
+    for (const segment of segments) this.#checkpointed.add(segment);
+  }
+
+  /** The base of the log needs these segments, and earlier checkpoints cannot be opened any more. */
+  keepOnly(segments: readonly Segment[]): void {
+    this.#checkpointed = new Set(segments);
+    this.#deleteUnneeded();
+  }
+
+  /** The state no longer uses these segments. */
+  retire(segments: Iterable<Segment>): void {
+    for (const segment of segments) this.#retired.set(segment, this.#lastPin);
+    this.#deleteUnneeded();
+  }
+
+  /** The bytes that a new checkpoint would free. */
+  get obsoleteBytes(): number {
+    let bytes = 0;
+    for (const segment of this.#retired.keys()) if (this.#checkpointed.has(segment)) bytes += segment.size;
+    return bytes;
+  }
+
+  #deleteUnneeded(): void {
+    if (!this.isOpen || this.#retired.size === 0) return;
+    const [oldestPin = Infinity] = this.#pins;
+    for (const [segment, lastPin] of this.#retired) {
+      if (oldestPin <= lastPin || this.#checkpointed.has(segment)) continue;
+      this.#retired.delete(segment);
+      this.#segments.delete(segment);
+      segment.delete().catch((error: unknown) => {
+        this.warn(`an unused file stays until the next start: ${errorMessage(error)}`);
+      });
+    }
+  }
+
+  get isMarkedDamaged(): boolean {
+    return existsSync(path.join(this.path, DAMAGE_MARK));
+  }
+
+  damaged(what: string): Error {
+    if (!this.isOpen) return new ClosedError('the store');
+    if (this.isVerifying) return new CorruptionError(what);
+    const error = new CorruptionError(`${what}. Check the disk, and start the node again: it then asks a peer`);
+    try {
+      writeFileSync(path.join(this.path, DAMAGE_MARK), '');
+    } catch (cause) {
+      this.warn(`the damage cannot be recorded, so delete ${this.path} before the next start: ${errorMessage(cause)}`);
+    }
+    this.#options.onDamage?.(error);
+    return error;
+  }
+
+  close(): void {
+    this.isOpen = false;
+    for (const segment of this.#segments) closeDescriptor(segment);
+  }
+}

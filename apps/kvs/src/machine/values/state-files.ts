@@ -1,0 +1,182 @@
+import { TimeSlicer } from '@lolraft/app-kit';
+import type { Checkpoint, DurableState, StoredSnapshot } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import { decodeState } from '../snapshot/decode-state.js';
+import { STATE_FILES_SINCE } from '../state/commands-since.js';
+import { Store } from '../state/store.js';
+import { decodeCheckpoint, encodeCheckpoint, encodeSegmentTable } from './checkpoint-format.js';
+import { REFERENCE_BYTES } from './reference.js';
+import { rewrite } from './rewrite.js';
+import type { Segment } from './segment.js';
+import type { SegmentFolder } from './segment-folder.js';
+import { ValueLog } from './value-log.js';
+import { reserveDescriptor } from './descriptors.js';
+
+/** A segment is rewritten if less than this fraction is used: in the background, and on request. */
+const SPARSE = 1 / 2;
+const SPARSE_ON_REQUEST = 0.9;
+/** The least gain, in the smallest full segments, that is worth a rewrite and an early checkpoint. */
+const REWRITE_SEGMENTS = 2;
+const CHECKPOINT_SEGMENTS = 16;
+
+/** The app that has the state. */
+export interface StateHolder {
+  current(): Store;
+  /** Replaces the state by the result of `load`, unless that rejects. */
+  replace(load: () => Promise<Store>): Promise<void>;
+}
+
+/** Takes and opens the checkpoints of a store whose values are in segments, and gives unused space back. */
+export class StateFiles implements DurableState {
+  readonly sinceClusterVersion = STATE_FILES_SINCE;
+  readonly #folder: SegmentFolder;
+  readonly #state: StateHolder;
+  /** The segments of the last checkpoint that was begun. */
+  #begun: readonly Segment[] = [];
+  /** Each resolves when its checkpoint is released. */
+  readonly #openCheckpoints = new Set<Promise<void>>();
+  #rewriting: Promise<void> | undefined;
+  /** The largest size of the state since the last checkpoint or snapshot. */
+  #peakBytes = 0;
+
+  constructor(folder: SegmentFolder, state: StateHolder) {
+    this.#folder = folder;
+    this.#state = state;
+  }
+
+  get #values(): ValueLog | undefined {
+    return this.#state.current().history.values;
+  }
+
+  /** See `RaftApp.install`. */
+  async install(snapshot: StoredSnapshot | undefined): Promise<void> {
+    const folder = this.#folder;
+    folder.isOpen = true;
+    folder.deleteLeftovers();
+    const previous = this.#values;
+    const values = new ValueLog(folder);
+    try {
+      await this.#state.replace(async () =>
+        snapshot === undefined ? Store.empty(values) : decodeState(snapshot.read(), { values }),
+      );
+    } finally {
+      folder.retire((this.#values === values ? previous : values)?.segments ?? []);
+    }
+    folder.keepOnly([]);
+  }
+
+  open(checkpoint: StoredSnapshot): Promise<void> {
+    const folder = this.#folder;
+    folder.isOpen = true;
+    return this.#state.replace(async () => {
+      folder.isVerifying = true;
+      const store = await decodeCheckpoint(checkpoint.read(), folder).finally(() => {
+        folder.isVerifying = false;
+      });
+      folder.adopt(store.history.values?.segments ?? []);
+      folder.deleteLeftovers();
+      return store;
+    });
+  }
+
+  checkpoint(): Checkpoint {
+    this.#values?.tidy();
+    const segments = this.#values?.segments ?? [];
+    // A full disk fails only the checkpoint here. In `sync`, it would stop the group.
+    for (const segment of segments) segment.flush();
+    const table = encodeSegmentTable(segments);
+    const view = this.#state.current().clone();
+    this.#begun = segments;
+    this.#folder.keep(segments);
+    this.saved();
+    let resolve: () => void;
+    const released = new Promise<void>((done) => {
+      resolve = done;
+    });
+    this.#openCheckpoints.add(released);
+    return {
+      sync: () => this.#folder.sync(segments),
+      read: () => encodeCheckpoint(table, view),
+      release: () => {
+        this.#openCheckpoints.delete(released);
+        resolve();
+      },
+    };
+  }
+
+  checkpointRecorded(): void {
+    this.#folder.keepOnly(this.#begun);
+    // A rewrite that ended at a full disk may have space now.
+    this.#considerRewrite();
+  }
+
+  /** Call it when a snapshot of the state begins. */
+  saved(): void {
+    this.#peakBytes = this.#state.current().memoryBytes;
+  }
+
+  /** Whether a checkpoint would free more disk space than the state needs. */
+  get wantsCheckpoint(): boolean {
+    if (this.#rewriting !== undefined) return false;
+    const bytes = this.#state.current().memoryBytes;
+    const gain = Math.max(this.#peakBytes - bytes, this.#folder.obsoleteBytes);
+    return gain >= Math.max(bytes, CHECKPOINT_SEGMENTS * this.#folder.segmentBytes);
+  }
+
+  /** Call it after the state has changed. */
+  changed(): void {
+    reserveDescriptor();
+    this.#peakBytes = Math.max(this.#peakBytes, this.#state.current().memoryBytes);
+    if (this.#values?.tidy(this.#folder.segmentBytes) === true) this.#considerRewrite();
+  }
+
+  /** Rewrites the segments that have unused space. The next checkpoint frees it. @throws {CorruptionError} */
+  async defragment(): Promise<void> {
+    while (this.#rewriting !== undefined) await this.#rewriting;
+    await this.#beginRewrite(this.#sparseSegments(SPARSE_ON_REQUEST));
+  }
+
+  #sparseSegments(fraction: number): Segment[] {
+    return this.#values?.segments.filter(({ used, size }) => used < size * fraction) ?? [];
+  }
+
+  #considerRewrite(): void {
+    if (this.#rewriting !== undefined) return;
+    const { size, history } = this.#state.current();
+    const sparse = this.#sparseSegments(SPARSE);
+    const gain = sparse.reduce((sum, segment) => sum + segment.size - segment.used, 0);
+    // A rewrite visits every version, so the gain must grow with their number.
+    const cost = (history.values?.usedBytes ?? 0) / 4 + (size + history.size) * REFERENCE_BYTES;
+    if (gain < Math.max(cost, REWRITE_SEGMENTS * this.#folder.segmentBytes)) return;
+    this.#beginRewrite(sparse).catch((error: unknown) => {
+      this.#folder.warn(`unused space in ${this.#folder.path} was not freed: ${errorMessage(error)}`);
+    });
+  }
+
+  #beginRewrite(sparse: readonly Segment[]): Promise<void> {
+    this.#rewriting = this.#rewrite(new Set(sparse)).finally(() => {
+      this.#rewriting = undefined;
+    });
+    return this.#rewriting;
+  }
+
+  async #rewrite(sparse: ReadonlySet<Segment>): Promise<void> {
+    const values = this.#values;
+    if (values === undefined || sparse.size === 0) return;
+    values.tidy();
+    const steps = rewrite(() => this.#state.current(), values, sparse);
+    const slicer = new TimeSlicer();
+    await slicer.pause();
+    do {
+      if (slicer.areOver()) await slicer.pause();
+      while (this.#openCheckpoints.size > 0) await Promise.all(this.#openCheckpoints);
+      if (this.#values !== values || !this.#folder.isOpen) return;
+    } while (steps.next().done !== true);
+    values.tidy();
+  }
+
+  /** Closes the files, and changes them no more. */
+  close(): void {
+    this.#folder.close();
+  }
+}
