@@ -36,6 +36,7 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
     'apps/kvs/README.md': 'Server and commands',
     'packages/kvs-client/README.md': 'TypeScript client',
     'docs/etcd.md': 'Coming from etcd',
+    'docs/kvs-storage.md': 'Memory and disk',
   },
   'Lock service': {
     'apps/lock/README.md': 'Server and commands',

@@ -20,6 +20,7 @@ import { HTTP } from './lists/adapters/http.js';
 import { KVS } from './lists/apps/kvs.js';
 import { KVS_LEASES } from './lists/apps/kvs-leases.js';
 import { KVS_STATE } from './lists/apps/kvs-state.js';
+import { KVS_VALUES } from './lists/apps/kvs-values.js';
 import { LOCK_CLIENT } from './lists/apps/lock-client.js';
 import { LOCK_RUN } from './lists/apps/lock-run.js';
 import { LOCK_SERVICE } from './lists/apps/lock-service.js';
@@ -84,6 +85,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...RESTORE,
   ...KVS,
   ...KVS_STATE,
+  ...KVS_VALUES,
   ...KVS_LEASES,
   ...HISTORIES,
   ...HTTP,

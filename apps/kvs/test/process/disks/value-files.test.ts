@@ -1,0 +1,81 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { encodeQuery, KvsClient } from '@lolraft/kvs-client';
+import { RaftError } from '@lolraft/raft-core';
+import { changedProgram } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { range } from '../../support/requests.js';
+import { Fleet } from '../support/fleet.js';
+import { until } from '../support/processes.js';
+import { RecordedLoad } from '../support/recorded-load.js';
+
+const IDS = ['n1', 'n2', 'n3'];
+const VALUE = 'large'.repeat(4000);
+
+/** `LOL_RELEASED_KVS`, or else this build without cluster version 6 and without files of values. */
+async function olderBuild(): Promise<string> {
+  return (
+    process.env['LOL_RELEASED_KVS'] ??
+    changedProgram(new URL('../../../src/main.js', import.meta.url), (_address, text) =>
+      text.replace(/CLUSTER_VERSION_MAX = \d+/, 'CLUSTER_VERSION_MAX = 5').replace('folders.of(id)', 'undefined'),
+    )
+  );
+}
+
+function refused(error: unknown): false {
+  if (error instanceof RaftError) return false;
+  throw error;
+}
+
+describe('kvs serve and its files of values', function () {
+  this.timeout(300_000);
+
+  it('upgrades under load, starts from its files, and repairs damage from a peer', async () => {
+    const older = await olderBuild();
+    await using fleet = await Fleet.bootstrap(IDS, 3, [], older);
+    await using load = new RecordedLoad(fleet, IDS);
+    const endpoints = fleet.addressesOf(...IDS);
+    await using client = new KvsClient({ transport: fleet.transport, endpoints, timeout: 60_000 });
+    const { address, dataDir } = fleet.node('n1');
+    const folder = path.join(dataDir, 'state', 'main');
+    const first = fleet.client('n1');
+    const restart = async (id: string, program?: string): Promise<void> => {
+      await fleet.kill(id);
+      fleet.node(id).program = program;
+      await fleet.start(id);
+      await load.more(4);
+    };
+    const servesValue = (): Promise<boolean> =>
+      fleet
+        .client('n1')
+        .read(encodeQuery(range('large')), { level: 'local', timeout: 2_000 })
+        .then(({ value }) => Buffer.from(value).includes(VALUE), refused);
+
+    await client.put('large', VALUE);
+    for (const id of IDS) await restart(id);
+    await first.takeSnapshot(address);
+    await restart('n1', older);
+    await until(servesValue, 'the older build has read the snapshot');
+    await restart('n1');
+    await until(() => first.raiseClusterVersion(6).then(() => true, refused), 'the version is raised');
+    const { commitIndex } = await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
+    await fleet.waitForStatus('n1', 'has applied that', ({ appliedIndex }) => appliedIndex > commitIndex + 20);
+    await first.takeSnapshot(address);
+
+    const names = readdirSync(folder);
+    await restart('n1');
+    await until(servesValue, 'n1 has opened its files');
+    expect(readdirSync(folder)).to.include.members(names);
+
+    for (const file of names.map((name) => path.join(folder, name))) writeFileSync(file, readFileSync(file).fill(0));
+    await servesValue();
+    await until(() => fleet.node('n1').process?.exit !== undefined, 'n1 ends');
+    expect(fleet.node('n1').process?.exit?.code).to.equal(1);
+    expect(fleet.log('n1')).to.include('fails its checksum');
+    await fleet.start('n1');
+    await until(() => !readdirSync(folder).includes('damaged'), 'n1 has the snapshot of a peer');
+    await until(servesValue, 'n1 is repaired');
+    await load.check();
+  });
+});

@@ -1,0 +1,174 @@
+import { rejects } from 'node:assert/strict';
+import { cpSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { complete } from '@lolraft/app-kit';
+import { type Command, encodeQuery } from '@lolraft/kvs-client';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { Views } from '../../src/api/views.js';
+import { MAX_OPEN_SEGMENTS } from '../../src/machine/values/descriptors.js';
+import { WatchHub } from '../../src/service/watch/watch-hub.js';
+import { decodeKeys, encodeKeys } from '../../src/shards/moved-keys.js';
+import { until } from '../process/support/processes.js';
+import { compact, del, put, range, txn } from '../support/requests.js';
+import { stateBytes, storeAfter, storedAs } from '../support/states.js';
+import { bytesOf, Replica } from './support.js';
+
+const SIZE = 2000;
+const ALL = { from: '', to: undefined };
+const CORRUPTION = { name: 'CorruptionError' };
+const puts = (count: number): Command[] =>
+  Array.from({ length: count }, (_, i) => put(`${i % 4}/${i}`, `${i}`.padEnd(SIZE, '.')));
+
+async function filled(count: number): Promise<Replica> {
+  const replica = await Replica.start();
+  replica.apply(...puts(count));
+  return replica;
+}
+
+function deleteAndCompact(replica: Replica, from = '0'): void {
+  replica.apply(del(from, '\0'));
+  replica.apply(compact(replica.app.store.revision));
+}
+
+function expectState({ app }: Replica, commands: readonly Command[]): void {
+  expect(stateBytes(app.store).equals(stateBytes(storeAfter(commands)))).to.equal(true);
+}
+
+describe('the files of values', function () {
+  this.timeout(120_000);
+
+  it('are synced by a checkpoint, which has no large or replaced value', async () => {
+    using replica = await filled(100);
+    for (let i = 0; i < 100; i++) replica.apply(put('small', 'x'.repeat(500)));
+    expect((await replica.checkpoint()).length).to.be.below(10_000);
+    expect(replica.app.store.history.values?.segments.every(({ isSynced }) => isSynced)).to.equal(true);
+  });
+
+  it('open as the first release of the format wrote them', async () => {
+    const fixture = fileURLToPath(new URL('../../../test/values/fixtures/v1/', import.meta.url));
+    using replica = new Replica();
+    cpSync(`${fixture}state`, replica.folder, { recursive: true });
+    const checkpoint = readFileSync(`${fixture}checkpoint.bin`);
+    await replica.restart(checkpoint);
+    expect(stateBytes(replica.app.store)).to.deep.equal(readFileSync(`${fixture}snapshot.bin`));
+    await rejects(replica.restart(checkpoint.fill(2, 0, 1)), { code: 'UNKNOWN_ENTRY' });
+  });
+
+  it('shrink after a compaction, once the requested checkpoint is recorded', async () => {
+    using replica = await filled(400);
+    const first = await replica.checkpoint();
+    expect(replica.app.wantsSnapshot()).to.equal(false);
+    deleteAndCompact(replica, '1');
+    await until(() => replica.app.wantsSnapshot(), 'the rewrite has ended');
+    await replica.restart(first);
+    expectState(replica, puts(400));
+    deleteAndCompact(replica, '1');
+    await until(() => replica.app.wantsSnapshot(), 'the rewrite has ended');
+    await replica.checkpoint();
+    await until(() => replica.diskBytes < 110 * SIZE, 'the sparse files are deleted');
+    expect(replica.app.wantsSnapshot()).to.equal(false);
+  });
+
+  it('stay for a query in steps', async () => {
+    using replica = await filled(400);
+    const request = encodeQuery(range('0', '\0'));
+    const expected = replica.app.query(request);
+    const query = replica.app.queryInSteps(request);
+    expect(query.next().done).to.equal(false);
+    deleteAndCompact(replica);
+    expect(Buffer.compare(complete(query), expected)).to.equal(0);
+    await until(() => replica.files.length === 0, 'the files are deleted');
+  });
+
+  it('stay for the view of a long range', async () => {
+    using replica = await filled(10);
+    const view = await new Views(() => replica.app.store).pin({ gone: new AbortController().signal });
+    deleteAndCompact(replica);
+    expect([...view.store.records()]).to.have.length(10);
+    view.close();
+    await until(() => replica.files.length === 0, 'the files are deleted');
+  });
+
+  it('stay for a watch that is behind a compaction', async () => {
+    using replica = await filled(10);
+    const hub = new WatchHub(() => replica.app.store, 60_000);
+    const lengths: unknown[] = [];
+    hub.begin(
+      { bounds: ALL, from: 2 },
+      {
+        take({ changes }) {
+          lengths.push(...changes.map(({ kv }) => kv?.value.length));
+          return changes.length;
+        },
+        compacted: () => undefined,
+      },
+    );
+    hub.compacting();
+    deleteAndCompact(replica);
+    await until(() => lengths.length === 10 && replica.files.length === 0, 'the watch has passed the view');
+    expect(new Set(lengths)).to.deep.equal(new Set([SIZE]));
+  });
+
+  it('release the values of a failed transaction, and of keys that move', async () => {
+    using source = await filled(10);
+    using target = await Replica.start();
+    source.apply(txn([], [put('new', 'x'.repeat(SIZE)), { ...put('leased'), lease: 9 }]), compact(11));
+    const { bytes } = encodeKeys(source.app.store, ALL, Infinity);
+    expect(bytes).to.deep.equal(encodeKeys(storeAfter(puts(10)), ALL, Infinity).bytes);
+    target.app.store.replace(ALL, decodeKeys(bytes).records, 11);
+    source.app.store.replace(ALL, [], 11);
+    expect([source, target].map(({ app }) => app.store.history.values?.usedBytes)).to.deep.equal([0, 10 * SIZE]);
+  });
+
+  it('work with long keys, and with more files than may be open', async () => {
+    const replicas = await Promise.all(Array.from({ length: MAX_OPEN_SEGMENTS }, () => filled(6)));
+    const long = ['a', 'b'].map((value) => put('k'.repeat(3000), value.repeat(9000)));
+    for (const each of replicas) {
+      using replica = each;
+      replica.apply(...long);
+      expectState(replica, [...puts(6), ...long]);
+    }
+  });
+
+  it('leave values in memory while the disk is full', async () => {
+    using replica = await Replica.start();
+    replica.options.minFreeBytes = Infinity;
+    replica.apply(...puts(10));
+    const checkpoint = await replica.checkpoint();
+    expect([replica.files.length, replica.warnings.length]).to.deep.equal([0, 1]);
+    replica.options.minFreeBytes = 0;
+    await replica.restart(checkpoint);
+    expect(replica.app.store.history.values?.usedBytes).to.equal(10 * SIZE);
+    expectState(replica, puts(10));
+  });
+
+  it('do not open if one is cut short or missing', async () => {
+    using replica = await filled(10);
+    const checkpoint = await replica.checkpoint();
+    const [file = ''] = replica.files;
+    truncateSync(file, 1);
+    await rejects(replica.restart(checkpoint), CORRUPTION);
+    rmSync(file);
+    await rejects(replica.restart(checkpoint), CORRUPTION);
+  });
+
+  it('serve no damaged value, and then do not open until they are replaced', async () => {
+    using replica = await filled(1);
+    const checkpoint = await replica.checkpoint();
+    const snapshot = await bytesOf(replica.app.snapshot());
+    const [file = ''] = replica.files;
+    writeFileSync(file, readFileSync(file).fill(0, 100, 101));
+    await replica.restart(checkpoint);
+    await bytesOf(replica.app.comparison.state?.());
+    expect(replica.damage).to.have.length(0);
+    expect(() => replica.app.query(encodeQuery(range('0/0')))).to.throw('fails its checksum');
+    expect(() => replica.apply(put('0/0', 'v', true))).to.throw('fails its checksum');
+    await rejects(replica.restart(checkpoint), CORRUPTION);
+    expect(replica.damage).to.have.length(2);
+    await replica.app.install(storedAs(snapshot));
+    await replica.restart(await replica.checkpoint());
+    expectState(replica, puts(1));
+    expect(replica.files).to.not.include(file);
+  });
+});

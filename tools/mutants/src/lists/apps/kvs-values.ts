@@ -1,0 +1,23 @@
+import { mutantsOf, type Mutant } from '../../mutant.js';
+
+const values = mutantsOf('apps/kvs/src/machine/values');
+const DURABLE = 'rule 24';
+const DAMAGE = 'kvs: a damaged value is never served';
+const VIEW = 'port: a view stays as it is';
+
+/** Faults of the files in which the key-value server keeps its values. */
+export const KVS_VALUES: readonly Mutant[] = [
+  values('a-segment-of-a-view-is-deleted', VIEW, 'segment-folder', 'oldestPin <= lastPin', 'oldestPin < lastPin'),
+  values('a-segment-of-a-checkpoint-is-deleted', DURABLE, 'segment-folder', ' || this.#checkpointed.has(segment)', ''),
+  values('a-begun-checkpoint-keeps-no-segment', DURABLE, 'state-files', '    this.#folder.keep(segments);\n', ''),
+  values('a-checkpoint-syncs-no-segment', DURABLE, 'state-files', '#folder.sync(segments)', '#folder.sync([])'),
+  values(
+    'a-checkpoint-leaves-values-in-a-buffer',
+    DURABLE,
+    'state-files',
+    '    for (const segment of segments) segment.flush();\n',
+    '',
+  ),
+  values('a-value-is-read-without-its-checksum', DAMAGE, 'segment', '!== checksum)', '=== checksum + 0.5)'),
+  values('a-start-ignores-known-damage', DAMAGE, 'checkpoint-format', 'folder.isMarkedDamaged', 'segments.size < 0'),
+];
