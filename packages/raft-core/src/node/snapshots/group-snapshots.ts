@@ -86,6 +86,9 @@ export class GroupSnapshots {
       isReady: () => !this.#stopped && this.#isAtCheckpoint && this.#creator.isStateReady(true),
       // Checkpoints and exports alternate if both are always due.
       ended: () => {
+        // The export may have aborted the collection that follows a checkpoint.
+        if (!this.#stopped && !this.#receiver.isBusy && !this.#creator.isBusy && !this.#installer.isBusy)
+          this.#retention.collect(true);
         this.#creator.consider();
         this.#deps.wake();
       },
