@@ -96,8 +96,8 @@ class Scene implements AsyncDisposable {
     );
   }
 
-  /** Checks that every node has all acknowledged writes, and that each folder has only the recorded snapshot. */
-  async check(): Promise<void> {
+  /** Checks that every node has all acknowledged writes, and that each folder has only the files in use. */
+  async check(requested = 0): Promise<void> {
     const { processes } = this;
     await processes.writes.many(20, 4);
     await processes.cluster.whenLed();
@@ -105,9 +105,10 @@ class Scene implements AsyncDisposable {
     expect(await get(processes.client, `large${LARGE_COUNT - 1}`)).to.equal(LARGE_VALUE);
     for (const node of processes.cluster.nodes) {
       const left = (): string[] => resources(this.folderOf(node));
-      // A snapshot that was offered to a follower stays for a minute.
+      // Beside the checkpoint, a snapshot that was requested or offered to a follower stays for a minute.
+      const limit = node === this.victim ? 1 + requested : 3;
       await until(
-        () => !left().some(isPartial) && left().length <= (node === this.victim ? 1 : 2),
+        () => !left().some(isPartial) && left().length <= limit,
         () => `nothing is left over in the folder of ${node.id}: ${left().join(', ')}`,
       );
     }
@@ -143,7 +144,7 @@ async function killWhileTaking(scene: Scene): Promise<void> {
   await writes.many(20, 4);
   await scene.comeBack();
   await scene.processes.takeSnapshot(scene.victim);
-  await scene.check();
+  await scene.check(1);
 }
 
 /** Kills the victim while it catches up by a snapshot, once its new files show that the phase has begun. */

@@ -106,8 +106,8 @@ export const WATCH: readonly Mutant[] = [
     'watches-are-not-notified-of-a-snapshot',
     'watches: a snapshot on their node does not stop them',
     'machine/app',
-    'Store.empty() : await decodeState(snapshot.read());\n    this.changed();',
-    'Store.empty() : await decodeState(snapshot.read());',
+    'this.#store = store;\n    this.changed();',
+    'this.#store = store;',
   ),
   kvs(
     'a-range-hides-those-that-reach-further',

@@ -207,7 +207,7 @@ export const SHARDING: readonly Mutant[] = [
     'a-snapshot-forgets-what-a-group-serves',
     'no key is served by two groups',
     'group/shard-app',
-    'this.#ownership = new RangeOwnership(opened?.shard?.holdings ?? this.#initialOwnership);',
+    'this.#ownership = new RangeOwnership(holdings ?? this.#initialOwnership);',
     'this.#ownership = new RangeOwnership(this.#initialOwnership);',
   ),
   sharding(
