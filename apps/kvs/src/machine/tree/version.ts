@@ -11,8 +11,8 @@ import { readReferenced, Reference } from '../values/reference.js';
  * - The record, as in a snapshot: key length, key, createRevision, modRevision, version, lease and value. A tombstone
  *   has only the first two.
  * - The origin, 6 bytes: four times the number of the change that wrote the version, plus 2 if the record has a
- *   reference in place of its value, plus 1 if the key exists. See
- *   `ChangeLog`; the number 0 means that the change is not retained.
+ *   reference in place of its value, plus 1 if the key exists. See `ChangeLog`; the number 0 means that the
+ *   change is not retained.
  *
  * The numbers of a record are base-128 varints. So the overhead is about fifteen bytes, and a snapshot copies the
  * record unchanged. Reading a value through a reference throws as `Segment.read`.

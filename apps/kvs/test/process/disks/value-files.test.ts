@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { encodeQuery, KvsClient } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
+import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
 import { changedProgram } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -77,5 +78,22 @@ describe('kvs serve and its files of values', function () {
     await until(() => !readdirSync(folder).includes('damaged'), 'n1 has the snapshot of a peer');
     await until(servesValue, 'n1 is repaired');
     await load.check();
+  });
+
+  it('deletes those of a shard that has left the node', async () => {
+    await using fleet = await Fleet.bootstrap(['n1'], 2, ['--shards', '1']);
+    await fleet.join('n2', ['n1']);
+    const options = { transport: fleet.transport, endpoints: fleet.addressesOf('n1'), timeout: 60_000 };
+    await using admin = new ShardAdmin(options);
+    await using directory = new DirectoryClient(options);
+    await using client = new KvsClient(options);
+    await until(async () => 'n2' in (await admin.map()).hosts, 'the map has n2');
+    await admin.configure({ automatic: false });
+    await client.put('large', VALUE);
+    const hasFiles = (id: string): boolean => existsSync(path.join(fleet.node(id).dataDir, 'state', 'main'));
+    expect(hasFiles('n1')).to.equal(true);
+    await directory.change({ type: 'place', group: 'main', hosts: ['n2'] });
+    await until(() => !hasFiles('n1') && hasFiles('n2'), 'only n2 has the files');
+    expect(Buffer.from((await client.get('large'))?.value ?? []).toString()).to.equal(VALUE);
   });
 });
