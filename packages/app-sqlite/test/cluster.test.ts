@@ -144,7 +144,7 @@ describe('nodes with SQLite', function () {
   it('apply each command once across kills', async () => {
     await using cluster = await Cluster.of(1);
     cluster.spawn('n1');
-    await using client = await connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
+    await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     const ids: unknown[] = [];
     let isDone = false;
     const writers = Array.from({ length: 32 }, async () => {
@@ -166,7 +166,7 @@ describe('nodes with SQLite', function () {
     if (process.platform !== 'linux') this.skip();
     await using cluster = await Cluster.of(1);
     cluster.spawn('n1', BINDING, ['prlimit', '--fsize=70000000', process.execPath]);
-    await using client = await connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
+    await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     const write = Promise.allSettled([
       client.commands.attempt([`${numbers(500)} INSERT INTO t SELECT i, zeroblob(1e5) FROM n`]),
     ]);
@@ -178,7 +178,7 @@ describe('nodes with SQLite', function () {
   it('name an endless command, which raftctl then skips', async () => {
     await using cluster = await Cluster.of(1);
     cluster.spawn('n1');
-    await using client = await connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
+    await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     await client.commands.sql(ADD);
     const endless = failure(client.commands.sql(`${numbers(1e18)} INSERT INTO t (v) SELECT count(*) FROM n`));
     const blocked = /the entry at index (\d+) has blocked/;

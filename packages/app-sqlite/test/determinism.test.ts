@@ -22,7 +22,8 @@ describe('SQL on replicas', () => {
   it('takes time and random numbers from the context, also in defaults and triggers', async () => {
     const results = await inAnyBatches(
       `CREATE TABLE t (at DEFAULT CURRENT_TIMESTAMP, r DEFAULT (random())); CREATE TABLE audit (at, r);
-       CREATE TRIGGER a AFTER INSERT ON t BEGIN INSERT INTO audit VALUES (CASE WHEN 1 THEN time() END, randomblob(9)); END;
+       CREATE TRIGGER a AFTER INSERT ON t
+       BEGIN INSERT INTO audit VALUES (CASE WHEN 1 THEN time() END, randomblob(9)); END;
        INSERT INTO t DEFAULT VALUES`,
       ['sql', 'INSERT INTO t DEFAULT VALUES RETURNING at'],
       ['sql', 'SELECT min(at), count(DISTINCT r) FROM audit'],
@@ -148,7 +149,8 @@ describe('SQL on replicas', () => {
     await using one = new TestReplica(app);
     await using other = new TestReplica(app);
     const fill = `INSERT INTO "a ""b" VALUES (0), (1.0), (1e999), (-0.0), (${MAX}), (x''), (x'00ff'), (''), (NULL),
-      (CAST(x'ff00' AS TEXT)), (char(65279, 0, 10, 233)); DELETE FROM "a ""b" WHERE rowid = 1; INSERT INTO r VALUES (1, 2, 3);
+      (CAST(x'ff00' AS TEXT)), (char(65279, 0, 10, 233)); DELETE FROM "a ""b" WHERE rowid = 1;
+      INSERT INTO r VALUES (1, 2, 3);
       INSERT INTO s VALUES (1, 5), (9, 5); DELETE FROM s WHERE id = 9; INSERT INTO w VALUES ('a', 1), ('B', 2)`;
     expect(await one.batch(['later', { now: fill, then: '' }])).to.deep.equal([undefined]);
     const snapshot = one.replica.machine.snapshot();

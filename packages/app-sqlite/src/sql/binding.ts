@@ -41,7 +41,8 @@ const MAX_STATEMENTS = 500;
 /** The first version in which a checkpoint may run beside a write, as major, minor and patch in base 1,000. */
 const MIN_VERSION = 3_051_003;
 const ADVICE =
-  "pass sqlite: 'node:sqlite' on a current Node 22 or newer, or install better-sqlite3 and pass sqlite: 'better-sqlite3'";
+  "pass sqlite: 'node:sqlite' on a current Node 22 or newer, " +
+  "or install better-sqlite3 and pass sqlite: 'better-sqlite3'";
 
 /** Returns a cached value. A full cache drops its oldest one. */
 export function cached<T>(cache: Map<string, T>, sql: string, create: (sql: string) => T): T {

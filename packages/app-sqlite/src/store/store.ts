@@ -157,7 +157,8 @@ export class Store {
     const kept = await this.#folder?.moveAside();
     if (kept !== undefined)
       this.#log(
-        `the log of this node does not refer to its database, so that was moved to ${kept}. Delete it once the cluster has all data`,
+        `the log of this node does not refer to its database, so that was moved to ${kept}. ` +
+          'Delete it once the cluster has all data',
       );
   }
 

@@ -25,7 +25,8 @@ export function sqlApp(schema: string) {
       attempt: (db, statements: string[]) =>
         statements.map((sql) => {
           try {
-            return db.transaction(() => db.exec(sql))();
+            db.transaction(() => db.exec(sql))();
+            return undefined;
           } catch {
             return 'failed';
           }
