@@ -1,17 +1,10 @@
 import type { AccessRole } from '../model/access.js';
+import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app-data.js';
 import type { AppHost } from './app-host.js';
 import type { DurableState } from './durable-state.js';
 import type { MountedService } from './mounted-service.js';
 
-/** A committed command, in log order. */
-export interface AppliedCommand {
-  readonly index: number;
-  readonly term: number;
-  /** Log time in milliseconds: elapsed leadership, equal on every replica, never a wall clock. */
-  readonly time: number;
-  /** A view into the log. Copy it to keep it after the call. */
-  readonly payload: Uint8Array;
-}
+export type * from './app-data.js';
 
 /** The context in which a command would be appended. */
 export interface ValidationInfo {
@@ -21,56 +14,6 @@ export interface ValidationInfo {
    */
   readonly clusterVersion: number;
 }
-
-/** A snapshot as it is stored: the state after the entry at `index`. */
-export interface StoredSnapshot {
-  readonly index: number;
-  readonly term: number;
-  /** Log time of that entry, in milliseconds. */
-  readonly time: number;
-  /**
-   * Reads the verified bytes that the app wrote, possibly in different chunks. May be called again or ended early.
-   * @throws {RaftError} during iteration if the bytes cannot be read. Let it propagate.
-   */
-  read(): AsyncIterable<Uint8Array>;
-}
-
-/** Describes the chunks that the app has yielded so far. */
-export interface WrittenBytes {
-  /** CRC-32C of those chunks. */
-  readonly checksum: number;
-}
-
-/** A part of a state, such as one of the app's files. Each part is a file or object of the snapshot store. */
-export interface StatePart {
-  /**
-   * Only for an immutable part: at most 256 characters that never name other bytes, on any node. Use a hash of the
-   * content or a random id, and no counter.
-   */
-  readonly name?: string | undefined;
-  /** As `SnapshotSource.read`. */
-  read(): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
-}
-
-/** A state as bytes, to be stored. */
-export interface SnapshotSource {
-  /**
-   * Yields the state in chunks. Called at most once. Keep each step short, so that the event loop is not blocked. Each
-   * chunk is copied before the next is requested. A throw fails only this snapshot. If the snapshot is cancelled,
-   * iteration ends without awaiting the current step.
-   * @param written The running checksum, so that an app that ends its state with a checksum need not compute it.
-   */
-  read(written?: WrittenBytes): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
-  /**
-   * The same bytes as `read`, in parts. The node may call it instead of `read`, and then does not read or store a named
-   * part that its previous snapshot has.
-   */
-  readInParts?(): Iterable<StatePart>;
-  /** Called once, at the end, whether it was read or not. */
-  release?(): void;
-}
-
-export type MaybePromise<T> = T | Promise<T>;
 
 /**
  * Work split into steps, between which the node may yield to heartbeats and other tasks. Each step should take well

@@ -1,4 +1,4 @@
-import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app.js';
+import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app-data.js';
 
 /**
  * Makes the app's own files the base of its log (`docs/state-on-disk.md`). The node compacts its log up to a

@@ -4,7 +4,7 @@ import type { Ledger } from '../checks/ledger.js';
 import type { GroupImage } from '../storage/disk-image.js';
 import type { SimDisk } from '../storage/sim-disk.js';
 
-/** Checks rule 24 for one group on one node, across its processes. */
+/** Checks rule 25 for one group on one node, across its processes. */
 export class ReplicaChecker {
   readonly #ledger: Ledger;
   readonly #node: { readonly id: string; readonly disk: SimDisk };
