@@ -5,6 +5,7 @@ import { openStorage, type StorageName } from '@lolraft/data-directory';
 import {
   type MountingHostOptions,
   type NodeStatus,
+  type RaftApp,
   RaftHost,
   type RaftStorage,
   systemClock,
@@ -72,6 +73,8 @@ export class TestCluster implements AsyncDisposable {
   build: VersionRange = FIRST_BUILD;
   /** The storage of directories that are created from now on. */
   storage: StorageName | undefined;
+  /** Makes the app of a node from its data directory. */
+  app: (directory: string) => RaftApp = listApp;
   #endpoints: string[] = [];
 
   private constructor(name: string, folder: string | undefined) {
@@ -84,11 +87,12 @@ export class TestCluster implements AsyncDisposable {
     name: string,
     size = 3,
     folder?: string,
-    { build = FIRST_BUILD, storage }: { readonly build?: VersionRange; readonly storage?: StorageName } = {},
+    { build = FIRST_BUILD, storage, app = listApp }: Partial<Pick<TestCluster, 'build' | 'storage' | 'app'>> = {},
   ): Promise<TestCluster> {
     const cluster = new TestCluster(name, folder);
     cluster.build = build;
     cluster.storage = storage;
+    cluster.app = app;
     const members = Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, address: `mem:n${i + 1}` }));
     await Promise.all(members.map(({ id }) => cluster.#start(id, 'new', members)));
     cluster.#endpoints = members.map(({ address }) => address);
@@ -124,7 +128,7 @@ export class TestCluster implements AsyncDisposable {
       initial,
       members,
       cluster: cluster === undefined ? { name: this.#name, token: '' } : { id: cluster },
-      groups: { main: { app: listApp() } },
+      groups: { main: { app: this.app(directory ?? '') } },
       transport: this.network.transport(`mem:${id}`),
       consensus: { electionTimeoutMin: ELECTION_MS, electionTimeoutMax: ELECTION_MS + 200, heartbeatInterval: 100 },
       storage: directory === undefined ? new MemoryStorage() : await this.#open(directory),

@@ -44,7 +44,7 @@ import { syncDirectory } from '@lolraft/storage-kit';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from '../replicas.js';
-import { copyStateFiles } from './state-files.js';
+import { copyStateFiles, warnOfFilesAhead } from './state-files.js';
 import { type MissingEntries, openDamagedSurvivor, openSurvivor, type SurvivingGroup } from './survivor.js';
 
 const NO_STATE_FILES =
@@ -161,9 +161,10 @@ export async function recover(
       await target.close();
       const needsFiles = replicas.some(({ snapshot }) => isCheckpoint(snapshot));
       const lacksFiles = needsFiles && !(await copyStateFiles(paths.from, draft));
+      const warnings = await warnOfFilesAhead(replicas, survivor.missing, paths.snapshots);
       await rename(draft, into);
       await syncDirectory(path.dirname(into));
-      const problems = [...survivor.problems, ...(lacksFiles ? [NO_STATE_FILES] : [])];
+      const problems = [...survivor.problems, ...(lacksFiles ? [NO_STATE_FILES] : []), ...warnings];
       const missing = survivor.missing.map((each) => ({ ...each, ...shownGroup(each.group) }));
       return { cluster, formerCluster, node, store, groups: recovered, missing, problems, shards };
     } finally {

@@ -1,7 +1,11 @@
 import { constants } from 'node:fs';
-import { copyFile, mkdir, open, readdir, stat } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, open, readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { openResource, type SnapshotStore } from '@lolraft/raft-core';
+import { isCheckpoint } from '@lolraft/raft-core/internal';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
+import { shownGroup } from '../replicas.js';
+import type { MissingEntries, SurvivingGroup } from './survivor.js';
 
 /** The folder of a data directory in which apps keep their own files. */
 const STATE_FOLDER = 'state';
@@ -20,6 +24,27 @@ export async function copyStateFiles(from: string, into: string): Promise<boolea
   return true;
 }
 
+/** A warning for each group whose files may be ahead of its recovered log. A node refuses such files (rule 25). */
+export async function warnOfFilesAhead(
+  groups: readonly SurvivingGroup[],
+  missing: readonly MissingEntries[],
+  snapshots: SnapshotStore | undefined,
+): Promise<string[]> {
+  const warnings: string[] = [];
+  for (const { group, snapshot } of groups) {
+    if (!isCheckpoint(snapshot) || snapshot.tag === undefined || snapshots === undefined) continue;
+    if (!missing.some((each) => each.group === group)) continue;
+    const { header, close } = await openResource(snapshots.open(snapshot.tag), { allowsCheckpoint: true });
+    await close();
+    if (header.checkpoint?.position !== undefined)
+      warnings.push(
+        `the app of group ${shownGroup(group).group} changes its files in place. If it has applied a missing entry, ` +
+          'the new node refuses the files and serves no calls: then recover from another member, or restore a backup',
+      );
+  }
+  return warnings;
+}
+
 /** Follows symbolic links, because the new node must not change the survivor's files. */
 async function copyDurably(from: string, to: string): Promise<void> {
   const found = await stat(from);
@@ -29,7 +54,14 @@ async function copyDurably(from: string, to: string): Promise<void> {
     await syncDirectory(to);
   } else if (found.isFile()) {
     await copyFile(from, to, constants.COPYFILE_FICLONE);
+    // The copy of a read-only file is read-only too, and some systems sync only a file that is open for writing.
+    await chmod(to, 0o600);
     const file = await open(to, 'r+');
-    await file.sync().finally(() => file.close());
+    try {
+      await file.chmod(found.mode & 0o777);
+      await file.sync();
+    } finally {
+      await file.close();
+    }
   }
 }
