@@ -24,6 +24,8 @@ export interface Trailing {
   readonly bytes: number;
   /** Maximum bytes retained for a follower that is fetching a snapshot, so that it can continue from the log. */
   readonly fetchingBytes: number;
+  /** @internal A checkpoint also retains this multiple of that snapshot's size. */
+  readonly growth?: number;
 }
 
 /** An input event. Each carries `now`, in monotonic milliseconds. */

@@ -80,6 +80,8 @@ export class Progress {
   /** Whether a `readLog` effect is pending. */
   reading = false;
   offer: Offer | undefined;
+  /** @internal The snapshot that was last offered, until the peer has caught up with the commit index. */
+  catchUpFrom: TaggedRecord | undefined;
   leaving: Leaving | undefined;
   /** The number of consecutive failed offers, and the earliest heartbeat round for the next offer. */
   failedOffers = 0;

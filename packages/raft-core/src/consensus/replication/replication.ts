@@ -238,6 +238,7 @@ export function onAppendReply(s: ConsensusState, l: Leadership, from: NodeId, m:
     return false;
   }
   const advanced = p.matched(m.matchIndex);
+  if (p.matchIndex >= s.commitIndex) p.catchUpFrom = undefined;
   // A response to an older message does not prove a match at the current probe position.
   if (p.state === 'probe' && m.matchIndex >= p.nextIndex - 1) p.toReplicate();
   replicate(s, l, from, p);

@@ -34,6 +34,7 @@ export function onExportChanged(s: ConsensusState, record: TaggedRecord | undefi
 export function offerSnapshot(s: ConsensusState, l: Leadership, to: NodeId, p: Progress): void {
   if (l.round < p.offerRound || s.divergence !== undefined) return;
   p.offer = currentOffer(s, p);
+  p.catchUpFrom = p.offer?.record;
   if (p.offer !== undefined) sendOffer(s, to, p, p.offer.record);
   // An export copies the whole state, so only a follower that responds causes one.
   else if (s.now - p.lastContact < s.options.electionTimeoutMax) s.emit({ type: 'snapshotWanted' });

@@ -1,7 +1,7 @@
 import { invariant } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import type { SnapshotOffer } from '../../model/messages.js';
-import { sameResource } from '../../model/snapshot-record.js';
+import { isCheckpoint, sameResource } from '../../model/snapshot-record.js';
 import type { SnapshotRecord, TaggedRecord } from '../../model/state.js';
 import { setCommit } from '../replication/commit.js';
 import type { Trailing } from '../effects.js';
@@ -28,11 +28,29 @@ export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trai
     if (offer !== undefined && log.bytesAfter(offer.record.index) <= trailing.fetchingBytes)
       to = Math.min(to, offer.record.index);
   }
+  if (isCheckpoint(record)) to = Math.min(to, catchUpIndex(s, trailing));
   if (to <= log.baseIndex) return;
   if (s.leadership !== undefined) to = Math.min(to, sendHeldEntries(s, s.leadership));
   if (to <= log.baseIndex) return;
   log.compactTo(to);
   s.emit({ type: 'compact', to });
+}
+
+/**
+ * Checkpoints are frequent however large the state is, so many occur while a follower fetches a snapshot and
+ * catches up. Its entries are retained for as long as a group without checkpoints would wait with its next snapshot.
+ * @returns The index up to which the log may be compacted.
+ */
+function catchUpIndex(s: ConsensusState, { fetchingBytes, growth = 0 }: Trailing): number {
+  const { leadership, log } = s;
+  let limit = Infinity;
+  for (const { catchUpFrom, matchIndex, lastContact } of leadership?.peers.values() ?? []) {
+    if (catchUpFrom === undefined || s.now - lastContact >= s.options.snapshotPatience) continue;
+    const index = Math.max(catchUpFrom.index, matchIndex);
+    const maxBytes = Math.max(fetchingBytes, growth * catchUpFrom.size);
+    if (index >= log.baseIndex && log.bytesAfter(index) <= maxBytes) limit = Math.min(limit, index);
+  }
+  return limit;
 }
 
 /**

@@ -159,7 +159,16 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   /** Files that the app changes in place must never be ahead of the local log (rule 25). */
   get applyLimit(): number {
-    return this.app.durableState?.applied === undefined ? Infinity : this.consensus.state.log.durableIndex;
+    return this.app.durableState?.applied === undefined ? Infinity : this.#storableCommit;
+  }
+
+  /**
+   * The commit index that may outlive a crash. Its entries must be durable, and so must the term in which it was
+   * learned: in an older term, the node would report a deposed leader's entries as a loss of data (rule 22).
+   */
+  get #storableCommit(): number {
+    const { commitIndex, log, hardStateWrite, durableHardState } = this.consensus.state;
+    return Math.min(hardStateWrite > durableHardState ? this.#reportedCommit : commitIndex, log.durableIndex);
   }
 
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch> {
@@ -409,9 +418,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   written(write: number): void {
     this.step({ type: 'written', now: this.host.now(), write });
     this.host.logMemory.changed(this);
-    this.#reportCommit();
+    this.#storeCommit();
     this.snapshots?.durable();
-    if (this.applyLimit !== Infinity && this.applier.applied < this.applier.committedIndex) this.wake();
     for (const check of this.#durableWaits ?? []) check();
   }
 
@@ -426,6 +434,13 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   hardStateWritten(write: number): void {
     this.step({ type: 'hardStateWritten', now: this.host.now(), write });
+    this.#storeCommit();
+  }
+
+  /** Continues the work that waits for `#storableCommit`. */
+  #storeCommit(): void {
+    this.#reportCommit();
+    if (this.applyLimit !== Infinity && this.applier.applied < this.applier.committedIndex) this.wake();
   }
 
   /** Called each time the disk refuses entries for lack of space, and when it has space again. */
@@ -580,12 +595,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     }
   }
 
-  /**
-   * Reports the commit index to the storage, capped at the durable index: committed entries may not be on disk yet.
-   */
+  /** Reports the commit index to the storage. */
   #reportCommit(): void {
-    const { commitIndex, log } = this.consensus.state;
-    const index = Math.min(commitIndex, log.durableIndex);
+    const index = this.#storableCommit;
     if (index <= this.#reportedCommit) return;
     this.#reportedCommit = index;
     this.host.storage.noteCommit?.(this.id, index);

@@ -24,7 +24,10 @@ export interface CompactionOptions {
   /** Entries before a snapshot that are retained for slightly lagging followers. Also limited by `trailingBytes`. */
   readonly trailingEntries: number;
   readonly trailingBytes: number;
-  /** The most log that is retained while a follower fetches a snapshot, so that it can catch up afterwards. */
+  /**
+   * The most log that is retained while a follower fetches a snapshot, so that it can catch up afterwards. A durable
+   * state retains `growth` times the size of that snapshot, if that is more.
+   */
   readonly fetchingBytes: number;
   /** Snapshots that are kept, the newest included. */
   readonly keep: number;
@@ -91,5 +94,6 @@ export function trailingOf(options: CompactionOptions): Trailing {
     entries: options.trailingEntries,
     bytes: options.trailingBytes,
     fetchingBytes: options.fetchingBytes,
+    growth: options.growth,
   };
 }

@@ -1,9 +1,11 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
+import { groupId } from '../../../src/model/ids.js';
 import { openResource } from '../../../src/node/snapshots/format/resource.js';
+import type { PeerIdentity } from '../../../src/ports/transport.js';
 import { type AppFile, DurableApp } from '../../support/durable-app.js';
 import { type NodeSettings, type SnapshotCluster, type SnapshotNode, watch } from '../../support/snapshot-cluster.js';
-import { caughtUp, messages } from '../../support/snapshot-story.js';
+import { caughtUp, LARGE, messages } from '../../support/snapshot-story.js';
 import { alone, cluster, endAll, fail, hold, NEVER, watchDone } from '../../support/snapshot-trial.js';
 import { bytes } from '../../support/sum-app.js';
 
@@ -88,6 +90,32 @@ describe('an app with a durable state (rule 25)', () => {
     expect([state.length, leader.app.state.length]).to.deep.equal([0, 1]);
   });
 
+  it('stores no commit before the term in which it was learned, so that a deposed leader is not accused', async () => {
+    const { all, leader, late } = await three();
+    all.lose = (_from, to) => to === leader.id;
+    watch(leader.group.write(bytes('one')));
+    const { log, term, commitIndex } = late.group.consensusState;
+    await all.until('the entry is durable', () => log.durableIndex > commitIndex);
+    all.cut(late.id);
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    late.storage.before = () => released;
+    const [group, commit] = [groupId('main'), log.lastIndex];
+    late.handlers?.onMessages(leader.identity as PeerIdentity, [
+      {
+        group,
+        message: { type: 'append', term: term + 2, prevIndex: commit, prevTerm: term, commit, entries: undefined },
+      },
+    ]);
+    await all.clock.advance(10);
+    const stored = () => [late.group.status().commitIndex, late.storage.noted.get(group), late.app.state.length];
+    const before = stored();
+    release();
+    await all.clock.advance(10);
+    expect(before).to.deep.equal([commit, commitIndex, 0]);
+    expect(stored()).to.deep.equal([commit, commit, 1]);
+  });
+
   const faults: Record<string, (file: AppFile) => AppFile | undefined> = {
     missing: () => undefined,
     'of another cluster': (file) => ({ ...file, id: 'other', state: ['x', 'y'] }),
@@ -123,6 +151,66 @@ describe('an app with a durable state (rule 25)', () => {
     expect([leader, late].map(({ snapshots }) => snapshots.committed.size)).to.deep.equal([1, 1]);
     expect(await restart(all, late)).to.deep.include({ installs: [], state: leader.app.state });
   });
+
+  it('keeps neither snapshot nor log for a follower that no longer responds', async () => {
+    const story = await behind({ compaction: { fetchingBytes: 0, growth: 1_000 } });
+    const { all, leader, late } = story;
+    all.lose = (_from, _to, { type }) => type === 'snapshotChunk';
+    all.heal();
+    await all.until('a snapshot is offered', () => messages(all, 'snapshotOffer').length > 0);
+    all.cut(late.id);
+    await all.clock.advance(180_000);
+    await all.write(leader, 'three');
+    const { index } = await result(all, leader.group.checkpoint());
+    expect([leader.snapshots.committed.size, leader.group.consensusState.log.baseIndex]).to.deep.equal([1, index]);
+    all.lose = () => false;
+    all.heal();
+    await caughtUp(story);
+  });
+
+  /** Each delays the follower, and returns the function that ends the delay. */
+  const delays: Record<string, (all: SnapshotCluster, late: SnapshotNode) => () => void> = {
+    'fetches it': (_all, late) => hold(late, 'commit').release,
+    'has no space for it': (_all, late) => {
+      fail(late, 'create');
+      return () => (late.snapshots.before = () => undefined);
+    },
+    'gets the entries after it': (all, late) => {
+      const { appliedIndex } = late.group.status();
+      all.lose = (from, to, message) => {
+        const { commitIndex, exported } = all.node(from).group.consensusState;
+        // The snapshot arrives only when there are entries after it.
+        if (message.type === 'snapshotChunk') return commitIndex === exported?.index;
+        return to === late.id && message.type === 'append' && late.group.status().commitIndex > appliedIndex;
+      };
+      return () => (all.lose = () => false);
+    },
+  };
+  for (const [what, delay] of Object.entries(delays))
+    for (const isLarge of [true, false])
+      it(`${isLarge ? 'makes one snapshot' : 'limits the log'} while a follower ${what}`, async () => {
+        const story = await behind({ compaction: { fetchingBytes: 1_000, growth: 2 } });
+        const { all, leader, late } = story;
+        if (isLarge) await all.write(leader, ...LARGE);
+        const endDelay = delay(all, late);
+        all.heal();
+        await all.until('a snapshot is offered', () => messages(all, 'snapshotOffer').length > 0);
+        for (let i = 0; i < 5; i++) {
+          await all.write(leader, 'x'.repeat(10_000));
+          await all.clock.advance(5_000);
+          await result(all, leader.group.checkpoint());
+          const { log, snapshot } = leader.group.consensusState;
+          if (i === 0) expect(isLarge || log.baseIndex === snapshot.index).to.equal(true);
+        }
+        endDelay();
+        await caughtUp(story);
+        if (isLarge) expect(leader.app.views).to.equal(1);
+        await all.clock.advance(1_000);
+        all.cut(late.id);
+        await all.write(leader, 'last');
+        const { index } = await result(all, leader.group.checkpoint());
+        expect(leader.group.consensusState.log.baseIndex).to.equal(index);
+      });
 
   it('backs off while that snapshot cannot be stored', async () => {
     const story = await behind();
