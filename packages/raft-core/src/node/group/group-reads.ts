@@ -34,6 +34,15 @@ interface SteppingRead {
   readonly index: number;
 }
 
+/** Lets the app release what an unfinished query holds, such as the files of its view. */
+function abandon(steps: Steps<Uint8Array>): void {
+  try {
+    steps.return?.();
+  } catch {
+    // A throw fails only its query, and the caller of this one has an error already.
+  }
+}
+
 function levelOf({ level = 'linearizable' }: ReadOptions): ReadLevel {
   if (typeof level !== 'string') return level;
   return level === 'local' ? { type: 'local', minIndex: 0 } : { type: level };
@@ -160,14 +169,16 @@ export class GroupReads {
 
   failAll(error: () => RaftError): void {
     this.#ready = [];
+    const abandoned = this.#stepping;
     this.#stepping = [];
     this.#queue.failAll(error);
+    for (const { steps } of abandoned) abandon(steps);
   }
 
   /** Serves reads whose index is applied, for one time slice. The others continue in later turns. */
   answer(): void {
     const { host } = this.#deps;
-    if (this.#queue.count === 0) return;
+    if (this.#queue.count === 0 && this.#stepping.length === 0) return;
     if (this.#mayQuery) this.#queryReady(host.now() + SLICE_MS);
     this.#continueStepping(host.now() + SLICE_MS);
     if (this.#stepping.length > 0 || (this.#ready.length > 0 && this.#mayQuery)) this.#deps.wake();
@@ -229,7 +240,7 @@ export class GroupReads {
         } catch (error) {
           if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
         }
-      }
+      } else abandon(steps);
       done++;
       if (host.now() >= sliceEnd) break;
     }

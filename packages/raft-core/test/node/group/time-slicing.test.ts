@@ -135,6 +135,27 @@ describe('time-sliced reads', () => {
     expect([steps, reads.count]).to.deep.equal([done, 1]);
   });
 
+  for (const how of ['timed out', 'failed'])
+    it(`let the app release the view of the only read, if that has ${how}`, async () => {
+      let released = 0;
+      const reads = readsOf({
+        *queryInSteps() {
+          try {
+            return yield* work(100, payload);
+          } finally {
+            released++;
+          }
+        },
+      });
+      startReads(reads, ['long'], { timeout: 20 });
+      applier.applied = 1;
+      await turn(reads);
+      if (how === 'timed out') reads.expire(1_020);
+      else reads.failAll(() => new AppFailedError(1, 'stopped'));
+      await turn(reads);
+      expect(released).to.equal(1);
+    });
+
   it('query the app only once there is no backpressure', async () => {
     let drain: (() => void) | undefined;
     let callCount = 0;
