@@ -103,6 +103,7 @@ export class ShardApp implements RaftApp {
           release: () => source.release?.(),
         };
       },
+      size: () => durable.size?.() ?? 0,
       checkpointRecorded: (index) => durable.checkpointRecorded?.(index),
       open: async (checkpoint) => {
         const { shard, app } = await openShardSnapshot(checkpoint);
