@@ -1,16 +1,20 @@
 import { rejects } from 'node:assert/strict';
-import { cpSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { complete } from '@lolraft/app-kit';
-import { type Command, encodeQuery } from '@lolraft/kvs-client';
+import { type Command, encodeCommand, encodeQuery } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { EtcdRange } from '../../src/api/etcd/methods/range.js';
+import { LongRange } from '../../src/api/etcd/paging/long-range.js';
+import { proto } from '../../src/api/etcd/wire.js';
 import { Views } from '../../src/api/views.js';
 import { MAX_OPEN_SEGMENTS } from '../../src/machine/values/descriptors.js';
 import { WatchHub } from '../../src/service/watch/watch-hub.js';
 import { decodeKeys, encodeKeys } from '../../src/shards/moved-keys.js';
 import { until } from '../process/support/processes.js';
-import { compact, del, put, range, txn } from '../support/requests.js';
+import { bytes as toBytes, compact, del, put, range, txn, when } from '../support/requests.js';
 import { stateBytes, storeAfter, storedAs } from '../support/states.js';
 import { bytesOf, Replica } from './support.js';
 
@@ -33,6 +37,18 @@ function deleteAndCompact(replica: Replica, from = '0'): void {
 
 function expectState({ app }: Replica, commands: readonly Command[]): void {
   expect(stateBytes(app.store).equals(stateBytes(storeAfter(commands)))).to.equal(true);
+}
+
+function countReads({ app }: Replica): { count: number } {
+  const reads = { count: 0 };
+  for (const segment of app.store.history.values?.segments ?? []) {
+    const read = segment.read.bind(segment);
+    segment.read = (...args) => {
+      reads.count++;
+      read(...args);
+    };
+  }
+  return reads;
 }
 
 describe('the files of values', function () {
@@ -88,6 +104,94 @@ describe('the files of values', function () {
     expect([...view.store.records()]).to.have.length(10);
     view.close();
     await until(() => replica.files.length === 0, 'the files are deleted');
+  });
+
+  it('do not pile up during a slow backup, which can read values that were rewritten', async () => {
+    using replica = await filled(12);
+    const backup = replica.app.snapshot();
+    replica.apply(del('1', '2'));
+    replica.apply(compact(replica.app.store.revision));
+    // This view shares the references that the rewrite changes.
+    const [later, expected] = [replica.app.snapshot(), stateBytes(replica.app.store)];
+    await replica.durable.defragment();
+    for (let round = 0; round < 10; round++) {
+      replica.apply(...puts(12));
+      deleteAndCompact(replica);
+    }
+    await until(() => replica.diskBytes <= 30 * SIZE, 'the later files are deleted');
+    expect((await bytesOf(backup)).equals(stateBytes(storeAfter(puts(12))))).to.equal(true);
+    expect((await bytesOf(later)).equals(expected)).to.equal(true);
+    await until(() => replica.files.length === 0, 'the files are deleted');
+  });
+
+  it('open after a kill, a checkpoint and a power loss', async () => {
+    using replica = await filled(1);
+    const first = await replica.checkpoint();
+    const [file = ''] = replica.files;
+    appendFileSync(file, 'written before the kill, and never synced');
+    await replica.restart(first);
+    const isSkipped = replica.app.store.history.values?.segments.every(({ isSynced }) => isSynced);
+    const second = await replica.checkpoint();
+    if (isSkipped === true) truncateSync(file, SIZE);
+    await replica.restart(second);
+    expectState(replica, puts(1));
+  });
+
+  it('can leave with their shard while a watch encodes a large revision', async () => {
+    using replica = await Replica.start();
+    const large = ['a', 'b', 'c', 'd'].map((key) => put(key, key.repeat(2 ** 20)));
+    replica.apply(txn([], large));
+    const hub = new WatchHub(() => replica.app.store);
+    const lengths: unknown[] = [];
+    const watch = hub.begin(
+      { bounds: ALL, from: 2 },
+      { encoder: ({ kv }) => lengths.push(kv?.value.length), take: () => 0, compacted: () => undefined },
+    );
+    await setImmediate();
+    expect(lengths).to.have.length(2);
+    hub.end(watch);
+    replica.durable.close();
+    rmSync(replica.folder, { recursive: true });
+    await setImmediate();
+    expect(lengths).to.have.length(2);
+  });
+
+  it('are read by comparisons in steps, and only if the length does not decide', async () => {
+    using replica = await Replica.start();
+    replica.apply(put('large', 'x'.repeat(100_000)));
+    const reads = countReads(replica);
+    const comparing = (relation: '!=' | '>'): Command =>
+      txn(
+        Array.from({ length: 100 }, () => when('large', relation, { field: 'value', value: toBytes('a') })),
+        [],
+      );
+    replica.apply(comparing('!='));
+    expect(reads.count).to.equal(0);
+    replica.app.applyInSteps([{ index: 3, term: 1, time: 0, payload: encodeCommand(comparing('>')) }]).next();
+    expect(reads.count).to.equal(1);
+  });
+
+  it('are read in steps by a delete that returns them', async () => {
+    using replica = await filled(200);
+    const reads = countReads(replica);
+    const steps = replica.app.applyInSteps([
+      { index: 2, term: 1, time: 0, payload: encodeCommand(del('0', '9', true)) },
+    ]);
+    for (let isDone = false; !isDone; reads.count = 0) {
+      isDone = steps.next().done === true;
+      expect(reads.count * SIZE).to.be.below(70_000);
+    }
+  });
+
+  it('are not read again for each small value that a sort compares with a large one', async () => {
+    using replica = await Replica.start();
+    replica.apply(put('a', 'a'.repeat(100_000)), ...Array.from({ length: 500 }, (_, i) => put(`b${i}`)));
+    const reads = countReads(replica);
+    const view = await new Views(() => replica.app.store).pin({ gone: new AbortController().signal });
+    const sort_target = proto.RangeRequest.SortTarget.VALUE;
+    const wanted = new EtcdRange(new proto.RangeRequest({ key: toBytes('a'), limit: 1, sort_target }));
+    await new LongRange(view, wanted, [{ bounds: ALL, revision: view.store.revision }]).evaluate(501, true);
+    expect(reads.count).to.equal(2);
   });
 
   it('stay for a watch that is behind a compaction', async () => {

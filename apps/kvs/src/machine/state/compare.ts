@@ -8,7 +8,10 @@ import type { Version } from '../tree/version.js';
 export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey: () => void): Stepwise<boolean> {
   if (compare.rangeEnd.length === 0) {
     onKey();
-    return holdsFor(compare, store.get(boundsOf(compare).from));
+    const found = store.get(boundsOf(compare).from);
+    const isTrue = holdsFor(compare, found);
+    if (compare.target.field === 'value' && budget.spend(found?.valueLength)) yield;
+    return isTrue;
   }
   let seen = 0;
   let failed = 0;
@@ -24,7 +27,10 @@ export function* holds(store: Store, compare: Compare, budget: WorkBudget, onKey
 function holdsFor({ target, relation }: Compare, found: Version | undefined): boolean {
   if (target.field === 'value') {
     // A missing value is neither equal nor unequal to anything.
-    return found !== undefined && inRelation(found.compareValue(target.value), relation);
+    if (found === undefined) return false;
+    // The length is in memory, and the value may be in a file.
+    if ((relation === '=' || relation === '!=') && found.valueLength !== target.value.length) return relation === '!=';
+    return inRelation(found.compareValue(target.value), relation);
   }
   return inRelation((found?.[target.field] ?? 0) - target.number, relation);
 }

@@ -67,7 +67,7 @@ export class Transaction {
           prevKvs.push(toKeyValue(found));
         }
         this.#changed++;
-        if (this.#budget.spend(key.length)) yield;
+        if (this.#budget.spend(request.prevKv ? found.size : key.length)) yield;
       }
       deleted += keys.length;
       if (keys.length < DELETE_BATCH) return { type: 'deleteRange', deleted, prevKvs };

@@ -59,7 +59,8 @@ export class SegmentFolder implements SegmentOwner {
     const { bavail, bsize } = statfsSync(this.path);
     if (bavail * bsize < (this.#options.minFreeBytes ?? MIN_FREE_BYTES))
       throw new RaftError('STORAGE_FULL', 'the disk is nearly full');
-    const segment = new Segment(this, randomBytes(ID_BYTES).toString('hex'), 0);
+    const segment = new Segment(this, randomBytes(ID_BYTES).toString('hex'));
+    segment.firstPin = this.#lastPin + 1;
     descriptorOf(segment, 'wx+');
     this.#segments.add(segment);
     return segment;
@@ -71,7 +72,7 @@ export class SegmentFolder implements SegmentOwner {
     const found = statSync(file, { throwIfNoEntry: false });
     if (found === undefined) throw new CorruptionError(`${file} is missing`);
     if (found.size < size) throw new CorruptionError(`${file} is cut short: it has ${found.size} of ${size} bytes`);
-    return new Segment(this, id, found.size);
+    return new Segment(this, id, found.size, size);
   }
 
   /** Continues with only the segments of a checkpoint that was opened. */
@@ -155,15 +156,19 @@ export class SegmentFolder implements SegmentOwner {
 
   #deleteUnneeded(): void {
     if (!this.isOpen || this.#retired.size === 0) return;
-    const [oldestPin = Infinity] = this.#pins;
     for (const [segment, lastPin] of this.#retired) {
-      if (oldestPin <= lastPin || this.#checkpointed.has(segment)) continue;
+      if (this.#checkpointed.has(segment) || this.#hasPin(segment.firstPin, lastPin)) continue;
       this.#retired.delete(segment);
       this.#segments.delete(segment);
       segment.delete().catch((error: unknown) => {
         this.warn(`an unused file stays until the next start: ${errorMessage(error)}`);
       });
     }
+  }
+
+  #hasPin(first: number, last: number): boolean {
+    for (const pin of this.#pins) if (pin >= first) return pin <= last;
+    return false;
   }
 
   get isMarkedDamaged(): boolean {

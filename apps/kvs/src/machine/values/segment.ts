@@ -36,19 +36,24 @@ export class Segment {
   readonly path: string;
   /** The bytes that the current state refers to. */
   used = 0;
+  /** The number of the first pin whose view may refer to this segment: see `SegmentFolder.pin`. */
+  firstPin = 0;
   readonly #owner: SegmentOwner;
   #written: number;
   #synced: number;
   #buffer = EMPTY;
   #buffered = 0;
 
-  /** @param size The bytes that the file has already. */
-  constructor(owner: SegmentOwner, id: string, size: number) {
+  /**
+   * @param size The bytes that the file has already.
+   * @param synced How many of them are known to be durable. A killed process leaves others in the page cache.
+   */
+  constructor(owner: SegmentOwner, id: string, size = 0, synced = 0) {
     this.#owner = owner;
     this.id = id;
     this.path = path.join(owner.path, id + SEGMENT_SUFFIX);
     this.#written = size;
-    this.#synced = size;
+    this.#synced = synced;
     segments.set(this.handle, new WeakRef(this));
     handles.register(this, this.handle);
   }

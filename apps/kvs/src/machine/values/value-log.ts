@@ -87,6 +87,7 @@ export class ValueLog {
     const { value } = version;
     const segment = this.#append(value, 0, value.length);
     if (segment === undefined) return false;
+    segment.firstPin = Math.min(segment.firstPin, this.segmentOf(version).firstPin);
     this.release(version);
     writeLocation(version.bytes, version.valueAt, segment, segment.size - value.length);
     return true;

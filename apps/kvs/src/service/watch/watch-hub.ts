@@ -283,13 +283,15 @@ export class WatchHub {
   #work(): void {
     const slicer = new TimeSlicer(systemClock(), { sliceMs: SLICE_MS });
     for (;;) {
+      // A paused step must not outlive its watches: they end when their shard leaves, and its files are deleted.
+      const isAbandoned = this.#current?.cohort.size === 0;
       if (this.#current === undefined) {
         const cohort = this.#next();
         if (cohort === undefined) break;
         this.#current = { cohort, step: this.#advance(cohort) };
         this.#stepPins.push(this.#store().pin());
       }
-      if (runStep(this.#current.step)) {
+      if (isAbandoned || runStep(this.#current.step)) {
         this.#current = undefined;
         for (const unpin of this.#stepPins.splice(0)) unpin();
       }

@@ -7,8 +7,8 @@ const VIEW = 'port: a view stays as it is';
 
 /** Faults of the files in which the key-value server keeps its values. */
 export const KVS_VALUES: readonly Mutant[] = [
-  values('a-segment-of-a-view-is-deleted', VIEW, 'segment-folder', 'oldestPin <= lastPin', 'oldestPin < lastPin'),
-  values('a-segment-of-a-checkpoint-is-deleted', DURABLE, 'segment-folder', ' || this.#checkpointed.has(segment)', ''),
+  values('a-segment-of-a-view-is-deleted', VIEW, 'segment-folder', 'pin <= last;', 'pin < last;'),
+  values('a-segment-of-a-checkpoint-is-deleted', DURABLE, 'segment-folder', 'this.#checkpointed.has(segment) || ', ''),
   values('a-begun-checkpoint-keeps-no-segment', DURABLE, 'state-files', '    this.#folder.keep(segments);\n', ''),
   values('a-checkpoint-syncs-no-segment', DURABLE, 'state-files', '#folder.sync(segments)', '#folder.sync([])'),
   values(

@@ -20,10 +20,7 @@ const FIELD_OF = {
 } as const;
 
 /** The fields that filters and sorting use, of a `KeyValue` or a `Version`. */
-interface Sortable extends Pick<KeyValue, 'version' | 'createRevision' | 'modRevision' | 'value'> {
-  /** The value without a copy. */
-  readonly valueView?: Uint8Array;
-}
+type Sortable = Pick<KeyValue, 'version' | 'createRevision' | 'modRevision' | 'value'>;
 
 /** A range as etcd has it. The state machine has no orders or filters, so the serving node applies them. */
 export class EtcdRange {
@@ -50,6 +47,10 @@ export class EtcdRange {
 
   get isByKey(): boolean {
     return this.#wanted.sort_target === SortTarget.KEY;
+  }
+
+  get isByValue(): boolean {
+    return this.#wanted.sort_target === SortTarget.VALUE;
   }
 
   get isDescending(): boolean {
@@ -126,7 +127,7 @@ export class EtcdRange {
     const { sort_target } = this.#wanted;
     const sign = this.isDescending ? -1 : 1;
     if (sort_target === SortTarget.KEY) return 0;
-    if (sort_target === SortTarget.VALUE) return sign * Buffer.compare(a.valueView ?? a.value, b.valueView ?? b.value);
+    if (sort_target === SortTarget.VALUE) return sign * Buffer.compare(a.value, b.value);
     const field = FIELD_OF[sort_target];
     return sign * (a[field] - b[field]);
   }

@@ -5,6 +5,7 @@ import { type Batches, KeyView, type Segment } from '../../../machine/history/ke
 import type { Version } from '../../../machine/tree/version.js';
 import { keyValueOf, type RangeBody } from '../methods/responses.js';
 import { TopK } from './top-k.js';
+import { ValueOrder } from './value-order.js';
 import { etcdError } from '../errors.js';
 import { Pages } from './pages.js';
 import type { EtcdRange } from '../methods/range.js';
@@ -80,21 +81,23 @@ export class LongRange {
 
   *#sorted(): Stepwise<Selection> {
     const wanted = this.#wanted;
-    const best = new TopK<Version>(wanted.maxKeys, (a, b) => wanted.compare(a, b) || a.compareWith(b));
+    const values = new ValueOrder(wanted.isDescending);
+    const order = wanted.isByValue ? values : wanted;
+    const best = new TopK<Version>(wanted.maxKeys, (a, b) => order.compare(a, b) || a.compareWith(b));
     const budget = new WorkBudget();
     let matches = 0;
     for (const batch of this.#matches()) {
       for (const found of batch ?? []) {
         if (++matches <= wanted.maxKeys) this.#view.hold(1);
         best.add(found);
-        if (budget.spend(found.size)) yield;
+        if (budget.spend(found.size + values.takeReadBytes())) yield;
       }
       yield;
     }
     const kept: Version[] = [];
     for (let last = best.pop(); last !== undefined; last = best.pop()) {
       kept.push(last);
-      if (budget.spend(last.size)) yield;
+      if (budget.spend(last.size + values.takeReadBytes())) yield;
     }
     return { more: matches > kept.length, kept: kept.reverse() };
   }
