@@ -5,7 +5,7 @@ import { drizzle } from 'drizzle-orm/better-sqlite3';
 import { integer, sqliteTable, text } from 'drizzle-orm/sqlite-core';
 import { defineApp } from 'lolraft';
 import { testCluster } from 'lolraft/testing';
-import { sqlite } from '../src/index.js';
+import { type RunResult, sqlite } from '../src/index.js';
 import { ROWS, type SqlApp, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
@@ -29,6 +29,24 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.queries.read('WITH x AS (SELECT 1) DELETE FROM f'))).to.include(
       'a query cannot change',
     );
+  });
+
+  it('may keep a statement in a variable, while its database is replaced', async () => {
+    let add: (() => RunResult) | undefined;
+    const app = defineApp({
+      name: 'a',
+      state: sqlite(ROWS),
+      commands: {
+        add(db) {
+          const insert = db.prepare('INSERT INTO t (v) VALUES (random()) RETURNING id');
+          add ??= db.transaction(() => insert.run());
+          return add().lastInsertRowid;
+        },
+      },
+    });
+    await using cluster = await testCluster(app, OPTIONS);
+    for (const id of [1, 2, 3]) expect(await cluster.commands.add()).to.equal(id);
+    expect(add).to.throw('after its command or query had ended');
   });
 
   it('is compared by its rows', async () => {

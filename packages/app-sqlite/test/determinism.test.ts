@@ -82,6 +82,9 @@ describe('SQL on replicas', () => {
       'SELECT total_changes()',
       'DELETE FROM "_lol_state"',
       'SELECT 1; COMMIT',
+      'SELECT #fff',
+      '\0',
+      'DELETE FROM t \0 WHERE id = 1',
     ])
       expect(await node.sql(sql), sql).to.equal('SQL_REFUSED');
     expect(() => sqlApp('CREATE TABLE temp.x (a)')).to.throw('temporary');
@@ -97,6 +100,18 @@ describe('SQL on replicas', () => {
       `INSERT INTO f (rowid, a) VALUES (${MAX}, '')`,
     ])
       expect(await node.sql(sql), sql).to.equal('SQLITE_CONSTRAINT');
+  });
+
+  it('fails only the command at the end of a sequence, or on a locked R-tree', async () => {
+    const results = await inAnyBatches(
+      `CREATE TABLE "t'" (id INTEGER PRIMARY KEY AUTOINCREMENT, u UNIQUE); INSERT INTO "t'" VALUES (1, 1);
+       CREATE VIRTUAL TABLE r USING rtree(id, x, y); INSERT INTO r VALUES (1, 1, 2), (2, 1, 2)`,
+      ['exec', `INSERT OR IGNORE INTO "t'" VALUES (${MAX}, 1)`],
+      ['exec', `INSERT OR IGNORE INTO "t'" VALUES (${MAX} - 1, 1), (NULL, 1); INSERT INTO "t'" (u) VALUES (2)`],
+      ['exec', 'DELETE FROM r WHERE id = (SELECT id FROM r WHERE x > 0)'],
+      ['sql', `INSERT INTO "t'" (u) VALUES (2) RETURNING id`],
+    );
+    expect(results).to.deep.equal(['SQLITE_CONSTRAINT', 'SQLITE_CONSTRAINT', 'SQLITE_LOCKED', [[2]]]);
   });
 
   it('shows no counter of an earlier command', async () => {

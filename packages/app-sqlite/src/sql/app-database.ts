@@ -25,9 +25,14 @@ interface Prepared extends StatementInfo {
   readonly columns: readonly string[];
 }
 
+/**
+ * Calls are synchronous, so at most one runs. Every statement uses the database of that call: an app may keep a
+ * statement in a variable, while a snapshot replaces the database on only one node.
+ */
+let running: { readonly database: AppDatabase; readonly call: Call } | undefined;
+
 /** What the app's code gets. It enforces the rules of the running call. */
 export class AppDatabase implements Database {
-  call: Call | undefined;
   readonly #connection: Connection;
   readonly #functions: Functions;
   readonly #readInWorker: WorkerRead | undefined;
@@ -37,6 +42,19 @@ export class AppDatabase implements Database {
     this.#connection = connection;
     this.#functions = functions;
     this.#readInWorker = readInWorker;
+  }
+
+  enter(call: Call): Call {
+    running = { database: this, call };
+    return call;
+  }
+
+  leave(): void {
+    running = undefined;
+  }
+
+  get #current(): AppDatabase {
+    return running?.database ?? this;
   }
 
   prepare<Row>(sql: string): Statement<Row> {
@@ -49,7 +67,7 @@ export class AppDatabase implements Database {
   }
 
   transaction<P extends unknown[], R>(work: (...parameters: P) => R): (...parameters: P) => R {
-    const control = (sql: string): void => this.#attempt(() => this.#connection.run(sql));
+    const control = (sql: string): void => this.#attempt(() => this.#current.#connection.run(sql));
     const run = (...parameters: P): R => {
       control('SAVEPOINT _lol_part');
       try {
@@ -78,7 +96,7 @@ export class AppDatabase implements Database {
         this.#execute(text, parameters, ({ native, columns, kind }, values) => {
           // A binding's `run` may stop at the first row.
           if (columns.length > 0) native.all(...values);
-          const { changes, lastInsertRowid } = columns.length > 0 ? this.#counters() : native.run(...values);
+          const { changes, lastInsertRowid } = columns.length > 0 ? this.#current.#counters() : native.run(...values);
           return {
             changes: kind === 'write' ? Number(changes) : 0,
             lastInsertRowid: fromSql(lastInsertRowid) as number | bigint,
@@ -99,7 +117,8 @@ export class AppDatabase implements Database {
           if (mode !== 'read' || prepared.kind !== 'read')
             throw refused('allInWorker', 'it is only for a SELECT of a query');
           const reading =
-            this.#readInWorker?.(prepared.sql, values, environment.now) ?? Promise.resolve(allRows(prepared, values));
+            this.#current.#readInWorker?.(prepared.sql, values, environment.now) ??
+            Promise.resolve(allRows(prepared, values));
           return reading.then((rows) => rows.map((row) => shape(row, prepared)));
         }),
       raw: () => this.#statement(text, true),
@@ -125,7 +144,7 @@ export class AppDatabase implements Database {
     parameters: readonly unknown[],
     run: (prepared: Prepared, values: SqlValue[], call: Call) => T,
   ): T {
-    const prepared = this.#attempt(() => cached(this.#statements, text, this.#compile));
+    const prepared = this.#attempt(() => cached(this.#current.#statements, text, this.#current.#compile));
     const { kind } = prepared;
     // Outside of `#attempt`, because a getter of the app may throw.
     const values = bind(prepared.parameters, parameters);
@@ -135,8 +154,8 @@ export class AppDatabase implements Database {
       if (kind === 'schema') {
         if (call.mode !== 'schema')
           throw refused('a change of the schema', 'declare a new version, and change it in migrate');
-        for (const name of indexedFunctions(text)) this.#functions.indexed.add(name);
-        this.schemaChanged();
+        for (const name of indexedFunctions(text)) this.#current.#functions.indexed.add(name);
+        this.#current.schemaChanged();
       }
       if (kind !== 'read') call.hasWritten = true;
       return run(prepared, values, call);
@@ -144,7 +163,7 @@ export class AppDatabase implements Database {
   }
 
   #attempt<T>(run: (call: Call) => T): T {
-    const { call } = this;
+    const call = running?.call;
     if (call === undefined)
       throw new AppError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended');
     if (call.failure !== undefined) throw call.failure;
@@ -152,7 +171,7 @@ export class AppDatabase implements Database {
       return run(call);
     } catch (thrown) {
       const error = asAppError(thrown) ?? (thrown as Error);
-      if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#connection.inTransaction))
+      if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current.#connection.inTransaction))
         call.failure = error;
       throw error;
     }

@@ -4,6 +4,7 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 /** The names of result codes, which node:sqlite gives as numbers. */
 const NAMES: Readonly<Record<number, string>> = {
   1: 'ERROR',
+  6: 'LOCKED',
   11: 'CORRUPT',
   18: 'TOOBIG',
   19: 'CONSTRAINT',
@@ -13,8 +14,11 @@ const NAMES: Readonly<Record<number, string>> = {
   267: 'CORRUPT_VTAB',
 };
 
-/** Results that follow from the statement and the rows. An app causes `CORRUPT_VTAB` by a wrong use of FTS5. */
-const DETERMINISTIC = new Set(['ERROR', 'TOOBIG', 'CONSTRAINT', 'MISMATCH', 'RANGE', 'CORRUPT_VTAB']);
+/**
+ * Results that follow from the statement and the rows. An app causes `CORRUPT_VTAB` by a wrong use of FTS5. `LOCKED` is
+ * a conflict within one connection, such as a statement that writes an R-tree while it reads it.
+ */
+const DETERMINISTIC = new Set(['ERROR', 'LOCKED', 'TOOBIG', 'CONSTRAINT', 'MISMATCH', 'RANGE', 'CORRUPT_VTAB']);
 
 export function refused(what: string, reason: string): AppError {
   return new AppError('SQL_REFUSED', `${what} is not allowed: ${reason}`);

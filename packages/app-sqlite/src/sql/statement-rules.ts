@@ -32,6 +32,7 @@ const LOCAL_NAME =
  * @throws {AppError} `SQL_REFUSED`
  */
 export function checkStatement(text: string): StatementInfo {
+  if (text.includes('\0')) throw refused('the character NUL', 'SQLite would ignore the rest of the statement');
   const [statement, second] = splitStatements(text);
   if (statement === undefined || second !== undefined)
     throw refused('this text', 'prepare takes one statement. Use exec for several');
@@ -48,8 +49,8 @@ export function checkStatement(text: string): StatementInfo {
   const parameters: string[] = [];
   let sql = '';
   let copied = 0;
-  for (const token of tokens.filter((each) => /^[?:@$]/.test(each.text))) {
-    if (/^\?\d/.test(token.text)) throw refused(token.text, 'use ? or :name');
+  for (const token of tokens.filter((each) => /^[?:@$#]/.test(each.text))) {
+    if (/^(\?\d|#)/.test(token.text)) throw refused(token.text, 'use ? or :name');
     parameters.push(token.text.slice(1));
     sql += `${statement.slice(copied, token.start)}?`;
     copied = token.end;

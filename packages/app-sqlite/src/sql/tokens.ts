@@ -27,6 +27,10 @@ export function quoteName(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }
 
+export function hasWord(sql: string, word: string): boolean {
+  return tokenize(sql).some(({ text }) => text === word);
+}
+
 /** The statements of a text, without their semicolons. A trigger ends only after `; END`. */
 export function splitStatements(sql: string): string[] {
   const statements: Token[][] = [];

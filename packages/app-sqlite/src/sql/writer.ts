@@ -6,7 +6,7 @@ import { Connection } from './binding.js';
 import { asAppError } from './errors.js';
 import { Functions } from './functions.js';
 import { declarationOf, indexedFunctions, objectsOf, outlineOf, type TableInfo, tablesOf } from './schema.js';
-import { quoteName, tokenize } from './tokens.js';
+import { hasWord, quoteName } from './tokens.js';
 
 const MAX_ROWID = 2n ** 63n - 1n;
 const ROWID_ERROR = 'the largest rowid is not allowed, because SQLite would choose random ones after it';
@@ -80,7 +80,7 @@ export class Writer {
         return undefined;
       },
       end: () => {
-        this.#database.call = undefined;
+        this.#database.leave();
         // A query may have left a savepoint open.
         if (mode === 'read') this.rollBack();
         if (call.failure !== undefined)
@@ -118,7 +118,7 @@ export class Writer {
       if (orphan !== undefined)
         throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);
     } finally {
-      this.#database.call = undefined;
+      this.#database.leave();
     }
   }
 
@@ -126,8 +126,7 @@ export class Writer {
     // This gives `last_insert_rowid()` and `changes()` values that do not depend on earlier commands.
     if (mode !== 'read') this.connection.run('REPLACE INTO _lol_reset VALUES (0)');
     this.#functions.use(environment);
-    this.#database.call = { mode, environment };
-    return this.#database.call;
+    return this.#database.enter({ mode, environment });
   }
 
   #stateOf(app: DeclaredApp): object {
@@ -142,18 +141,25 @@ export class Writer {
     this.#isMigrating = false;
     this.#database.schemaChanged();
     connection.exec('PRAGMA foreign_keys = ON');
-    const texts = objectsOf(connection).map(([, , sql]) => sql);
-    this.hasDeferredKeys = texts.some((sql) => tokenize(sql).some(({ text }) => text === 'deferred'));
+    const objects = objectsOf(connection);
+    const texts = objects.map(([, , sql]) => sql);
+    this.hasDeferredKeys = texts.some((sql) => hasWord(sql, 'deferred'));
     this.#functions.indexed = new Set(texts.flatMap(indexedFunctions));
     const tables = tablesOf(connection);
     this.#virtualRows = tables.filter(({ name, isShadow }) => isShadow && /_(content|docsize|rowid)$/.test(name));
     for (const [position, { name, isShadow, rowid }] of tables.entries()) {
       if (isShadow || rowid === undefined) continue;
-      for (const event of ['INSERT', 'UPDATE'])
+      const refuse = (timing: string, event: string, rowids: string): void =>
         connection.exec(
-          `CREATE TEMP TRIGGER _lol_${event}_${position} AFTER ${event} ON main.${quoteName(name)}
-           WHEN new.${rowid} = ${MAX_ROWID} BEGIN SELECT RAISE(ABORT, '${ROWID_ERROR}'); END`,
+          `CREATE TEMP TRIGGER _lol_${timing}_${event}_${position} ${timing} ${event} ON main.${quoteName(name)}
+           WHEN ${MAX_ROWID} IN (${rowids}) BEGIN SELECT RAISE(ABORT, '${ROWID_ERROR}'); END`,
         );
+      for (const event of ['INSERT', 'UPDATE']) refuse('AFTER', event, `new.${rowid}`);
+      // An ignored row advances a sequence too. SQLite reports the end of a sequence as a full disk.
+      if (objects.some(([, each, sql]) => each === name && hasWord(sql, 'autoincrement'))) {
+        const sequence = `SELECT seq FROM main.sqlite_sequence WHERE name = '${name.replaceAll("'", "''")}'`;
+        refuse('BEFORE', 'INSERT', `new.${rowid}, (${sequence})`);
+      }
     }
   }
 

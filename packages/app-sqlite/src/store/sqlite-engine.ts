@@ -16,11 +16,12 @@ import {
   type AppHost,
   type AppliedCommand,
   type DurableState,
+  InvalidArgumentError,
   type MaybePromise,
   type SnapshotSource,
 } from '@lolraft/raft-core';
 import { Connection, loadBinding } from '../sql/binding.js';
-import { isDamage } from '../sql/errors.js';
+import { asAppError, isDamage } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
 import { Store } from './store.js';
@@ -58,10 +59,37 @@ export class SqliteEngine implements Engine {
 
   constructor(machine: EngineMachine, options: EngineOptions) {
     ({ module: this.#module, build: this.build } = loadBinding(options.sqlite));
+    this.#checkSchema(machine.latest.app);
     this.#machine = machine;
     this.#log = options.log;
     this.#store = new Store(this.#module, options);
     this.durableState = options.folder === undefined ? undefined : this.#port();
+  }
+
+  /** The first entry records the schema. After that entry, the nodes would refuse a corrected one. */
+  #checkSchema(app: DeclaredApp): void {
+    try {
+      this.#inMemory(app, { now: 0, seed: '' }).connection.close();
+    } catch (thrown) {
+      const error = asAppError(thrown);
+      if (error === undefined) throw thrown;
+      // An initial row may satisfy its constraints only with the date of the entry.
+      if (error.appCode !== 'SQLITE_CONSTRAINT')
+        throw new InvalidArgumentError(`correct the schema of version ${app.version} of ${app.name}: ${error.message}`);
+    }
+  }
+
+  /** A new database with the schema of `app`. */
+  #inMemory(app: DeclaredApp, environment: Environment): Writer {
+    const writer = new Writer(this.#module, new Connection(this.#module, ':memory:'));
+    try {
+      writer.migrate([{ app, run: () => undefined }], environment, true);
+      writer.commit();
+      return writer;
+    } catch (error) {
+      writer.connection.close();
+      throw error;
+    }
   }
 
   #port(): DurableState {
@@ -209,10 +237,18 @@ export class SqliteEngine implements Engine {
 
   /** A query that arrives before the first entry reads the initial schema. */
   #beforeFirstEntry(app: DeclaredApp, environment: Environment): StateTransaction {
-    const writer = new Writer(this.#module, new Connection(this.#module, ':memory:'));
-    writer.migrate([{ app, run: () => undefined }], environment, true);
-    writer.commit();
-    return { ...writer.begin(app, 'read', environment), end: () => writer.connection.close() };
+    const writer = this.#inMemory(app, environment);
+    const transaction = writer.begin(app, 'read', environment);
+    return {
+      ...transaction,
+      end: () => {
+        try {
+          transaction.end();
+        } finally {
+          writer.connection.close();
+        }
+      },
+    };
   }
 
   #logIfSlow(name: string, index: number | undefined, startedAt: number): void {

@@ -30,6 +30,7 @@ export interface MigrationStep {
 
 /** The part of the `Machine` that an engine drives and stores. */
 export interface EngineMachine {
+  readonly latest: { readonly app: DeclaredApp };
   readonly meta: Meta;
   readonly tasks: Tasks;
   /** Whether the version in force has its state in the database. */
@@ -44,7 +45,7 @@ export interface DatabaseLoader {
   /** @param items a line of `Engine.view`, without its first item. */
   add(items: readonly unknown[]): void;
   /** Replaces the present database. */
-  finish(meta: Meta, tasks: Tasks): Promise<void>;
+  finish(meta: Meta, tasks: Tasks, snapshot: { readonly index: number; readonly term: number }): Promise<void>;
   /** Deletes what `finish` has not used. */
   close(): void;
 }

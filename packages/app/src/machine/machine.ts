@@ -33,7 +33,7 @@ import { Tasks } from './tasks.js';
 import { classVersionOf, databaseSteps, rulesFor, wrongCode } from './versions.js';
 
 const NO_META: Meta = { now: 0, sequence: 0 };
-const NO_STATE: StoredState = { fields: '{}', tables: new Map() };
+export const NO_STATE: StoredState = { fields: '{}', tables: new Map() };
 const NO_RESPONSE = new Uint8Array();
 
 /** Milliseconds. A leader whose clock is further behind sets the date back: the former leader's clock was wrong. */
@@ -131,7 +131,7 @@ export class Machine implements Contents, EngineMachine {
         ({ manifest }) => (loader = this.engineOf(manifest && rulesFor(this.latest, manifest).app)?.load()),
         (items) => loader?.add(items),
       );
-      await loader?.finish(contents.meta, contents.tasks);
+      await loader?.finish(contents.meta, contents.tasks, snapshot);
       return contents;
     } finally {
       loader?.close();
