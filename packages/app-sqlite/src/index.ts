@@ -1,2 +1,3 @@
+export { backUpDatabase, type BackupOptions } from './backup.js';
 export { sqlite, type SqliteState } from './declare.js';
 export type { Database, RunResult, SqlParameters, SqlValue, Statement } from './database.js';

@@ -23,6 +23,7 @@ describe('docs/sqlite.md', function () {
         ).stdout.trim();
       expect(await outputOf('bank')).to.equal('bert has 30');
       expect(await outputOf('bank')).to.equal('bert has 60');
+      expect(await outputOf('recover')).to.match(/^the backup ends at entry [1-9]/);
       expect(await outputOf('drizzle')).to.equal("{ id: 1, name: 'anna' }");
       expect(await outputOf('migrate')).to.equal("[ { name: 'urgent', colour: 'grey' } ]");
     } finally {

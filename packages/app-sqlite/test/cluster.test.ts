@@ -3,6 +3,7 @@ import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredNode, defineApp, openStorage } from 'lolraft';
 import { replay } from 'lolraft/testing';
+import { backUpDatabase } from '../src/index.js';
 import { Connection } from '../src/sql/binding.js';
 import { numbers, ROWS, type SqlApp, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
@@ -97,6 +98,47 @@ describe('nodes with SQLite', function () {
     expect(await restored.queries.read(COUNT)).to.deep.equal([[1]]);
     expect((await restored.status()).effects).to.equal(1);
     expect(inFile(`${/moved to (\S+)\. /.exec(cluster.output)![1]}/app.db`, COUNT)).to.equal(2n);
+  });
+
+  it('recover from the file of a killed node, also with a damaged index', async () => {
+    await using old = await Cluster.of(1);
+    old.spawn('n1');
+    await using client = connect(sqlApp(ROWS), Object.values(old.members), { timeout: 60_000 });
+    await client.commands.later({ now: ADD, then: 'SELECT 1' });
+    await client.close();
+    await old.stop('n1');
+    const database = old.path('n1', FILE);
+    const save = (to: string, from = database): Promise<{ index: number }> =>
+      backUpDatabase({ database: from, to: old.path(to), sqlite: BINDING });
+    await save('first');
+    expect(await failure(save('first'))).to.include('EEXIST');
+    for (const from of ['absent', 'first']) expect(await failure(save('bad', old.path(from)))).to.include('no backup');
+
+    const damage = (name: string): void => {
+      const page = Number(inFile(database, `SELECT rootpage FROM sqlite_schema WHERE name = '${name}'`));
+      writeFileSync(database, readFileSync(database).fill(0xff, (page - 1) * 4096, page * 4096));
+    };
+    damage('by_v');
+    await save('second');
+    expect(readFileSync(old.path('second'))).to.deep.equal(readFileSync(old.path('first')));
+    damage('t');
+    expect(await failure(save('bad'))).to.include('malformed');
+    expect(readdirSync(old.folder)).to.have.members(['n1', 'first', 'second']);
+
+    await using cluster = await Cluster.of(2);
+    const options = { restore: old.path('first') };
+    const node = await cluster.start('n1', options);
+    // This file has no command yet. Its backup must not lead to a reuse of indexes.
+    expect((await save('third', cluster.path('n1', FILE))).index).to.be.above(2 ** 40);
+    await cluster.start('n2', options);
+    expect(await node.commands.sql(ADD)).to.deep.equal([[2]]);
+    expect((await node.status()).effects).to.equal(1);
+  });
+
+  it('refuse a wrong schema before the log records it', async () => {
+    await using cluster = await Cluster.of(1);
+    expect(await failure(cluster.start('n1', {}, sqlApp('CREATE TABLE t (a,)')))).to.include('correct the schema');
+    expect(await (await cluster.start('n1')).commands.sql(ADD)).to.deep.equal([[1]]);
   });
 
   it('migrate from memory to SQLite and on, and restart after each step', async () => {

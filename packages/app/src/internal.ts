@@ -26,7 +26,8 @@ export type {
   MigrationStep,
   StateTransaction,
 } from './machine/engine.js';
-export { DATABASE, type Meta } from './machine/snapshot.js';
+export { NO_STATE } from './machine/machine.js';
+export { DATABASE, type Meta, writeSnapshot } from './machine/snapshot.js';
 export { type Task, Tasks } from './machine/tasks.js';
 export { hasDatabase } from './state/database.js';
 // For @lolraft/sharding/declared.

@@ -11,6 +11,8 @@ const HEAD_BYTES = 12;
 
 export interface Records {
   readonly position: AppliedPosition;
+  /** The last entry of the installed snapshot, until a command gives the position an index. */
+  readonly installed?: Pick<AppliedPosition, 'index' | 'term'> | undefined;
   readonly meta: Meta;
   readonly tasks: Tasks;
 }
@@ -36,8 +38,8 @@ export function saveTasks(connection: Connection, tasks: Tasks, ids: Iterable<st
   }
 }
 
-export function saveState(connection: Connection, { position, meta, tasks }: Records): void {
-  const json = JSON.stringify({ format: FORMAT, position, meta, taskDigest: tasks.digest });
+export function saveState(connection: Connection, { position, installed, meta, tasks }: Records): void {
+  const json = JSON.stringify({ format: FORMAT, position, installed, meta, taskDigest: tasks.digest });
   connection.run('REPLACE INTO _lol_state VALUES (0, ?, ?)', json, crc32(json));
 }
 
@@ -46,7 +48,7 @@ export function readRecords(connection: Connection): Records {
   const [[json, checksum] = []] = connection.all('SELECT json, checksum FROM _lol_state');
   if (typeof json !== 'string' || crc32(json) !== Number(checksum))
     throw new CorruptionError('its position is damaged');
-  const { format, position, meta, taskDigest } = JSON.parse(json) as Omit<Records, 'tasks'> & {
+  const { format, position, installed, meta, taskDigest } = JSON.parse(json) as Omit<Records, 'tasks'> & {
     format: number;
     taskDigest: number;
   };
@@ -54,7 +56,7 @@ export function readRecords(connection: Connection): Records {
   const tasks = new Tasks();
   for (const [text] of connection.all<[string]>('SELECT json FROM _lol_tasks')) tasks.put(JSON.parse(text) as Task);
   if (tasks.digest !== taskDigest) throw new CorruptionError('its timers and effects are damaged');
-  return { position, meta, tasks };
+  return { position, installed, meta, tasks };
 }
 
 /** Stores the responses of one transaction in one row. */

@@ -115,10 +115,10 @@ export class Store {
     let isFinished = false;
     return {
       add: (items) => reader.add(items),
-      finish: async (meta, tasks) => {
+      finish: async (meta, tasks, { index, term }) => {
         const position = newPosition();
         createRecords(connection, tasks);
-        saveState(connection, { position, meta, tasks });
+        saveState(connection, { position, installed: { index, term }, meta, tasks });
         reader.finish();
         isFinished = true;
         if (folder === undefined) {
