@@ -182,12 +182,14 @@ export class GroupSnapshots {
 
   /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
   take(): Promise<TakenSnapshot> {
-    const recorded = this.checkpoint();
+    const recorded = this.#creator.take();
     return this.#deps.app.durableState === undefined ? recorded : recorded.then((taken) => this.#complete(taken));
   }
 
   /** Like `take`, but an app with a durable state only takes a checkpoint. */
   checkpoint(): Promise<TakenSnapshot> {
+    // The app may have rewritten its files without a command, and can delete the old ones only after a new checkpoint.
+    if (this.#isAtCheckpoint) this.#creator.replace();
     return this.#creator.take();
   }
 

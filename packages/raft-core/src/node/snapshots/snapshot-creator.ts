@@ -154,7 +154,7 @@ export class SnapshotCreator {
     this.consider();
   }
 
-  /** Replaces the damaged recorded snapshot with a fresh copy, even if nothing was applied since. */
+  /** Replaces a damaged snapshot or an outdated checkpoint with a fresh copy, even if nothing was applied since. */
   replace(): void {
     this.#isBaseLost = true;
     this.request();

@@ -67,6 +67,16 @@ describe('an app with a durable state (rule 25)', () => {
     expect((await restart(all, node, () => app.disk.synced)).state).to.deep.equal(app.state);
   });
 
+  it('takes a requested checkpoint even if nothing was applied since the last one', async () => {
+    const app = new DurableApp();
+    const { cluster: all, node } = await alone({}, { app });
+    const { index } = await result(all, node.group.checkpoint());
+    app.recorded.length = 0;
+    await result(all, node.group.checkpoint());
+    await all.clock.advance(100);
+    expect([app.recorded, node.snapshots.committed.size]).to.deep.equal([[index], 1]);
+  });
+
   it('stops after a failed sync', async () => {
     const app = new DurableApp();
     const { clock, node, write } = await alone({ entries: 1 }, { app });

@@ -1,7 +1,7 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const values = mutantsOf('apps/kvs/src/machine/values');
-const DURABLE = 'rule 24';
+const DURABLE = 'rule 25';
 const DAMAGE = 'kvs: a damaged value is never served';
 const VIEW = 'port: a view stays as it is';
 
