@@ -142,7 +142,7 @@ function steps(scale) {
     },
     {
       name: 'runbooks',
-      what: 'all runbooks in random order under load, on kvs, lock and a declared app, with and without shards',
+      what: 'all runbooks in random order under load, on kvs, lock and declared apps, also with shards or SQLite',
       command: npm('tools/integration', '--grep', 'days of an operator'),
       env: { LOL_DAYS_SEEDS: count(5), LOL_DAYS_SEED: String(Date.now() % 1e9) },
       resultLines: /^\d+\) .*seed \d+|passing|pending|failing/,
@@ -153,6 +153,13 @@ function steps(scale) {
       command: npm('tools/chaos', '--grep', 'comparison of real processes'),
       env: { LOL_CHAOS_RESTARTS: count(200) },
       resultLines: /comparisons|passing|failing/,
+    },
+    {
+      name: 'chaos-sqlite',
+      what: 'an app in SQLite under kills, pauses, cuts and the loss of its file',
+      command: npm('tools/chaos', '--grep', 'SQLite under faults'),
+      env: { LOL_CHAOS_SECONDS: count(900), LOL_CHAOS_SEED: String(Date.now() % 1e9) },
+      resultLines: /comparisons|seed \d+|passing|failing/,
     },
     {
       name: 'flow',

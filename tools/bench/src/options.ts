@@ -2,11 +2,14 @@ import { numberIn, parseOptionsOnly, type Range, UsageError } from '@lolraft/too
 
 export type StorageName = 'rocksdb' | 'wal' | 'memory';
 
-/** `kvs-api` is kvs through etcd's API, with the same client as etcd. `app` is a declared app under `start`. */
-export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'etcd';
+/**
+ * `kvs-api` is kvs through etcd's API, with the same client as etcd. `app` is a declared app under `start`, and
+ * `sqlite` is that app with its state in SQLite.
+ */
+export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'sqlite' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
-const WRITES_PARTS = ['footprint', 'rates'] as const;
+const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size'] as const;
 export type WritesPart = (typeof WRITES_PARTS)[number];
 
 export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
@@ -70,6 +73,8 @@ export interface BenchOptions {
   readonly overview: boolean;
   /** If set, measures these costs of writes, as ratios to etcd. */
   readonly writes: readonly WritesPart[] | undefined;
+  /** Megabytes of values in the part `sqlite-size`. */
+  readonly sqliteMb: number;
   /**
    * The log storage of kvs. `memory` only shows the cost of the disk, and is no fair comparison with other systems.
    */
@@ -110,7 +115,8 @@ export const USAGE = `npm run bench -- [options]
   --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while a shard of MB splits
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
-  --writes PARTS             what writes cost, as ratios to etcd: all, or a list of ${WRITES_PARTS.join(', ')}
+  --writes PARTS             what writes cost, beside etcd: all, or a list of ${WRITES_PARTS.join(', ')}
+  --sqlite-mb MB             with --writes: the size of the values in sqlite-size (2000)
   --help
 `;
 
@@ -148,6 +154,7 @@ const OPTIONS = {
   'go-client': { type: 'boolean' },
   overview: { type: 'boolean' },
   writes: { type: 'string' },
+  'sqlite-mb': { type: 'string' },
   help: { type: 'boolean' },
 } as const;
 
@@ -169,7 +176,7 @@ function writesPartsOf(text: string): readonly WritesPart[] {
 const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   module: ['profile', 'app', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   flame: ['profile'],
-  writes: ['duration', 'warmup', 'rounds', 'data', 'json'],
+  writes: ['sqlite-mb', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
 
 function checkCombination(names: readonly string[]): void {
@@ -199,6 +206,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const hasModule = values.module !== undefined;
   const isApp = values.app === true || hasModule;
   const writes = values.writes === undefined ? undefined : writesPartsOf(values.writes);
+  if (values['sqlite-mb'] !== undefined && writes?.includes('sqlite-size') !== true)
+    throw new UsageError('--sqlite-mb needs --writes sqlite-size');
   const level = values['read-level'] ?? 'linearizable';
   if (level !== 'linearizable' && level !== 'local') {
     throw new UsageError(`--read-level must be linearizable or local, not ${level}`);
@@ -273,6 +282,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     goClient: values['go-client'] === true,
     overview: values.overview === true,
     writes,
+    sqliteMb: number('sqlite-mb', values['sqlite-mb'], 2_000, { min: 1, max: 1_000_000, whole: true }),
     storage: values.memory === true ? 'memory' : storageOf(values.storage ?? 'wal'),
   };
 }

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { etcdVersion } from '../src/etcd/etcd-cluster.js';
 import { type BenchOptions, parseOptions } from '../src/options.js';
 import { footprintRows, rateRows } from '../src/writes/rows.js';
+import { sqliteSizeRows } from '../src/writes/sqlite-size.js';
 
 const OPTIONS = parseOptions(['--writes', 'all', '--duration', '1', '--warmup', '0', '--rounds', '1']) as BenchOptions;
 
@@ -24,6 +25,12 @@ describe('the costs of writes', () => {
     // The values alone are 2 MiB.
     for (const written of [rows[1]?.lol, rows[1]?.etcd]) expect(written).to.be.within(2, 20);
   });
+
+  it('count the memory and the restarts of an app in SQLite', async () => {
+    const rows = await sqliteSizeRows({ ...OPTIONS, sqliteMb: 2 });
+    expect(rows).to.have.length(3);
+    for (const { what, lol } of rows) expect(lol, what).to.be.above(0);
+  }).timeout(600_000);
 
   it('compare the rates', async () => {
     const [row] = await rateRows(OPTIONS, { target: 'kvs', valueBytes: 256, concurrency: [4] });

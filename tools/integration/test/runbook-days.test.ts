@@ -14,6 +14,7 @@ const SHORT_SEQUENCES: Record<KindName, readonly DayName[]> = {
   lock: ['addresses'],
   app: ['replace'],
   'app with shards': ['lost disk'],
+  'app in SQLite': ['lost disk'],
 };
 
 function sequence(kind: KindName, seed: number, choose: (random: Random) => readonly DayName[]): void {

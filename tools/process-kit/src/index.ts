@@ -6,4 +6,5 @@ export { freePort, freePortRange, freePorts, privateLoopback } from './ports.js'
 export { type Change, changedProgram, quickProgram } from './quick-program.js';
 export { Random } from './random.js';
 export { ServerProcess } from './server-process.js';
+export { prepareSqlite, SQLITE_BINDING } from './sqlite-binding.js';
 export { ends, until } from './wait.js';

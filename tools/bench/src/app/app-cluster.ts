@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePorts, makeDataFolder, ServerProcess } from '@lolraft/tool-process-kit';
+import { freePorts, makeDataFolder, prepareSqlite, ServerProcess, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import type { Cluster } from '../cluster/cluster.js';
 import { Servers } from '../cluster/servers.js';
 import { KvsCluster, type KvsClusterOptions, profileFile } from '../kvs/kvs-cluster.js';
@@ -9,6 +9,7 @@ import { prepareModule } from '../module/prepare.js';
 import { profilingFlags } from '../profile/flags.js';
 
 const NODE = fileURLToPath(new URL('node.js', import.meta.url));
+const SQLITE_NODE = fileURLToPath(new URL('sqlite-node.js', import.meta.url));
 const LOG_LINES = 12;
 
 export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
@@ -20,7 +21,11 @@ export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
 const prepared = new Map<string, string>();
 
 /** Three processes of an app under `start`. */
-export async function startApp({ data, profile, module }: AppClusterOptions): Promise<Cluster> {
+export async function startApp(
+  { data, profile, module }: AppClusterOptions,
+  target: 'app' | 'sqlite' = 'app',
+): Promise<Cluster> {
+  if (target === 'sqlite') await prepareSqlite();
   if (module !== undefined && !prepared.has(module)) prepared.set(module, await prepareModule(module));
   const compiled = module === undefined ? undefined : prepared.get(module);
   const folder = makeDataFolder(data, 'app');
@@ -29,7 +34,7 @@ export async function startApp({ data, profile, module }: AppClusterOptions): Pr
   const launch = (id: string): Promise<ServerProcess> => {
     const own = path.join(folder.path, id);
     const flags = profile === undefined ? [] : profilingFlags(profileFile(profile, id));
-    const node = [NODE, id, own, addresses];
+    const node = target === 'sqlite' ? [SQLITE_NODE, id, own, addresses, SQLITE_BINDING] : [NODE, id, own, addresses];
     const args = compiled === undefined ? node : ['--enable-source-maps', ...node, compiled];
     return ServerProcess.start(`app ${id}`, process.execPath, [...flags, ...args], `${own}.log`);
   };
@@ -40,5 +45,5 @@ export async function startApp({ data, profile, module }: AppClusterOptions): Pr
       .split('\n')
       .slice(-LOG_LINES)
       .join('\n');
-  return Object.assign(new KvsCluster(servers, 'app'), { compiled, logTail });
+  return Object.assign(new KvsCluster(servers, target), { compiled, logTail });
 }

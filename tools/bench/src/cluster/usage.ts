@@ -33,6 +33,11 @@ export function bytesWritten(pid: number): number {
   return Number(/^wchar: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1]);
 }
 
+/** The most bytes of resident memory that a process has had. Needs /proc. */
+export function peakRss(pid: number): number {
+  return Number(/^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024;
+}
+
 /** Ticks of user and system time in /proc/PID/stat. The process name may itself contain spaces and parentheses. */
 export function parseStat(text: string): number {
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');

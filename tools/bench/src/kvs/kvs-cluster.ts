@@ -66,10 +66,10 @@ async function startServers(
 
 /** Nodes of lol: of kvs, or of a declared app. */
 export class KvsCluster extends ServerCluster<ClientConnection> {
-  readonly target: 'kvs' | 'app';
+  readonly target: 'kvs' | 'app' | 'sqlite';
   readonly #transport = new WsClientTransport();
 
-  constructor(servers: Servers, target: 'kvs' | 'app' = 'kvs') {
+  constructor(servers: Servers, target: KvsCluster['target'] = 'kvs') {
     super(servers);
     this.target = target;
   }

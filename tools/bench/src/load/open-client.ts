@@ -15,6 +15,6 @@ export async function openClient(
   retry?: number,
 ): Promise<BenchClient> {
   if (target === 'kvs') return new KvsBenchClient(addresses, connections, retry);
-  if (target === 'app') return new AppBenchClient(addresses);
+  if (target === 'app' || target === 'sqlite') return new AppBenchClient(addresses);
   return EtcdClient.open(addresses[0] as string, connections);
 }

@@ -4,6 +4,7 @@ import type { BenchOptions, WritesPart } from '../options.js';
 import { machine, machineLine } from '../report/report.js';
 import { significant, table } from '../report/table.js';
 import { footprintRows, rateRows, type Row } from '../writes/rows.js';
+import { sqliteSizeRows } from '../writes/sqlite-size.js';
 import { print } from './output.js';
 
 const SMALL = 256;
@@ -18,6 +19,8 @@ const PARTS: Readonly<Record<WritesPart, readonly ((options: BenchOptions) => Pr
     (options) => rateRows(options, { target: 'kvs', valueBytes: SMALL, concurrency: [1, 64, 256, 1_000] }),
     (options) => rateRows({ ...options, keys: 1_000 }, { target: 'kvs', valueBytes: LARGE, concurrency: [16] }),
   ],
+  'sqlite-rate': [(options) => rateRows(options, { target: 'sqlite', valueBytes: SMALL, concurrency: [256] })],
+  'sqlite-size': [sqliteSizeRows],
 };
 
 /** Prints what writes cost, as ratios to etcd. If a measurement fails, the rows before it are still printed. */

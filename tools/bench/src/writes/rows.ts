@@ -30,7 +30,7 @@ const CLIENT_WARMUP = 1;
 
 const sizeText = (bytes: number): string => (bytes % KIB === 0 ? `${bytes / KIB} KiB` : `${bytes} B`);
 
-async function withTarget<T>(
+export async function withTarget<T>(
   target: TargetName,
   options: BenchOptions,
   use: (cluster: Cluster) => Promise<T>,

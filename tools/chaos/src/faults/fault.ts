@@ -133,7 +133,10 @@ async function shardLedBy(
 }
 
 /** The relative frequency of each kind. */
-const KINDS: readonly (readonly [weight: number, kind: Kind])[] = [
+export type FaultMix = readonly (readonly [weight: number, kind: Kind])[];
+
+/** The faults that work with any app. */
+export const APP_FAULTS: FaultMix = [
   [4, kill],
   [2, terminate],
   [5, pause],
@@ -141,13 +144,14 @@ const KINDS: readonly (readonly [weight: number, kind: Kind])[] = [
   [4, oneWay],
   [3, halves],
   [1, crashAll],
-  [4, expensiveCalls],
 ];
 
+const KVS_FAULTS: FaultMix = [...APP_FAULTS, [4, expensiveCalls]];
+
 /** Picks a random fault. Faults that affect a single node use `target`. */
-export function randomFault(cluster: ChaosCluster, random: Random, target: string): Fault {
-  let at = random.below(KINDS.reduce((sum, [weight]) => sum + weight, 0));
-  for (const [weight, kind] of KINDS) {
+export function randomFault(cluster: ChaosCluster, random: Random, target: string, mix = KVS_FAULTS): Fault {
+  let at = random.below(mix.reduce((sum, [weight]) => sum + weight, 0));
+  for (const [weight, kind] of mix) {
     if (at < weight) return kind(cluster, random, target);
     at -= weight;
   }

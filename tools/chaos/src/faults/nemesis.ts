@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { type Random, until } from '@lolraft/tool-process-kit';
-import { randomFault } from './fault.js';
+import { type FaultMix, randomFault } from './fault.js';
 
 /** How many of five faults target the leader, whose failures reveal more. */
 const LEADER_SHARE = 3;
@@ -20,6 +20,7 @@ const RECOVERY_TIMEOUT = 600_000;
  * Injects faults one after another, sometimes two at once, until `signal` fires. All faults have ended when this
  * returns, but the cluster may still be recovering.
  * @param counts The progress counters of clients that wait for every response.
+ * @param mix Default: the faults for kvs.
  * @throws if one of these clients makes no progress although no fault is active.
  */
 export async function runNemesis(
@@ -28,6 +29,7 @@ export async function runNemesis(
   counts: () => readonly number[],
   signal: AbortSignal,
   log: (line: string) => void,
+  mix?: FaultMix,
 ): Promise<number> {
   let faults = 0;
   while (!signal.aborted) {
@@ -38,7 +40,7 @@ export async function runNemesis(
     const chosen = Array.from({ length: count }, () => {
       const targetsLeader = random.below(5) < LEADER_SHARE;
       const any = random.pick(cluster.ids);
-      return randomFault(cluster, random, targetsLeader && leader !== undefined ? leader : any);
+      return randomFault(cluster, random, targetsLeader && leader !== undefined ? leader : any, mix);
     });
     faults += chosen.length;
     log(

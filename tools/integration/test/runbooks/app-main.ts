@@ -4,8 +4,9 @@ import { createServer } from 'node:http';
 import { RaftClient } from '@lolraft/raft-client';
 import { ShardHost } from '@lolraft/sharding';
 import { hostShardedApp } from '@lolraft/sharding/declared';
-import { FsSnapshots, openStorage, start, WsClientTransport, WsTransport } from 'lolraft';
+import { FsSnapshots, type NodeOptions, openStorage, start, WsClientTransport, WsTransport } from 'lolraft';
 import { shardedTally, tally } from './app.js';
+import { sqliteTally } from './sqlite-app.js';
 
 const setting = (name: string): string | undefined => process.env[`APP_${name}`];
 const [id = '', listen = '', http = '', folder = ''] = ['ID', 'LISTEN', 'HTTP_LISTEN', 'DATA_DIR'].map(setting);
@@ -52,11 +53,15 @@ async function findCluster(): Promise<Cluster> {
 
 async function serveUnsharded({ members }: Cluster): Promise<void> {
   const restore = setting('RESTORE');
-  const node = await start({
-    ...{ id, members, folder, http, app: tally, bootstrap: 'manual', endOnSignals: false },
+  const sqlite = setting('SQLITE');
+  const options: Omit<NodeOptions, 'cluster'> = {
+    ...{ id, members, folder, http, bootstrap: 'manual', endOnSignals: false },
     ...(restore === undefined ? {} : { restore }),
     ...(hasTls ? { transport: newTransport, clientTransport: clients } : {}),
-  });
+  };
+  const node = await (sqlite === undefined
+    ? start({ ...options, app: tally })
+    : start({ ...options, app: sqliteTally, sqlite }));
   writeFileSync(CONFIGURATION, JSON.stringify({ members }));
   // The runbooks expect exit code 0, as of a server.
   process.once('SIGTERM', () => void node.close());

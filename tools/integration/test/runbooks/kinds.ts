@@ -3,8 +3,10 @@ import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
 import type { ClientTransport } from '@lolraft/raft-core';
 import { ShardedAppClient } from '@lolraft/sharding/declared';
+import { prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect } from 'lolraft';
 import { shardedTally, tally } from './app.js';
+import { sqliteTally } from './sqlite-app.js';
 
 export interface Connection {
   readonly transport: ClientTransport;
@@ -21,6 +23,10 @@ export interface Store {
 /** A kind of service. */
 export interface Kind {
   readonly hasShards: boolean;
+  /** Builds what its servers need. */
+  readonly prepare?: () => Promise<void>;
+  /** More environment variables of its servers. */
+  readonly env?: Readonly<Record<string, string>>;
   /** Changes commands as "Other services" on the first page says. */
   readonly translate: (commands: string) => string;
   readonly open: (connection: Connection) => Store;
@@ -106,6 +112,13 @@ export const KINDS = {
     hasShards: true,
     translate: (commands) => withAutomaticBootstrap(forApp(commands)),
     open: (connection) => tallyStore(new ShardedAppClient(shardedTally, connection)),
+  },
+  'app in SQLite': {
+    hasShards: false,
+    prepare: prepareSqlite,
+    env: { APP_SQLITE: SQLITE_BINDING },
+    translate: forApp,
+    open: ({ transport, endpoints }) => tallyStore(connect(sqliteTally, endpoints, { transport })),
   },
 } as const satisfies Record<string, Kind>;
 

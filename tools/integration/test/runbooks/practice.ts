@@ -43,10 +43,11 @@ export class Practice {
     this.random = random;
     this.#hasTls = hasTls;
     this.#port = port;
-    this.#shell = new OpenShell(this.#folder, { CLUSTER: this.#cluster, PORT: String(port) });
+    this.#shell = new OpenShell(this.#folder, { ...kind.env, CLUSTER: this.#cluster, PORT: String(port) });
   }
 
   static async create(kind: Kind, random: Random, hasTls: boolean): Promise<Practice> {
+    await kind.prepare?.();
     return new Practice(kind, random, hasTls, (await freePortRange(2 * NUMBERS)) - 1);
   }
 
