@@ -16,7 +16,8 @@ interface Stored extends AppliedPosition {
 
 /** Joins its commands in one file, which it changes in place. It never gets a snapshot here. */
 function fileApp(directory: string): RaftApp {
-  const file = path.join(directory, 'state', 'words');
+  const file = path.join(directory, 'state', 'main', 'words');
+  const files = { folder: path.dirname(file), minBytes: { words: 1 }, damageMarker: 'damaged' };
   const load = (): Stored => JSON.parse(readFileSync(file, 'utf8')) as Stored;
   const save = (stored: Stored): void => writeFileSync(file, JSON.stringify(stored));
   return {
@@ -32,7 +33,7 @@ function fileApp(directory: string): RaftApp {
       save({ id: 'only', index: 0, term: 0, words: '' });
     },
     durableState: {
-      checkpoint: () => ({ sync: () => undefined, read: () => [] }),
+      checkpoint: () => ({ sync: () => undefined, read: () => [], files }),
       open: () => undefined,
       applied: { position: load, responses: (commands) => commands.map(() => bytes('')) },
     },
@@ -77,10 +78,24 @@ describe('recover, for an app with a durable state', () => {
     expect([size, mode & 0o200]).to.deep.equal([5, 0]);
   });
 
-  it('reports missing files', async () => {
-    rmSync(path.join(from, 'state'), { recursive: true });
-    expect((await recover()).problems.join()).to.contain('no folder "state"');
-  });
+  const faults: Record<string, () => void> = {
+    'words is missing': () => rmSync(path.join(from, 'state'), { recursive: true }),
+    'words has only 0 of 1 bytes': () => writeFileSync(path.join(from, 'state/main/words'), ''),
+    'damaged exists': () => writeFileSync(path.join(from, 'state/main/damaged'), ''),
+  };
+  for (const [problem, cause] of Object.entries(faults))
+    it(`needs --damaged, and log verify fails, if ${problem}`, async () => {
+      cause();
+      for (const args of [
+        ['log', 'verify', from],
+        ['recover', from, '--into', into, '--yes-i-know'],
+      ]) {
+        const result = await cluster.ctl(args);
+        expect(result.code).to.equal(1);
+        expect(JSON.stringify(result)).to.contain(problem);
+      }
+      expect((await recover('--damaged')).problems.join()).to.contain(problem);
+    });
 
   it('warns that files which are ahead of a damaged log are refused', async () => {
     await DAMAGES.wal.cutEnd(from, 'second');

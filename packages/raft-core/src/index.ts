@@ -420,4 +420,10 @@ export type {
   /** @deprecated Use `ClientSessionInfo`. */
   ClientSessionInfo as SessionTerms,
 } from './node/calls/call-options.js';
-export type { AppliedPosition, AppliedState, Checkpoint, DurableState } from './ports/durable-state.js';
+export type {
+  AppliedPosition,
+  AppliedState,
+  Checkpoint,
+  CheckpointFiles,
+  DurableState,
+} from './ports/durable-state.js';

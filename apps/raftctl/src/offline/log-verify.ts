@@ -15,6 +15,7 @@ import {
 } from '@lolraft/raft-core';
 import { decodeStoreNotes, openSnapshotBytes, parseStoredMemberName } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
+import { findFileProblems, readCheckpointHeader } from './checkpoint-files.js';
 import { payloadOf, selectGroups } from './log-dump.js';
 import { groupText, type ShownGroup, shownGroup } from './replicas.js';
 import { snapshotFolder } from './snapshot-folder.js';
@@ -97,7 +98,7 @@ async function verifyGroup(
         if (decodeError !== undefined) problems.push(`${index}: ${decodeError}`);
       }
     }
-    problems.push(...(await resourceProblems(snapshot, snapshots)));
+    problems.push(...(await resourceProblems(inspector.path, snapshot, snapshots)));
   }
   if (hardState !== undefined && last.term > hardState.term)
     problems.push(`the log reaches term ${last.term}, and the hard state is of term ${hardState.term}`);
@@ -113,8 +114,9 @@ async function verifyGroup(
   };
 }
 
-/** Verifies the snapshot's size and checksum. Skipped if the snapshot folder is unknown. */
+/** Verifies the snapshot's size and checksum, and a checkpoint's files. Skipped if the snapshot folder is unknown. */
 async function resourceProblems(
+  directory: string,
   record: NonNullable<InspectedGroup['snapshot']>,
   snapshots: SnapshotStore | undefined,
 ): Promise<string[]> {
@@ -127,7 +129,7 @@ async function resourceProblems(
       size += piece.length;
     }
     return size === snapshot.size && checksum === snapshot.checksum
-      ? []
+      ? (findFileProblems(directory, await readCheckpointHeader(record, snapshots)) ?? [])
       : [`the snapshot at ${snapshot.index} is not the one that was recorded`];
   } catch (error) {
     if (error instanceof RaftError) return [`the snapshot at ${snapshot.index} cannot be read: ${error.message}`];

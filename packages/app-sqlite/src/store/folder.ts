@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdtemp, open, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { CorruptionError } from '@lolraft/raft-core';
+import { type CheckpointFiles, CorruptionError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
 
 /** Beside the database: damage was found in it, which the next start would not notice. */
@@ -35,6 +35,11 @@ export class Folder {
     if (!existsSync(this.database)) throw new CorruptionError('it is missing');
     if (existsSync(this.database + DAMAGED))
       throw new CorruptionError(`damage was found earlier, see app.db${DAMAGED}`);
+  }
+
+  get files(): CheckpointFiles {
+    const name = path.basename(this.database);
+    return { folder: this.#path, minBytes: { [name]: 1 }, damageMarker: name + DAMAGED };
   }
 
   markDamaged(reason: string): void {

@@ -108,7 +108,7 @@ export class SqliteEngine implements Engine {
         const { file } = store;
         store.needsCheckpoint = false;
         this.#bytesSinceCheckpoint = 0;
-        return { sync: () => file?.sync(), read: () => [] };
+        return { sync: () => file?.sync(), read: () => [], files: store.files };
       },
       size: () => store.file?.size ?? 0,
       checkpointRecorded: (index) => void (this.#recordedIndex = index),

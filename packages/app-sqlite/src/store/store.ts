@@ -30,6 +30,10 @@ export class Store {
   }
 
   /** @throws the failure, after `fail`. */
+  get files(): Folder['files'] | undefined {
+    return this.#folder?.files;
+  }
+
   get writer(): Writer {
     if (this.#failure !== undefined) throw this.#failure;
     if (this.#writer === undefined) throw new ClosedError('the database');

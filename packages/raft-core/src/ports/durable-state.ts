@@ -47,6 +47,17 @@ export interface Checkpoint extends Pick<SnapshotSource, 'read' | 'release'> {
    * applied. A rejection stops the group on this node, because a second sync may succeed although data was lost.
    */
   sync(): MaybePromise<void>;
+  readonly files?: CheckpointFiles | undefined;
+}
+
+/** What `open` needs, so that `raftctl log verify` and `raftctl recover` can check it without the app. */
+export interface CheckpointFiles {
+  /** The path of their folder. It is checked only if it lies directly in `state` of the data directory. */
+  readonly folder: string;
+  /** The least size of each file, by its name. Only the first 2,000 files are checked. */
+  readonly minBytes: Readonly<Record<string, number>>;
+  /** The name of a file that the app creates if it finds damage. */
+  readonly damageMarker?: string | undefined;
 }
 
 /**

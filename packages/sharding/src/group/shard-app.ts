@@ -98,6 +98,7 @@ export class ShardApp implements RaftApp {
         const checkpoint = durable.checkpoint(index);
         const source = shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, checkpoint);
         return {
+          files: checkpoint.files,
           sync: () => checkpoint.sync(),
           read: (written) => source.read(written),
           release: () => source.release?.(),

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ClosedError, CorruptionError, RaftError } from '@lolraft/raft-core';
+import { type CheckpointFiles, ClosedError, CorruptionError, RaftError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { closeDescriptor, descriptorOf, lacksDescriptors } from './descriptors.js';
@@ -169,6 +169,11 @@ export class SegmentFolder implements SegmentOwner {
   #hasPin(first: number, last: number): boolean {
     for (const pin of this.#pins) if (pin >= first) return pin <= last;
     return false;
+  }
+
+  describe(segments: readonly Segment[]): CheckpointFiles {
+    const minBytes = Object.fromEntries(segments.map(({ id, size }) => [id + SEGMENT_SUFFIX, size]));
+    return { folder: this.path, minBytes, damageMarker: DAMAGE_MARK };
   }
 
   get isMarkedDamaged(): boolean {

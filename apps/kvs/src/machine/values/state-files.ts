@@ -95,6 +95,7 @@ export class StateFiles implements DurableState {
     });
     this.#openCheckpoints.add(released);
     return {
+      files: this.#folder.describe(segments),
       sync: () => this.#folder.sync(segments),
       read: () => encodeCheckpoint(table, view),
       release: () => {

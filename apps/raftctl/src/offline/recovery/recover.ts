@@ -44,12 +44,8 @@ import { syncDirectory } from '@lolraft/storage-kit';
 import { checkMemberAddress } from '@lolraft/transport-kit';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from '../replicas.js';
-import { copyStateFiles, warnOfFilesAhead } from './state-files.js';
+import { checkStateFiles, copyStateFiles } from './state-files.js';
 import { type MissingEntries, openDamagedSurvivor, openSurvivor, type SurvivingGroup } from './survivor.js';
-
-const NO_STATE_FILES =
-  'the app keeps its state in its own files, and the directory has no folder "state": ' +
-  'the new node serves only with a copy of those files';
 
 /** A member of the recovered cluster. All but the survivor start as learners, since they have no data. */
 export interface RecoveredMember {
@@ -122,6 +118,7 @@ export async function recover(
     const [known] = replicas.flatMap(({ group, configuration }) => findMember(configuration, memberIn(group)) ?? []);
     const named = members ?? (shards && known && [{ id: node, address: known.address }]);
     // Validate before anything is written.
+    const warnings = await checkStateFiles(paths, replicas, survivor.missing);
     for (const { group, configuration } of replicas)
       recoveredConfiguration(configuration, memberIn(group), named, undefined);
     await mkdir(path.dirname(into), { recursive: true });
@@ -159,12 +156,10 @@ export async function recover(
         recovered.push({ ...shownGroup(group), lastIndex, lastTerm, configuration });
       }
       await target.close();
-      const needsFiles = replicas.some(({ snapshot }) => isCheckpoint(snapshot));
-      const lacksFiles = needsFiles && !(await copyStateFiles(paths.from, draft));
-      const warnings = await warnOfFilesAhead(replicas, survivor.missing, paths.snapshots);
+      if (replicas.some(({ snapshot }) => isCheckpoint(snapshot))) await copyStateFiles(paths.from, draft);
       await rename(draft, into);
       await syncDirectory(path.dirname(into));
-      const problems = [...survivor.problems, ...(lacksFiles ? [NO_STATE_FILES] : []), ...warnings];
+      const problems = [...survivor.problems, ...warnings];
       const missing = survivor.missing.map((each) => ({ ...each, ...shownGroup(each.group) }));
       return { cluster, formerCluster, node, store, groups: recovered, missing, problems, shards };
     } finally {

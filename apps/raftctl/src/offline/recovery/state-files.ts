@@ -1,45 +1,53 @@
-import { constants } from 'node:fs';
+import { constants, existsSync, statSync } from 'node:fs';
 import { chmod, copyFile, mkdir, open, readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { openResource, type SnapshotStore } from '@lolraft/raft-core';
-import { isCheckpoint } from '@lolraft/raft-core/internal';
-import { errorCode, syncDirectory } from '@lolraft/storage-kit';
+import { CorruptionError, type SnapshotStore } from '@lolraft/raft-core';
+import { syncDirectory } from '@lolraft/storage-kit';
+import { findFileProblems, readCheckpointHeader, STATE_FOLDER } from '../checkpoint-files.js';
 import { shownGroup } from '../replicas.js';
 import type { MissingEntries, SurvivingGroup } from './survivor.js';
 
-/** The folder of a data directory in which apps keep their own files. */
-const STATE_FOLDER = 'state';
+const NO_STATE_FILES =
+  'the app keeps its state in its own files, and the directory has no folder "state": ' +
+  'the new node serves only with a copy of those files';
 
-/** Durably copies the files of the apps between two data directories. Returns false if `from` has none. */
-export async function copyStateFiles(from: string, into: string): Promise<boolean> {
+/** Durably copies the files of the apps between two data directories, if there are any. */
+export async function copyStateFiles(from: string, into: string): Promise<void> {
   const source = path.join(from, STATE_FOLDER);
-  try {
-    await stat(source);
-  } catch (error) {
-    if (errorCode(error) === 'ENOENT') return false;
-    throw error;
-  }
+  if (statSync(source, { throwIfNoEntry: false }) === undefined) return;
   await copyDurably(source, path.join(into, STATE_FOLDER));
   await syncDirectory(into);
-  return true;
 }
 
-/** A warning for each group whose files may be ahead of its recovered log. A node refuses such files (rule 25). */
-export async function warnOfFilesAhead(
+/**
+ * Returns the reasons for which the recovered node may refuse the files of its apps (rule 25).
+ * @throws {CorruptionError} if files are missing or damaged, unless `isDamaged` is set.
+ */
+export async function checkStateFiles(
+  {
+    from,
+    snapshots,
+    isDamaged,
+  }: { readonly from: string; readonly snapshots: SnapshotStore | undefined; readonly isDamaged?: boolean },
   groups: readonly SurvivingGroup[],
   missing: readonly MissingEntries[],
-  snapshots: SnapshotStore | undefined,
 ): Promise<string[]> {
   const warnings: string[] = [];
   for (const { group, snapshot } of groups) {
-    if (!isCheckpoint(snapshot) || snapshot.tag === undefined || snapshots === undefined) continue;
-    if (!missing.some((each) => each.group === group)) continue;
-    const { header, close } = await openResource(snapshots.open(snapshot.tag), { allowsCheckpoint: true });
-    await close();
-    if (header.checkpoint?.position !== undefined)
+    const checkpoint = await readCheckpointHeader(snapshot, snapshots);
+    if (checkpoint === undefined) continue;
+    const problems = findFileProblems(from, checkpoint);
+    if (problems?.[0] !== undefined && isDamaged !== true)
+      throw new CorruptionError(
+        `${problems[0]}. The new node would serve no calls: recover from another member, or restore a backup. ` +
+          'To copy the directory anyway, add --damaged',
+      );
+    warnings.push(...(problems ?? (existsSync(path.join(from, STATE_FOLDER)) ? [] : [NO_STATE_FILES])));
+    if (checkpoint.position !== undefined && missing.some((each) => each.group === group))
       warnings.push(
         `the app of group ${shownGroup(group).group} changes its files in place. If it has applied a missing entry, ` +
-          'the new node refuses the files and serves no calls: then recover from another member, or restore a backup',
+          'the new node refuses the files and serves no calls: then recover from another member, or restore a backup. ' +
+          'With SQLite, you can make one from the database file (docs/sqlite.md)',
       );
   }
   return warnings;

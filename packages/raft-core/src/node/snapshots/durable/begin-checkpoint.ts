@@ -2,7 +2,7 @@ import { AppFailedError, InvalidArgumentError } from '../../../model/errors.js';
 import type { SnapshotSource } from '../../../ports/app.js';
 import type { AppliedPosition, AppliedState, DurableState } from '../../../ports/durable-state.js';
 import type { SnapshotDeps } from '../deps.js';
-import { type CheckpointHeader, isPosition } from '../format/checkpoint-header.js';
+import { type CheckpointHeader, isPosition, limitFiles } from '../format/checkpoint-header.js';
 
 /** The app's durable state, if the applied cluster version allows its checkpoints. */
 export function activeDurableState({
@@ -31,7 +31,7 @@ export interface BegunCheckpoint {
 /** The app must be idle. @throws what the app throws. */
 export function beginCheckpoint(deps: SnapshotDeps, durable: DurableState, signal: AbortSignal): BegunCheckpoint {
   const index = deps.applier.applied;
-  const header = { position: durable.applied && positionOf(durable.applied) };
+  const position = durable.applied && positionOf(durable.applied);
   const checkpoint = durable.checkpoint(index);
   const source: SnapshotSource = {
     async *read(written) {
@@ -46,5 +46,5 @@ export function beginCheckpoint(deps: SnapshotDeps, durable: DurableState, signa
     },
     release: () => checkpoint.release?.(),
   };
-  return { header, source };
+  return { header: { position, files: checkpoint.files && limitFiles(checkpoint.files) }, source };
 }

@@ -1,11 +1,18 @@
-import type { AppliedPosition } from '../../../ports/durable-state.js';
+import type { AppliedPosition, CheckpointFiles } from '../../../ports/durable-state.js';
 
 const MAX_ID_LENGTH = 128;
+/** The header must fit one block, even with the longest file names. */
+const MAX_FILES = 2_000;
 
 /** The part of a resource's header that only a checkpoint has. */
 export interface CheckpointHeader {
   /** The position of the app's files at the checkpoint, if the app has `DurableState.applied`. */
   readonly position?: AppliedPosition | undefined;
+  readonly files?: CheckpointFiles | undefined;
+}
+
+export function limitFiles({ folder, minBytes, damageMarker }: CheckpointFiles): CheckpointFiles {
+  return { folder, minBytes: Object.fromEntries(Object.entries(minBytes).slice(0, MAX_FILES)), damageMarker };
 }
 
 export function isPosition(value: unknown): value is AppliedPosition {
