@@ -29,11 +29,11 @@ export class Store {
     this.#log = log;
   }
 
-  /** @throws the failure, after `fail`. */
   get files(): Folder['files'] | undefined {
     return this.#folder?.files;
   }
 
+  /** @throws the failure, after `fail`. */
   get writer(): Writer {
     if (this.#failure !== undefined) throw this.#failure;
     if (this.#writer === undefined) throw new ClosedError('the database');
