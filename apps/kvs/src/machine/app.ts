@@ -33,6 +33,7 @@ import { checkReturnedKeys } from './state/large-deletes.js';
 import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
 import { STATS_QUERY } from './state/stats-query.js';
 import { Store } from './state/store.js';
+import { bytesReadBy } from './state/transaction.js';
 import {
   serveQuery,
   servePlainGet,
@@ -225,6 +226,8 @@ export class KvsApp implements RaftApp {
       const decoded = readEntry(payload, index);
       const { request: command } = decoded;
       if (command?.type === 'compact' || command?.type === 'setRetention') this.#onCompaction();
+      const change = command?.type === 'guarded' ? command.change : command;
+      const readBytes = change?.type === 'put' ? bytesReadBy(this.#store, change) : 0;
       responses.push(
         applyPlainPut(this.#store, decoded) ?? (yield* applyRequest(this.#store, decoded, { index, term }, budget)),
       );
@@ -232,7 +235,7 @@ export class KvsApp implements RaftApp {
         this.#quota.applied(command);
         this.#notifyLeaseListener(command, index);
       }
-      if (budget.spend(payload.length)) yield;
+      if (budget.spend(payload.length + readBytes)) yield;
     }
     yield* this.#store.tidy(budget);
     this.changed();

@@ -3,7 +3,8 @@ import path from 'node:path';
 import type { Settings } from '@lolraft/node-kit';
 import type { RaftError, StoredState } from '@lolraft/raft-core';
 import { errorMessage, parseStoredGroupName } from '@lolraft/raft-core/internal';
-import type { FolderOptions } from '../machine/values/segment-folder.js';
+import { SEGMENT_SUFFIX } from '../machine/values/segment.js';
+import { DAMAGE_MARK, type FolderOptions } from '../machine/values/segment-folder.js';
 
 /** The folders in which the groups of a node keep their values. */
 export class StateFolders {
@@ -40,10 +41,20 @@ export class StateFolders {
     }
   }
 
-  /** Completes removals that a crash has interrupted. */
-  removeOthersThan({ groups }: StoredState): void {
+  /** Completes removals that a crash has interrupted. It leaves whatever kvs has not created. */
+  removeOthersThan({ groups }: Pick<StoredState, 'groups'>): void {
     if (this.#root === undefined || !existsSync(this.#root)) return;
     const stored = new Set<string>(groups.map(({ group }) => parseStoredGroupName(group).group));
-    for (const name of readdirSync(this.#root)) if (!stored.has(name)) this.remove(name);
+    for (const name of readdirSync(this.#root))
+      if (!stored.has(name) && this.#hasOnlySegments(path.join(this.#root, name))) this.remove(name);
+  }
+
+  #hasOnlySegments(folder: string): boolean {
+    try {
+      return readdirSync(folder).every((name) => name === DAMAGE_MARK || name.endsWith(SEGMENT_SUFFIX));
+    } catch (error) {
+      this.#warn(`${folder} belongs to no group, and stays: ${errorMessage(error)}`);
+      return false;
+    }
   }
 }

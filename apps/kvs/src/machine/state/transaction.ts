@@ -109,8 +109,11 @@ export class Transaction {
 
   *#operation(operation: Decided): Stepwise<OperationResult> {
     switch (operation.type) {
-      case 'put':
+      case 'put': {
+        const bytes = bytesReadBy(this.#store, operation);
+        if (bytes > 0 && this.#budget.spend(bytes)) yield;
         return this.put(operation);
+      }
       case 'deleteRange':
         return yield* this.deleteRange(operation);
       case 'range':
@@ -132,6 +135,11 @@ export function putKey(store: Store, request: PutRequest, size: ResponseSize): P
   if (lease !== 0 && !store.takesLease(lease)) throw noLease(lease);
   store.put(key, value, lease);
   return { type: 'put', prevKv: kv };
+}
+
+/** The size of the current value if the put reads it. It may be in a file, and far larger than the request. */
+export function bytesReadBy(store: Store, { key, prevKv, keepValue = false }: PutRequest): number {
+  return prevKv || keepValue ? (store.live.get(key)?.valueLength ?? 0) : 0;
 }
 
 function present(previous: Version | undefined): Version {

@@ -4,6 +4,18 @@ import type { Version } from '../tree/version.js';
 import type { Segment } from './segment.js';
 import type { ValueLog } from './value-log.js';
 
+/** The least used segments whose values fit into `maxBytes`, and the size of these values. */
+export function selectFitting(sparse: readonly Segment[], maxBytes: number): { selected: Set<Segment>; bytes: number } {
+  const selected = new Set<Segment>();
+  let bytes = 0;
+  for (const segment of [...sparse].sort((a, b) => a.used / a.size - b.used / b.size)) {
+    if (bytes + segment.used > maxBytes) continue;
+    bytes += segment.used;
+    selected.add(segment);
+  }
+  return { selected, bytes };
+}
+
 /**
  * Moves all values out of some segments, and ends early if a write fails. Commands may be applied between the steps.
  * They move versions from the keys to the end of the history, so the history is visited last.

@@ -9,7 +9,7 @@ import { closeDescriptor, descriptorOf, lacksDescriptors } from './descriptors.j
 import { ID_BYTES, Segment, SEGMENT_SUFFIX, type SegmentOwner } from './segment.js';
 
 /** While this empty file exists, a start verifies every value. */
-const DAMAGE_MARK = 'damaged';
+export const DAMAGE_MARK = 'damaged';
 /** Half of the log's reserve, so that segments leave space for the log and for a checkpoint. */
 const MIN_FREE_BYTES = 128 * 2 ** 20;
 const DESCRIPTOR_RETRY_MS = 100;
@@ -43,6 +43,7 @@ export class SegmentFolder implements SegmentOwner {
   /** In ascending order. */
   readonly #pins = new Set<number>();
   #lastPin = 0;
+  readonly #deletions = new Set<Promise<void>>();
   /** The segments of all checkpoints that a start may open. */
   #checkpointed = new Set<Segment>();
 
@@ -56,14 +57,23 @@ export class SegmentFolder implements SegmentOwner {
   /** @throws the errors of the file system, or `STORAGE_FULL`. */
   create(): Segment {
     mkdirSync(this.path, { recursive: true, mode: 0o700 });
-    const { bavail, bsize } = statfsSync(this.path);
-    if (bavail * bsize < (this.#options.minFreeBytes ?? MIN_FREE_BYTES))
-      throw new RaftError('STORAGE_FULL', 'the disk is nearly full');
+    if (this.spareBytes(true) < 0) throw new RaftError('STORAGE_FULL', 'the disk is nearly full');
     const segment = new Segment(this, randomBytes(ID_BYTES).toString('hex'));
     segment.firstPin = this.#lastPin + 1;
     descriptorOf(segment, 'wx+');
     this.#segments.add(segment);
     return segment;
+  }
+
+  /** The free bytes of the disk that segments may take. @param usesReserve Whether half of the log's reserve counts. */
+  spareBytes(usesReserve: boolean): number {
+    const { bavail, bsize } = statfsSync(this.path);
+    return bavail * bsize - (usesReserve ? 1 : 2) * (this.#options.minFreeBytes ?? MIN_FREE_BYTES);
+  }
+
+  /** Resolves when the deletions that have begun have freed their space. */
+  async whenDeleted(): Promise<void> {
+    await Promise.all(this.#deletions);
   }
 
   /** Finds a segment of a checkpoint. @throws {CorruptionError} if it is missing, or has less than `size` bytes. */
@@ -160,9 +170,11 @@ export class SegmentFolder implements SegmentOwner {
       if (this.#checkpointed.has(segment) || this.#hasPin(segment.firstPin, lastPin)) continue;
       this.#retired.delete(segment);
       this.#segments.delete(segment);
-      segment.delete().catch((error: unknown) => {
+      const deletion = segment.delete().catch((error: unknown) => {
         this.warn(`an unused file stays until the next start: ${errorMessage(error)}`);
       });
+      this.#deletions.add(deletion);
+      void deletion.then(() => this.#deletions.delete(deletion));
     }
   }
 

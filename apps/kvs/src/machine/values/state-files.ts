@@ -6,7 +6,7 @@ import { STATE_FILES_SINCE } from '../state/commands-since.js';
 import { Store } from '../state/store.js';
 import { decodeCheckpoint, encodeCheckpoint, encodeSegmentTable } from './checkpoint-format.js';
 import { REFERENCE_BYTES } from './reference.js';
-import { rewrite } from './rewrite.js';
+import { rewrite, selectFitting } from './rewrite.js';
 import type { Segment } from './segment.js';
 import type { SegmentFolder } from './segment-folder.js';
 import { ValueLog } from './value-log.js';
@@ -18,6 +18,9 @@ const SPARSE_ON_REQUEST = 0.9;
 /** The least gain, in the smallest full segments, that is worth a rewrite and an early checkpoint. */
 const REWRITE_SEGMENTS = 2;
 const CHECKPOINT_SEGMENTS = 16;
+
+/** The bytes that the running rewrites of this process copy. The shards of a node share one disk. */
+let plannedBytes = 0;
 
 /** The app that has the state. */
 export interface StateHolder {
@@ -36,6 +39,8 @@ export class StateFiles implements DurableState {
   /** Each resolves when its checkpoint is released. */
   readonly #openCheckpoints = new Set<Promise<void>>();
   #rewriting: Promise<void> | undefined;
+  /** Whether the last rewrite has left out segments, because the disk had no space for their values. */
+  #lacksSpace = false;
   /** The largest size of the state since the last checkpoint or snapshot. */
   #peakBytes = 0;
 
@@ -116,12 +121,17 @@ export class StateFiles implements DurableState {
     this.#peakBytes = this.#state.current().memoryBytes;
   }
 
-  /** Whether a checkpoint would free more disk space than the state needs. */
+  /** Whether a checkpoint would free more disk space than the state needs, or space that a rewrite waits for. */
   get wantsCheckpoint(): boolean {
     if (this.#rewriting !== undefined) return false;
+    if (this.#awaitsCheckpoint) return true;
     const bytes = this.#state.current().memoryBytes;
     const gain = Math.max(this.#peakBytes - bytes, this.#folder.obsoleteBytes);
     return gain >= Math.max(bytes, CHECKPOINT_SEGMENTS * this.#folder.segmentBytes);
+  }
+
+  get #awaitsCheckpoint(): boolean {
+    return this.#lacksSpace && this.#folder.obsoleteBytes >= CHECKPOINT_SEGMENTS * this.#folder.segmentBytes;
   }
 
   /** Call it after the state has changed. */
@@ -134,7 +144,7 @@ export class StateFiles implements DurableState {
   /** Rewrites the segments that have unused space. The next checkpoint frees it. @throws {CorruptionError} */
   async defragment(): Promise<void> {
     while (this.#rewriting !== undefined) await this.#rewriting;
-    await this.#beginRewrite(this.#sparseSegments(SPARSE_ON_REQUEST));
+    await this.#beginRewrite(this.#sparseSegments(SPARSE_ON_REQUEST), true);
   }
 
   #sparseSegments(fraction: number): Segment[] {
@@ -142,29 +152,46 @@ export class StateFiles implements DurableState {
   }
 
   #considerRewrite(): void {
-    if (this.#rewriting !== undefined) return;
+    if (this.#rewriting !== undefined || this.#awaitsCheckpoint) return;
+    this.#lacksSpace = false;
     const { size, history } = this.#state.current();
     const sparse = this.#sparseSegments(SPARSE);
     const gain = sparse.reduce((sum, segment) => sum + segment.size - segment.used, 0);
     // A rewrite visits every version, so the gain must grow with their number.
     const cost = (history.values?.usedBytes ?? 0) / 4 + (size + history.size) * REFERENCE_BYTES;
     if (gain < Math.max(cost, REWRITE_SEGMENTS * this.#folder.segmentBytes)) return;
-    this.#beginRewrite(sparse).catch((error: unknown) => {
+    this.#beginRewrite(sparse, false).catch((error: unknown) => {
       this.#folder.warn(`unused space in ${this.#folder.path} was not freed: ${errorMessage(error)}`);
     });
   }
 
-  #beginRewrite(sparse: readonly Segment[]): Promise<void> {
-    this.#rewriting = this.#rewrite(new Set(sparse)).finally(() => {
+  #beginRewrite(sparse: readonly Segment[], isRequested: boolean): Promise<void> {
+    this.#rewriting = this.#rewriteFitting(sparse, isRequested).finally(() => {
       this.#rewriting = undefined;
     });
     return this.#rewriting;
   }
 
-  async #rewrite(sparse: ReadonlySet<Segment>): Promise<void> {
+  /** A rewrite copies in key order. If it ended at a full disk, it would keep all its segments and the copies too. */
+  async #rewriteFitting(sparse: readonly Segment[], isRequested: boolean): Promise<void> {
     const values = this.#values;
-    if (values === undefined || sparse.size === 0) return;
+    if (values === undefined || sparse.length === 0) return;
     values.tidy();
+    await this.#folder.whenDeleted();
+    if (!this.#folder.isOpen) return;
+    // The other half is for the writes that arrive meanwhile.
+    const { selected, bytes } = selectFitting(sparse, this.#folder.spareBytes(isRequested) / 2 - plannedBytes);
+    this.#lacksSpace = selected.size < sparse.length;
+    if (bytes === 0) return;
+    plannedBytes += bytes;
+    try {
+      await this.#rewrite(values, selected);
+    } finally {
+      plannedBytes -= bytes;
+    }
+  }
+
+  async #rewrite(values: ValueLog, sparse: ReadonlySet<Segment>): Promise<void> {
     const steps = rewrite(() => this.#state.current(), values, sparse);
     const slicer = new TimeSlicer();
     await slicer.pause();
