@@ -138,6 +138,11 @@ describe('nodes with SQLite', function () {
   it('refuse a wrong schema before the log records it', async () => {
     await using cluster = await Cluster.of(1);
     expect(await failure(cluster.start('n1', {}, sqlApp('CREATE TABLE t (a,)')))).to.include('correct the schema');
+    const twice = (v: string): SqlApp => sqlApp(`${ROWS}; INSERT INTO t VALUES (1, ${v}), (1, ${v})`);
+    expect(await failure(cluster.start('n1', {}, twice('0')))).to.match(/correct the schema.*UNIQUE/);
+    const dated = await cluster.start('n1', {}, twice('CURRENT_DATE'));
+    expect(await failure(dated.commands.sql(ADD))).to.match(/correct the schema.*UNIQUE/);
+    await cluster.prints(/correct the schema/);
     expect(await (await cluster.start('n1')).commands.sql(ADD)).to.deep.equal([[1]]);
   });
 
@@ -215,6 +220,20 @@ describe('nodes with SQLite', function () {
     await cluster.prints(/disk I\/O error/);
     expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[500]]);
     expect(await write).to.not.deep.include({ status: 'fulfilled', value: ['failed'] });
+  });
+
+  it('blame no entry for the write lock of another program', async () => {
+    await using cluster = await Cluster.of(1);
+    cluster.spawn('n1');
+    await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
+    await client.commands.sql(ADD);
+    const other = new Connection(BINDING, cluster.path('n1', FILE));
+    other.exec('BEGIN IMMEDIATE');
+    const write = failure(client.commands.sql(ADD));
+    await cluster.prints(/holds the write lock.*close that program/).finally(() => other.close());
+    expect(cluster.output).to.not.include('skip');
+    expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[2]]);
+    await write;
   });
 
   it('name an endless command, which raftctl then skips', async () => {

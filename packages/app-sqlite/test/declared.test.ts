@@ -49,6 +49,12 @@ describe('a declared app in SQLite', () => {
     expect(add).to.throw('after its command or query had ended');
   });
 
+  it('refuses NaN, and accepts an initial row that needs the date', async () => {
+    const app = sqlApp("CREATE TABLE t (v CHECK (v > '1980')); INSERT INTO t VALUES (date())");
+    await using cluster = await testCluster(app, OPTIONS);
+    expect(await failure(cluster.commands.sql(['INSERT INTO t VALUES (?)', NaN]))).to.include('parameter 1 is NaN');
+  });
+
   it('is compared by its rows', async () => {
     let calls = 0;
     const app = defineApp({

@@ -4,8 +4,13 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 /** The names of result codes, which node:sqlite gives as numbers. */
 const NAMES: Readonly<Record<number, string>> = {
   1: 'ERROR',
+  5: 'BUSY',
   6: 'LOCKED',
+  8: 'READONLY',
+  10: 'IOERR',
   11: 'CORRUPT',
+  13: 'FULL',
+  14: 'CANTOPEN',
   18: 'TOOBIG',
   19: 'CONSTRAINT',
   20: 'MISMATCH',
@@ -39,6 +44,16 @@ export function asAppError(error: unknown): AppError | undefined {
   return error instanceof RangeError && error.message.includes('call stack')
     ? new AppError('COMMAND_FAILED', error.message)
     : undefined;
+}
+
+/** Whether another connection holds a lock. */
+export function isBusy(error: unknown): boolean {
+  return resultCodeOf(error) === 'BUSY';
+}
+
+export function isDiskError(error: unknown): boolean {
+  const isOfNode = error instanceof Error && 'syscall' in error;
+  return isOfNode || ['READONLY', 'IOERR', 'FULL', 'CANTOPEN'].includes(resultCodeOf(error));
 }
 
 export function isDamage(error: unknown): boolean {

@@ -51,16 +51,6 @@ export function tablesOf(connection: Connection): TableInfo[] {
   });
 }
 
-/** Names each object and column. `ALTER TABLE` and `CREATE TABLE` give the same outline, but not the same text. */
-export function outlineOf(connection: Connection): string[] {
-  return objectsOf(connection).flatMap(([type, name]) => {
-    const columns = type === 'table' ? connection.all<[string]>('SELECT name FROM pragma_table_xinfo(?)', name) : [];
-    return [`${type} ${name}`, ...columns.map(([column]) => `column ${name}.${column}`)].map((each) =>
-      each.toLowerCase(),
-    );
-  });
-}
-
 /** The names that a statement calls in an index or in a generated column. */
 export function indexedFunctions(sql: string): string[] {
   const names = tokenize(sql).map(nameOf);

@@ -12,6 +12,8 @@ function toSql(value: unknown, name: string | number): SqlValue {
   if (typeof value === 'string' && value.includes('\0'))
     throw invalid(`the SQL parameter ${name} contains the character NUL: remove it, or pass a Uint8Array`);
   if (typeof value === 'string' || value === null) return value;
+  if (Number.isNaN(value))
+    throw invalid(`the SQL parameter ${name} is NaN, which SQLite would take for NULL: pass a number or null`);
   if (typeof value === 'number') return Number.isSafeInteger(value) ? BigInt(value) : value;
   if (typeof value === 'boolean') return BigInt(value);
   if (typeof value === 'bigint' && BigInt.asIntN(64, value) === value) return value;

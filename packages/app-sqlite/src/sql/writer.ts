@@ -5,7 +5,8 @@ import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
 import { Connection } from './binding.js';
 import { asAppError } from './errors.js';
 import { Functions } from './functions.js';
-import { declarationOf, indexedFunctions, objectsOf, outlineOf, type TableInfo, tablesOf } from './schema.js';
+import { schemaDifferences } from './outline.js';
+import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
 
 const MAX_ROWID = 2n ** 63n - 1n;
@@ -22,12 +23,20 @@ export class TransactionLost extends Error {
   }
 }
 
+/** What a file needs that other connections use too. */
+interface SharedFile {
+  readonly read: WorkerRead;
+  /** Begins a transaction with the write lock. */
+  begin(): void;
+}
+
 /** Runs the app's functions on the connection that writes. Commands share a transaction, each in a savepoint. */
 export class Writer {
   readonly connection: Connection;
   /** Such keys are checked only by COMMIT, so each command needs a transaction of its own. */
   hasDeferredKeys = false;
   readonly #module: string;
+  readonly #file: SharedFile | undefined;
   readonly #functions: Functions;
   readonly #database: AppDatabase;
   readonly #states = new Map<DeclaredApp, object>();
@@ -35,18 +44,21 @@ export class Writer {
   #virtualRows: readonly TableInfo[] = [];
   #isMigrating = false;
 
-  constructor(module: string, connection: Connection, readInWorker?: WorkerRead) {
+  constructor(module: string, connection: Connection, file?: SharedFile) {
+    this.#file = file;
     this.#module = module;
     this.connection = connection;
     this.#functions = new Functions(module, connection);
-    this.#database = new AppDatabase(connection, this.#functions, readInWorker);
+    this.#database = new AppDatabase(connection, this.#functions, file?.read);
     connection.exec('CREATE TEMP TABLE _lol_reset (id INTEGER PRIMARY KEY)');
     this.#adoptSchema();
   }
 
   /** Begins the shared transaction, unless it is open. */
   open(): void {
-    if (!this.connection.inTransaction) this.connection.run('BEGIN IMMEDIATE');
+    if (this.connection.inTransaction) return;
+    if (this.#file === undefined) this.connection.run('BEGIN IMMEDIATE');
+    else this.#file.begin();
   }
 
   /** @throws {TransactionLost} for a deferred foreign key. */
@@ -117,6 +129,9 @@ export class Writer {
       const [orphan] = connection.all<[string, string]>('SELECT "table", parent FROM pragma_foreign_key_check LIMIT 1');
       if (orphan !== undefined)
         throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);
+    } catch (error) {
+      // The app may have wrapped a failure of this node in its own error.
+      throw call.failure ?? error;
     } finally {
       this.#database.leave();
     }
@@ -171,16 +186,12 @@ export class Writer {
     }
   }
 
-  /** A migrated cluster must have the objects and columns of a new one, on which the app's tests run. */
+  /** A migrated cluster must have the schema of a new one, on which the app's tests run. */
   #checkOutline(app: DeclaredApp): void {
     const fresh = new Connection(this.#module, ':memory:');
     try {
       fresh.exec(`PRAGMA foreign_keys = OFF; ${declarationOf(app).schema}`);
-      const [declared, present] = [outlineOf(fresh), outlineOf(this.connection)];
-      const problems = [
-        ...declared.filter((part) => !present.includes(part)).map((part) => `the ${part} is missing`),
-        ...present.filter((part) => !declared.includes(part)).map((part) => `the ${part} is not declared`),
-      ];
+      const problems = schemaDifferences(this.connection, fresh);
       if (problems.length > 0)
         throw new AppError(
           'INVALID_VALUE',

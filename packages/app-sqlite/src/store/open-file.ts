@@ -1,10 +1,11 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { StorageFailedError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
 import type { WorkerRead } from '../sql/app-database.js';
 import { Connection } from '../sql/binding.js';
-import { isDamage } from '../sql/errors.js';
+import { isBusy, isDamage } from '../sql/errors.js';
 import { syncFile } from './folder.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
@@ -68,6 +69,24 @@ export class OpenFile {
   /** Bytes, without the WAL. */
   get size(): number {
     return statSync(this.#file, { throwIfNoEntry: false })?.size ?? 0;
+  }
+
+  /** Begins a transaction. @throws {StorageFailedError} if another program holds the write lock for 5 seconds. */
+  begin(): void {
+    // The entry is not the cause of this wait, so it must not be reported as endless.
+    const index = this.applying[0] ?? 0;
+    this.applying[0] = 0;
+    try {
+      this.connection.run('BEGIN IMMEDIATE');
+    } catch (error) {
+      if (!isBusy(error)) throw error;
+      throw new StorageFailedError(
+        `another program holds the write lock of ${this.#file}: close that program, and restart this node. ` +
+          'No entry is at fault. Other programs must open the file read-only',
+        error,
+      );
+    }
+    this.applying[0] = index;
   }
 
   /** Makes all commits so far durable. Pages that have left the WAL were synced when they were copied. */

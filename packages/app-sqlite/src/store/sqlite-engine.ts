@@ -11,7 +11,7 @@ import type {
   Task,
 } from '@lolraft/app/internal';
 import {
-  type AppError,
+  AppError,
   AppFailedError,
   type AppHost,
   type AppliedCommand,
@@ -19,9 +19,11 @@ import {
   InvalidArgumentError,
   type MaybePromise,
   type SnapshotSource,
+  StorageFailedError,
 } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection, loadBinding } from '../sql/binding.js';
-import { asAppError, isDamage } from '../sql/errors.js';
+import { asAppError, isDamage, isDiskError } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
 import { Store } from './store.js';
@@ -51,6 +53,8 @@ export class SqliteEngine implements Engine {
   readonly #store: Store;
   readonly #log: (line: string) => void;
   readonly #slowLoggedAt = new Map<string, number>();
+  /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
+  #needsDate = false;
   #bytesSinceCheckpoint = 0;
   /** The next transaction deletes the responses up to this index. */
   #recordedIndex: number | undefined;
@@ -59,23 +63,48 @@ export class SqliteEngine implements Engine {
 
   constructor(machine: EngineMachine, options: EngineOptions) {
     ({ module: this.#module, build: this.build } = loadBinding(options.sqlite));
-    this.#checkSchema(machine.latest.app);
     this.#machine = machine;
+    this.#checkSchema();
     this.#log = options.log;
     this.#store = new Store(this.#module, options);
     this.durableState = options.folder === undefined ? undefined : this.#port();
   }
 
   /** The first entry records the schema. After that entry, the nodes would refuse a corrected one. */
-  #checkSchema(app: DeclaredApp): void {
+  #checkSchema(): void {
+    const error = this.#schemaError(() => {
+      this.#needsDate = true;
+      return 0;
+    });
+    // An initial row may satisfy its constraints only with the date of the entry.
+    if (error !== undefined && !(this.#needsDate && error.appCode === 'SQLITE_CONSTRAINT'))
+      throw new InvalidArgumentError(error.message);
+  }
+
+  checkFirstEntry(now: number): void {
+    const error = this.#needsDate ? this.#schemaError(() => now) : undefined;
+    if (error !== undefined) throw error;
+    this.#needsDate = false;
+  }
+
+  #schemaError(date: () => number): AppError | undefined {
+    const { app } = this.#machine.latest;
+    const environment = {
+      get now(): number {
+        return date();
+      },
+      seed: '',
+    };
     try {
-      this.#inMemory(app, { now: 0, seed: '' }).connection.close();
+      this.#inMemory(app, environment).connection.close();
+      return undefined;
     } catch (thrown) {
       const error = asAppError(thrown);
       if (error === undefined) throw thrown;
-      // An initial row may satisfy its constraints only with the date of the entry.
-      if (error.appCode !== 'SQLITE_CONSTRAINT')
-        throw new InvalidArgumentError(`correct the schema of version ${app.version} of ${app.name}: ${error.message}`);
+      return new AppError(
+        error.appCode,
+        `correct the schema of version ${app.version} of ${app.name}: ${error.message}`,
+      );
     }
   }
 
@@ -171,6 +200,8 @@ export class SqliteEngine implements Engine {
         // A migration may follow a pause, and must begin its own transaction.
         if (isAlone || machine.meta.pausedFor !== undefined || performance.now() >= deadline) break;
       }
+      // A slow disk is no reason to skip an entry.
+      store.file?.applying.fill(0);
       if (machine.usesEngine) this.#commit(commands, responses, journal.keys());
       batch.responses.push(...responses);
       this.#knownFailure = undefined;
@@ -264,6 +295,19 @@ export class SqliteEngine implements Engine {
   }
 
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
+    try {
+      this.#migrate(steps, environment, isTrial);
+    } catch (error) {
+      if (!isDiskError(error)) throw error;
+      throw new StorageFailedError(
+        `a migration cannot write its database (${errorMessage(error)}): check the disk and its free space` +
+          (isTrial ? '' : ', and restart this node'),
+        error,
+      );
+    }
+  }
+
+  #migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
     const store = this.#store;
     store.needsCheckpoint ||= !isTrial;
     if (!this.#machine.usesEngine) {

@@ -176,6 +176,6 @@ export class Store {
 
   #openFile({ database }: Folder): void {
     this.file = new OpenFile(this.#module, database, (error) => this.fail(error));
-    this.#writer = new Writer(this.#module, this.file.connection, this.file.read);
+    this.#writer = new Writer(this.#module, this.file.connection, this.file);
   }
 }

@@ -116,6 +116,7 @@ export class Requests {
   #stamp(operation: Operation, input?: string): Uint8Array {
     const { rules, classApp, latest } = this.#machine;
     const init = rules === undefined && classApp === undefined ? latest.manifest : undefined;
+    if (init !== undefined) this.#machine.engine?.checkFirstEntry(this.#date());
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
     return encodeMessage(Object.assign({}, operation, { now: this.#date(), seed: this.#seed, init }), input);
   }

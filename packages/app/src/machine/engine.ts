@@ -57,10 +57,15 @@ export interface Engine {
   readonly durableState: DurableState | undefined;
   readonly wantsCheckpoint: boolean;
   attach(host: AppHost): void;
+  /** Tries the schema with the date of a cluster's first entry, before the log records it. @throws {AppError} */
+  checkFirstEntry(now: number): void;
   /** Passes the commands to the machine, and stores all that they change. */
   apply(commands: readonly AppliedCommand[]): MaybePromise<Uint8Array[]>;
   begin(app: DeclaredApp, mode: 'read' | 'write', name: string, environment: Environment): StateTransaction;
-  /** Runs all steps or none. If the machine does not use the engine yet, the first step gets a new database. */
+  /**
+   * Runs all steps or none. If the machine does not use the engine yet, the first step gets a new database.
+   * @throws {StorageFailedError | CorruptionError} for a failure of this node, and whatever a step throws.
+   */
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void;
   /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource;

@@ -3,9 +3,11 @@ import {
   AppFailedError,
   type AppHost,
   type AppliedCommand,
+  CorruptionError,
   encodeError,
   type RaftApp,
   type SnapshotSource,
+  StorageFailedError,
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
@@ -327,6 +329,7 @@ export class Machine implements Contents, EngineMachine {
     try {
       state = this.#migrate(rules, false);
     } catch (error) {
+      if (error instanceof StorageFailedError || error instanceof CorruptionError) throw error;
       throw wrongCode(
         `migrate to version ${target.version} succeeded at the leader and fails in this code: ${errorMessage(error)}`,
       );

@@ -1,0 +1,75 @@
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { StorageFailedError } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { defineApp } from 'lolraft';
+import type { Database } from '../src/index.js';
+import { Connection } from '../src/sql/binding.js';
+import { isDiskError } from '../src/sql/errors.js';
+import { schemaDifferences } from '../src/sql/outline.js';
+import { Writer } from '../src/sql/writer.js';
+import { ROWS, sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { TestReplica } from './support/test-replica.js';
+
+function differences(actual: string, declared: string): string {
+  const [a, b] = [actual, declared].map((sql) => {
+    const connection = new Connection(BINDING, ':memory:');
+    connection.exec(`CREATE TABLE p (id INTEGER PRIMARY KEY); CREATE TABLE t ${sql}`);
+    return connection;
+  }) as [Connection, Connection];
+  const found = schemaDifferences(a, b).join();
+  for (const connection of [a, b]) connection.close();
+  return found;
+}
+
+describe('a migration', () => {
+  const INDEX = '(a, b); CREATE INDEX i ON t';
+  for (const [actual, declared, message] of [
+    ['(a); ALTER TABLE t ADD y INT', '(a, y INT DEFAULT 2000)', 't.y has "int" instead of "int default 2000"'],
+    ["(a DEFAULT 'x')", "(a DEFAULT 'X')", "default 'X'"],
+    ['(a INT)', '(a TEXT)', 'instead of "text"'],
+    ['(a)', '(a NOT NULL)', 'not null'],
+    ['(a INT)', '(a INT) STRICT', 'strict'],
+    ['(a, b, PRIMARY KEY (a, b))', '(a, b, PRIMARY KEY (b, a))', 'primary key (b, a) of t is missing'],
+    ['(a UNIQUE)', '(a)', 'unique key (a) of t is not declared'],
+    ['(a REFERENCES p)', '(a REFERENCES p ON DELETE CASCADE)', 'references p (id) on delete cascade'],
+    [`${INDEX} (a)`, `${INDEX} (b)`, 'instead of "on t ( b )"'],
+    [`${INDEX} (a)`, `${INDEX} (a) WHERE b`, 'where b'],
+    [`${INDEX} (a)`, '(a, b); CREATE UNIQUE INDEX i ON t (a)', 'unique on'],
+  ] as const)
+    it(`reports: ${message}`, () => void expect(differences(actual, declared)).to.include(message));
+
+  it('may spell the schema differently', () => {
+    const actual = `(x varchar( 9 ) unique DEFAULT NULL); create index if not exists "I" on [t](x asc);
+      ALTER TABLE t RENAME x TO "A"; ALTER TABLE t ADD b DEFAULT (1) REFERENCES P`;
+    const declared = `(b DEFAULT 1, a VARCHAR(9), UNIQUE (a), FOREIGN KEY (b) REFERENCES p (id));
+      CREATE INDEX i ON t (a)`;
+    expect(differences(actual, declared)).to.equal('');
+  });
+
+  it('does not blame the code for a file that cannot be written', async () => {
+    const v1 = defineApp({ name: 'sql', state: () => ({}), commands: { exec: () => undefined } });
+    await using old = new TestReplica(v1);
+    await using test = new TestReplica(
+      defineApp({ ...sqlApp(ROWS), version: 2, previous: v1, migrate: () => undefined }),
+    );
+    const { machine } = test.replica;
+    machine.initialize(old.replica.machine.latest.manifest);
+    mkdirSync(path.join(test.folder, 'app.db'));
+    expect(() => machine.upgradeTo(machine.latest.manifest)).to.throw(StorageFailedError, 'check the disk');
+  });
+
+  it('reports a full disk, also if the app throws its own error', () => {
+    const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
+    writer.connection.exec('PRAGMA max_page_count = 20');
+    const run = (db: unknown): void => {
+      expect(() => (db as Database).exec('INSERT INTO t VALUES (1, zeroblob(1e6))')).to.throw();
+      throw new Error('of the app');
+    };
+    expect(() => writer.migrate([{ app: sqlApp(ROWS), run }], { now: 0 }, true))
+      .to.throw()
+      .that.satisfies(isDiskError);
+    writer.connection.close();
+  });
+});
