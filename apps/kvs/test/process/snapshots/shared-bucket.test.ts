@@ -27,7 +27,8 @@ async function catchUp(): Promise<CatchUp> {
   await cluster.kill(away.id);
   const others = cluster.nodes.filter((node) => node !== away);
   const held = Math.max(...(await Promise.all(others.map(async (node) => (await processes.status(node)).lastIndex))));
-  await writes.many(20, 5);
+  // After large writes, a log preallocates 1 MiB within 33 small ones. That must happen before bytes are counted.
+  await writes.many(40, 1);
   for (const node of others) await processes.takeSnapshot(node);
   await until(() => others.every(({ status }) => (status?.firstIndex ?? 0) > held), 'the others have compacted');
   const logOf = ({ id }: LocalNode): string => readFileSync(path.join(folder, `${id}.log`), 'utf8');
