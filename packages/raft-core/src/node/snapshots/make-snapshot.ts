@@ -98,17 +98,18 @@ async function store(
 ): Promise<TaggedRecord> {
   const { index, term, time, configuration, configurationIndex } = header;
   const described = { index, term, time, configuration, configurationIndex, version: versionOfResource(header) };
+  const table = encodeSessions(sessions);
   const before = retention?.stopCollecting();
   try {
     if (source.readInParts !== undefined && retention !== undefined) {
-      const parted = { header, sessions: encodeSessions(sessions), parts: source.readInParts() };
+      const parted = { header, sessions: table, parts: source.readInParts() };
       await before;
       const saved = await retention.parts.write({ ...parted, previous: retention.shareable }, signal, isUrgent);
       return { ...saved, ...described };
     }
     // Call the app first, so that no resource exists yet if it throws.
     const buffer = new BlockBuffer();
-    const pieces = encodeSummedResource(header, encodeSessions(sessions), source.read(buffer), buffer);
+    const pieces = encodeSummedResource(header, table, source.read(buffer), buffer);
     await before;
     const nonce = drawNonce(() => deps.clock.random(), header.checkpoint === undefined ? 'plain' : 'checkpoint');
     const writer = await deps.store.create(deps.owner, { index, term, nonce }, signal);
