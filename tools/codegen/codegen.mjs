@@ -10,10 +10,10 @@ import { differences, write } from './output.mjs';
 
 /**
  * The packages, each with the protobuf package that it exports as `proto`. `isDescribed` adds descriptors for server
- * reflection, and `isJson` adds shapes for JSON encoding.
+ * reflection, and `isJson` adds shapes for JSON encoding. `namedExports` can be bundled without the other messages.
  */
 const MODULES = [
-  { name: 'raft-wire', namespace: 'lol.v1' },
+  { name: 'raft-wire', namespace: 'lol.v1', namedExports: ['PeerMessage', 'Seat', 'SnapshotReplyStatus'] },
   { name: 'kvs-client', namespace: 'lol.kvs.v1', isDescribed: true },
   { name: 'lock-client', namespace: 'lol.lock.v1', isDescribed: true, isPublic: true },
   { name: 'raft-metrics', namespace: 'lol.metrics.v1', isDescribed: true },

@@ -161,14 +161,15 @@ function protoFiles(folder) {
  * The output depends only on the .proto files and the options.
  * @param {string} protoFolder absolute; imports are relative to it.
  * @param {string} namespace package of the .proto files; exported as `proto`, since a dotted name cannot be imported.
- * @param {{ isDescribed?: boolean, isJson?: boolean, isPublic?: boolean, exactFields?: readonly string[] }} options
+ * @param {{ namedExports?: readonly string[],
+ *   isDescribed?: boolean, isJson?: boolean, isPublic?: boolean, exactFields?: readonly string[] }} options
  * `isJson`: with shapes; fields are named as in the .proto files.
  * `isPublic`: users get the messages, so these are the classes of pbjs with all that they can do.
  * `exactFields`: see `codecModule`.
  * @returns {Map<string, string>}
  */
 export function generate(protoFolder, namespace, options = {}) {
-  const { isDescribed = false, isJson = false, isPublic = false, exactFields } = options;
+  const { namedExports = [], isDescribed = false, isJson = false, isPublic = false, exactFields } = options;
   const sources = protoFiles(protoFolder);
   if (sources.length === 0) throw new Error(`no .proto file in ${protoFolder}`);
   const temporary = mkdtempSync(path.join(os.tmpdir(), 'lol-codegen-'));
@@ -192,9 +193,13 @@ export function generate(protoFolder, namespace, options = {}) {
     const long = replaceOnce(readFileSync(out('wire.d.ts'), 'utf8'), 'import Long = require("long");\n', '');
     const types = replaceOnce(long, '* as $protobuf from "protobufjs"', `$protobuf from "${RUNTIME}"`);
     if (/\bLong\b/.test(types)) throw new Error('the generated types have a Long in spite of --force-number');
+    // A bundler can drop unused messages only if no property of the namespace is read.
+    const local = namespace.replaceAll('.', '_');
+    const namedTypes = namedExports.map((name) => `export import ${name} = ${namespace}.${name};\n`).join('');
+    const named = namedExports.map((name) => `export { ${local}_${name} as ${name} };\n`).join('');
     return new Map([
-      ['wire.d.ts', `${HEADER}${withBigints(types, exactFields)}\nexport import proto = ${namespace};\n`],
-      ['wire.js', `${HEADER}${code}\nexport const proto = ${namespace};\n`],
+      ['wire.d.ts', `${HEADER}${withBigints(types, exactFields)}\nexport import proto = ${namespace};\n${namedTypes}`],
+      ['wire.js', `${HEADER}${code}\nexport const proto = ${named === '' ? namespace : local};\n${named}`],
       ...(isDescribed ? describe(protoFolder) : []),
       ...(isJson ? shapes(json) : []),
     ]);

@@ -8105,3 +8105,6 @@ export namespace lol {
 }
 
 export import proto = lol.v1;
+export import PeerMessage = lol.v1.PeerMessage;
+export import Seat = lol.v1.Seat;
+export import SnapshotReplyStatus = lol.v1.SnapshotReplyStatus;

@@ -3685,4 +3685,7 @@ const lol = {
 
 export { lol };
 
-export const proto = lol.v1;
+export const proto = lol_v1;
+export { lol_v1_PeerMessage as PeerMessage };
+export { lol_v1_Seat as Seat };
+export { lol_v1_SnapshotReplyStatus as SnapshotReplyStatus };

@@ -21,7 +21,7 @@ import {
 import { checkEnvelopeGroup } from '@lolraft/raft-core/internal';
 import { measured } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
-import { proto } from '../protobuf/generated.js';
+import { type proto, ProtoPeerMessage } from '../protobuf/generated.js';
 import { readRepeated } from '../protobuf/repeated.js';
 import { MAX_BATCH_MESSAGES, MESSAGES } from './batch-fields.js';
 import { checkedTerm } from './checked-term.js';
@@ -51,7 +51,7 @@ export function decodePeerBatch(bytes: Uint8Array): ReceivedEnvelope[] {
     const envelopes: ReceivedEnvelope[] = [];
     readRepeated(reader, MAX_BATCH_MESSAGES, (field, length) => {
       if (field !== MESSAGES) return false;
-      const message = proto.PeerMessage.decode(asReader(reader), length);
+      const message = ProtoPeerMessage.decode(asReader(reader), length);
       envelopes.push(
         message.hostBeat
           ? { group: NO_GROUP, message: hostBeat(message.hostBeat) }

@@ -2,7 +2,7 @@ import { WireWriter } from '@lolraft/proto-kit';
 import { MAX_NAMED_GROUPS, MAX_PEER_PAYLOAD_BYTES, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
 import { type Allocate, allocateNew } from '../allocate.js';
 import { atMost, checkInteger } from '../arguments.js';
-import { proto } from '../protobuf/generated.js';
+import { type proto, ProtoPeerMessage } from '../protobuf/generated.js';
 import { messageTag } from '../protobuf/repeated.js';
 import { MAX_BATCH_MESSAGES, MESSAGES } from './batch-fields.js';
 import { seatToProto } from './seat-codec.js';
@@ -29,7 +29,7 @@ export function writePeerBatch(envelopes: readonly PeerEnvelope[], allocate: All
   }
   const writer = new WireWriter(allocate(capacity));
   for (const envelope of envelopes) {
-    proto.PeerMessage.encode(toProto(envelope), writer.uint32(messageTag(MESSAGES)).fork());
+    ProtoPeerMessage.encode(toProto(envelope), writer.uint32(messageTag(MESSAGES)).fork());
     writer.ldelim();
   }
   return writer.take();

@@ -1,11 +1,11 @@
 import type { Seat } from '@lolraft/raft-core';
-import { proto } from '../protobuf/generated.js';
+import { type proto, ProtoSeat } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
 
 const SEATS = new Names<Seat, proto.Seat>({
-  none: proto.Seat.SEAT_NONE,
-  offered: proto.Seat.SEAT_OFFERED,
-  taken: proto.Seat.SEAT_TAKEN,
+  none: ProtoSeat.SEAT_NONE,
+  offered: ProtoSeat.SEAT_OFFERED,
+  taken: ProtoSeat.SEAT_TAKEN,
 });
 
 /** Maps undefined to null, which is not sent. */
@@ -18,6 +18,6 @@ export function seatField<Name extends 'seat' | 'standing'>(
   name: Name,
   value: proto.Seat | null | undefined,
 ): { readonly [Key in Name]?: Seat } {
-  const seat = SEATS.nameOf(value ?? proto.Seat.SEAT_UNSPECIFIED);
+  const seat = SEATS.nameOf(value ?? ProtoSeat.SEAT_UNSPECIFIED);
   return (seat === undefined ? {} : { [name]: seat }) as { readonly [Key in Name]?: Seat };
 }

@@ -14,7 +14,7 @@ import {
 } from '@lolraft/raft-core';
 import { checkInteger } from '../arguments.js';
 import { present } from '../protobuf/check.js';
-import { proto } from '../protobuf/generated.js';
+import { type proto, ProtoSnapshotReplyStatus } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
 import { checkedTerm } from './checked-term.js';
 import { seatField, seatToProto } from './seat-codec.js';
@@ -29,9 +29,9 @@ type SnapshotFields = Pick<
 const MAX_RECORD_BYTES = 4 * 1024 * 1024;
 
 const STATUSES = new Names<SnapshotReply['status'], proto.SnapshotReplyStatus>({
-  fetching: proto.SnapshotReplyStatus.SNAPSHOT_REPLY_STATUS_FETCHING,
-  failed: proto.SnapshotReplyStatus.SNAPSHOT_REPLY_STATUS_FAILED,
-  needed: proto.SnapshotReplyStatus.SNAPSHOT_REPLY_STATUS_NEEDED,
+  fetching: ProtoSnapshotReplyStatus.SNAPSHOT_REPLY_STATUS_FETCHING,
+  failed: ProtoSnapshotReplyStatus.SNAPSHOT_REPLY_STATUS_FAILED,
+  needed: ProtoSnapshotReplyStatus.SNAPSHOT_REPLY_STATUS_NEEDED,
 });
 
 // Both encoder and decoder run these checks, because a rejected message would close the connection. They throw

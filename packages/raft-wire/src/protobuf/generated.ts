@@ -1,3 +1,8 @@
 /** The messages of package lol.v1, as `npm run codegen` makes them from proto/. */
-// eslint-disable-next-line lol/layering -- generated code is not compiled, so dist/ refers to it in src/.
-export { proto } from '#generated/wire.js';
+export {
+  PeerMessage as ProtoPeerMessage,
+  proto,
+  Seat as ProtoSeat,
+  SnapshotReplyStatus as ProtoSnapshotReplyStatus,
+  // eslint-disable-next-line lol/layering -- generated code is not compiled, so dist/ refers to it in src/.
+} from '#generated/wire.js';
