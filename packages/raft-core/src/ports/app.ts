@@ -78,7 +78,10 @@ export interface RaftApp {
    */
   queryInSteps?(request: Uint8Array): Steps<Uint8Array>;
 
-  /** Replaces all state, all or nothing. `undefined` is the empty initial state. Called first at each start. */
+  /**
+   * Replaces all state, all or nothing. `undefined` is the empty initial state. Called first at each start, unless the
+   * node opens a checkpoint of `durableState`.
+   */
   install(snapshot: StoredSnapshot | undefined): MaybePromise<void>;
 
   /**

@@ -113,7 +113,7 @@ export class RaftGroup {
   }
 
   /**
-   * Takes a snapshot of this node's applied state, and waits until it is recorded.
+   * Takes a snapshot of this node's applied state, and waits until `readSnapshot` can read it.
    * @throws {RaftError} if it cannot be stored, or the host has no snapshot store.
    */
   takeSnapshot(): Promise<TakenSnapshot> {

@@ -11,7 +11,7 @@ import type { SessionTable } from '../../sessions/session-table.js';
 import { abortable } from '../calls/abortable.js';
 import { readSessionTable } from './format/read-session-table.js';
 import { openResource, type ResourceHeader } from './format/resource.js';
-import type { SummedBytes } from './format/resource-blocks.js';
+import type { Measure, SummedBytes } from './format/resource-blocks.js';
 import { openSnapshotBytes } from './parts/open-snapshot.js';
 
 /** Whether the resource itself is corrupt or missing, as opposed to a failure to access the store. */
@@ -146,9 +146,6 @@ export async function storePieces(
     throw error;
   }
 }
-
-/** The size and checksum of a resource. */
-export type Measure = Pick<SavedSnapshot, 'size' | 'checksum'>;
 
 /** Reads an entire resource to compute its size and checksum. */
 export async function measureResource(

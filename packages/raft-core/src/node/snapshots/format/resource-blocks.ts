@@ -2,6 +2,7 @@ import { ChunkReader } from '../../../internal/chunk-reader.js';
 import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
 import { MANIFEST_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
+import type { SavedSnapshot } from '../../../ports/snapshots.js';
 
 /**
  * A snapshot resource: eight bytes ("lolsnap" and the version of this format), then blocks. Little endian.
@@ -51,6 +52,9 @@ export function encodeBlock(kind: BlockKind, payload: Uint8Array, checksum = crc
   view.setUint32(4, combineCrc32c(crc32c(bytes, 8, BLOCK_HEADER_BYTES), checksum, payload.length), true);
   return bytes;
 }
+
+/** The size and checksum of a resource. */
+export type Measure = Pick<SavedSnapshot, 'size' | 'checksum'>;
 
 /** Bytes of a resource with their CRC-32C. */
 export interface SummedBytes {

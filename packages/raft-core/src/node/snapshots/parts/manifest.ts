@@ -5,13 +5,11 @@ import { sha256Hex } from '../../../model/sha256.js';
 import { MANIFEST_VERSION } from '../../../model/snapshot-record.js';
 import type { SnapshotTag } from '../../../model/state.js';
 import { snapshotTag } from '../../../ports/snapshot-names.js';
-import type { SavedSnapshot, SnapshotOwner } from '../../../ports/snapshots.js';
-import { BlockKind, encodeBlock, encodeMagic, readBlocks } from '../format/resource-blocks.js';
+import type { SnapshotOwner } from '../../../ports/snapshots.js';
+import { BlockKind, encodeBlock, encodeMagic, type Measure, readBlocks } from '../format/resource-blocks.js';
 
 /** The most parts of one snapshot, which bounds the memory of its manifest. */
 export const MAX_PARTS = 100_000;
-
-type Measure = Omit<SavedSnapshot, 'tag'>;
 
 /** A resource with whole blocks of a snapshot. The parts of a manifest, joined, are a snapshot of version 1. */
 export interface StoredPart extends Measure {
