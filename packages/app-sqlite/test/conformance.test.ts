@@ -53,9 +53,6 @@ function command(n: number): Uint8Array {
   );
 }
 
-/** A node never makes this checkpoint, because the first entry creates the database. The next test checks that. */
-const EMPTY_CHECKPOINT = 'opens a checkpoint of the empty state';
-
 describe('SQLite as a durable state', () => {
   it('allows checkpoints only while it has a database', async () => {
     await using node = new TestReplica(APP);
@@ -70,5 +67,5 @@ describe('SQLite as a durable state', () => {
 
 for (const { title, cases } of durableStateConformance({ create, command }))
   describe(`SQLite as a durable state: ${title}`, () => {
-    for (const { title, timeout, run } of cases) if (title !== EMPTY_CHECKPOINT) it(title, run).timeout(timeout);
+    for (const { title, timeout, run } of cases) it(title, run).timeout(timeout);
   });

@@ -34,7 +34,7 @@ export function logWarnings(
       log(`this node has stopped: ${error.message}`);
     }),
     events.on('snapshotFailed', ({ what, error }) => {
-      log(`a snapshot failed (${what}), and is tried again: ${errorMessage(error)}`);
+      log(`a snapshot failed (${what}), and is tried again if needed: ${errorMessage(error)}`);
     }),
     events.on('diverged', ({ message }) => log(message)),
     events.on('repaired', ({ message }) => log(message)),

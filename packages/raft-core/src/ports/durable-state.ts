@@ -11,7 +11,7 @@ import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } fro
 export interface DurableState {
   /**
    * Begins a checkpoint of the state after the entry at `index`. Called synchronously between two batches. A throw
-   * fails only this checkpoint.
+   * fails only this checkpoint. A view from `RaftApp.snapshot` may be open, and must keep its files until its release.
    */
   checkpoint(index: number): Checkpoint;
 

@@ -92,7 +92,7 @@ export const HOST_LINES = [
   line(
     'snapshotFailed',
     'warn',
-    'a snapshot failed, and is tried again',
+    'a snapshot failed, and is tried again if needed',
     ['group', 'what', 'err'],
     ({ group, what, error }) => ({ group, what, err: error }),
   ),

@@ -16,7 +16,7 @@ export function completeSnapshot(s: Pick<ConsensusState, 'snapshot' | 'exported'
 }
 
 /** Whether the follower needs a snapshot, and the leader has none to offer yet. */
-export function awaitsExport(s: ConsensusState, p: Progress): boolean {
+export function awaitsExport(s: Pick<ConsensusState, 'log'>, p: Progress): boolean {
   return p.state === 'probe' && p.offer === undefined && p.nextIndex <= s.log.baseIndex;
 }
 
@@ -42,7 +42,9 @@ export function offerSnapshot(s: ConsensusState, l: Leadership, to: NodeId, p: P
 
 function currentOffer(s: ConsensusState, { offer, nextIndex }: Progress): Offer | undefined {
   const { snapshotPatience } = s.options;
-  if (offer !== undefined && s.now - offer.progressAt < snapshotPatience) return offer;
+  // Without the entries after an export, the follower would need another one anyway.
+  const isUseful = offer !== undefined && (!isCheckpoint(s.snapshot) || offer.record.index >= s.log.baseIndex);
+  if (isUseful && s.now - offer.progressAt < snapshotPatience) return offer;
   const record = completeSnapshot(s);
   if (isCheckpoint(s.snapshot) && (record?.index ?? 0) < Math.max(s.log.baseIndex, nextIndex)) return undefined;
   invariant(record !== undefined, 'the initial record is offered');

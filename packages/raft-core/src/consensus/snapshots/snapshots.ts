@@ -10,6 +10,7 @@ import { acknowledge } from '../replication/follower.js';
 import { checkVersion } from '../../model/versions.js';
 import { flushDelayedEntries } from '../replication/replication.js';
 import type { ConsensusState, Fetching, Leadership } from '../state.js';
+import { catchUpIndex } from './catch-up.js';
 
 /** After repeated failures, snapshot requests are at most 2 to this power heartbeat intervals apart. */
 const MAX_BACKOFF_EXPONENT = 6;
@@ -34,23 +35,6 @@ export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trai
   if (to <= log.baseIndex) return;
   log.compactTo(to);
   s.emit({ type: 'compact', to });
-}
-
-/**
- * Checkpoints are frequent however large the state is, so many occur while a follower fetches a snapshot and
- * catches up. Its entries are retained for as long as a group without checkpoints would wait with its next snapshot.
- * @returns The index up to which the log may be compacted.
- */
-function catchUpIndex(s: ConsensusState, { fetchingBytes, growth = 0 }: Trailing): number {
-  const { leadership, log } = s;
-  let limit = Infinity;
-  for (const { catchUpFrom, matchIndex, lastContact } of leadership?.peers.values() ?? []) {
-    if (catchUpFrom === undefined || s.now - lastContact >= s.options.snapshotPatience) continue;
-    const index = Math.max(catchUpFrom.index, matchIndex);
-    const maxBytes = Math.max(fetchingBytes, growth * catchUpFrom.size);
-    if (index >= log.baseIndex && log.bytesAfter(index) <= maxBytes) limit = Math.min(limit, index);
-  }
-  return limit;
 }
 
 /**

@@ -456,7 +456,8 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   /** Hands the turn's proposals and reads to the core. */
   takeQueued(): void {
     this.#numbered?.takeChanged()?.forEach((member) => this.#connect(member));
-    if (this.#writes?.hasQueued === true && !this.#isHandingOver) this.#propose(this.#writes);
+    if (this.#writes?.hasQueued === true && !this.#isHandingOver && this.snapshots?.delaysWrites() !== true)
+      this.#propose(this.#writes);
     if (this.#reads?.hasQueued !== true) return;
     // Check the lease against a time after the reads arrived, however long they were queued.
     for (const { id, level } of this.#reads.startRounds())

@@ -19,7 +19,7 @@ export async function keepDivergedState(deps: SnapshotDeps, signal: AbortSignal)
   const { store, events, group } = deps;
   const owner = divergedOwnerOf(deps.owner);
   try {
-    const kept = await makeSnapshot({ ...deps, owner }, 'copy', signal, undefined, () => true);
+    const kept = await makeSnapshot({ ...deps, owner }, 'copy', signal, undefined, { isUrgent: () => true });
     for await (const { tag } of store.list(owner)) if (!sameTag(tag, kept.tag)) await store.delete(owner, tag);
   } catch (error) {
     if (!signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });

@@ -11,6 +11,8 @@ import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
 import { divergedOwnerOf, keepDivergedState } from './diverged-state.js';
 import { SnapshotExporter } from './durable/snapshot-exporter.js';
+import { activeDurableState } from './durable/begin-checkpoint.js';
+import { WriteThrottle } from './durable/write-throttle.js';
 import { SnapshotInstaller } from './snapshot-installer.js';
 import type { Job } from './job.js';
 import { SnapshotRetention } from './snapshot-retention.js';
@@ -36,6 +38,7 @@ export class GroupSnapshots {
   readonly #creator: SnapshotCreator;
   /** Created with the first export. */
   #exporter: SnapshotExporter | undefined;
+  #throttle: WriteThrottle | undefined;
   readonly #receiver: SnapshotReceiver;
   readonly #installer: SnapshotInstaller;
   readonly #server: SnapshotServer;
@@ -56,7 +59,11 @@ export class GroupSnapshots {
     });
     this.#server = new SnapshotServer(deps, this.#retention, this.#reader);
     this.#creator = new SnapshotCreator(deps, this.#retention, options, {
-      isFree: () => !this.#receiver.isHandingOver && !this.#installer.isBusy && !this.#isExporting,
+      isFree: () =>
+        !this.#receiver.isHandingOver &&
+        !this.#installer.isBusy &&
+        (!this.#isExporting || activeDurableState(deps) !== undefined),
+      exporting: () => this.#exporter?.running,
       recorded: (record) => {
         this.#replaced(record);
       },
@@ -84,9 +91,8 @@ export class GroupSnapshots {
   get #exports(): SnapshotExporter {
     this.#exporter ??= new SnapshotExporter(this.#deps, this.#retention, () => this.#options, {
       isReady: () => !this.#stopped && this.#isAtCheckpoint && this.#creator.isStateReady(true),
-      // Checkpoints and exports alternate if both are always due.
       ended: () => {
-        // The export may have aborted the collection that follows a checkpoint.
+        // The export may have prevented the collection that follows a checkpoint.
         if (!this.#stopped && !this.#receiver.isBusy && !this.#creator.isBusy && !this.#installer.isBusy)
           this.#retention.collect(true);
         this.#creator.consider();
@@ -164,6 +170,7 @@ export class GroupSnapshots {
           this.#installer.deadline,
           this.#retention.deadline,
           this.#exporter?.deadline ?? Infinity,
+          this.#throttle?.deadline ?? Infinity,
         );
   }
 
@@ -171,7 +178,16 @@ export class GroupSnapshots {
     if (this.#stopped) return;
     this.#retention.prune();
     this.#installer.tick(now);
+    this.#exporter?.tick(now);
+    this.#throttle?.tick(now);
     this.consider();
+  }
+
+  /** Whether the queued writes must wait for a follower that catches up. */
+  delaysWrites(): boolean {
+    if (this.#stopped || !this.#isAtCheckpoint) return false;
+    this.#throttle ??= new WriteThrottle(this.#deps);
+    return this.#throttle.delays(this.#options, this.#exporter?.running);
   }
 
   /** Takes a snapshot if one is due. Call it when the app becomes idle. */
@@ -271,7 +287,7 @@ export class GroupSnapshots {
     // False at startup, which keeps partial fetches so that they can resume.
     const isNew = this.#retention.recorded(record.tag);
     this.#retention.prune();
-    if (isNew && !this.#receiver.isBusy && !this.#creator.isMaking) this.#retention.collect(true);
+    if (isNew && !this.#receiver.isBusy && !this.#creator.isMaking && !this.#isExporting) this.#retention.collect(true);
     this.#creator.resolveWaiters(record);
     this.consider();
     this.#deps.wake();
@@ -293,9 +309,12 @@ export class GroupSnapshots {
     else this.#receiver.received(from, message);
   }
 
-  /** The bytes of the newest snapshot. */
+  /** The bytes of the newest snapshot. If there is none, it shares the running export, or begins one. */
   async *read(signal: AbortSignal): AsyncGenerator<SnapshotPart, void, undefined> {
-    if (this.#isAtCheckpoint && this.#deps.consensus.state.exported === undefined) await raceAbort(this.take(), signal);
+    if (this.#isAtCheckpoint && this.#deps.consensus.state.exported === undefined) {
+      const running = this.#exporter?.running;
+      await raceAbort(running === undefined ? this.take() : this.#complete(running), signal);
+    }
     yield* this.#reader.read(signal);
   }
 

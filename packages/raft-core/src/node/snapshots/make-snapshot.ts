@@ -14,21 +14,20 @@ import { BlockBuffer } from './format/block-buffer.js';
 import { encodeSummedResource, type ResourceHeader, versionOfResource } from './format/resource.js';
 import type { SnapshotDeps } from './deps.js';
 import type { SnapshotRetention } from './snapshot-retention.js';
-import { RecordedSnapshot, storePieces } from './stored.js';
+import { RecordedSnapshot, type StoreHooks, storePieces } from './stored.js';
 
 /**
  * Makes a snapshot of the applied state and stores it. The view is taken synchronously, so the app must be idle.
  * Writing runs in the background. A failure leaves nothing behind.
  * @param method A durable state gives a checkpoint instead.
  * @param retention Undefined for a snapshot that the group does not retain. It is stored in one piece.
- * @param isUrgent Whether the snapshot is being waited for. If not, the work is throttled.
  */
 export function makeSnapshot(
   deps: SnapshotDeps,
   method: 'copy' | 'fold' | DurableState,
   signal: AbortSignal,
   retention: SnapshotRetention | undefined,
-  isUrgent: () => boolean,
+  hooks: StoreHooks,
 ): Promise<TaggedRecord> {
   const { consensus, applier, owner } = deps;
   const index = applier.applied;
@@ -51,7 +50,7 @@ export function makeSnapshot(
   } catch (error) {
     return Promise.reject(error instanceof Error ? error : new Error(String(error)));
   }
-  return store(deps, { ...header, checkpoint }, applier.sessions.freeze(), source, signal, retention, isUrgent);
+  return store(deps, { ...header, checkpoint }, applier.sessions.freeze(), source, signal, retention, hooks);
 }
 
 function beginSource(deps: SnapshotDeps, method: 'copy' | 'fold', index: number, signal: AbortSignal): SnapshotSource {
@@ -94,7 +93,7 @@ async function store(
   source: SnapshotSource,
   signal: AbortSignal,
   retention: SnapshotRetention | undefined,
-  isUrgent: () => boolean,
+  hooks: StoreHooks,
 ): Promise<TaggedRecord> {
   const { index, term, time, configuration, configurationIndex } = header;
   const described = { index, term, time, configuration, configurationIndex, version: versionOfResource(header) };
@@ -104,7 +103,7 @@ async function store(
     if (source.readInParts !== undefined && retention !== undefined) {
       const parted = { header, sessions: table, parts: source.readInParts() };
       await before;
-      const saved = await retention.parts.write({ ...parted, previous: retention.shareable }, signal, isUrgent);
+      const saved = await retention.parts.write({ ...parted, previous: retention.shareable }, signal, hooks);
       return { ...saved, ...described };
     }
     // Call the app first, so that no resource exists yet if it throws.
@@ -113,7 +112,7 @@ async function store(
     await before;
     const nonce = drawNonce(() => deps.clock.random(), header.checkpoint === undefined ? 'plain' : 'checkpoint');
     const writer = await deps.store.create(deps.owner, { index, term, nonce }, signal);
-    const saved = await storePieces(writer, deps.clock, pieces, signal, isUrgent);
+    const saved = await storePieces(writer, deps.clock, pieces, signal, hooks);
     return { ...saved, ...described };
   } finally {
     source.release?.();

@@ -1,5 +1,4 @@
-import { backoff } from '../../internal/backoff.js';
-import { errorMessage } from '../../internal/error-message.js';
+import type { CatchUp } from '../../consensus/snapshots/catch-up.js';
 import { isBlank } from '../../model/configuration.js';
 import { AppFailedError, ClosedError, type RaftError, UnavailableError } from '../../model/errors.js';
 import { isCheckpoint } from '../../model/snapshot-record.js';
@@ -11,9 +10,15 @@ import { makeSnapshot } from './make-snapshot.js';
 import { isDamage } from './stored.js';
 import type { SnapshotDeps } from './deps.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
+import { NO_RETRY, nextRetry } from './snapshot-retry.js';
 import { SnapshotWaiters, type TakenSnapshot } from './snapshot-waiters.js';
 
+/** A checkpoint is cheap and frees disk space, so its backoff ends at this multiple of `retryMin`. */
+const MAX_CHECKPOINT_BACKOFF = 8;
+
 export interface SnapshotCreatorHooks {
+  /** The export in progress. */
+  exporting(): CatchUp | undefined;
   /** Whether no conflicting snapshot work is in progress. */
   isFree(): boolean;
   /** The snapshot is recorded, and the entries it covers may be compacted. */
@@ -35,9 +40,7 @@ export class SnapshotCreator {
   #isBaseLost = false;
   readonly #waiters = new SnapshotWaiters();
   #lastAt: number;
-  #failures = 0;
-  #failure: unknown;
-  #retryAt = -Infinity;
+  #retry = NO_RETRY;
   #stopped = false;
 
   constructor(
@@ -63,15 +66,15 @@ export class SnapshotCreator {
 
   /** The error message of the last attempt. Undefined if it succeeded. */
   get failure(): string | undefined {
-    return this.#failure === undefined ? undefined : errorMessage(this.#failure);
+    return this.#retry.failure;
   }
 
   // ---- scheduling ----
 
   get deadline(): number {
     if (this.#stopped || !this.#mayTake) return Infinity;
-    const due = this.#isRequested ? this.#retryAt : this.#lastAt + this.#options().interval;
-    return Math.max(due, this.#retryAt);
+    const due = this.#isRequested ? this.#retry.at : this.#lastAt + this.#options().interval;
+    return Math.max(due, this.#retry.at);
   }
 
   get #isRequested(): boolean {
@@ -125,7 +128,7 @@ export class SnapshotCreator {
   consider(): void {
     if (this.#stopped || !this.#mayTake) return;
     const now = this.#deps.clock.now();
-    if (now < this.#retryAt || !(this.#isRequested || this.#isDue(now))) return;
+    if (now < this.#retry.at || !(this.#isRequested || this.#isDue(now))) return;
     this.#begin(now);
   }
 
@@ -180,7 +183,7 @@ export class SnapshotCreator {
         new UnavailableError('this node has joined and does not know the members yet: try another node', 'not_applied'),
       );
     const taken = this.#waiters.wait(applied);
-    this.#retryAt = -Infinity;
+    this.#retry = { ...this.#retry, at: -Infinity };
     this.consider();
     this.#deps.wake();
     return taken;
@@ -193,7 +196,7 @@ export class SnapshotCreator {
     const { signal } = stop;
     this.#wanted = false;
     const method = activeDurableState(this.#deps) ?? (this.#isBaseLost ? 'copy' : this.#options().method);
-    const made = makeSnapshot(this.#deps, method, signal, this.#retention, () => this.#isRequested);
+    const made = makeSnapshot(this.#deps, method, signal, this.#retention, { isUrgent: () => this.#isRequested });
     const done = made.then(
       (record) => {
         this.#making = undefined;
@@ -240,10 +243,10 @@ export class SnapshotCreator {
     const { index, size } = record;
     const now = clock.now();
     this.#isBaseLost = false;
-    this.#failures = 0;
-    this.#failure = undefined;
+    this.#retry = NO_RETRY;
     this.#lastAt = now;
-    this.#deps.step({ type: 'snapshotRecorded', now, record, trailing: trailingOf(this.#options()) });
+    const trailing = { ...trailingOf(this.#options()), exporting: this.#hooks.exporting() };
+    this.#deps.step({ type: 'snapshotRecorded', now, record, trailing });
     if (isCheckpoint(record) && !this.#stopped) this.#reportCheckpoint(index);
     if (this.#stopped) return;
     this.#hooks.recorded(record);
@@ -267,10 +270,10 @@ export class SnapshotCreator {
   }
 
   #backOff(error: unknown): void {
-    const { clock, events, group } = this.#deps;
+    const { events, group } = this.#deps;
     const { retryMin, retryMax } = this.#options();
-    this.#failure = error;
-    this.#retryAt = clock.now() + backoff({ min: retryMin, max: retryMax }, ++this.#failures);
+    const limit = activeDurableState(this.#deps) === undefined ? Infinity : MAX_CHECKPOINT_BACKOFF * retryMin;
+    this.#retry = nextRetry(this.#deps, this.#retry, error, { retryMin, retryMax: Math.min(retryMax, limit) });
     events.emit('snapshotFailed', { group, what: 'take', error });
   }
 

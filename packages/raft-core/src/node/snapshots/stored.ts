@@ -122,19 +122,27 @@ export class RecordedSnapshot implements StoredSnapshot {
   }
 }
 
+export interface StoreHooks {
+  /** Whether the snapshot is being waited for. If not, the work is throttled. */
+  readonly isUrgent?: () => boolean;
+  /** Called with the size of each piece that was written. */
+  readonly onStored?: (bytes: number) => void;
+}
+
 /** Writes and commits a resource. Only a failed commit can leave data behind. @throws {AbortedError} on abort. */
 export async function storePieces(
   writer: SnapshotWriter,
   clock: Clock,
   pieces: AsyncIterable<SummedBytes>,
   signal?: AbortSignal,
-  isUrgent?: () => boolean,
+  { isUrgent, onStored }: StoreHooks = {},
 ): Promise<SavedSnapshot> {
   let committing = false;
   try {
     const slicer = new TimeSlicer(clock, { isUrgent });
     for await (const { bytes, checksum } of abortable(pieces, signal)) {
       await writer.write(bytes, checksum);
+      onStored?.(bytes.length);
       await slicer.yieldIfDue();
     }
     committing = true;

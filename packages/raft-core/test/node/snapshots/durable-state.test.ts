@@ -222,6 +222,99 @@ describe('an app with a durable state (rule 25)', () => {
         expect(leader.group.consensusState.log.baseIndex).to.equal(index);
       });
 
+  /** A follower waits for an export whose view yields nothing until `resume`. */
+  async function exporting() {
+    const story = await behind({ compaction: { fetchingBytes: 500_000 } });
+    const { app } = story.leader;
+    let resume = (): void => undefined;
+    const resumed = new Promise<void>((resolve) => (resume = resolve));
+    app.beforePiece = () => (app.views === 1 ? resumed : undefined);
+    story.all.heal();
+    await story.all.until('an export begins', () => app.views === 1);
+    return { ...story, resume };
+  }
+
+  it('takes checkpoints during an export, and keeps the entries after it', async () => {
+    const story = await exporting();
+    const { all, leader } = story;
+    await all.write(leader, 'three');
+    await watchDone(all.clock, leader.group.checkpoint());
+    story.resume();
+    await caughtUp(story);
+    expect(leader.app.views).to.equal(1);
+  });
+
+  it('limits the log during an export that hangs, and then replaces that export', async () => {
+    const story = await exporting();
+    const { all, leader } = story;
+    for (let i = 0; i < 6; i++) await all.write(leader, 'x'.repeat(100_000));
+    const { index } = await result(all, leader.group.checkpoint());
+    expect(leader.group.consensusState.log.baseIndex).to.equal(index);
+    await all.clock.advance(600_000);
+    await caughtUp(story);
+    expect([leader.app.views, leader.app.released]).to.deep.equal([2, 2]);
+  }).timeout(60_000);
+
+  it('shares a running export with a reader', async () => {
+    const { all, leader, resume } = await exporting();
+    await all.write(leader, 'three');
+    const parts = leader.group.readSnapshot(new AbortController().signal)[Symbol.asyncIterator]();
+    const first = parts.next();
+    await all.clock.advance(100);
+    resume();
+    await result(all, first);
+    await parts.return?.();
+    expect(leader.app.views).to.equal(1);
+  });
+
+  /** A follower fetches 3 MB at 500 KB/s. `write` adds 10 KB, and returns the milliseconds that it took. */
+  async function fetchingSlowly() {
+    const story = await behind({ compaction: { fetchRate: 500_000, fetchingBytes: 0, growth: 2 } });
+    const { all, leader } = story;
+    for (let i = 0; i < 30; i++) await all.write(leader, 'x'.repeat(100_000));
+    all.heal();
+    await all.until('a snapshot is offered', () => messages(all, 'snapshotOffer').length > 0);
+    const write = async (): Promise<number> => {
+      const begun = all.clock.now();
+      const written = watch(leader.group.write(bytes('x'.repeat(10_000))));
+      while (written.ending === 'open') await all.clock.advance(5);
+      expect(written.ending).to.equal('done');
+      return all.clock.now() - begun;
+    };
+    return { ...story, write, interval: leader.group.consensusState.options.heartbeatInterval };
+  }
+
+  it('delays writes that outrun a fetch, so that one snapshot is enough', async () => {
+    const { all, leader, late, write, interval } = await fetchingSlowly();
+    for (let i = 0; i < 800; i++) {
+      expect(await write()).to.be.at.most(i < 250 || i > 750 ? 10 : interval + 10);
+      if (i % 50 === 0) await result(all, leader.group.checkpoint());
+    }
+    expect(leader.app.views).to.equal(1);
+    expect(late.app.state.length).to.be.above(800);
+  }).timeout(60_000);
+
+  it('delays no write for a stalled fetch, and replaces it when its entries are dropped', async () => {
+    const { all, leader, write } = await fetchingSlowly();
+    all.lose = (_from, _to, { type }) => type === 'snapshotChunk';
+    for (let i = 0; i < 700; i++) expect(await write()).to.be.at.most(10);
+    const { index } = await result(all, leader.group.checkpoint());
+    await all.clock.advance(1_000);
+    expect(messages(all, 'snapshotOffer').pop()?.message.record.index).to.be.at.least(index);
+  }).timeout(60_000);
+
+  it('takes a checkpoint soon after a long lack of space', async () => {
+    const app = new DurableApp();
+    const { clock, node, write } = await alone({ entries: 1, retryMin: 1_000, retryMax: 300_000 }, { app });
+    fail(node, 'create');
+    await write('one');
+    await clock.advance(140_000);
+    app.recorded.length = 0;
+    node.snapshots.before = () => undefined;
+    await clock.advance(8_100);
+    expect(app.recorded).to.have.length(1);
+  });
+
   it('backs off while that snapshot cannot be stored', async () => {
     const story = await behind();
     fail(story.leader, 'create');

@@ -122,13 +122,13 @@ describe('serving a resource', () => {
     expect(bucket.reading).to.equal(0);
   });
 
-  it('S10: reads one chunk at a time, and keeps a bounded number of pulls', async () => {
+  it('S10: bounds its reads and its queued pulls', async () => {
     const { bucket, pull, takeSent, clock } = setUp();
     const reads: (() => void)[] = [];
     bucket.before = (call) => (call === 'read' ? new Promise((resolve) => reads.push(resolve)) : undefined);
     for (let i = 0; i < 1000; i++) pull(i, 1, 'own', nodeId(`n${String(i % 70)}`));
     await clock.settle();
-    expect([reads.length, bucket.reading]).to.deep.equal([1, 1]);
+    expect([reads.length, bucket.reading]).to.deep.equal([32, 32]);
     let served = 0;
     for (let read = reads.shift(); read !== undefined; read = reads.shift()) {
       read();
@@ -139,18 +139,14 @@ describe('serving a resource', () => {
 
   it('S10: does not let one peer crowd out the others', async () => {
     const { bucket, pull, takeSent, clock } = setUp();
-    let go: (() => void) | undefined;
-    bucket.before = (call) =>
-      call === 'read'
-        ? new Promise((resolve) => {
-            go = resolve;
-          })
-        : undefined;
+    const reads: (() => void)[] = [];
+    bucket.before = (call) => (call === 'read' ? new Promise((resolve) => reads.push(resolve)) : undefined);
     for (let i = 0; i < 1000; i++) pull(i, 1);
     pull(0, 1, 'own', nodeId('c'));
     await clock.settle();
+    expect(bucket.reading, 'a window of b, and the pull of c').to.equal(9);
     bucket.before = () => undefined;
-    go?.();
+    for (const read of reads) read();
     const responses = await takeSent();
     expect(responses).to.include('c 0+1');
     expect(responses, 'its own window is served').to.have.length.within(9, 20);
@@ -158,20 +154,15 @@ describe('serving a resource', () => {
 
   it('S10: reads once for a pull that is repeated while it is queued', async () => {
     const { bucket, pull, takeSent, clock } = setUp();
-    let go: (() => void) | undefined;
-    bucket.before = (call) =>
-      call === 'read'
-        ? new Promise((resolve) => {
-            go = resolve;
-          })
-        : undefined;
+    const reads: (() => void)[] = [];
+    bucket.before = (call) => (call === 'read' ? new Promise((resolve) => reads.push(resolve)) : undefined);
     pull(0, 10);
     await clock.settle();
     for (let again = 0; again < 5; again++) for (const offset of [10, 20]) pull(offset, 10);
     pull(10, 10, 'own', nodeId('c'));
     bucket.before = () => undefined;
-    go?.();
-    expect(await takeSent()).to.deep.equal(['b 0+10', 'b 10+10', 'b 20+10', 'c 10+10']);
+    for (const read of reads) read();
+    expect(await takeSent()).to.have.members(['b 0+10', 'b 10+10', 'b 20+10', 'c 10+10']);
   });
 
   it('sends nothing after it has stopped, even for a read in flight', async () => {

@@ -93,6 +93,15 @@ export class Replica {
     }
   }
 
+  /** Applies commands while no cluster version allows a checkpoint. Returns the number of commands in the state. */
+  async applyUntilDurable(): Promise<number> {
+    while (this.durable.sinceClusterVersion === Infinity) {
+      check(this.#count < this.#reference.commands.length, 'sinceClusterVersion never allows a checkpoint');
+      await this.applyUpTo(this.#count + 1);
+    }
+    return this.#count;
+  }
+
   /** Takes a checkpoint without recording it. Applies commands up to `meanwhile` before and during its sync. */
   async checkpoint(meanwhile = this.#count): Promise<SavedCheckpoint> {
     const { position } = this;

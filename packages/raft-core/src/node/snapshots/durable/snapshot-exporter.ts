@@ -1,6 +1,5 @@
-import { backoff } from '../../../internal/backoff.js';
-import { errorMessage } from '../../../internal/error-message.js';
-import type { RaftError } from '../../../model/errors.js';
+import type { CatchUp } from '../../../consensus/snapshots/catch-up.js';
+import { type RaftError, UnavailableError } from '../../../model/errors.js';
 import { sameTag } from '../../../model/snapshot-record.js';
 import type { SnapshotTag, TaggedRecord } from '../../../model/state.js';
 import type { CompactionOptions } from '../compaction-options.js';
@@ -8,18 +7,22 @@ import type { SnapshotDeps } from '../deps.js';
 import type { Job } from '../job.js';
 import { makeSnapshot } from '../make-snapshot.js';
 import type { SnapshotRetention } from '../snapshot-retention.js';
+import { NO_RETRY, nextRetry } from '../snapshot-retry.js';
 import { SnapshotWaiters, type TakenSnapshot } from '../snapshot-waiters.js';
+
+/** An export fails if it stores nothing for this long. It allows for the final sync of a large file. */
+const STALL_MINUTES = 10;
 
 export interface SnapshotExporterHooks {
   /** Whether the app's state may be copied now. */
   isReady(): boolean;
-  /** An export has succeeded or failed, so a checkpoint may begin. */
+  /** An export has succeeded or failed. */
   ended(): void;
 }
 
 /**
  * Makes a complete snapshot on demand, for a group whose log begins at a checkpoint. Followers and backups read it.
- * It is never the base of the log, so a restart still opens the app's files.
+ * It is never the base of the log, so a restart still opens the app's files. Checkpoints continue meanwhile.
  */
 export class SnapshotExporter {
   readonly #deps: SnapshotDeps;
@@ -29,9 +32,10 @@ export class SnapshotExporter {
   readonly #waiters = new SnapshotWaiters();
   #job: Job | undefined;
   #wanted = false;
-  #failures = 0;
-  #failure: string | undefined;
-  #retryAt = -Infinity;
+  #retry = NO_RETRY;
+  /** Of the running export, or else of the last one. */
+  #progress: CatchUp = { index: 0, size: 0, copied: 0 };
+  #progressAt = 0;
 
   constructor(
     deps: SnapshotDeps,
@@ -51,11 +55,26 @@ export class SnapshotExporter {
 
   /** The error message of the last attempt, unless no follower has asked again for a long time. */
   get failure(): string | undefined {
-    return this.#deps.clock.now() < this.#retryAt + this.#options().retryMax ? this.#failure : undefined;
+    return this.#deps.clock.now() < this.#retry.at + this.#options().retryMax ? this.#retry.failure : undefined;
   }
 
   get deadline(): number {
-    return this.#isDue ? -Infinity : Infinity;
+    return this.#isDue ? -Infinity : this.#stallsAt;
+  }
+
+  get running(): CatchUp | undefined {
+    return this.isBusy ? this.#progress : undefined;
+  }
+
+  get #stallsAt(): number {
+    return this.#job?.stop.signal.aborted === false ? this.#progressAt + STALL_MINUTES * 60_000 : Infinity;
+  }
+
+  tick(now: number): void {
+    if (now < this.#stallsAt) return;
+    this.#job?.stop.abort();
+    const message = `a snapshot made no progress for ${STALL_MINUTES} minutes: check the snapshot store and the app`;
+    this.#failed(new UnavailableError(message, 'not_applied'));
   }
 
   get #isDue(): boolean {
@@ -64,7 +83,7 @@ export class SnapshotExporter {
 
   /** A follower needs a snapshot. Consensus repeats this while that holds, so a request during a backoff is dropped. */
   request(): void {
-    if (!this.isBusy && this.#deps.clock.now() >= this.#retryAt) this.#wanted = true;
+    if (!this.isBusy && this.#deps.clock.now() >= this.#retry.at) this.#wanted = true;
   }
 
   /** Resolves when a snapshot at `index` or later can be read. */
@@ -90,9 +109,18 @@ export class SnapshotExporter {
   }
 
   async #export(signal: AbortSignal): Promise<void> {
-    const { clock, consensus, events, group } = this.#deps;
+    const { app, applier, clock, consensus, events, group } = this.#deps;
     const begun = clock.now();
-    const making = makeSnapshot(this.#deps, 'copy', signal, this.#retention, () => true);
+    const index = applier.applied;
+    const estimate = app.durableState?.size?.() ?? this.#progress.copied;
+    let copied = 0;
+    const onStored = (bytes: number): void => {
+      copied += bytes;
+      this.#progress = { index, size: Math.max(estimate, copied), copied };
+      this.#progressAt = clock.now();
+    };
+    onStored(0);
+    const making = makeSnapshot(this.#deps, 'copy', signal, this.#retention, { isUrgent: () => true, onStored });
     const record = await making.catch((error: unknown): undefined => {
       if (!signal.aborted) this.#failed(error);
     });
@@ -101,8 +129,7 @@ export class SnapshotExporter {
       if (record !== undefined) void this.#retention.delete(record.tag);
       this.#publish(consensus.state.exported);
     } else {
-      this.#failures = 0;
-      this.#failure = undefined;
+      this.#retry = NO_RETRY;
       this.#retention.exported(record.tag);
       this.#publish(record);
       this.#waiters.resolve(record);
@@ -117,10 +144,8 @@ export class SnapshotExporter {
   }
 
   #failed(error: unknown): void {
-    const { clock, events, group } = this.#deps;
-    const { retryMin, retryMax } = this.#options();
-    this.#failure = errorMessage(error);
-    this.#retryAt = clock.now() + backoff({ min: retryMin, max: retryMax }, ++this.#failures);
+    const { events, group } = this.#deps;
+    this.#retry = nextRetry(this.#deps, this.#retry, error, this.#options());
     this.#waiters.reject(error);
     events.emit('snapshotFailed', { group, what: 'take', error });
   }

@@ -8,7 +8,7 @@ import type { SnapshotDeps } from '../deps.js';
 import { BlockBuffer } from '../format/block-buffer.js';
 import { encodeBlocks, encodeEnd, encodeStart, type ResourceHeader } from '../format/resource.js';
 import { BlockKind, type SummedBytes } from '../format/resource-blocks.js';
-import { isDamage, storePieces } from '../stored.js';
+import { isDamage, type StoreHooks, storePieces } from '../stored.js';
 import { Semaphore } from '../transfer/semaphore.js';
 import {
   decodeManifest,
@@ -49,12 +49,12 @@ export class SnapshotParts {
   }
 
   /** @returns The manifest's tag, with the size and checksum of the joined parts. */
-  write(snapshot: PartedSnapshot, signal: AbortSignal, isUrgent: () => boolean): Promise<SavedSnapshot> {
+  write(snapshot: PartedSnapshot, signal: AbortSignal, hooks: StoreHooks): Promise<SavedSnapshot> {
     const { store, clock } = this.#deps;
     const storePart = async (blocks: AsyncIterable<SummedBytes>, state?: BlockBuffer): Promise<StoredPart> => {
       const name = this.#newName();
       const writer = await store.create(this.#owner, name, signal);
-      const { size, checksum } = await storePieces(writer, clock, blocks, signal, isUrgent);
+      const { size, checksum } = await storePieces(writer, clock, blocks, signal, hooks);
       return { nonce: name.nonce, size, checksum, stateBytes: state?.size ?? 0 };
     };
     return this.#publish(snapshot.header, signal, async () => {

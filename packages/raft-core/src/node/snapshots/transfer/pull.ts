@@ -144,7 +144,7 @@ export class Pull {
   }
 
   /**
-   * When a chunk counts as lost. Chunks arrive in request order, so it may be in transit while others still arrive.
+   * When a chunk counts as lost. Chunks share one connection, so it may be in transit while others still arrive.
    */
   #lostAt(request: ChunkRequest): number {
     return Math.max(request.at, this.#lastChunkAt) + this.#retransmitTimeout;

@@ -4,8 +4,8 @@ import type { Cases } from '../trial.js';
 /** Cases that end the app in the given way. They pass at once if the fixture lacks it. */
 export function checkpointCases(how: 'close' | 'powerLoss'): Cases {
   const cases: Cases = {
-    'opens a checkpoint of the empty state': async (replica) => {
-      const base = await replica.recordAt(0);
+    'opens a checkpoint of the empty state, or of the first that allows one': async (replica) => {
+      const base = await replica.recordAt(await replica.applyUntilDurable());
       await replica.restart(how);
       await replica.open(base);
     },

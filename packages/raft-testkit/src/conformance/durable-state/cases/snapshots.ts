@@ -4,11 +4,12 @@ import { drain, saved, snapshotOf } from '../app-calls.js';
 import type { Cases } from '../trial.js';
 
 export const snapshotCases: Cases = {
-  'exports a state that later commands do not change': async (replica, trial) => {
+  'exports a state that later commands and checkpoints do not change': async (replica, trial) => {
     await replica.recordAt(10);
     await replica.applyUpTo(15);
     const view = snapshotOf(replica.app);
-    await replica.applyUpTo(30);
+    await replica.recordAt(20);
+    await replica.recordAt(25, 30);
     const snapshot = saved(15, await drain(view));
     const follower = await trial.replica();
     await follower.install(snapshot);
