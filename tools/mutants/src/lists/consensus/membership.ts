@@ -417,8 +417,8 @@ const TRANSFER: readonly Mutant[] = [
     'writes-do-not-wait-for-the-end-of-a-transfer',
     'rule 12',
     'group/group-driver',
-    'if (this.#writes?.hasQueued === true && !this.#isHandingOver) this.#propose(this.#writes);',
-    'if (this.#writes?.hasQueued === true) this.#propose(this.#writes);',
+    'if (this.#writes?.hasQueued === true && !this.#isHandingOver',
+    'if (this.#writes?.hasQueued === true',
   ),
   driver(
     'a-transfer-is-forgotten-when-the-old-leader-leads-again',

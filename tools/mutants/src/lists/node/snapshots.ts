@@ -324,7 +324,7 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'one-peer-takes-all-pulls',
     'S10, rule 18',
     'node/snapshots/transfer/snapshot-server',
-    '>= MAX_WAITING_PER_PEER) return;',
+    '>= MAX_OPEN_PER_PEER) return;',
     '>= MAX_WAITING) return;',
   ),
 ];
