@@ -53,3 +53,4 @@ export { diskFullProblem, divergenceProblem, handshakeProblem, lagProblems } fro
 export { formatQuotaNote, parseQuotaNote, quotaState } from './status/quota-note.js';
 export { isCheckpoint } from './model/snapshot-record.js';
 export { openSnapshotBytes } from './node/snapshots/parts/open-snapshot.js';
+export { kindOfTag } from './ports/snapshot-names.js';

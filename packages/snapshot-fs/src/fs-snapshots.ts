@@ -18,6 +18,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
+import { kindOfTag } from '@lolraft/raft-core/internal';
 import { errorCode, failure } from './failures.js';
 import { nodeFileSystem, type File, type FileSystem } from './file-system.js';
 import { openResource, readResource } from './fs-reader.js';
@@ -36,6 +37,8 @@ export interface FsSnapshotsOptions {
 }
 
 const DEFAULT_RESERVE = 256 * 1024 * 1024;
+/** The fraction of the reserve that an app's checkpoint leaves free. A full disk needs it to free space. */
+const CHECKPOINT_RESERVE = 1 / 4;
 /** Errors that mean that the file system has no hard links, or refuses this one. */
 const NO_LINK = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EXDEV', 'EMLINK']);
 
@@ -161,7 +164,7 @@ export class FsSnapshots implements SnapshotStore {
         fs: this.#fs,
         files,
         tag,
-        reserve: this.#reserve,
+        reserve: this.#reserve * (kindOfTag(tag) === 'checkpoint' ? CHECKPOINT_RESERVE : 1),
         checkpointBytes: this.#checkpointBytes,
         check,
         ended: () => {

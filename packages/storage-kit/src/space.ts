@@ -23,18 +23,21 @@ export class SpaceGuard {
     this.#reserve = reserve;
   }
 
-  /** Counts the bytes as used if they fit in the last known free space. Never waits for the file system. */
-  tryAdmit(bytes: number): boolean {
+  /**
+   * Counts the bytes as used if they fit in the last known free space. Never waits for the file system.
+   * @param reserveShare The fraction of the reserve that they may use.
+   */
+  tryAdmit(bytes: number, reserveShare = 0): boolean {
     if (performance.now() - this.#refreshedAt > REFRESH_MS) this.#refreshOnce().catch(() => undefined);
-    const fits = this.#free - this.#spent - bytes >= this.#reserve;
+    const fits = this.#free - this.#spent - bytes >= this.#reserve * (1 - reserveShare);
     if (fits) this.#spent += bytes;
     return fits;
   }
 
   /** Like `tryAdmit`, but queries the file system first. */
-  async refreshAndTryAdmit(bytes: number): Promise<boolean> {
+  async refreshAndTryAdmit(bytes: number, reserveShare = 0): Promise<boolean> {
     await this.#refreshOnce();
-    return this.tryAdmit(bytes);
+    return this.tryAdmit(bytes, reserveShare);
   }
 
   /** Free bytes of the disk, the reserve included. */

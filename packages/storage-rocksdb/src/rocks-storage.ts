@@ -127,6 +127,11 @@ export class RocksStorage implements RaftStorage {
     await this.#exclusively(() => this.#write(writes));
   }
 
+  async checkSpace(bytes: number): Promise<void> {
+    this.#checkUsable();
+    await this.#space.admitBytes(bytes);
+  }
+
   noteCommit(group: GroupId, index: number): void {
     if (this.#closing === undefined && this.#failure === undefined) this.#bounds.noteCommit(group, index);
   }
@@ -185,7 +190,7 @@ export class RocksStorage implements RaftStorage {
 
   async #write(writes: readonly GroupWrite[]): Promise<void> {
     const plans = await this.#plan(writes);
-    await this.#space.admit(plans);
+    await this.#space.admit(plans, writes[0]?.reserveShare);
     // Background work may have failed while this write waited.
     if (this.#failure !== undefined) throw this.#failure;
     const { database, hardStates } = this.#store;

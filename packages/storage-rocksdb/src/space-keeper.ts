@@ -28,11 +28,16 @@ export class SpaceKeeper {
    * Returns undefined if there is known to be space, and otherwise a promise. Only entries and new groups need space.
    * @throws {StorageFullError}
    */
-  admit(plans: readonly WritePlan[]): Promise<void> | undefined {
+  admit(plans: readonly WritePlan[], reserveShare = 0): Promise<void> | undefined {
     let bytes = 0;
     for (const plan of plans) bytes += plan.appendedBytes;
     if (bytes === 0 && !plans.some(({ isNew }) => isNew)) return undefined;
-    return this.#guard.admit(bytes)?.catch((error: unknown) => {
+    return this.admitBytes(bytes, reserveShare);
+  }
+
+  /** Like `admit`, for entries of this size. */
+  admitBytes(bytes: number, reserveShare = 0): Promise<void> | undefined {
+    return this.#guard.admit(bytes, reserveShare)?.catch((error: unknown) => {
       if (error instanceof StorageFullError) this.#reclaim();
       throw error;
     });

@@ -127,6 +127,11 @@ export class WalStorage implements RaftStorage {
     await this.#exclusively(() => this.#write(writes));
   }
 
+  async checkSpace(bytes: number): Promise<void> {
+    this.#checkUsable();
+    await this.#enqueue(() => this.#admit(bytes));
+  }
+
   noteCommit(group: GroupId, index: number): void {
     if (this.#closing !== undefined || this.#failure.error !== undefined) return;
     this.#commits.set(group, index);
@@ -191,15 +196,15 @@ export class WalStorage implements RaftStorage {
       for (const change of log.plan(write, this.#commits.get(group) ?? 0)) changes.push(change);
       for (const batch of entries) bytes += batch.byteLength;
     }
-    if (bytes > 0 || isNew) await this.#admit(bytes);
+    if (bytes > 0 || isNew) await this.#admit(bytes, writes[0]?.reserveShare);
     if (changes.length > 0) await this.#append(changes);
   }
 
   /** @throws {StorageFullError} if the write would use the reserve, even after a step of reclaiming dead space. */
-  async #admit(bytes: number): Promise<void> {
-    if (this.#space.tryAdmit(bytes) || (await this.#space.refreshAndTryAdmit(bytes))) return;
+  async #admit(bytes: number, share = 0): Promise<void> {
+    if (this.#space.tryAdmit(bytes, share) || (await this.#space.refreshAndTryAdmit(bytes, share))) return;
     await this.#store.log.reclaim(this.#space.free);
-    if (!(await this.#space.refreshAndTryAdmit(bytes))) throw this.#space.refusal();
+    if (!(await this.#space.refreshAndTryAdmit(bytes, share))) throw this.#space.refusal();
   }
 
   async #append(changes: readonly StoredChange[]): Promise<void> {

@@ -22,6 +22,8 @@ function commandsOf(name: string): string {
 
 /** The runbook of the lock service, which has its own cluster. */
 const LOCK = 'lock.md';
+/** It needs small disks, so `full-disk.test.ts` runs it. */
+const FULL_DISK = 'full-disk.md';
 
 const mark = (name: string): string => `== ${name}`;
 
@@ -44,7 +46,7 @@ describe('the runbooks', function () {
   });
 
   it('are all run, here or as a day', () => {
-    const run = new Set([...pages(), LOCK, ...Object.values(DAYS).map(({ page }) => page)]);
+    const run = new Set([...pages(), LOCK, FULL_DISK, ...Object.values(DAYS).map(({ page }) => page)]);
     expect([...run]).to.have.members(readdirSync(FOLDER));
     for (const name of run) expect(commandsOf(name), name).to.match(/\S/);
   });

@@ -61,6 +61,8 @@ export interface GroupWrite {
   readonly compactTo?: number;
   /** Replaces the group's local metadata: opaque bytes, at most `MAX_NOTES_BYTES`. */
   readonly notes?: Uint8Array;
+  /** The fraction of the space reserve that the write may use. It is the same in all parts of a write. Default: 0. */
+  readonly reserveShare?: number;
 }
 
 export interface StorageCapabilities {
@@ -108,6 +110,13 @@ export interface RaftStorage {
    * @throws {StorageFailedError} on any other failure. The store is poisoned.
    */
   write(writes: readonly GroupWrite[]): Promise<void>;
+
+  /**
+   * Optional. Checks that entries of this size would leave the reserve free, and may reclaim space for that. May be
+   * called at any time. A store that has it must honour `GroupWrite.reserveShare`.
+   * @throws {StorageFullError} if they would not. The store stays usable.
+   */
+  checkSpace?(bytes: number): Promise<void>;
 
   /**
    * Optional. Durably and atomically replaces the notes of the store itself: opaque bytes with their own checksum, at

@@ -22,13 +22,13 @@ export class RocksSpaceGuard {
    * check.
    * @throws {StorageFullError}
    */
-  admit(bytes: number): Promise<void> | undefined {
+  admit(bytes: number, reserveShare = 0): Promise<void> | undefined {
     const cost = bytes * AMPLIFICATION;
-    return this.#guard.tryAdmit(cost) ? undefined : this.#admitSlowly(cost);
+    return this.#guard.tryAdmit(cost, reserveShare) ? undefined : this.#admitSlowly(cost, reserveShare);
   }
 
-  async #admitSlowly(cost: number): Promise<void> {
-    this.#isShort = !(await this.#guard.refreshAndTryAdmit(cost));
+  async #admitSlowly(cost: number, reserveShare: number): Promise<void> {
+    this.#isShort = !(await this.#guard.refreshAndTryAdmit(cost, reserveShare));
     if (this.#isShort) throw this.#guard.refusal();
   }
 }

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync, type StatsFs, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type CheckpointFiles, ClosedError, CorruptionError, RaftError } from '@lolraft/raft-core';
@@ -67,8 +67,8 @@ export class SegmentFolder implements SegmentOwner {
 
   /** The free bytes of the disk that segments may take. @param usesReserve Whether half of the log's reserve counts. */
   spareBytes(usesReserve: boolean): number {
-    const { bavail, bsize } = statfsSync(this.path);
-    return bavail * bsize - (usesReserve ? 1 : 2) * (this.#options.minFreeBytes ?? MIN_FREE_BYTES);
+    const { bavail, bsize, frsize = bsize }: StatsFs & { readonly frsize?: number } = statfsSync(this.path);
+    return bavail * frsize - (usesReserve ? 1 : 2) * (this.#options.minFreeBytes ?? MIN_FREE_BYTES);
   }
 
   /** Resolves when the deletions that have begun have freed their space. */

@@ -7,6 +7,7 @@ import {
   InvalidArgumentError,
   MethodNotFoundError,
   RaftError,
+  StorageFullError,
   UnavailableError,
 } from '../../model/errors.js';
 import { clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../../model/ids.js';
@@ -287,6 +288,7 @@ class InitWaiter {
   async #describeOwn(caller: string): Promise<Uint8Array> {
     const member = this.#peers.find(({ id }) => id === caller);
     if (member !== undefined) {
+      await this.#checkSpace();
       const problem = await this.#call(member, describeWaitingNode).then(
         ({ id }) => (id === caller ? undefined : `that is ${id}`),
         errorMessage,
@@ -298,6 +300,14 @@ class InitWaiter {
         );
     }
     return encodeWaitingNode({ ...this.#own, callerAddress: member?.address });
+  }
+
+  /** The group is stored only after `Init` has responded, so a full disk must be found before. */
+  async #checkSpace(): Promise<void> {
+    await this.#options.storage.checkSpace?.(0).catch((error: unknown) => {
+      if (!(error instanceof StorageFullError)) throw error;
+      throw new StorageFullError(`the disk of ${this.#own.id} is full, so no cluster was created. ${error.message}`);
+    });
   }
 
   /** Joins the cluster of a member, if that has one. @returns The error, if this node must not join it. */
@@ -355,6 +365,7 @@ class InitWaiter {
           `If ${id} has lost its data, read ` +
           'docs/runbooks/damaged-directory.md. For a new cluster, stop the old one first',
       );
+    await this.#checkSpace();
     const nodes = await Promise.all(
       members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member))),
     );
@@ -385,7 +396,7 @@ class InitWaiter {
           `${peer.id} belongs to a cluster already, or bootstraps automatically. For a new cluster, start every ` +
             'member with an empty directory and the manual bootstrap',
         );
-      if (!(error instanceof RaftError)) throw error;
+      if (!(error instanceof RaftError) || error instanceof StorageFullError) throw error;
       if (error.code === 'UNAUTHENTICATED' || error.code === 'PERMISSION_DENIED')
         throw new InvalidArgumentError(
           `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +

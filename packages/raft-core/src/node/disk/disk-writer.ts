@@ -6,8 +6,20 @@ import type { HardState } from '../../model/state.js';
 import type { Clock, Timer } from '../../ports/clock.js';
 import type { RaftStorage } from '../../ports/storage.js';
 import { PendingWrite, type Housekeeping } from './pending-write.js';
+import { FULL_RETRY_MS, ReserveBudget } from './reserve.js';
 
-const FULL_RETRY_MS = 250;
+/** The space above the reserve with which a disk no longer counts as full. */
+const RESUME_BYTES = 4 * 1024 * 1024;
+
+/** For a storage whose reserve can be used. */
+export interface ReserveDeps {
+  /** See `RaftStorage.checkSpace`. */
+  checkSpace(bytes: number): Promise<void>;
+  /** See `reserveShareOf`. */
+  shareOf(group: GroupId): number;
+  /** Called repeatedly while the disk is full. */
+  freeSpace(): void;
+}
 
 export interface DiskWriterHandlers {
   /** Writes of the group up to number `write` are durable. */
@@ -19,6 +31,8 @@ export interface DiskWriterHandlers {
   onFull(full: boolean): void;
   /** Entries were refused for lack of disk space. Called again after each failed retry. */
   onNoSpace(): void;
+  /** No entries wait for space any more. They may have used the reserve. */
+  onUnblocked?(): void;
   onSlow(milliseconds: number): void;
   /** A write has succeeded. Called before `onWritten`. */
   onDone(batch: readonly PendingWrite[], milliseconds: number): void;
@@ -56,19 +70,38 @@ export class DiskWriter {
   /** Whether even writes that need no space were refused. They then wait for the retry too. */
   #smallWritesRefused = false;
   #full = false;
+  /** Whether refused entries wait. */
+  #isBlocked = false;
+  readonly #reserve: ReserveDeps | undefined;
+  readonly #budget = new ReserveBudget();
+  /** Whether the last write that was allowed to use the reserve has succeeded, and the disk is still full. */
+  #usesReserve = false;
+  #spaceCheck: Timer | undefined;
   #stopped = false;
   #failure: StorageFailedError | undefined;
 
-  constructor(storage: Pick<RaftStorage, 'write'>, clock: Clock, slowAfter: number, handlers: DiskWriterHandlers) {
+  constructor(
+    storage: Pick<RaftStorage, 'write'>,
+    clock: Clock,
+    slowAfter: number,
+    handlers: DiskWriterHandlers,
+    reserve?: ReserveDeps,
+  ) {
+    this.#reserve = reserve;
     this.#storage = storage;
     this.#clock = clock;
     this.#slowAfter = slowAfter;
     this.#handlers = handlers;
   }
 
-  /** Whether the store has refused a write for lack of space and has not accepted one since. */
+  /** Whether the store has refused a write for lack of space and has had no space above its reserve since. */
   get full(): boolean {
     return this.#full;
+  }
+
+  /** Whether a leader may append a command of this size. On a full disk, it counts against a budget. */
+  admit(bytes: number): boolean {
+    return !this.#full || (this.#usesReserve && this.#budget.tryTake(bytes, this.#clock.now()));
   }
 
   /** The fatal error of the storage, if any. */
@@ -167,12 +200,13 @@ export class DiskWriter {
     this.#inFlight = this.#run(batch);
   }
 
-  async #run(batch: readonly PendingWrite[]): Promise<void> {
+  async #run(batch: readonly PendingWrite[], reserveShare = 0): Promise<void> {
     this.#batch = batch;
     const startedAt = this.#clock.now();
     try {
-      await this.#write(batch);
+      await this.#write(batch, reserveShare);
     } catch (error) {
+      if (reserveShare > 0) this.#usesReserve = false;
       this.#inFlight = undefined;
       if (error instanceof StorageFullError) this.#waitForSpace(batch);
       else this.#fail(error);
@@ -180,6 +214,7 @@ export class DiskWriter {
     }
     this.#inFlight = undefined;
     if (this.#stopped) return;
+    if (reserveShare > 0) this.#usesReserve = true;
     this.#clearFull();
     this.#batch = [];
     const took = this.#clock.now() - startedAt;
@@ -189,15 +224,40 @@ export class DiskWriter {
   }
 
   #clearFull(): void {
-    if (!this.#full) return;
-    this.#full = false;
-    this.#handlers.onFull(false);
+    if (this.#full && !this.#usesReserve) {
+      this.#full = false;
+      this.#handlers.onFull(false);
+    }
+    if (!this.#isBlocked) return;
+    this.#isBlocked = false;
+    this.#handlers.onUnblocked?.();
+  }
+
+  /** A write that may use the reserve does not show whether space has returned, so the storage is polled. */
+  #scheduleSpaceCheck(): void {
+    const reserve = this.#reserve;
+    if (reserve === undefined || !this.#full || this.#stopped) return;
+    this.#spaceCheck ??= this.#clock.setTimer(FULL_RETRY_MS, () => void this.#checkSpace(reserve));
+  }
+
+  async #checkSpace(reserve: ReserveDeps): Promise<void> {
+    try {
+      await reserve.checkSpace(RESUME_BYTES);
+      this.#usesReserve = false;
+      if (!this.#isBlocked && !this.#stopped) this.#clearFull();
+    } catch (error) {
+      if (!(error instanceof StorageFullError)) this.#fail(error);
+      else if (!this.#stopped) reserve.freeSpace();
+    }
+    this.#spaceCheck = undefined;
+    this.#scheduleSpaceCheck();
   }
 
   /** Async, so that a synchronous throw of the storage is handled only after `#inFlight` is set. */
-  async #write(batch: readonly PendingWrite[]): Promise<void> {
+  async #write(batch: readonly PendingWrite[], reserveShare = 0): Promise<void> {
     const writes = batch.filter((pending) => !pending.hasNoData).map((pending) => pending.toGroupWrite());
-    if (writes.length > 0) await this.#storage.write(writes);
+    if (writes.length > 0)
+      await this.#storage.write(reserveShare === 0 ? writes : writes.map((write) => ({ ...write, reserveShare })));
   }
 
   #written(batch: readonly PendingWrite[]): void {
@@ -219,6 +279,8 @@ export class DiskWriter {
       this.#full = true;
       this.#handlers.onFull(true);
     }
+    this.#isBlocked = true;
+    this.#scheduleSpaceCheck();
     this.#retry = this.#clock.setTimer(FULL_RETRY_MS, () => {
       this.#retry = undefined;
       this.kick();
@@ -325,7 +387,9 @@ export class DiskWriter {
       this.#written(housekeeping);
     }
     const remaining = batch.filter((pending) => !pending.isEmpty);
-    if (remaining.length > 0) await this.#run(remaining);
+    // Queued writes wait for this batch, so their groups count too.
+    const share = waiting.reduce((most, { group }) => Math.max(most, this.#reserve?.shareOf(group) ?? 0), 0);
+    if (remaining.length > 0) await this.#run(remaining, share);
     else this.#inFlight = undefined;
   }
 
@@ -351,6 +415,7 @@ export class DiskWriter {
   async close(): Promise<void> {
     this.#stopped = true;
     this.#retry?.cancel();
+    this.#spaceCheck?.cancel();
     this.#forming.clear();
     this.#refuseTasks(new ClosedError('the node'));
     await this.#inFlight;

@@ -48,6 +48,8 @@ import type { HostServices } from '../host/host-services.js';
 import type { LogOwner } from '../disk/log-memory.js';
 import { LogReads } from '../disk/log-reads.js';
 import { NumberedPeers } from '../host/numbered-peers.js';
+import { FullDiskCheckpoints } from '../disk/full-disk-checkpoints.js';
+import { reserveShareOf } from '../disk/reserve.js';
 import { GroupSnapshots } from '../snapshots/group-snapshots.js';
 import type { Wakeable } from '../host/scheduler.js';
 
@@ -88,6 +90,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #reportedCommit = 0;
   /** Since when the disk has been refusing entries for lack of space. */
   #fullSince: number | undefined;
+  #fullDiskCheckpoints: FullDiskCheckpoints | undefined;
   /** The group stops with `error` once it has applied all entries up to `after`. */
   #pendingStop: { readonly error: RaftError; readonly after: number } | undefined;
   /** Shutdowns that wait until the log is durable. Each is called after a write, and when the group stops. */
@@ -451,6 +454,18 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     const { options } = this.consensus.state;
     if (this.#fullSince !== undefined && now - this.#fullSince >= options.electionTimeoutMax)
       this.#writes?.withoutRoom(this.applier.committedIndex);
+  }
+
+  get reserveShare(): number {
+    return reserveShareOf(this.consensus.state, this.host.now() - (this.#fullSince ?? Infinity));
+  }
+
+  /** Called repeatedly while the disk is full. */
+  freeSpace(): void {
+    const { snapshots } = this;
+    if (snapshots === undefined || this.app.durableState === undefined || this.#failure !== undefined) return;
+    this.#fullDiskCheckpoints ??= new FullDiskCheckpoints(this.host.clock);
+    this.#fullDiskCheckpoints.consider(this.applier.applied, () => snapshots.checkpoint());
   }
 
   /** Hands the turn's proposals and reads to the core. */

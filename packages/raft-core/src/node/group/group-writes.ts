@@ -75,6 +75,7 @@ export class GroupWrites {
   readonly #meter: CallMeter;
   readonly #forwarded: ApplyWaiters;
   readonly sessionRoom: SessionCapacity;
+  #nextSpaceProbe = -Infinity;
 
   constructor(deps: WriteDeps) {
     const { group, host } = deps;
@@ -285,7 +286,7 @@ export class GroupWrites {
     if (!this.#isLeader) return new NotLeaderError(this.#leaderElsewhere);
     const refusal = this.#deps.comparison.callRefusal;
     if (refusal !== undefined) return refusal;
-    if (host.diskFull()) return new StorageFullError(DISK_FULL_MESSAGE);
+    if (!host.admitToDisk(payload.length)) return this.#refuseForSpace();
     if (
       this.#proposals.count >= limits.maxPendingWrites ||
       this.#proposals.bytes + payload.length > limits.maxPendingWriteBytes
@@ -295,6 +296,20 @@ export class GroupWrites {
     if (applyLags(consensus.state, limits))
       return new OverloadedError('the app of the leader is too far behind what is committed');
     return undefined;
+  }
+
+  /** A leader that uses its reserve learns only from a new entry that the others have space, so it appends no-ops. */
+  #refuseForSpace(): StorageFullError {
+    const { host, consensus } = this.#deps;
+    const { diskFull, options } = consensus.state;
+    if (!diskFull && host.now() >= this.#nextSpaceProbe) {
+      this.#nextSpaceProbe = host.now() + options.electionTimeoutMax;
+      const noop = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
+      const ignore = (): void => undefined;
+      this.#proposals.queue(noop, { resolve: ignore, reject: ignore }, 'append', this.#clusterVersion);
+      this.#deps.wake();
+    }
+    return new StorageFullError(DISK_FULL_MESSAGE);
   }
 
   #refuseCommand(payload: Uint8Array): RaftError | undefined {

@@ -60,6 +60,8 @@ export interface HostServices {
   write(group: GroupId, effect: Extract<Effect, { type: 'write' }>): void;
   dropWrites(group: GroupId): void;
   diskFull(): boolean;
+  /** See `DiskWriter.admit`. */
+  admitToDisk(bytes: number): boolean;
   /** See `DiskWriter.addHousekeeping`. */
   tidy(group: GroupId, housekeeping: Housekeeping): void;
   send(to: NodeId, group: GroupId, message: GroupMessage): void;

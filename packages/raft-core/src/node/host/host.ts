@@ -12,7 +12,7 @@ import type { SnapshotStore } from '../../ports/snapshots.js';
 import type { RaftStorage, StoredState } from '../../ports/storage.js';
 import type { CallContext, PeerIdentity, PeerTraffic, Transport, TransportHandlers } from '../../ports/transport.js';
 import { Contacts } from './contacts.js';
-import { DiskWriter } from '../disk/disk-writer.js';
+import { DiskWriter, type DiskWriterHandlers, type ReserveDeps } from '../disk/disk-writer.js';
 import { Elections } from './elections.js';
 import { Events, type HostEvents } from '../events.js';
 import type { GroupDriver } from '../group/group-driver.js';
@@ -164,7 +164,7 @@ export class RaftHost {
       () => this.#closed,
       () => this.#mounts,
     );
-    this.#disk = new DiskWriter(replicas, options.clock, options.consensus.electionTimeoutMin / 2, {
+    const handlers: DiskWriterHandlers = {
       onWritten: (group, write) => {
         this.#groups.drivers.get(group)?.written(write);
       },
@@ -176,7 +176,9 @@ export class RaftHost {
       },
       onFull: (full) => {
         this.events.emit('diskFull', { full });
-        if (!full) for (const group of this.#groups.drivers.values()) group.diskFull(false);
+      },
+      onUnblocked: () => {
+        for (const group of this.#groups.drivers.values()) group.diskFull(false);
       },
       onNoSpace: () => {
         for (const group of this.#groups.drivers.values()) group.diskFull(true);
@@ -190,7 +192,9 @@ export class RaftHost {
       onFree: () => {
         this.#scheduler.ask();
       },
-    });
+    };
+    const slowAfter = options.consensus.electionTimeoutMin / 2;
+    this.#disk = new DiskWriter(replicas, options.clock, slowAfter, handlers, this.#reserveDeps(options));
     const services = this.#services(options);
     this.#groups = new HostGroups({ options, services, storage: replicas, disk: this.#disk, build }, stored);
     this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
@@ -271,6 +275,15 @@ export class RaftHost {
     if (listening > 0 && this.#hasSystemClock) await waitFor(this.#clock, listening, signal);
   }
 
+  #reserveDeps({ storage }: CheckedHostOptions): ReserveDeps | undefined {
+    if (storage.checkSpace === undefined) return undefined;
+    return {
+      checkSpace: storage.checkSpace.bind(storage),
+      shareOf: (group) => this.#groups.drivers.get(group)?.reserveShare ?? 0,
+      freeSpace: () => this.#groups.drivers.forEach((group) => group.freeSpace()),
+    };
+  }
+
   #services(options: CheckedHostOptions): HostServices {
     const fetches = new Semaphore(options.limits.maxFetches);
     const limits = (): HostLimits => this.#limits;
@@ -322,6 +335,7 @@ export class RaftHost {
         this.#disk.drop(group);
       },
       diskFull: () => this.#disk.full,
+      admitToDisk: (bytes) => this.#disk.admit(bytes),
       send: (member, group, message) => {
         const to = hostOfReplica(member);
         const name = this.#envelopeGroup(member, group);
@@ -527,7 +541,7 @@ export class RaftHost {
     return [...this.#groups.running.values()].map((group) => group.status());
   }
 
-  /** Whether the storage has refused a write for lack of space and has not accepted one since. */
+  /** Whether the storage has refused a write for lack of space and has had no space above its reserve since. */
   get diskFull(): boolean {
     return this.#disk.full;
   }

@@ -145,7 +145,7 @@ export const ROCKSDB: readonly Mutant[] = [
     'the-reserve-is-ignored',
     'rule 17',
     'space',
-    'const fits = this.#free - this.#spent - bytes >= this.#reserve;',
+    'const fits = this.#free - this.#spent - bytes >= this.#reserve * (1 - reserveShare);',
     'const fits = this.#free - this.#spent - bytes >= 0;',
   ),
   kit('writes-since-the-space-check-are-not-counted', 'rule 17', 'space', 'if (fits) this.#spent += bytes;', ''),

@@ -142,8 +142,8 @@ export const WAL: readonly Mutant[] = [
     'wal-the-reserve-is-ignored',
     'rule 17',
     'wal-storage',
-    'if (!(await this.#space.refreshAndTryAdmit(bytes))) throw this.#space.refusal();',
-    'await this.#space.refreshAndTryAdmit(bytes);',
+    'if (!(await this.#space.refreshAndTryAdmit(bytes, share))) throw this.#space.refusal();',
+    'await this.#space.refreshAndTryAdmit(bytes, share);',
   ),
   wal(
     'wal-another-nodes-store-is-bound-again',

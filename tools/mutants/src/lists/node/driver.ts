@@ -207,12 +207,13 @@ export const DRIVER: readonly Mutant[] = [
     'if (this.#queue.count >= host.limits.maxPendingReads)',
     'if (this.#queue.count < 0)',
   ),
+  one('elections-get-no-reserve', 'rule 17', 'node/disk/reserve', ': ELECTION_SHARE;', ': 0 * ELECTION_SHARE;'),
   one(
     'a-full-disk-takes-proposals',
     'rule 17',
     'node/group/group-writes',
-    'if (host.diskFull()) return',
-    'if (host.diskFull() && payload.length < 0) return',
+    'if (!host.admitToDisk(payload.length)) return',
+    'if (!host.admitToDisk(payload.length) && payload.length < 0) return',
   ),
   one(
     'an-entry-is-applied-twice',

@@ -1,0 +1,46 @@
+// Usage: kvs fill | kvs handover | sqlite fill | sqlite small
+import { rmSync } from 'node:fs';
+import { KvsClient } from '@lolraft/kvs-client';
+import { RaftClient } from '@lolraft/raft-client';
+import { RaftError } from '@lolraft/raft-core';
+import { connect, WsClientTransport } from 'lolraft';
+import { sqliteTally } from './sqlite-app.js';
+
+const [kind, action] = process.argv.slice(2);
+const endpoints = process.env['RAFTCTL_ENDPOINTS']?.split(',') ?? [];
+const options = { transport: new WsClientTransport(), timeout: action === 'small' ? 60_000 : 5000 };
+const VALUE = 'x'.repeat(16 * 1024);
+
+/** Writes until even the client's retries are refused for lack of space. */
+async function fill(write: (n: number) => Promise<unknown>): Promise<void> {
+  let next = 0;
+  const writer = async (): Promise<void> => {
+    for (;;) {
+      try {
+        await write(next++);
+      } catch (error) {
+        if (!(error instanceof RaftError)) throw error;
+        if (error.message.includes('is full')) return;
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: 16 }, writer));
+}
+
+if (kind === 'kvs') {
+  const client = new KvsClient({ ...options, endpoints });
+  await fill((n) => client.put(`old/${n}`, VALUE));
+  if (action === 'handover') {
+    await using admin = new RaftClient({ transport: new WsClientTransport(), endpoints });
+    const { leader } = await admin.status();
+    for (const node of ['n1', 'n2', 'n3']) if (node !== leader) rmSync(`${node}/filler`);
+    await client.put('large', VALUE, { timeout: 60_000 });
+  }
+  await client.close();
+} else {
+  const client = connect(sqliteTally, endpoints, options);
+  if (action === 'fill') await fill(() => client.commands.add(VALUE));
+  else await client.commands.add('small');
+  console.log(`the count is ${await client.queries.count('small')}`);
+  await client.close();
+}
