@@ -63,6 +63,7 @@ export const CONTENTS: Readonly<Record<string, Readonly<Record<string, string>>>
     'docs/runbooks/damaged-directory.md': 'A damaged directory',
     'docs/runbooks/losing-a-majority.md': 'Losing a majority',
     'docs/runbooks/changing-addresses.md': 'Changing all addresses',
+    'docs/runbooks/full-disk.md': 'A full disk',
     'docs/runbooks/rotating-certificates.md': 'Rotating certificates',
     'docs/runbooks/one-proxy.md': 'One proxy',
     'docs/runbooks/lock.md': 'The lock service',

@@ -205,6 +205,7 @@ export class DiskWriter {
     const startedAt = this.#clock.now();
     try {
       await this.#write(batch, reserveShare);
+      if (reserveShare > 0) this.#usesReserve = true;
     } catch (error) {
       if (reserveShare > 0) this.#usesReserve = false;
       this.#inFlight = undefined;
@@ -214,7 +215,6 @@ export class DiskWriter {
     }
     this.#inFlight = undefined;
     if (this.#stopped) return;
-    if (reserveShare > 0) this.#usesReserve = true;
     this.#clearFull();
     this.#batch = [];
     const took = this.#clock.now() - startedAt;

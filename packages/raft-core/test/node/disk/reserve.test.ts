@@ -40,7 +40,7 @@ describe('the reserve of a full disk', () => {
     for (let second = 0; second < 18; second++) {
       checkpoints.consider(second < 17 ? 1 : 2, () => Promise.resolve(taken.push(second)));
       await Promise.resolve();
-      clock.advance(1000);
+      await clock.advance(1000);
     }
     expect(taken).to.deep.equal([0, 2, 6, 14, 17]);
   });

@@ -256,7 +256,7 @@ describe('a command that older builds do not know', () => {
         now: () => clock.now(),
         events: { isWatched: () => false, emit: () => undefined },
         limits: DEFAULT_HOST_LIMITS,
-        diskFull: () => false,
+        admitToDisk: () => true,
       } as unknown as HostServices,
       app,
       consensus: { state: core } as unknown as Consensus,

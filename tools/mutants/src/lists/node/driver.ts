@@ -8,8 +8,8 @@ export const DRIVER: readonly Mutant[] = [
     'write-completes-before-the-disk',
     'rule 2, D1',
     'node/disk/disk-writer',
-    'try {\n      await this.#write(batch);',
-    'try {\n      void this.#write(batch).catch(() => undefined);',
+    'try {\n      await this.#write(batch, reserveShare);',
+    'try {\n      void this.#write(batch, reserveShare).catch(() => undefined);',
   ),
   one(
     'a-failed-write-counts-as-done',
