@@ -10,6 +10,8 @@ import { SingleNode } from '../support/serve.js';
 /** Just over the reserve that a store keeps by default. */
 const DISK = 320;
 const MIB = 1024 * 1024;
+/** Too large to use the reserve. */
+const LARGE = 'x'.repeat(2000);
 
 describe('kvs serve and a full disk', function () {
   this.timeout(300_000);
@@ -29,16 +31,16 @@ describe('kvs serve and a full disk', function () {
       writeFileSync(filler, new Uint8Array(100 * MIB));
       let refused: unknown;
       for (let i = 0; refused === undefined; i++) {
-        await put(node.client, `filling${i}`, 'x'.repeat(1000), { timeout: 1000 }).catch((error: unknown) => {
+        await put(node.client, `filling${i}`, LARGE, { timeout: 1000 }).catch((error: unknown) => {
           refused = error;
         });
       }
       expect(refused).to.have.property('code').that.is.oneOf(['STORAGE_FULL', 'DEADLINE_EXCEEDED', 'LEADERSHIP_LOST']);
       await until(() => node.log.includes('the reserve of disk space is reached'), 'the log says so');
       rmSync(filler);
-      await put(node.client, 'after', '2');
+      await put(node.client, 'after', LARGE);
       expect(await get(node.client, 'before')).to.equal('1');
-      expect(await get(node.client, 'after')).to.equal('2');
+      expect(await get(node.client, 'after')).to.equal(LARGE);
       expect(node.log).to.include('the disk has free space again');
     } finally {
       await node.stop();
