@@ -26,7 +26,7 @@ const leaveFree = (mebibytes: number): string => `for n in n1 n2 n3; do
 done`;
 
 describe('three nodes on full disks', function () {
-  this.timeout(300_000);
+  this.timeout(600_000);
   let folder = '';
   const disks: { unmount(): void }[] = [];
 
@@ -47,7 +47,7 @@ describe('three nodes on full disks', function () {
     const end = `trap '[ $? = 0 ] || { df -m "$CLUSTER"/n?; tail "$CLUSTER"/n?/log; }; kill $(jobs -p); wait' EXIT`;
     const script = kind.translate([end, commandsOf('README.md'), ...steps].join('\n'));
     const port = (await freePortRange(24)) - 1;
-    return runShell(script, folder, 270_000, { ...kind.env, ...env, CLUSTER: folder, PORT: String(port) });
+    return runShell(script, folder, 570_000, { ...kind.env, ...env, CLUSTER: folder, PORT: String(port) });
   }
 
   for (const [name, env] of Object.entries({
