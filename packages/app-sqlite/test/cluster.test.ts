@@ -222,18 +222,47 @@ describe('nodes with SQLite', function () {
     expect(await write).to.not.deep.include({ status: 'fulfilled', value: ['failed'] });
   });
 
-  it('blame no entry for the write lock of another program', async () => {
-    await using cluster = await Cluster.of(1);
-    cluster.spawn('n1');
+  it('serve while another program holds the write lock of their leader', async () => {
+    await using cluster = await Cluster.of(3);
+    const nodes = await Promise.all(Object.keys(cluster.members).map((id) => cluster.start(id)));
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     await client.commands.sql(ADD);
+    for (const node of nodes) await node.queries.read(COUNT);
+    const leader = () => nodes.find(({ raft }) => raft.status().role === 'leader');
+    await until(() => leader() !== undefined, 'a node leads');
+    const locked = leader()!;
+    const other = new Connection(BINDING, cluster.path(locked.id, FILE));
+    try {
+      other.exec('BEGIN IMMEDIATE');
+      expect(await client.commands.sql(ADD)).to.deep.equal([[2]]);
+      await cluster.prints(/holds the write lock.*close that program/);
+      expect(await failure(locked.raft.transferLeadership(locked.raft.id))).to.not.equal('no failure');
+      // The majority now needs the locked node.
+      await cluster.stop((leader() ?? nodes.find((node) => node !== locked))!.id);
+      expect(await client.commands.sql(ADD)).to.deep.equal([[3]]);
+    } finally {
+      other.close();
+    }
+    await cluster.prints(/is free again/);
+    expect(await locked.queries.read(COUNT)).to.deep.equal([[3]]);
+  });
+
+  it('close while another program holds the write lock, and blame no entry', async () => {
+    await using cluster = await Cluster.of(1);
+    const node = await cluster.start('n1');
+    await node.commands.sql(ADD);
     const other = new Connection(BINDING, cluster.path('n1', FILE));
-    other.exec('BEGIN IMMEDIATE');
-    const write = failure(client.commands.sql(ADD));
-    await cluster.prints(/holds the write lock.*close that program/).finally(() => other.close());
-    expect(cluster.output).to.not.include('skip');
+    try {
+      other.exec('BEGIN IMMEDIATE');
+      const write = failure(node.commands.sql(ADD));
+      await cluster.prints(/holds the write lock/);
+      await cluster.stop('n1');
+      await write;
+    } finally {
+      other.close();
+    }
+    expect(cluster.output).to.not.match(/skip|app failed/);
     expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[2]]);
-    await write;
   });
 
   it('name an endless command, which raftctl then skips', async () => {

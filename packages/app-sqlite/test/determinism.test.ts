@@ -114,6 +114,18 @@ describe('SQL on replicas', () => {
     expect(results).to.deep.equal(['SQLITE_CONSTRAINT', 'SQLITE_CONSTRAINT', 'SQLITE_LOCKED', [[2]]]);
   });
 
+  it('fails only the command whose ignored rows would use up a sequence', async () => {
+    const ignored = 'INSERT OR IGNORE INTO t VALUES (NULL, 1), (NULL, 1)';
+    const results = await inAnyBatches(
+      'CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, u UNIQUE); INSERT INTO t VALUES (1, 1)',
+      ['exec', `INSERT OR IGNORE INTO t VALUES (${MAX} - 1, 1), (NULL, 1), (NULL, 1)`],
+      ['exec', `UPDATE t SET id = ${MAX} - 1; ${ignored}`],
+      ['exec', `INSERT INTO t VALUES (${2n ** 63n - 2n ** 40n}, 2); ${ignored}`],
+      ['exec', ignored],
+    );
+    expect(results).to.deep.equal(['SQLITE_CONSTRAINT', 'SQLITE_CONSTRAINT', undefined, 'SQLITE_CONSTRAINT']);
+  });
+
   it('shows no counter of an earlier command', async () => {
     expect(
       await inAnyBatches(

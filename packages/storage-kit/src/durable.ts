@@ -16,6 +16,16 @@ export async function syncDirectory(directory: string, openFile: OpenFile = open
   }
 }
 
+/** Makes the content of a file durable. Its name needs `syncDirectory`. */
+export async function syncFile(file: string): Promise<void> {
+  const handle = await open(file, 'r+');
+  try {
+    await handle.datasync();
+  } finally {
+    await handle.close();
+  }
+}
+
 /** Replaces a small file atomically: a crash leaves the old or the new content. Durable once it resolves. */
 export async function replaceFile(file: string, content: Uint8Array, openFile: OpenFile = open): Promise<void> {
   const tempFile = `${file}.new`;

@@ -1,4 +1,4 @@
 export { ByteReader, ByteWriter } from './bytes.js';
-export { type OpenFile, replaceFile, syncDirectory } from './durable.js';
+export { type OpenFile, replaceFile, syncDirectory, syncFile } from './durable.js';
 export { errorCode, isDiskFull } from './errors.js';
 export { freeBytes, reserveError, SpaceGuard } from './space.js';

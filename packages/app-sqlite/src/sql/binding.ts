@@ -37,6 +37,8 @@ interface NativeDatabase {
 
 type NativeClass = new (file: string, options: object) => NativeDatabase;
 
+/** Milliseconds for which a statement waits for a lock. */
+export const BUSY_TIMEOUT = 5_000;
 const MAX_STATEMENTS = 500;
 /** The first version in which a checkpoint may run beside a write, as major, minor and patch in base 1,000. */
 const MIN_VERSION = 3_051_003;
@@ -64,8 +66,12 @@ export class Connection {
     const loaded = createRequire(import.meta.url)(module) as NativeClass | { readonly DatabaseSync: NativeClass };
     this.#native =
       typeof loaded === 'function'
-        ? new loaded(file, { readonly: access === 'read' })
-        : new loaded.DatabaseSync(file, { readOnly: access === 'read', defensive: access !== 'load', timeout: 5_000 });
+        ? new loaded(file, { readonly: access === 'read', timeout: BUSY_TIMEOUT })
+        : new loaded.DatabaseSync(file, {
+            readOnly: access === 'read',
+            defensive: access !== 'load',
+            timeout: BUSY_TIMEOUT,
+          });
     if (access === 'load') this.#native.unsafeMode?.(true);
   }
 

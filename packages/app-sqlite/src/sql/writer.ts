@@ -11,6 +11,12 @@ import { hasWord, quoteName } from './tokens.js';
 
 const MAX_ROWID = 2n ** 63n - 1n;
 const ROWID_ERROR = 'the largest rowid is not allowed, because SQLite would choose random ones after it';
+/**
+ * SQLite reports the end of a sequence as a full disk. Ignored rows advance a sequence too, and no trigger sees that
+ * before their statement ends. So sequences end earlier, by more rows than one statement can try.
+ */
+const MAX_SEQUENCE = 2n ** 63n - 2n ** 40n;
+const SEQUENCE_ERROR = `a table with AUTOINCREMENT takes no more rows once an id exceeds ${MAX_SEQUENCE}`;
 
 /** A command has failed in a way that also undoes the earlier commands of its transaction. */
 export class TransactionLost extends Error {
@@ -164,16 +170,16 @@ export class Writer {
     this.#virtualRows = tables.filter(({ name, isShadow }) => isShadow && /_(content|docsize|rowid)$/.test(name));
     for (const [position, { name, isShadow, rowid }] of tables.entries()) {
       if (isShadow || rowid === undefined) continue;
-      const refuse = (timing: string, event: string, rowids: string): void =>
+      const refuse = (timing: string, event: string, condition: string, message: string): void =>
         connection.exec(
           `CREATE TEMP TRIGGER _lol_${timing}_${event}_${position} ${timing} ${event} ON main.${quoteName(name)}
-           WHEN ${MAX_ROWID} IN (${rowids}) BEGIN SELECT RAISE(ABORT, '${ROWID_ERROR}'); END`,
+           WHEN ${condition} BEGIN SELECT RAISE(ABORT, '${message}'); END`,
         );
-      for (const event of ['INSERT', 'UPDATE']) refuse('AFTER', event, `new.${rowid}`);
-      // An ignored row advances a sequence too. SQLite reports the end of a sequence as a full disk.
+      for (const event of ['INSERT', 'UPDATE']) refuse('AFTER', event, `new.${rowid} = ${MAX_ROWID}`, ROWID_ERROR);
       if (objects.some(([, each, sql]) => each === name && hasWord(sql, 'autoincrement'))) {
         const sequence = `SELECT seq FROM main.sqlite_sequence WHERE name = '${name.replaceAll("'", "''")}'`;
-        refuse('BEFORE', 'INSERT', `new.${rowid}, (${sequence})`);
+        const ids = [`new.${rowid}`, sequence, `SELECT max(${rowid}) FROM main.${quoteName(name)}`];
+        refuse('BEFORE', 'INSERT', ids.map((id) => `(${id}) > ${MAX_SEQUENCE}`).join(' OR '), SEQUENCE_ERROR);
       }
     }
   }

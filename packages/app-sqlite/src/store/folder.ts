@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { mkdtemp, open, rename, rm } from 'node:fs/promises';
+import { mkdtemp, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { type CheckpointFiles, CorruptionError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
@@ -7,15 +7,6 @@ import { syncDirectory } from '@lolraft/storage-kit';
 /** Beside the database: damage was found in it, which the next start would not notice. */
 const DAMAGED = '-damaged';
 const SUFFIXES = ['', '-wal', '-shm', '-journal', DAMAGED];
-
-export async function syncFile(file: string): Promise<void> {
-  const handle = await open(file, 'r+');
-  try {
-    await handle.datasync();
-  } finally {
-    await handle.close();
-  }
-}
 
 /** The files of one replica. The database must be closed while they are moved. */
 export class Folder {

@@ -2,11 +2,10 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { StorageFailedError } from '@lolraft/raft-core';
-import { syncDirectory } from '@lolraft/storage-kit';
+import { syncDirectory, syncFile } from '@lolraft/storage-kit';
 import type { WorkerRead } from '../sql/app-database.js';
-import { Connection } from '../sql/binding.js';
+import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
 import { isBusy, isDamage } from '../sql/errors.js';
-import { syncFile } from './folder.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
 
@@ -69,6 +68,20 @@ export class OpenFile {
   /** Bytes, without the WAL. */
   get size(): number {
     return statSync(this.#file, { throwIfNoEntry: false })?.size ?? 0;
+  }
+
+  /** Begins a transaction, unless another program holds the write lock. It never waits. */
+  tryBegin(): boolean {
+    this.connection.exec('PRAGMA busy_timeout = 0');
+    try {
+      this.connection.run('BEGIN IMMEDIATE');
+      return true;
+    } catch (error) {
+      if (isBusy(error)) return false;
+      throw error;
+    } finally {
+      this.connection.exec(`PRAGMA busy_timeout = ${BUSY_TIMEOUT}`);
+    }
   }
 
   /** Begins a transaction. @throws {StorageFailedError} if another program holds the write lock for 5 seconds. */

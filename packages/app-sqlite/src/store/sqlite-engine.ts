@@ -25,6 +25,7 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { Connection, loadBinding } from '../sql/binding.js';
 import { asAppError, isDamage, isDiskError } from '../sql/errors.js';
 import { TransactionLost, Writer } from '../sql/writer.js';
+import { LockWait } from './lock-wait.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
 import { Store } from './store.js';
 
@@ -51,6 +52,7 @@ export class SqliteEngine implements Engine {
   readonly #module: string;
   readonly #machine: EngineMachine;
   readonly #store: Store;
+  readonly #lockWait: LockWait;
   readonly #log: (line: string) => void;
   readonly #slowLoggedAt = new Map<string, number>();
   /** Whether the initial rows depend on the date, and have not been tried with a leader's date. */
@@ -66,6 +68,7 @@ export class SqliteEngine implements Engine {
     this.#machine = machine;
     this.#checkSchema();
     this.#log = options.log;
+    this.#lockWait = new LockWait(options.log);
     this.#store = new Store(this.#module, options);
     this.durableState = options.folder === undefined ? undefined : this.#port();
   }
@@ -153,6 +156,7 @@ export class SqliteEngine implements Engine {
   }
 
   attach(host: AppHost): void {
+    this.#lockWait.host = host;
     this.#store.stop = (error) => host.fail?.(error);
   }
 
@@ -175,9 +179,26 @@ export class SqliteEngine implements Engine {
     const deadline = this.durableState === undefined ? Infinity : performance.now() + SLICE;
     while (responses.length < commands.length) {
       if (performance.now() >= deadline) return setImmediate().then(() => this.#continue(batch));
+      if (!this.#tryLock()) return this.#lockWait.failed().then(() => this.#continue(batch));
       this.#transact(batch, deadline);
     }
     return responses;
+  }
+
+  /** Takes the write lock before any command runs, so that a wait has nothing to undo. */
+  #tryLock(): boolean {
+    const store = this.#store;
+    if (store.file === undefined || !this.#machine.usesEngine) return true;
+    try {
+      const { writer } = store;
+      if (!store.file.tryBegin()) return false;
+      // A migration may follow, which switches foreign keys off before it begins its own transaction.
+      if (this.#machine.meta.pausedFor !== undefined) writer.rollBack();
+    } catch (error) {
+      throw store.fail(error);
+    }
+    this.#lockWait.acquired();
+    return true;
   }
 
   /** Applies commands in one transaction. If that is lost, it rewinds the machine and prepares another attempt. */

@@ -1,10 +1,11 @@
 import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } from '@lolraft/app/internal';
 import { ClosedError, CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
+import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
 import { asAppError, isDamage } from '../sql/errors.js';
 import { Writer } from '../sql/writer.js';
 import { dump, DumpReader } from './dump.js';
-import { Folder, syncFile } from './folder.js';
+import { Folder } from './folder.js';
 import { OpenFile } from './open-file.js';
 import { createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
 

@@ -193,6 +193,13 @@ export class Consensus {
     return this.#takeEffects();
   }
 
+  /** @internal See `AppHost.setBlocked`. The next heartbeat acts on it. */
+  setAppBlocked(isBlocked: boolean): void {
+    const s = this.#s;
+    s.appBlocked = isBlocked;
+    if (isBlocked && s.leadership !== undefined) s.leadership.priorityAt = s.now;
+  }
+
   /** Runs on the leader after every input. */
   #afterLeaderStep(l: Leadership, before: Configuration): void {
     const s = this.#s;

@@ -325,6 +325,8 @@ export class ConsensusState {
   durableHardState = 0;
   /** Whether the disk was last reported to reject entries for lack of space. */
   diskFull = false;
+  /** @internal See `AppHost.setBlocked`. */
+  appBlocked = false;
   /** The start time and entry bytes of each pending write, oldest first. */
   openWrites: { write: number; since: number; bytes: number }[] = [];
   #openBytes = 0;
@@ -415,7 +417,7 @@ export class ConsensusState {
 
   /** Whether the app has no usable state, and so cannot serve requests. */
   get lacksState(): boolean {
-    return this.loading || this.needsSnapshot || this.installing !== undefined;
+    return this.loading || this.needsSnapshot || this.installing !== undefined || this.appBlocked;
   }
 
   /** @internal The app has no usable state, and applies nothing, until the snapshot of another node is installed. */

@@ -38,4 +38,10 @@ export interface AppHost {
 
   /** @internal Stops the group on this node as a throw of `apply` does, such as after a failure of the app's files. */
   fail?(error: unknown): void;
+
+  /**
+   * @internal Whether `apply` waits for a cause that only this node has. The node then counts as one without a state:
+   * it votes and stores entries, and leads only while no other node can.
+   */
+  setBlocked?(isBlocked: boolean): void;
 }

@@ -22,6 +22,7 @@ export interface AttachmentDeps {
   readonly failure: RaftError | undefined;
   /** The app's own description: see `describeApp`. */
   describe(): Uint8Array | undefined;
+  failCalls(message: string): void;
   stop(error: RaftError): void;
 }
 
@@ -55,6 +56,7 @@ export class Attachment {
       read: (payload, options) => this.#read(payload, options),
       describeMembers: () => this.#describeMembers(),
       fail: (error) => this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error)),
+      setBlocked: (isBlocked) => consensus.setAppBlocked(isBlocked),
     };
     this.#callApp(() => app.attachToHost?.(appHost));
   }
@@ -62,7 +64,9 @@ export class Attachment {
   /** Starts or ends the leader's work. The group calls it between its steps, because that work may write at once. */
   update(): void {
     const { consensus, applier, failure } = this.#deps;
-    const { term, leadership, lacksState } = consensus.state;
+    const { term, leadership, lacksState, appBlocked } = consensus.state;
+    // Callers would wait for this app, although another node can respond.
+    if (appBlocked && leadership === undefined) this.#deps.failCalls('the app of this node is blocked: see its log');
     const leads = failure === undefined && leadership !== undefined && !lacksState;
     if (!leads || this.#leadership?.term !== term) this.#leadership?.end.abort();
     const isStarted = this.#leadership?.end.signal.aborted === false;
