@@ -32,6 +32,7 @@ import { neededBytes, type QuotaUse, useOf } from './machine/quota-use.js';
 import { refuseStoredShards } from './shards/stored-shards.js';
 import { STATS_QUERY } from './machine/state/stats-query.js';
 import { StateFolders } from './service/state-folders.js';
+import { ValueScrubber } from './service/value-scrubber.js';
 
 export interface KvsSettings {
   readonly maxValueBytes: number;
@@ -81,9 +82,9 @@ export const KVS_BACKUP: AppBackup = {
     const { verifyState } = await import('./machine/snapshot/decode-state.js');
     return verifyState(state);
   },
-  async *restored(state) {
+  async *restored(state, reopen) {
     const { restoredState } = await import('./machine/snapshot/restored-state.js');
-    yield* restoredState(state);
+    yield* restoredState(state, reopen);
   },
   import: (file) => importEtcd(file, false),
   importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
@@ -266,10 +267,12 @@ export const KVS: NodeApp<KvsSettings> = {
     const quota = Math.ceil(quotaBytes / groups.length);
     const warnings = new EarlyWarnings();
     const folders = new StateFolders(settings, warnings.warn);
+    const scrubber = new ValueScrubber(warnings.warn);
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
       const options = { maxValueBytes, quotaBytes: quota, onWarning, whenReady: () => whenReady(id) };
       const app: KvsApp = new App({ ...options, folder: folders.of(id), ...watches.add(id, () => app.store) });
+      scrubber.add(id, app.durableState);
       return app;
     };
     const apps = new Map(groups.map((id) => [id, newApp(groupId(id))]));
@@ -280,8 +283,10 @@ export const KVS: NodeApp<KvsSettings> = {
       Array.from(apps.values(), ({ store }) => useOf(store, quota)).reduce((a, b) =>
         neededBytes(b) > neededBytes(a) ? b : a,
       );
+    const report = quotaReport(fullest);
     return {
-      ...quotaReport(fullest),
+      ...report,
+      notes: [...(report.notes ?? []), scrubber.note],
       group(id) {
         const app = apps.get(id);
         invariant(app !== undefined, 'a group that the settings do not name');
@@ -343,7 +348,9 @@ export const KVS: NodeApp<KvsSettings> = {
           };
           etcd = await EtcdServer.start({ ...own, listen: etcdListen, members: etcdMembers, maxValueBytes });
         }
+        scrubber.start();
         return async () => {
+          scrubber.close();
           await etcd?.[Symbol.asyncDispose]();
           // Requests in flight end with the HTTP server.
           service?.close();

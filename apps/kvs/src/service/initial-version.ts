@@ -1,12 +1,13 @@
 import { EntryKind, RaftError, supports, type Timer } from '@lolraft/raft-core';
 import { CHECKPOINTS_SINCE, STATE_FILES_SINCE, USERS_SINCE } from '../machine/state/commands-since.js';
+import { readNewRevisions } from '../machine/state/new-revisions.js';
 import type { StoreDeps } from './store-deps.js';
 
 /** The interval between checks of whether all members are connected. */
 const INTERVAL_MS = 100;
 
 /**
- * Raises the cluster version of a new store as soon as all members are connected: to the highest one
+ * Raises the cluster version of a new or restored store as soon as all members are connected: to the highest one
  * that all support, from that of users on. The first use of leases and users then needs only a majority. All other
  * stores keep their way back to an older build until that first use: see `NeededVersion`.
  */
@@ -22,7 +23,8 @@ export class InitialVersion {
   constructor(deps: StoreDeps, maxVersion = (): number => Infinity) {
     this.#deps = deps;
     this.#maxVersion = maxVersion;
-    if (deps.group.consensusState.log.lastIndex === 0) this.#baseIndex = 0;
+    const { log, configurations } = deps.group.consensusState;
+    if (log.lastIndex === log.baseIndex && configurations.current.index === 0) this.#baseIndex = log.baseIndex;
   }
 
   /** Called at each change of role, term or leader. */
@@ -40,9 +42,13 @@ export class InitialVersion {
     if (log.baseIndex !== this.#baseIndex) return false;
     const entries = log.cached(log.baseIndex + 1, log.lastIndex, Infinity);
     if (entries?.lastIndex !== log.lastIndex) return false;
-    for (let index = log.baseIndex + 1; index <= log.lastIndex; index++)
-      if (entries.kind(index) === EntryKind.Command) return false;
-    return true;
+    let isRestored = false;
+    for (let index = log.baseIndex + 1; index <= log.lastIndex; index++) {
+      if (entries.kind(index) !== EntryKind.Command) continue;
+      if (readNewRevisions(entries.payload(index)) === undefined) return false;
+      isRestored = true;
+    }
+    return log.baseIndex === 0 || isRestored;
   }
 
   #schedule(term: number, delay: number): void {
@@ -52,14 +58,16 @@ export class InitialVersion {
   async #raise(term: number): Promise<void> {
     const { group, leadership } = this.#deps;
     const state = group.consensusState;
-    if (leadership.term !== term || state.configuration.clusterVersion >= USERS_SINCE) return;
+    const { clusterVersion } = state.configuration;
+    // A restored store begins above the version of users.
+    if (leadership.term !== term || (this.#baseIndex === 0 && clusterVersion >= USERS_SINCE)) return;
     const builds = [state.build, ...[...state.others()].map(({ id }) => state.peerBuilds.get(id))];
     const versions = [
       ...[STATE_FILES_SINCE, CHECKPOINTS_SINCE].filter((each) => each <= this.#maxVersion()),
       USERS_SINCE,
     ];
     const version = versions.find((each) => builds.every((build) => build === undefined || supports(build, each)));
-    if (version === undefined) {
+    if (version === undefined || version <= clusterVersion) {
       // If that member is upgraded later, its operator may still want to go back.
       this.#baseIndex = undefined;
       return;

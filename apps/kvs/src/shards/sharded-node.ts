@@ -26,6 +26,7 @@ import { WatchService } from '../service/watch/watch-service.js';
 import { FailureReporter } from './failure-reporter.js';
 import { tlsOnly } from './tls-only.js';
 import { StateFolders } from '../service/state-folders.js';
+import { ValueScrubber } from '../service/value-scrubber.js';
 
 const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
 const DEFAULT_REPLICAS = 3;
@@ -118,6 +119,7 @@ export function composeSharded(
   const warnings = new EarlyWarnings();
   const { warn } = warnings;
   const folders = new StateFolders(settings, warn);
+  const scrubber = new ValueScrubber(warn);
   const restore = restoreOf(warn);
   const quotaWarnings = new QuotaWarnings(warn);
   const smallHeap = heapWarning(quotaBytes);
@@ -160,6 +162,7 @@ export function composeSharded(
         watchHooks.onChange();
       },
     });
+    scrubber.add(group, app.durableState);
     apps.set(group, app);
     return app;
   };
@@ -198,6 +201,7 @@ export function composeSharded(
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? 'bytes' : 'hidden' }),
     notes: [
       ...(quota.notes ?? []),
+      scrubber.note,
       { name: 'shards', problem: () => runtime.problem },
       { name: 'conversion', problem: () => runtime.conversionProblem },
     ],
@@ -228,6 +232,7 @@ export function composeSharded(
         apps.delete(group);
         if (change !== 'removed') return;
         watches.remove(group);
+        scrubber.remove(group);
         folders.remove(group);
       });
       return [...runtime.services, watched, ...service.mounted];
@@ -255,7 +260,9 @@ export function composeSharded(
         const authorize = http.authorize.bind(http);
         http.mount(kvsRoutes({ authorize, open: shardStores(own, writes), maxValueBytes, memory: clientMemory, warn }));
       }
+      scrubber.start();
       return async () => {
+        scrubber.close();
         service.close();
         await Promise.all([own.close(), runtime.close()]);
       };

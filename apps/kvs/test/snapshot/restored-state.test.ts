@@ -11,7 +11,8 @@ import { inPieces, stateBytes, stateOf, storeAfter } from '../support/states.js'
 
 async function restored(bytes: Uint8Array): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
-  for await (const piece of KVS_BACKUP.restored!(inPieces(bytes))) pieces.push(Buffer.from(piece));
+  for await (const piece of KVS_BACKUP.restored!(inPieces(bytes), () => inPieces(bytes)))
+    pieces.push(Buffer.from(piece));
   return Buffer.concat(pieces);
 }
 
@@ -40,6 +41,26 @@ describe('a cluster that is bootstrapped from a backup', () => {
     const swap = txn([when('a', '=', { field: 'modRevision', number: revision })], [put('a', 'lost')], []);
     expect(execute(store, swap).result).to.include({ type: 'txn', succeeded: false });
     expect(code(runQuery(store, range('a', '', { revision })))).to.equal('COMPACTED');
+  });
+
+  it('gets its values as a stream, whatever their sizes', async () => {
+    const sizes = [0, 16, 17, 300, 5_000, 65_500, 200_000];
+    const old = storeAfter(Array.from({ length: 200 }, (_, i) => put(`k${i % 195}`, 'v'.repeat(sizes[i % 7]!))));
+    const backup = stateBytes(old);
+    let ahead = 0;
+    async function* reopen(): AsyncGenerator<Uint8Array> {
+      for (let at = 0; at < backup.length; at += 50_000) {
+        ahead += 50_000;
+        yield* inPieces(backup.subarray(at, at + 50_000));
+      }
+    }
+    const pieces: Buffer[] = [];
+    for await (const piece of KVS_BACKUP.restored!(inPieces(backup), reopen)) {
+      pieces.push(Buffer.from(piece));
+      ahead -= piece.length;
+      expect(ahead).to.be.within(0, 2 ** 20);
+    }
+    expect(Buffer.concat(pieces).equals(stateBytes(old.movedTo(old.revision)))).to.equal(true);
   });
 
   it('has later revisions with each restore, also of the backup of a restored store', async () => {

@@ -16,8 +16,12 @@ export interface AppBackup {
   /**
    * Makes the first state of a new cluster from that of a backup, if the two differ. The result must depend on the
    * backup alone, because each of the first members makes it for itself.
+   * `reopen` reads the state once more, so that it need not be kept in memory. It is absent for an imported file.
    */
-  readonly restored?: (state: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+  readonly restored?: (
+    state: AsyncIterable<Uint8Array>,
+    reopen?: () => AsyncIterable<Uint8Array>,
+  ) => AsyncIterable<Uint8Array>;
   /**
    * Reads a backup of another product. It is called for a regular file that is no snapshot of lol. The state must
    * depend on the file alone, and goes through `restored` like any other.

@@ -1,4 +1,4 @@
-import { changeSnapshot, RESTORE_GAP, type RestoreSource } from '@lolraft/raft-core';
+import { changeSnapshot, openResource, RESTORE_GAP, type RestoreSource } from '@lolraft/raft-core';
 import type { Settings } from '../settings/settings.js';
 import type { AppBackup } from './app-backup.js';
 import { asSnapshot, importFile } from './import-file.js';
@@ -19,19 +19,31 @@ export function restoreSource(
   warn?: (text: string) => void,
 ): RestoreSource | undefined {
   if (file === undefined || join !== undefined) return undefined;
-  let hasWarned = false;
+  let isImported = false;
   async function* snapshotIn(name: string): AsyncGenerator<Uint8Array, void, undefined> {
     const imported = await importFile(name, backup);
     if (imported === undefined) return yield* readFile(name);
-    if (!hasWarned) for (const text of imported.warnings) warn?.(`${name}: ${text}`);
-    hasWarned = true;
+    if (!isImported) for (const text of imported.warnings) warn?.(`${name}: ${text}`);
+    isImported = true;
     yield* asSnapshot(imported);
   }
+  const restored = backup?.restored;
+  const state =
+    restored && ((taken: AsyncIterable<Uint8Array>) => restored(taken, isImported ? undefined : () => stateIn(file)));
   const change = {
     index: (snapshotIndex: number) => restoreIndex ?? snapshotIndex + RESTORE_GAP,
-    ...(backup?.restored === undefined ? undefined : { state: backup.restored }),
+    ...(state === undefined ? undefined : { state }),
   };
   return () => changeSnapshot(snapshotIn(file), change);
+}
+
+async function* stateIn(file: string): AsyncGenerator<Uint8Array, void, undefined> {
+  const { state, close } = await openResource(readFile(file));
+  try {
+    yield* state;
+  } finally {
+    await close();
+  }
 }
 
 /**

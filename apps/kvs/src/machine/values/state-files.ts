@@ -1,9 +1,11 @@
 import { TimeSlicer } from '@lolraft/app-kit';
-import type { Checkpoint, DurableState, StoredSnapshot } from '@lolraft/raft-core';
+import { type Checkpoint, CorruptionError, type DurableState, type StoredSnapshot } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { decodeState } from '../snapshot/decode-state.js';
 import { STATE_FILES_SINCE } from '../state/commands-since.js';
 import { Store } from '../state/store.js';
+import type { Version } from '../tree/version.js';
+import { checkValues } from './check-values.js';
 import { decodeCheckpoint, encodeCheckpoint, encodeSegmentTable } from './checkpoint-format.js';
 import { REFERENCE_BYTES } from './reference.js';
 import { rewrite, selectFitting } from './rewrite.js';
@@ -145,6 +147,26 @@ export class StateFiles implements DurableState {
   async defragment(): Promise<void> {
     while (this.#rewriting !== undefined) await this.#rewriting;
     await this.#beginRewrite(this.#sparseSegments(SPARSE_ON_REQUEST), true);
+  }
+
+  /** Reads all values in steps. Damage is only reported. It ends early if the state is replaced or closed. */
+  *check(onDamage: (version: Version, error: CorruptionError) => void): Generator<void, void> {
+    const folder = this.#folder;
+    const values = this.#values;
+    const read = (version: Version): void => {
+      const { isVerifying } = folder;
+      folder.isVerifying = true;
+      try {
+        version.copyValue(Buffer.allocUnsafe(version.valueLength), 0);
+      } catch (error) {
+        if (!(error instanceof CorruptionError)) throw error;
+        onDamage(version, error);
+      } finally {
+        folder.isVerifying = isVerifying;
+      }
+    };
+    const steps = checkValues(() => this.#state.current(), read);
+    while (this.#values === values && folder.isOpen && steps.next().done !== true) yield;
   }
 
   #sparseSegments(fraction: number): Segment[] {

@@ -6,6 +6,7 @@ import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
 import { changedProgram } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { output } from '../../support/call.js';
 import { range } from '../../support/requests.js';
 import { Fleet } from '../support/fleet.js';
 import { until } from '../support/processes.js';
@@ -79,6 +80,27 @@ describe('kvs serve and its files of values', function () {
     await until(servesValue, 'n1 is repaired');
     await load.check();
   });
+
+  for (const flags of [[], ['--shards', '1']])
+    it(`restores to version 6, and reports damage that nobody reads ${flags.join(' ')}`, async () => {
+      await using old = await Fleet.bootstrap(['n1'], 1);
+      const file = path.join(old.folder, 'backup.kvs');
+      const on = (each: Fleet): string[] => ['--endpoints', each.node('n1').address, '--timeout', '60000'];
+      await output(['put', 'large', VALUE, ...on(old)]);
+      await output(['snapshot', 'save', file, ...on(old)]);
+      await using fleet = await Fleet.bootstrap(['n1'], 1, [...flags, '--restore', file]);
+      const folder = path.join(fleet.node('n1').dataDir, 'state', 'main');
+      await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
+      expect(await output(['get', 'large', ...on(fleet)])).to.include(VALUE);
+      await fleet.client('n1').takeSnapshot(fleet.node('n1').address);
+      await fleet.kill('n1');
+      for (const name of readdirSync(folder)) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
+      await fleet.start('n1');
+      await until(() => fleet.log('n1').includes('has a damaged value'), 'the damage is logged');
+      await output(['put', 'large', 'new', ...on(fleet)]);
+      await output(['compact', ...on(fleet)]);
+      await output(['snapshot', 'save', file, '--force', ...on(fleet)]);
+    });
 
   it('deletes those of a shard that has left the node', async () => {
     await using fleet = await Fleet.bootstrap(['n1'], 2, ['--shards', '1']);

@@ -151,7 +151,7 @@ export const KVS_LEASES: readonly Mutant[] = [
     'a-used-store-gets-the-version-of-a-new-one',
     WAY_BACK,
     'service/initial-version',
-    'if (entries.kind(index) === EntryKind.Command) return false;',
+    'if (readNewRevisions(entries.payload(index)) === undefined) return false;',
     'if (entries.kind(index) === EntryKind.Command) continue;',
   ),
   kvs(

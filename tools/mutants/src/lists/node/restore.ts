@@ -30,7 +30,7 @@ export const RESTORE: readonly Mutant[] = [
     'a-restored-cluster-has-the-state-as-it-was',
     'lock: sessions end with their cluster',
     'backup/restore-source',
-    '{ state: backup.restored }',
+    '{ state }',
     '{}',
   ),
   kvs(

@@ -1,0 +1,82 @@
+import { errorMessage } from '@lolraft/raft-core/internal';
+import type { StateFiles } from '../machine/values/state-files.js';
+
+const STEP_PAUSE_MS = 100;
+const PASS_PAUSE_MS = 3_600_000;
+/** Before the first pass, and while there is damage, so that a repair shows soon. */
+const SHORT_PASS_PAUSE_MS = 10_000;
+/** Limits the memory and the log lines that a broken disk causes. */
+const MAX_NAMED_VALUES = 1_000;
+const ADVICE = 'See "Damage" in docs/kvs-storage.md';
+
+/**
+ * Slowly reads all values in the segments of a node, and reports damage. It never stops the node: that still serves
+ * all other keys, and its peers may be damaged too.
+ */
+export class ValueScrubber {
+  /** For status and health. It names no key, because their readers may have no right to keys. */
+  readonly note = {
+    name: 'values',
+    problem: (): string | undefined =>
+      this.#reported.size === 0 ? undefined : `stored values are damaged: the log names their keys. ${ADVICE}`,
+  };
+  readonly #groups = new Map<string, StateFiles>();
+  readonly #warn: (text: string) => void;
+  #reported = new Set<string>();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(warn: (text: string) => void) {
+    this.#warn = warn;
+  }
+
+  add(group: string, files: StateFiles | undefined): void {
+    if (files !== undefined) this.#groups.set(group, files);
+  }
+
+  remove(group: string): void {
+    this.#groups.delete(group);
+  }
+
+  start(): void {
+    this.#schedule(this.pass(), SHORT_PASS_PAUSE_MS);
+  }
+
+  /** Checks each group once. It logs only damage that the last pass has not found. */
+  *pass(): Generator<void, void> {
+    const found = new Set<string>();
+    for (const files of this.#groups.values()) {
+      yield* files.check(({ keyBytes, modRevision }, { message }) => {
+        if (found.size >= MAX_NAMED_VALUES) return;
+        const key = Buffer.from(keyBytes);
+        const name = `${JSON.stringify(key.toString())} (hex ${key.toString('hex')})`;
+        if (!this.#reported.has(name))
+          this.#warn(`the key ${name} has a damaged value at revision ${modRevision}: ${message}. ${ADVICE}`);
+        found.add(name);
+        this.#reported.add(name);
+      });
+      yield;
+    }
+    this.#reported = found;
+  }
+
+  #schedule(pass: Iterator<void>, delay: number): void {
+    this.#timer = setTimeout(() => {
+      if (this.#step(pass)) this.#schedule(pass, STEP_PAUSE_MS);
+      else this.#schedule(this.pass(), this.#reported.size > 0 ? SHORT_PASS_PAUSE_MS : PASS_PAUSE_MS);
+    }, delay).unref();
+  }
+
+  /** @returns whether the pass has more steps. */
+  #step(pass: Iterator<void>): boolean {
+    try {
+      return pass.next().done !== true;
+    } catch (error) {
+      this.#warn(`the check of stored values has ended early, and is repeated later: ${errorMessage(error)}`);
+      return false;
+    }
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+  }
+}

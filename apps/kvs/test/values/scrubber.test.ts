@@ -1,0 +1,33 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect } from 'chai';
+import { describe, it } from 'mocha';
+import { ValueScrubber } from '../../src/service/value-scrubber.js';
+import { compact, del, put } from '../support/requests.js';
+import { bytesOf, Replica } from './support.js';
+
+describe('the background check of values', () => {
+  it('names damaged keys once, stops nothing, and is silent after they are replaced and compacted', async () => {
+    using replica = await Replica.start();
+    const scrubber = new ValueScrubber(replica.options.onWarning);
+    scrubber.add('main', replica.durable);
+    const bad = 'x'.repeat(5_000);
+    replica.apply(put('a', 'v'.repeat(900_000)), put('b', bad), put('c', bad), put('old', bad), put('old'));
+    await replica.checkpoint();
+    const problem = (): string | undefined => {
+      expect([...scrubber.pass()].length, 'pauses').to.be.above(3);
+      return scrubber.note.problem();
+    };
+    expect(problem()).to.equal(undefined);
+    for (const file of replica.files) writeFileSync(file, readFileSync(file, 'utf8').replaceAll('x', 'y'));
+    for (let pass = 0; pass < 2; pass++) expect(problem()).to.include('damaged');
+    expect(replica.warnings.map((line) => line.split('"')[1])).to.deep.equal(['b', 'c', 'old']);
+
+    replica.apply(del('b'), put('c'));
+    expect(problem(), 'the history has the values').to.include('damaged');
+    replica.apply(compact(replica.app.store.revision));
+    expect(problem()).to.equal(undefined);
+    await replica.restart(await replica.checkpoint());
+    await bytesOf(replica.app.snapshot());
+    expect(replica.damage).to.deep.equal([]);
+  });
+});
