@@ -155,7 +155,10 @@ async function killWhileCatchingUp(scene: Scene, hasBegun: (files: readonly stri
     await scene.leaveBehind();
     const before = scene.files;
     await scene.start();
-    const isInstalled = (): boolean => scene.log.includes('"msg":"snapshot installed"');
+    // A start logs the victim's own checkpoint as installed too.
+    const compacted = scene.processes.writes.lastIndex - 20;
+    const isInstalled = (): boolean =>
+      [...scene.log.matchAll(/"index":(\d+).*"msg":"snapshot installed"/g)].some(([, at]) => Number(at) >= compacted);
     killed = await scene.killedWhile(
       () => hasBegun(scene.files.filter((name) => !before.includes(name))) && !isInstalled(),
       isInstalled,
