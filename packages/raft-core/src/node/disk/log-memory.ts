@@ -1,3 +1,9 @@
+/**
+ * A larger cache keeps only entries that the app or a follower still needs. Each entry retains the buffer that it was
+ * received in, so a full cache would add about 20 MiB to a busy node.
+ */
+const SMALL_CACHE_BYTES = 1024 * 1024;
+
 /** A group whose log has entries in memory. */
 export interface LogOwner {
   readonly cachedLogBytes: number;
@@ -30,6 +36,12 @@ export class LogMemory {
       oldest.uncacheLog();
       this.#recount(oldest);
     }
+  }
+
+  /** Call this when entries of a group have become durable. */
+  written(owner: LogOwner): void {
+    if (owner.cachedLogBytes > SMALL_CACHE_BYTES) owner.uncacheLog();
+    this.changed(owner);
   }
 
   /** Evicts the cache of a resting group. Later reads go to the storage. */

@@ -420,7 +420,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   written(write: number): void {
     this.step({ type: 'written', now: this.host.now(), write });
-    this.host.logMemory.changed(this);
+    this.host.logMemory.written(this);
     this.#storeCommit();
     this.snapshots?.durable();
     for (const check of this.#durableWaits ?? []) check();

@@ -58,6 +58,17 @@ describe('the log cache', () => {
     expect(owner).to.include({ cachedLogBytes: 1_000, callCount: 0 });
   });
 
+  it('evicts a cache of more than 1 MiB after a write, except the entries that are still needed', () => {
+    const memory = new LogMemory(() => Infinity);
+    const owner = new Owner(10);
+    owner.cachedLogBytes = 2 ** 20;
+    memory.written(owner);
+    expect(owner.cachedLogBytes).to.equal(2 ** 20);
+    owner.cachedLogBytes++;
+    memory.written(owner);
+    expect(owner.cachedLogBytes).to.equal(10);
+  });
+
   it('no longer counts a stopped group', () => {
     const memory = new LogMemory(() => 100);
     const [ended, other, last] = [new Owner(), new Owner(), new Owner()] as const;
