@@ -32,6 +32,7 @@ import { neededBytes, type QuotaUse, useOf } from './machine/quota-use.js';
 import { refuseStoredShards } from './shards/stored-shards.js';
 import { STATS_QUERY } from './machine/state/stats-query.js';
 import { StateFolders } from './service/state-folders.js';
+import { MemoryReclaimer } from './service/memory/memory-reclaimer.js';
 import { ValueScrubber } from './service/value-scrubber.js';
 
 export interface KvsSettings {
@@ -277,6 +278,8 @@ export const KVS: NodeApp<KvsSettings> = {
     };
     const apps = new Map(groups.map((id) => [id, newApp(groupId(id))]));
     const memory = NodeMemory.forValues(maxValueBytes, (id) => apps.get(id)?.store);
+    const stateBytes = (): number => [...apps.values()].reduce((sum, { store }) => sum + store.memoryBytes, 0);
+    const reclaimer = new MemoryReclaimer(stateBytes, warnings.warn);
     let service: InstanceType<typeof KvsService> | undefined;
     // Each group has an equal part of the quota, so the fullest one refuses puts first.
     const fullest = (): QuotaUse =>
@@ -349,8 +352,10 @@ export const KVS: NodeApp<KvsSettings> = {
           etcd = await EtcdServer.start({ ...own, listen: etcdListen, members: etcdMembers, maxValueBytes });
         }
         scrubber.start();
+        reclaimer.start();
         return async () => {
           scrubber.close();
+          reclaimer.close();
           await etcd?.[Symbol.asyncDispose]();
           // Requests in flight end with the HTTP server.
           service?.close();

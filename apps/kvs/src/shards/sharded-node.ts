@@ -26,6 +26,7 @@ import { WatchService } from '../service/watch/watch-service.js';
 import { FailureReporter } from './failure-reporter.js';
 import { tlsOnly } from './tls-only.js';
 import { StateFolders } from '../service/state-folders.js';
+import { MemoryReclaimer } from '../service/memory/memory-reclaimer.js';
 import { ValueScrubber } from '../service/value-scrubber.js';
 
 const PROBE_QUERY = encodeShardQuery({ type: 'standing' });
@@ -120,6 +121,7 @@ export function composeSharded(
   const { warn } = warnings;
   const folders = new StateFolders(settings, warn);
   const scrubber = new ValueScrubber(warn);
+  const reclaimer = new MemoryReclaimer(() => memory.sum, warn);
   const restore = restoreOf(warn);
   const quotaWarnings = new QuotaWarnings(warn);
   const smallHeap = heapWarning(quotaBytes);
@@ -261,8 +263,10 @@ export function composeSharded(
         http.mount(kvsRoutes({ authorize, open: shardStores(own, writes), maxValueBytes, memory: clientMemory, warn }));
       }
       scrubber.start();
+      reclaimer.start();
       return async () => {
         scrubber.close();
+        reclaimer.close();
         service.close();
         await Promise.all([own.close(), runtime.close()]);
       };
