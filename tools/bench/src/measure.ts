@@ -47,7 +47,14 @@ const WORKER_END_MS = 30_000;
  * Default connection counts. kvs sends one frame per event loop iteration and connection; etcd serves connections in
  * parallel.
  */
-const CONNECTIONS: Readonly<Record<TargetName, number>> = { kvs: 1, app: 1, sqlite: 1, 'kvs-api': 8, etcd: 8 };
+const CONNECTIONS: Readonly<Record<TargetName, number>> = {
+  kvs: 1,
+  app: 1,
+  sqlite: 1,
+  baseline: 1,
+  'kvs-api': 8,
+  etcd: 8,
+};
 
 /**
  * Puts load on the leader from a worker process. If `profile` is set, the worker writes a CPU profile to that file.

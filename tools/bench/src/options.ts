@@ -4,12 +4,12 @@ export type StorageName = 'rocksdb' | 'wal' | 'memory';
 
 /**
  * `kvs-api` is kvs through etcd's API, with the same client as etcd. `app` is a declared app under `start`, and
- * `sqlite` is that app with its state in SQLite.
+ * `sqlite` is that app with its state in SQLite. `baseline` only appends its commands to a file.
  */
-export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'sqlite' | 'etcd';
+export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'sqlite' | 'baseline' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
-const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size'] as const;
+const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size', 'baselines'] as const;
 export type WritesPart = (typeof WRITES_PARTS)[number];
 
 export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
@@ -115,7 +115,7 @@ export const USAGE = `npm run bench -- [options]
   --split MB                 five nodes of kvs with 64 shards: the longest pause of a write while a shard of MB splits
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
-  --writes PARTS             what writes cost, beside etcd: all, or a list of ${WRITES_PARTS.join(', ')}
+  --writes PARTS             costs of writes: all, or a list of ${WRITES_PARTS.join(', ')}
   --sqlite-mb MB             with --writes: the size of the values in sqlite-size (2000)
   --help
 `;

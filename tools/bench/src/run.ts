@@ -9,7 +9,7 @@ import type { BenchOptions, TargetName } from './options.js';
 export function startTarget(target: TargetName, options: BenchOptions): Promise<Cluster> {
   if (target === 'etcd') return startEtcd(options.data);
   const unprofiled = { ...options, profile: undefined };
-  if (target === 'app' || target === 'sqlite') return startApp(unprofiled, target);
+  if (target === 'app' || target === 'sqlite' || target === 'baseline') return startApp(unprofiled, target);
   return target === 'kvs' ? startKvs(unprofiled) : startKvsApi(unprofiled);
 }
 

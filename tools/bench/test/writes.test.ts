@@ -32,6 +32,12 @@ describe('the costs of writes', () => {
     for (const { what, lol } of rows) expect(lol, what).to.be.above(0);
   }).timeout(600_000);
 
+  it('have a baseline, which writes each value to the log and to its file', async () => {
+    const [, written] = await footprintRows(OPTIONS, { keys: 64, valueBytes: 16 * 1024, passes: 2 }, 'baseline');
+    expect(written?.what).to.equal('baseline: MiB written for 128 puts of 16 KiB');
+    expect(written?.lol).to.be.at.least(4);
+  });
+
   it('compare the rates', async () => {
     const [row] = await rateRows(OPTIONS, { target: 'kvs', valueBytes: 256, concurrency: [4] });
     expect(row?.what).to.equal('kvs: puts/s of 256 B at concurrency 4');

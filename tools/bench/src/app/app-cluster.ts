@@ -8,8 +8,7 @@ import { KvsCluster, type KvsClusterOptions, profileFile } from '../kvs/kvs-clus
 import { prepareModule } from '../module/prepare.js';
 import { profilingFlags } from '../profile/flags.js';
 
-const NODE = fileURLToPath(new URL('node.js', import.meta.url));
-const SQLITE_NODE = fileURLToPath(new URL('sqlite-node.js', import.meta.url));
+const PROGRAMS = { app: 'node.js', sqlite: 'sqlite-node.js', baseline: '../baseline/node.js' };
 const LOG_LINES = 12;
 
 export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
@@ -20,10 +19,10 @@ export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
 /** Compiled modules by path, so that all clusters of a run measure the same code. */
 const prepared = new Map<string, string>();
 
-/** Three processes of an app under `start`. */
+/** Three processes of an app under `start`, or of the baseline. */
 export async function startApp(
   { data, profile, module }: AppClusterOptions,
-  target: 'app' | 'sqlite' = 'app',
+  target: keyof typeof PROGRAMS = 'app',
 ): Promise<Cluster> {
   if (target === 'sqlite') await prepareSqlite();
   if (module !== undefined && !prepared.has(module)) prepared.set(module, await prepareModule(module));
@@ -34,7 +33,8 @@ export async function startApp(
   const launch = (id: string): Promise<ServerProcess> => {
     const own = path.join(folder.path, id);
     const flags = profile === undefined ? [] : profilingFlags(profileFile(profile, id));
-    const node = target === 'sqlite' ? [SQLITE_NODE, id, own, addresses, SQLITE_BINDING] : [NODE, id, own, addresses];
+    const program = fileURLToPath(new URL(PROGRAMS[target], import.meta.url));
+    const node = [program, id, own, addresses, ...(target === 'sqlite' ? [SQLITE_BINDING] : [])];
     const args = compiled === undefined ? node : ['--enable-source-maps', ...node, compiled];
     return ServerProcess.start(`app ${id}`, process.execPath, [...flags, ...args], `${own}.log`);
   };

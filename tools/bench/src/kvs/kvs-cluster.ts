@@ -64,9 +64,9 @@ async function startServers(
   return Servers.start({ members: clientEndpoints, launch, signal: 'SIGTERM', onStopped: () => folder.remove() });
 }
 
-/** Nodes of lol: of kvs, or of a declared app. */
+/** Nodes of lol: of kvs, of a declared app, or of the baseline. */
 export class KvsCluster extends ServerCluster<ClientConnection> {
-  readonly target: 'kvs' | 'app' | 'sqlite';
+  readonly target: 'kvs' | 'app' | 'sqlite' | 'baseline';
   readonly #transport = new WsClientTransport();
 
   constructor(servers: Servers, target: KvsCluster['target'] = 'kvs') {

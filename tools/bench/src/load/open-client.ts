@@ -14,7 +14,7 @@ export async function openClient(
   connections: number,
   retry?: number,
 ): Promise<BenchClient> {
-  if (target === 'kvs') return new KvsBenchClient(addresses, connections, retry);
+  if (target === 'kvs' || target === 'baseline') return new KvsBenchClient(addresses, connections, retry);
   if (target === 'app' || target === 'sqlite') return new AppBenchClient(addresses);
   return EtcdClient.open(addresses[0] as string, connections);
 }

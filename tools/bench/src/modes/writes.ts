@@ -10,17 +10,28 @@ import { print } from './output.js';
 const SMALL = 256;
 const LARGE = 16 * 1024;
 
-const PARTS: Readonly<Record<WritesPart, readonly ((options: BenchOptions) => Promise<Row[]>)[]>> = {
-  footprint: [
-    (options) => footprintRows(options, { keys: 20_000, valueBytes: SMALL, passes: 4 }),
-    (options) => footprintRows(options, { keys: 1_000, valueBytes: LARGE, passes: 30 }),
-  ],
-  rates: [
-    (options) => rateRows(options, { target: 'kvs', valueBytes: SMALL, concurrency: [1, 64, 256, 1_000] }),
-    (options) => rateRows({ ...options, keys: 1_000 }, { target: 'kvs', valueBytes: LARGE, concurrency: [16] }),
-  ],
+type Step = (options: BenchOptions) => Promise<Row[]>;
+
+const footprintOf = (target: 'kvs' | 'baseline'): Step[] => [
+  (options) => footprintRows(options, { keys: 20_000, valueBytes: SMALL, passes: 4 }, target),
+  (options) => footprintRows(options, { keys: 1_000, valueBytes: LARGE, passes: 30 }, target),
+];
+
+const ratesOf = (target: 'kvs' | 'baseline'): Step[] => [
+  (options) => rateRows(options, { target, valueBytes: SMALL, concurrency: [1, 64, 256, 1_000] }),
+  (options) => rateRows({ ...options, keys: 1_000 }, { target, valueBytes: LARGE, concurrency: [16] }),
+];
+
+const PARTS: Readonly<Record<WritesPart, readonly Step[]>> = {
+  footprint: footprintOf('kvs'),
+  rates: ratesOf('kvs'),
   'sqlite-rate': [(options) => rateRows(options, { target: 'sqlite', valueBytes: SMALL, concurrency: [256] })],
   'sqlite-size': [sqliteSizeRows],
+  baselines: [
+    ...footprintOf('baseline'),
+    ...ratesOf('baseline'),
+    (options) => rateRows(options, { target: 'app', valueBytes: SMALL, concurrency: [256] }),
+  ],
 };
 
 /** Prints what writes cost, as ratios to etcd. If a measurement fails, the rows before it are still printed. */

@@ -27,7 +27,7 @@ export interface Footprint {
   readonly restartCpu: number;
 }
 
-/** @param cluster New nodes that serve etcd's API, whose client stays with the node that it was given. */
+/** @param cluster New nodes, whose client sends a local read to the node that it was given. */
 export async function measureFootprint(cluster: Cluster, work: Overwrites): Promise<Footprint> {
   const leader = await agreedLeader(cluster);
   const followers = cluster.nodes.filter((node) => node !== leader);

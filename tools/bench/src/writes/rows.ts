@@ -43,16 +43,20 @@ export async function withTarget<T>(
   }
 }
 
-/** Memory, bytes written and restart time of kvs and etcd, after the same overwrites. */
-export async function footprintRows(options: BenchOptions, work: Overwrites): Promise<Row[]> {
+/** Memory, bytes written and restart time of lol and etcd, after the same overwrites. */
+export async function footprintRows(
+  options: BenchOptions,
+  work: Overwrites,
+  name: 'kvs' | 'baseline' = 'kvs',
+): Promise<Row[]> {
   const puts = `${significant(work.keys * work.passes)} puts of ${sizeText(work.valueBytes)}`;
   const footprintOf = (target: TargetName): Promise<Footprint> => {
     logProgress(`${target}: ${puts}, and a restart`);
     return withTarget(target, options, (cluster) => measureFootprint(cluster, work));
   };
-  const [lol, etcd] = [await footprintOf('kvs-api'), await footprintOf('etcd')];
+  const [lol, etcd] = [await footprintOf(name === 'kvs' ? 'kvs-api' : name), await footprintOf('etcd')];
   const row = (what: string, field: keyof Footprint, unit: number): Row => ({
-    what: `kvs: ${what} ${puts}`,
+    what: `${name}: ${what} ${puts}`,
     lol: lol[field] / unit,
     etcd: etcd[field] / unit,
     ratio: lol[field] / etcd[field],
