@@ -30,4 +30,22 @@ describe('the background check of values', () => {
     await bytesOf(replica.app.snapshot());
     expect(replica.damage).to.deep.equal([]);
   });
+
+  it('ends a pass while keys are added faster than it reads values', async () => {
+    using replica = await Replica.start();
+    const scrubber = new ValueScrubber(replica.options.onWarning);
+    scrubber.add('main', replica.durable);
+    let next = 100_000;
+    const addKeys = () => replica.apply(...Array.from({ length: 40 }, () => put(`k${next++}`, 'v'.repeat(2_000))));
+    addKeys();
+    replica.apply(put('z', 'x'.repeat(5_000)));
+    await replica.checkpoint();
+    for (const file of replica.files) writeFileSync(file, readFileSync(file, 'utf8').replaceAll('x', 'y'));
+    const pass = scrubber.pass();
+    for (let steps = 0; pass.next().done !== true; steps++) {
+      expect(steps).to.be.below(100);
+      addKeys();
+    }
+    expect(scrubber.note.problem()).to.include('damaged');
+  });
 });

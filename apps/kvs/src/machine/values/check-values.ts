@@ -6,16 +6,20 @@ const STEP_BYTES = 256 * 1024;
 /** What a visit and a read count for, besides the bytes of the value. A read may have to wait for the disk. */
 const VISIT_BYTES = 128;
 const READ_BYTES = 8 * 1024;
+/** Versions that are newer than the pass are skipped quickly. Otherwise new keys could keep it from ending. */
+const SKIP_BYTES = 16;
 
 /**
  * Calls `check` for each value that is in a segment, in short steps. Commands may be applied between the steps. They
  * move versions from the keys to the end of the history, so the history is visited last.
  */
 export function* checkValues(current: () => Store, check: (version: Version) => void): Generator<void, void> {
+  const { revision } = current();
   let bytes = 0;
   const endsStep = (version: Version | undefined): boolean => {
-    bytes += VISIT_BYTES;
-    if (version?.isReference === true) {
+    const isSkipped = version === undefined || (version.exists && version.modRevision > revision);
+    bytes += isSkipped ? SKIP_BYTES : VISIT_BYTES;
+    if (!isSkipped && version.isReference) {
       check(version);
       bytes += READ_BYTES + version.valueLength;
     }

@@ -3,6 +3,7 @@ import { mutantsOf, type Mutant } from '../../mutant.js';
 const values = mutantsOf('apps/kvs/src/machine/values');
 const DURABLE = 'rule 25';
 const DAMAGE = 'kvs: a damaged value is never served';
+const SCRUB = 'kvs: the background check reports all damage, and stops nothing';
 const VIEW = 'port: a view stays as it is';
 
 /** Faults of the files in which the key-value server keeps its values. */
@@ -20,4 +21,7 @@ export const KVS_VALUES: readonly Mutant[] = [
   ),
   values('a-value-is-read-without-its-checksum', DAMAGE, 'segment', '!== checksum)', '=== checksum + 0.5)'),
   values('a-start-ignores-known-damage', DAMAGE, 'checkpoint-format', 'folder.isMarkedDamaged', 'segments.size < 0'),
+  values('the-scrubber-stops-the-node', SCRUB, 'state-files', 'true;\n      try {', 'false;\n      try {'),
+  values('the-scrubber-skips-the-history', SCRUB, 'check-values', 'firstAfter(Infinity)', 'firstAfter(0)'),
+  values('the-scrubber-follows-new-keys', SCRUB, 'check-values', '> revision)', '> revision + Infinity)'),
 ];
