@@ -20,6 +20,8 @@ export class TestStorage {
   /** If a test sets it, the storage counts its openings, and keeps notes of its own. */
   opened: number | undefined;
   notes: Uint8Array | undefined;
+  /** If a test sets it, the storage has a reserve. */
+  checkSpace: RaftStorage['checkSpace'];
   beforeNotes: () => void = () => undefined;
   /** Called before a call has its effect; may delay it, or throw instead of it. */
   before: (what: 'write' | 'read' | 'remove', writes: readonly GroupWrite[]) => Promise<void> | undefined = () =>
@@ -56,6 +58,7 @@ export class TestStorage {
         await this.before('write', writes);
         for (const write of writes) this.#write(write);
       },
+      ...(this.checkSpace && { checkSpace: this.checkSpace }),
       noteCommit: (group, index) => {
         const last = this.groups.get(group)?.stored.lastIndex ?? 0;
         if (index > last)

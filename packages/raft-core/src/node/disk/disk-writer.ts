@@ -294,8 +294,7 @@ export class DiskWriter {
       this.#waiting = undefined;
       this.#smallWritesRefused = false;
       const wanted = batch.filter((pending) => !pending.isEmpty);
-      // All groups that waited may have stopped meanwhile.
-      if (wanted.length === 0) this.#beginWrite();
+      if (wanted.length === 0) this.#endWait();
       else this.#inFlight = this.#freeSpaceAndRetry(wanted);
       return;
     }
@@ -390,7 +389,14 @@ export class DiskWriter {
     // Queued writes wait for this batch, so their groups count too.
     const share = waiting.reduce((most, { group }) => Math.max(most, this.#reserve?.shareOf(group) ?? 0), 0);
     if (remaining.length > 0) await this.#run(remaining, share);
-    else this.#inFlight = undefined;
+    else this.#endWait();
+  }
+
+  /** All groups that waited have stopped. The others refuse commands, so no later write would end the full state. */
+  #endWait(): void {
+    this.#inFlight = undefined;
+    this.#clearFull();
+    this.#beginWrite();
   }
 
   #fail(error: unknown): void {

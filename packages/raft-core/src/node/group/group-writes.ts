@@ -155,6 +155,8 @@ export class GroupWrites {
     if (overCapacity !== undefined) return overCapacity;
     const prepared = this.#prepare(payload, options);
     if (prepared instanceof RaftError) return prepared;
+    const noSpace = this.#takeSpace(prepared);
+    if (noSpace !== undefined) return noSpace;
     const proposal = { kind: EntryKind.Command, session, sequence, window, payload: prepared };
     this.#append(proposal, options, acknowledge, caller);
     return undefined;
@@ -213,7 +215,7 @@ export class GroupWrites {
       const { type: _, ...info } = await forward(request, options);
       return info;
     }
-    const refused = this.#refuseHere(payload);
+    const refused = this.#refuseHere(payload) ?? this.#takeSpace(payload);
     if (refused !== undefined) throw refused;
     const overCapacity = operation === 'open' ? this.sessionRoom.refuseSession() : undefined;
     if (overCapacity !== undefined) throw overCapacity;
@@ -286,7 +288,6 @@ export class GroupWrites {
     if (!this.#isLeader) return new NotLeaderError(this.#leaderElsewhere);
     const refusal = this.#deps.comparison.callRefusal;
     if (refusal !== undefined) return refusal;
-    if (!host.admitToDisk(payload.length)) return this.#refuseForSpace();
     if (
       this.#proposals.count >= limits.maxPendingWrites ||
       this.#proposals.bytes + payload.length > limits.maxPendingWriteBytes
@@ -295,6 +296,13 @@ export class GroupWrites {
     }
     if (applyLags(consensus.state, limits))
       return new OverloadedError('the app of the leader is too far behind what is committed');
+    return undefined;
+  }
+
+  /** Call it once for an entry: on a full disk, it counts against a budget. */
+  #takeSpace(payload: Uint8Array): StorageFullError | undefined {
+    const { host } = this.#deps;
+    if (!host.admitToDisk(payload.length)) return this.#refuseForSpace();
     return undefined;
   }
 

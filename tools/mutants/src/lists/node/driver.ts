@@ -92,7 +92,7 @@ export const DRIVER: readonly Mutant[] = [
     'disk-is-lost-with-the-groups-that-waited-for-space',
     'rule 17',
     'node/disk/disk-writer',
-    'if (wanted.length === 0) this.#beginWrite();\n      else this',
+    'if (wanted.length === 0) this.#endWait();\n      else this',
     'this',
   ),
   one(
