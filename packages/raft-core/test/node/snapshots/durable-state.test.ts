@@ -294,6 +294,18 @@ describe('an app with a durable state (rule 25)', () => {
     expect(late.app.state.length).to.be.above(800);
   }).timeout(60_000);
 
+  it('stops delaying writes for a follower that keeps up, but always responds after the next commit', async () => {
+    const { all, leader, late, write, interval } = await fetchingSlowly();
+    late.storage.before = () => new Promise((resolve) => all.clock.setTimer(1.5 * interval, resolve));
+    const times: number[] = [];
+    for (let i = 0; i < 1_200; i++) times.push(await write());
+    late.storage.before = () => undefined;
+    await all.clock.advance(1_000);
+    expect(leader.app.views).to.equal(1);
+    expect(Math.max(...times)).to.be.within(interval, interval + 10);
+    expect(Math.max(...times.slice(-100))).to.be.at.most(10);
+  }).timeout(60_000);
+
   it('delays no write for a stalled fetch, and replaces it when its entries are dropped', async () => {
     const { all, leader, write } = await fetchingSlowly();
     all.lose = (_from, _to, { type }) => type === 'snapshotChunk';

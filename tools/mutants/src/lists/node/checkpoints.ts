@@ -1,6 +1,9 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const one = mutantsOf('packages/raft-core/src');
+const CATCH_UP = 'consensus/snapshots/catch-up';
+const THROTTLE = 'node/snapshots/durable/write-throttle';
+const MINORITY = 'liveness: a minority does not stop writes';
 
 /** Faults of checkpoints, and of snapshots that share parts. */
 export const CHECKPOINTS: readonly Mutant[] = [
@@ -89,4 +92,15 @@ export const CHECKPOINTS: readonly Mutant[] = [
     'retained.isDamaged = true',
     'retained.isDamaged = false',
   ),
+  one('an-export-retains-no-entries', 'rule 25', CATCH_UP, '[trailing.exporting, ', '[undefined, '),
+  one('an-export-retains-entries-without-limit', 'rule 25', CATCH_UP, 'trailing) <= 1)', 'trailing) < Infinity)'),
+  one(
+    'the-throttle-has-no-bound',
+    MINORITY,
+    THROTTLE,
+    'isAhead && now < releaseAt ? releaseAt',
+    'isAhead ? Math.max(releaseAt, now + 1)',
+  ),
+  one('the-throttle-waits-for-a-stalled-follower', MINORITY, THROTTLE, 'isStalled ? 0', 'isStalled && now < 0 ? 0'),
+  one('the-throttle-never-ends', MINORITY, THROTTLE, 'begunAt < options.electionTimeoutMax', 'begunAt < 0'),
 ];

@@ -16,6 +16,8 @@ interface Sample extends CatchUp {
   /** The bytes that may be written without a delay. */
   readonly credit: number;
   readonly progressAt: number;
+  /** A round ends when the follower has the entry that was the last one at its start. */
+  readonly round: { readonly lastIndex: number; readonly begunAt: number };
 }
 
 /**
@@ -63,7 +65,14 @@ export class WriteThrottle {
   #updateCredit(p: Progress, catchUp: CatchUp, now: number): number {
     const { log, options } = this.#deps.consensus.state;
     const backlog = log.bytesAfter(catchUp.index);
-    const last = this.#samples.get(p) ?? { ...catchUp, backlog, credit: 0, progressAt: -Infinity };
+    const round = { lastIndex: log.lastIndex, begunAt: now };
+    const last = this.#samples.get(p) ?? { ...catchUp, backlog, credit: 0, progressAt: -Infinity, round };
+    const endsRound = p.matchIndex >= last.round.lastIndex;
+    // A distant follower never reaches the commit index under load, so a short round counts as caught up.
+    if (endsRound && now - last.round.begunAt < options.electionTimeoutMax) {
+      this.#samples.delete(p);
+      return 0;
+    }
     const replicated = log.bytesAfter(Math.max(last.index, log.baseIndex)) - backlog;
     const written = Math.max(0, backlog + replicated - last.backlog);
     // `copied` begins again at 0 when the fetch follows the export.
@@ -71,7 +80,7 @@ export class WriteThrottle {
     const progressAt = progress > 0 ? now : last.progressAt;
     const isStalled = now - progressAt >= options.electionTimeoutMax;
     const credit = isStalled ? 0 : last.credit + WRITE_SHARE * progress - written;
-    this.#samples.set(p, { ...catchUp, backlog, credit, progressAt });
+    this.#samples.set(p, { ...catchUp, backlog, credit, progressAt, round: endsRound ? round : last.round });
     return credit;
   }
 }
