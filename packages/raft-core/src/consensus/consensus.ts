@@ -200,6 +200,11 @@ export class Consensus {
     if (isBlocked && s.leadership !== undefined) s.leadership.priorityAt = s.now;
   }
 
+  /** @internal The next response to a heartbeat reports it. */
+  setLacksSpace(lacksSpace: boolean): void {
+    this.#s.lacksSpace = lacksSpace;
+  }
+
   /** Runs on the leader after every input. */
   #afterLeaderStep(l: Leadership, before: Configuration): void {
     const s = this.#s;

@@ -325,6 +325,8 @@ export class ConsensusState {
   durableHardState = 0;
   /** Whether the disk was last reported to reject entries for lack of space. */
   diskFull = false;
+  /** @internal Whether only the reserve of the disk is free. Unlike `diskFull`, it holds while entries fit there. */
+  lacksSpace = false;
   /** @internal See `AppHost.setBlocked`. */
   appBlocked = false;
   /** The start time and entry bytes of each pending write, oldest first. */

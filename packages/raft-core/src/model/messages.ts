@@ -124,6 +124,8 @@ export interface HeartbeatReply {
   readonly electionTimeoutMin?: number;
   /** The sender's app has no usable state, so as leader it could not serve requests. */
   readonly lacksState?: boolean;
+  /** The sender's disk is full, so new entries use its reserve. */
+  readonly lacksSpace?: boolean;
   /** Confirms that the follower rests, if the heartbeat allowed it. The number is as in `Heartbeat.rest`. */
   readonly rests?: number;
 }

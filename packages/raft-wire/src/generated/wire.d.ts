@@ -2031,6 +2031,9 @@ export namespace lol {
             /** The sender's app is still loading its state, so as leader it could not serve requests. */
             lacksState: boolean;
 
+            /** The sender's disk is full, so new entries use its reserve. */
+            lacksSpace: boolean;
+
             /** The sender has quiesced. The value is its own `HostBeat.named`. */
             rests?: (number|null);
 
@@ -2072,6 +2075,9 @@ export namespace lol {
 
                 /** The sender's app is still loading its state, so as leader it could not serve requests. */
                 lacksState?: (boolean|null);
+
+                /** The sender's disk is full, so new entries use its reserve. */
+                lacksSpace?: (boolean|null);
 
                 /** The sender has quiesced. The value is its own `HostBeat.named`. */
                 rests?: (number|null);

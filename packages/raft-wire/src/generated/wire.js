@@ -893,6 +893,7 @@ class lol_v1_HeartbeatReply {
     this.rests = null;
     this.electionTimeoutMin = null;
     this.lacksState = false;
+    this.lacksSpace = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -903,6 +904,7 @@ class lol_v1_HeartbeatReply {
     if ((v = m.rests) != null) w.uint32(224).uint64(v);
     if ((v = m.electionTimeoutMin) != null) w.uint32(321).double(v);
     if ((v = m.lacksState) != null && v !== false) w.uint32(328).bool(v);
+    if ((v = m.lacksSpace) != null && v !== false) w.uint32(336).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -916,6 +918,7 @@ class lol_v1_HeartbeatReply {
         case 224: m.rests = r.uint64(); break;
         case 321: m.electionTimeoutMin = r.double(); break;
         case 328: m.lacksState = r.bool(); break;
+        case 336: m.lacksSpace = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

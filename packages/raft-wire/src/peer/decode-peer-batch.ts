@@ -179,7 +179,7 @@ function appendRequest(m: proto.AppendRequest.$Properties): AppendRequest {
 }
 
 function heartbeatReply(m: proto.HeartbeatReply.$Properties): HeartbeatReply {
-  const { term, round, lacksState } = scalars(m);
+  const { term, round, lacksState, lacksSpace } = scalars(m);
   const { electionTimeoutMin } = m;
   return {
     type: 'heartbeatReply',
@@ -189,6 +189,7 @@ function heartbeatReply(m: proto.HeartbeatReply.$Properties): HeartbeatReply {
       ? { electionTimeoutMin: measured('the election timeout', electionTimeoutMin) }
       : undefined),
     ...(lacksState ? { lacksState } : undefined),
+    ...(lacksSpace ? { lacksSpace } : undefined),
     ...optionalCount('rests', m.rests),
   };
 }

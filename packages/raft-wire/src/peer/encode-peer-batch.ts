@@ -84,8 +84,8 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
       return { group, heartbeat: { term, commit, round, seat: seatToProto(seat), rest } };
     }
     case 'heartbeatReply': {
-      const { term, round, electionTimeoutMin = null, lacksState = null, rests = null } = message;
-      return { group, heartbeatReply: { term, round, electionTimeoutMin, lacksState, rests } };
+      const { term, round, electionTimeoutMin = null, lacksState = null, lacksSpace = null, rests = null } = message;
+      return { group, heartbeatReply: { term, round, electionTimeoutMin, lacksState, lacksSpace, rests } };
     }
     case 'storeRefused':
       return { group, storeRefused: { term: message.term, outdated: message.outdated ?? false } };

@@ -155,6 +155,7 @@ const messages: { readonly [K in GroupMessage['type']]: fc.Arbitrary<GroupMessag
       round: uint53,
       electionTimeoutMin: measure,
       lacksState: fc.constant(true as const),
+      lacksSpace: fc.constant(true as const),
       rests: uint53,
     },
     { requiredKeys: ['type', 'term', 'round'] },

@@ -32,6 +32,8 @@ export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'tra
       throw new TransferFailedError(
         `${target} is loading its state, and could not serve requests: retry when it is done, or name another voter`,
       );
+    if (input.target !== undefined && l.peers.get(target)?.lacksSpace === true && !s.lacksSpace)
+      throw new TransferFailedError(`the disk of ${target} is full: free some space, or name another voter`);
     s.emit({ type: 'transferBegun', id: input.id, target });
     begin(s, l, target, input.id);
   } catch (error) {
@@ -44,6 +46,9 @@ function begin(s: ConsensusState, l: Leadership, target: NodeId, id: number | un
   l.transfer = { id, target, since: s.now, sent: false };
   flushDelayedEntries(s, l, target);
 }
+
+/** Below all members that can accept writes, and above those that cannot serve reads. */
+const FULL_DISK_PRIORITY = -1 / 2;
 
 /** A member's priority as leader, or -1 unless its app is known to have state. */
 function effectivePriority(hasState: boolean | undefined, member: Member | undefined): number {
@@ -59,7 +64,8 @@ function bestVoter(s: ConsensusState, l: Leadership, above = -1): { id: NodeId; 
     const lastContactAt = p?.heardAt(s.now) ?? -Infinity;
     if (p?.state !== 'replicate' || p.matchIndex <= above || s.now - lastContactAt >= s.options.electionTimeoutMin)
       continue;
-    const rank: Rank = [effectivePriority(p.hasState, member), p.matchIndex, lastContactAt];
+    const priority = Math.min(effectivePriority(p.hasState, member), p.lacksSpace ? FULL_DISK_PRIORITY : Infinity);
+    const rank: Rank = [priority, p.matchIndex, lastContactAt];
     if (best === undefined || isAbove(rank, best.rank)) best = { id, rank };
   }
   return best;

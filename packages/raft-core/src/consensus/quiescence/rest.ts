@@ -117,7 +117,7 @@ export function heartbeatStride(s: ConsensusState, l: Leadership): number {
  */
 export function tryRest(s: ConsensusState, leader: NodeId, m: Heartbeat): boolean {
   const mayRest = m.rest !== undefined && s.options.rest && s.commitIndex >= m.commit;
-  if (!mayRest || s.lacksState || s.askedReads.size > 0) return false;
+  if (!mayRest || s.lacksState || s.lacksSpace || s.askedReads.size > 0) return false;
   s.atRest = true;
   s.electionAt = Infinity;
   s.phi.pause();

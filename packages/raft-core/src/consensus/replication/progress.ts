@@ -63,6 +63,8 @@ export class Progress {
   ackedRoundBegan = -Infinity;
   /** Whether the peer's app can serve requests, as last reported. `undefined` until reported on this connection. */
   hasState: boolean | undefined;
+  /** @internal Whether the peer's disk is full, as last reported. */
+  lacksSpace = false;
   /** The peer's last reported `electionTimeoutMin`. Stays `undefined` if its build does not report it. */
   electionTimeoutMin: number | undefined;
   /** The commit index last sent to the peer. */

@@ -295,6 +295,7 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
     p.ackedRound = m.round;
     p.ackedRoundBegan = l.roundTimes.of(m.round);
     p.hasState = m.lacksState !== true;
+    p.lacksSpace = m.lacksSpace === true;
     p.electionTimeoutMin = m.electionTimeoutMin;
   }
   p.heardRound(m.round, s.now);

@@ -99,9 +99,13 @@ export class DiskWriter {
     return this.#full;
   }
 
-  /** Whether a leader may append a command of this size. On a full disk, it counts against a budget. */
-  admit(bytes: number): boolean {
-    return !this.#full || (this.#usesReserve && this.#budget.tryTake(bytes, this.#clock.now()));
+  /**
+   * Whether a leader may append a command of this size. On a full disk, it counts against a budget.
+   * @param needsPeerReserve Whether its commit needs a follower's full disk. The same budget holds then.
+   */
+  admit(bytes: number, needsPeerReserve: boolean): boolean {
+    if (this.#full && !this.#usesReserve) return false;
+    return !(this.#full || needsPeerReserve) || this.#budget.tryTake(bytes, this.#clock.now());
   }
 
   /** The fatal error of the storage, if any. */

@@ -462,6 +462,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 
   /** Called repeatedly while the disk is full. */
   freeSpace(): void {
+    this.consensus.setLacksSpace(this.host.diskFull());
     const { snapshots } = this;
     if (snapshots === undefined || this.app.durableState === undefined || this.#failure !== undefined) return;
     this.#fullDiskCheckpoints ??= new FullDiskCheckpoints(this.host.clock);

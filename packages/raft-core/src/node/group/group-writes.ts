@@ -1,5 +1,6 @@
 import type { Consensus } from '../../consensus/consensus.js';
 import type { Effect, Refusal } from '../../consensus/effects.js';
+import { needsReserve } from '../../consensus/replication/needs-reserve.js';
 import type { ConsensusState } from '../../consensus/state.js';
 import type { AccessRole } from '../../model/access.js';
 import { copyForCall } from '../../model/copy-for-call.js';
@@ -40,6 +41,7 @@ import { Proposals, type PendingProposal, type WriteCaller, type WriteResult } f
 import { SessionCapacity } from './session-capacity.js';
 
 const DISK_FULL_MESSAGE = 'the disk of the leader is full: make room, or wait for compaction';
+const PEERS_FULL_MESSAGE = 'no majority of the nodes has free disk space: free some on the followers';
 
 /** The dependencies that a group provides to `GroupWrites`. */
 export interface WriteDeps {
@@ -301,9 +303,9 @@ export class GroupWrites {
 
   /** Call it once for an entry: on a full disk, it counts against a budget. */
   #takeSpace(payload: Uint8Array): StorageFullError | undefined {
-    const { host } = this.#deps;
-    if (!host.admitToDisk(payload.length)) return this.#refuseForSpace();
-    return undefined;
+    const { host, consensus } = this.#deps;
+    if (host.admitToDisk(payload.length, needsReserve(consensus.state))) return undefined;
+    return host.diskFull() ? this.#refuseForSpace() : new StorageFullError(PEERS_FULL_MESSAGE);
   }
 
   /** A leader that uses its reserve learns only from a new entry that the others have space, so it appends no-ops. */

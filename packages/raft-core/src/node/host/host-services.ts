@@ -61,7 +61,7 @@ export interface HostServices {
   dropWrites(group: GroupId): void;
   diskFull(): boolean;
   /** See `DiskWriter.admit`. */
-  admitToDisk(bytes: number): boolean;
+  admitToDisk(bytes: number, needsPeerReserve: boolean): boolean;
   /** See `DiskWriter.addHousekeeping`. */
   tidy(group: GroupId, housekeeping: Housekeeping): void;
   send(to: NodeId, group: GroupId, message: GroupMessage): void;

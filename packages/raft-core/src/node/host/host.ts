@@ -176,6 +176,7 @@ export class RaftHost {
       },
       onFull: (full) => {
         this.events.emit('diskFull', { full });
+        if (!full) for (const { consensus } of this.#groups.drivers.values()) consensus.setLacksSpace(false);
       },
       onUnblocked: () => {
         for (const group of this.#groups.drivers.values()) group.diskFull(false);
@@ -335,7 +336,7 @@ export class RaftHost {
         this.#disk.drop(group);
       },
       diskFull: () => this.#disk.full,
-      admitToDisk: (bytes) => this.#disk.admit(bytes),
+      admitToDisk: (bytes, needsPeerReserve) => this.#disk.admit(bytes, needsPeerReserve),
       send: (member, group, message) => {
         const to = hostOfReplica(member);
         const name = this.#envelopeGroup(member, group);

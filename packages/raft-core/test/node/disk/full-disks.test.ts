@@ -55,4 +55,37 @@ describe('nodes with full disks (rule 17)', () => {
     await all.until('all have ended', () => writes.every(({ ending }) => ending !== 'open'));
     expect(writes.filter(({ ending }) => ending === 'done')).to.have.length(256);
   });
+
+  it('keep their reserve for small commands while only the leader has space', async () => {
+    const { all, leader, free } = await start(['a', 'b', 'c']);
+    for (const node of all.nodes.values()) if (node !== leader) free.set(node, RESERVE);
+    const writes = [];
+    for (let i = 0; i < 100; i++) {
+      writes.push(watch(leader.group.write(bytes(LARGE))));
+      await all.clock.advance(100);
+    }
+    await all.write(leader, 'delete');
+    expect(writes.at(-1)?.ending).to.equal('STORAGE_FULL');
+    await all.clock.advance(10_000);
+    free.clear();
+    await all.clock.advance(1_000);
+    await all.write(leader, LARGE);
+  });
+
+  it('are not made the leader while the others have space', async () => {
+    const { all, leader, free } = await start(['a', 'b', 'c']);
+    const changed = watch(leader.group.changeMembership([{ type: 'prioritize', id: leader.id, priority: 1 }]));
+    await all.until('it has the priority', () => changed.ending === 'done');
+    const { term } = leader.group.status();
+    free.set(leader, RESERVE);
+    for (let i = 0; i < 120; i++) {
+      for (const node of all.nodes.values()) watch(node.group.write(bytes('x'.repeat(2_000))));
+      await all.clock.advance(1_000);
+    }
+    expect(leader.group.status().term).to.equal(term + 1);
+    const transfer = watch((await all.leader()).group.transferLeadership(leader.id));
+    await all.until('the transfer fails', () => transfer.ending === 'TRANSFER_FAILED');
+    free.clear();
+    await all.until('it leads again', () => leader.group.status().role === 'leader');
+  }).timeout(60_000);
 });

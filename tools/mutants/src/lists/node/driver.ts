@@ -207,13 +207,20 @@ export const DRIVER: readonly Mutant[] = [
     'if (this.#queue.count >= host.limits.maxPendingReads)',
     'if (this.#queue.count < 0)',
   ),
+  one(
+    'writes-use-up-the-reserve-of-followers',
+    'rule 17',
+    'node/disk/disk-writer',
+    '|| needsPeerReserve)',
+    '|| (needsPeerReserve && bytes < 0))',
+  ),
   one('elections-get-no-reserve', 'rule 17', 'node/disk/reserve', ': ELECTION_SHARE;', ': 0 * ELECTION_SHARE;'),
   one(
     'a-full-disk-takes-proposals',
     'rule 17',
     'node/group/group-writes',
-    'if (!host.admitToDisk(payload.length)) return',
-    'if (!host.admitToDisk(payload.length) && payload.length < 0) return',
+    'if (host.admitToDisk(',
+    'if (payload.length >= 0 || host.admitToDisk(',
   ),
   one(
     'an-entry-is-applied-twice',
