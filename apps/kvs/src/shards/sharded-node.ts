@@ -231,8 +231,9 @@ export function composeSharded(
         service.stop(group);
         memory.delete(group);
         history.delete(group);
-        apps.delete(group);
+        // A restart creates the new app before it stops the failed replica, so only a removal may forget the app.
         if (change !== 'removed') return;
+        apps.delete(group);
         watches.remove(group);
         scrubber.remove(group);
         folders.remove(group);

@@ -1,4 +1,5 @@
 import { KvsClient } from '@lolraft/kvs-client';
+import { nodeId } from '@lolraft/raft-core';
 import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -98,5 +99,35 @@ describe('a store with shards that began on one node', function () {
     const node = fleet.node('n1');
     Object.assign(node, { args: [...node.args.slice(0, -2), '--join', fleet.addressesOf('n2', 'n3').join()] });
     expect(await startEmpty()).to.equal('repaired');
+  });
+});
+
+describe('an initial member of a store with shards', function () {
+  this.timeout(300_000);
+
+  it('expires keys and compacts as the leader of a replica that was refused after a lost disk', async () => {
+    const ids = ['n1', 'n2', 'n3'];
+    const fleet = await Fleet.bootstrap(ids, ids.length, ['--shards', '1']);
+    await using store = new ShardedStore(fleet, ids);
+    const { admin, client } = store;
+    await store.waitForShards(1);
+    await until(async () => (await admin.map()).policy !== undefined, 'the store has its policy');
+    await admin.configure({ automatic: false });
+
+    await fleet.kill('n3');
+    fleet.wipe('n3');
+    await fleet.launch('n3');
+    await until(() => fleet.log('n3').includes('"group":"main","code":"STORE_REFUSED"'), 'n3 is refused');
+    await admin.renew('n3');
+    const main = fleet.client(...ids);
+    await until(async () => {
+      await Promise.allSettled([main.transferLeadership(nodeId('n3'))]);
+      return (await fleet.status('n3'))?.role === 'leader';
+    }, 'n3 leads');
+
+    await client.compact();
+    const { id } = await client.leases.grant(10_000);
+    await client.put('leased', 'briefly', { lease: id });
+    await until(async () => (await client.get('leased')) === undefined, 'the key has expired');
   });
 });
