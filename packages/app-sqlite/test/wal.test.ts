@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Tasks } from '@lolraft/app/internal';
 import { expect } from 'chai';
+import { Connection } from '../src/sql/binding.js';
 import { OpenFile } from '../src/store/open-file.js';
 import { createRecords } from '../src/store/records.js';
 import { numbers, ROWS } from './support/app.js';
@@ -10,29 +11,50 @@ import { BINDING } from './support/binding.js';
 import { textOf } from './support/test-replica.js';
 
 describe("SQLite's WAL", () => {
+  let name: string;
+  let file: OpenFile;
+  let reports: unknown[];
+
+  beforeEach(() => {
+    name = path.join(mkdtempSync(path.join(tmpdir(), 'lol-sqlite-')), 'app.db');
+    reports = [];
+    const report = (each: unknown): void => void reports.push(each);
+    file = new OpenFile(BINDING, name, report, report, { copy: 1e6, spill: 2e6, max: 3e6 });
+    createRecords(file.connection, new Tasks());
+    file.connection.exec(`${ROWS}; ${numbers(20_000)} INSERT INTO t SELECT i, i FROM n`);
+  });
+  afterEach(async () => {
+    await file.close();
+    rmSync(path.dirname(name), { recursive: true });
+  });
+
+  /** Overwrites 50 KB, and returns the size of the WAL. */
+  async function write(): Promise<number> {
+    await file.backpressure();
+    file.connection.exec('UPDATE t SET v = randomblob(50000) WHERE id = 20000');
+    return statSync(`${name}-wal`).size;
+  }
+
   it('stays bounded while a view is read slowly, and the view keeps its rows', async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
-    const name = path.join(folder, 'app.db');
-    const failures: unknown[] = [];
-    const file = new OpenFile(BINDING, name, (error) => failures.push(error), { copy: 1e6, spill: 2e6, max: 3e6 });
-    try {
-      createRecords(file.connection, new Tasks());
-      file.connection.exec(`${ROWS}; ${numbers(20_000)} INSERT INTO t SELECT i, i FROM n`);
-      const expected = await textOf(file.view('snapshot'));
-      const view = file.view('snapshot');
-      const reading = view.read();
-      const chunks = [reading.next().value!, reading.next().value!];
-      for (let i = 0; i < 100; i++) {
-        await file.backpressure();
-        file.connection.exec('UPDATE t SET v = randomblob(50000) WHERE id = 20000');
-        expect(statSync(`${name}-wal`).size).to.be.below(3.5e6);
-      }
-      expect(Buffer.concat([...chunks, ...reading]).equals(expected)).to.equal(true);
-      view.release();
-      expect(failures).to.deep.equal([]);
-    } finally {
-      await file.close();
-      rmSync(folder, { recursive: true });
+    const expected = await textOf(file.view('snapshot'));
+    const view = file.view('snapshot');
+    const reading = view.read();
+    const chunks = [reading.next().value!, reading.next().value!];
+    for (let i = 0; i < 100; i++) expect(await write()).to.be.below(3.5e6);
+    expect(Buffer.concat([...chunks, ...reading]).equals(expected)).to.equal(true);
+    view.release();
+    expect(reports).to.deep.equal([]);
+  });
+
+  it('is reported once for each foreign reader that makes it grow, and shrinks afterwards', async () => {
+    for (let readers = 0; readers < 2; readers++) {
+      const reader = new Connection(BINDING, name);
+      reader.exec('BEGIN; SELECT count(*) FROM t');
+      for (let size = 0; size < 7e6; ) size = await write();
+      reader.close();
+      for (let size = Infinity; size > 3e6; ) size = await write();
+      expect(reports).to.have.length(readers + 1);
+      expect(reports.at(-1)).to.include('another program keeps a read transaction open');
     }
   });
 });

@@ -32,24 +32,34 @@ export class OpenFile {
   readonly #module: string;
   readonly #file: string;
   readonly #failed: (error: unknown) => void;
+  readonly #log: (line: string) => void;
   readonly #limits: WalLimits;
   readonly #views = new Set<View>();
   readonly #copier: Thread;
   #reader: Thread | undefined;
   #copying: Promise<void> | undefined;
   /** The last pass of a copy. SQLite reuses the WAL only if nothing was written during that pass. */
-  #lastPass: Promise<unknown> | undefined;
+  #lastPass: Promise<unknown[][]> | undefined;
   /** The size of the WAL after a copy, until it shrinks. A reader can prevent that. */
   #copiedSize = 0;
+  /** Whether the reader that keeps the WAL from shrinking has been logged. */
+  #hasLoggedReader = false;
   #syncing: Promise<unknown> | undefined;
   #hasSyncedNames = false;
   #isClosed = false;
 
   /** @param failed gets errors of background work that must stop the node. */
-  constructor(module: string, file: string, failed: (error: unknown) => void, limits = WAL_LIMITS) {
+  constructor(
+    module: string,
+    file: string,
+    failed: (error: unknown) => void,
+    log: (line: string) => void,
+    limits = WAL_LIMITS,
+  ) {
     this.#module = module;
     this.#file = file;
     this.#failed = failed;
+    this.#log = log;
     this.#limits = limits;
     this.connection = new Connection(module, file);
     try {
@@ -145,7 +155,10 @@ export class OpenFile {
   backpressure(): Promise<void> | undefined {
     const { copy, spill, max } = this.#limits;
     const { size } = statSync(`${this.#file}-wal`);
-    if (size < this.#copiedSize) this.#copiedSize = 0;
+    if (size < this.#copiedSize) {
+      this.#copiedSize = 0;
+      this.#hasLoggedReader = false;
+    }
     if (this.#views.size > 0) return size > spill ? this.#spill(size > max) : undefined;
     if (size > this.#copiedSize + copy) this.#copying ??= this.#copy(size > max);
     return this.#lastPass !== undefined || size > spill ? this.#copying : undefined;
@@ -160,19 +173,30 @@ export class OpenFile {
   }
 
   async #copy(waitsForReader: boolean): Promise<void> {
-    const pass = (): Promise<unknown> =>
+    const pass = (): Promise<unknown[][]> =>
       this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 });
     try {
       await pass();
       this.#lastPass = Promise.resolve(waitsForReader ? this.#reader?.idle : undefined).then(pass);
-      await this.#lastPass;
+      const [[, frames, copied] = []] = await this.#lastPass;
       this.#copiedSize = statSync(`${this.#file}-wal`).size;
+      // This node's own readers have ended, or began during this copy and hold back only the newest frames.
+      if (waitsForReader && Number(copied) < Number(frames) / 2) this.#logReader();
     } catch (error) {
       this.#failed(error);
     } finally {
       this.#lastPass = undefined;
       this.#copying = undefined;
     }
+  }
+
+  #logReader(): void {
+    if (this.#hasLoggedReader) return;
+    this.#hasLoggedReader = true;
+    this.#log(
+      `another program keeps a read transaction open on ${this.#file}: end it, or the WAL grows until the disk is ` +
+        `full. It has ${Math.round(this.#copiedSize / MIB)} MiB now`,
+    );
   }
 
   async close(): Promise<void> {

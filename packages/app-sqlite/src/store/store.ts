@@ -176,7 +176,7 @@ export class Store {
   }
 
   #openFile({ database }: Folder): void {
-    this.file = new OpenFile(this.#module, database, (error) => this.fail(error));
+    this.file = new OpenFile(this.#module, database, (error) => this.fail(error), this.#log);
     this.#writer = new Writer(this.#module, this.file.connection, this.file);
   }
 }
