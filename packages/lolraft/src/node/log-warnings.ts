@@ -18,6 +18,7 @@ export function logWarnings(
   };
   const arm = (): NodeJS.Timeout => setTimeout(warnOfNoLeader, NO_LEADER_WARNING_MS).unref();
   let timer: NodeJS.Timeout | undefined = arm();
+  let awaitsSnapshot = false;
   const unsubscribes = [
     events.on('peerUp', ({ peer }) => void connected.add(peer)),
     events.on('peerDown', ({ peer }) => void connected.delete(peer)),
@@ -35,6 +36,11 @@ export function logWarnings(
     }),
     events.on('snapshotFailed', ({ what, error }) => {
       log(`a snapshot failed (${what}), and is tried again if needed: ${errorMessage(error)}`);
+      awaitsSnapshot ||= what === 'read' || what === 'fetch';
+    }),
+    events.on('snapshotInstalled', ({ index }) => {
+      if (awaitsSnapshot) log(`snapshot installed: the node has the state of entry ${index}`);
+      awaitsSnapshot = false;
     }),
     events.on('diverged', ({ message }) => log(message)),
     events.on('repaired', ({ message }) => log(message)),
