@@ -188,6 +188,19 @@ describe('a status survey', () => {
     expect(isHealthy(found.answers)).to.equal(false);
   });
 
+  it('is not healthy while a node cannot read its state', async () => {
+    const snapshot = { ...status('n2').snapshot, activity: 'unreadable' } as const;
+    const found = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { snapshot }) }), ['ws://n2:1']);
+    expect(isHealthy(found.answers)).to.equal(false);
+  });
+
+  it('shows other problems beside a failed snapshot', async () => {
+    const snapshot = { ...status('n2').snapshot, failure: 'no space' };
+    const n2 = status('n2', { snapshot, settings: [{ name: 'files', value: 'a bad line' }] });
+    const found = await survey(client({ ...ALL, 'ws://n2:1': n2 }), ['ws://n2:1']);
+    expect(statusTable(found)).to.match(/^n2 .* no space; .*a bad line$/m);
+  });
+
   it('is not healthy if the nodes belong to different clusters', async () => {
     const other = status('n2', { clusterId: 'cd'.repeat(16) });
     const found = await survey(client({ ...ALL, 'ws://n2:1': other }), ['ws://n1:1']);

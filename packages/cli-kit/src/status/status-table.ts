@@ -74,8 +74,7 @@ function row(response: NodeResponse, best: NodeStatus | undefined, refused: Read
     failure ??
       (refused.has(id) ? REFUSED_BUT_RUNNING : undefined) ??
       divergence?.message ??
-      snapshot.failure ??
-      [diskNote(response.status), ...serverNotes(response.status)].filter(Boolean).join('; '),
+      [diskNote(response.status), snapshot.failure, ...serverNotes(response.status)].filter(Boolean).join('; '),
   ];
 }
 
@@ -90,14 +89,16 @@ export function responseToJson(response: NodeResponse): object {
   return { endpoint, id, error: { code: error.code, message: error.message } };
 }
 
-/** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has not diverged. */
+function hasUsableState({ failure, divergence, snapshot }: NodeStatus): boolean {
+  return (failure ?? divergence) === undefined && snapshot.activity !== 'unreadable';
+}
+
+/** Whether there is a leader, and every node responds, runs in the same cluster, is accepted and has its state. */
 export function isHealthy(responses: readonly NodeResponse[]): boolean {
   return (
     clustersOf(responses).size === 1 &&
     oldCopies(responses).size === 0 &&
-    responses.every(
-      (response) => 'status' in response && (response.status.failure ?? response.status.divergence) === undefined,
-    ) &&
+    responses.every((response) => 'status' in response && hasUsableState(response.status)) &&
     responses.some((response) => 'status' in response && response.status.role === 'leader')
   );
 }
