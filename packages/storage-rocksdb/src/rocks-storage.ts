@@ -129,7 +129,7 @@ export class RocksStorage implements RaftStorage {
 
   async checkSpace(bytes: number): Promise<void> {
     this.#checkUsable();
-    await this.#space.admitBytes(bytes);
+    await this.#space.check(bytes);
   }
 
   noteCommit(group: GroupId, index: number): void {

@@ -32,15 +32,17 @@ export class SpaceKeeper {
     let bytes = 0;
     for (const plan of plans) bytes += plan.appendedBytes;
     if (bytes === 0 && !plans.some(({ isNew }) => isNew)) return undefined;
-    return this.admitBytes(bytes, reserveShare);
+    return this.#guard.admit(bytes, reserveShare)?.catch((error: unknown) => this.#refused(error));
   }
 
-  /** Like `admit`, for entries of this size. */
-  admitBytes(bytes: number, reserveShare = 0): Promise<void> | undefined {
-    return this.#guard.admit(bytes, reserveShare)?.catch((error: unknown) => {
-      if (error instanceof StorageFullError) this.#reclaim();
-      throw error;
-    });
+  /** See `RaftStorage.checkSpace`. */
+  check(bytes: number): Promise<void> {
+    return this.#guard.check(bytes).catch((error: unknown) => this.#refused(error));
+  }
+
+  #refused(error: unknown): never {
+    if (error instanceof StorageFullError) this.#reclaim();
+    throw error;
   }
 
   /** Deletions of compacted blocks, to go with a write of the same groups. */

@@ -86,6 +86,15 @@ describe('a disk that fills up', function () {
     await storage.close();
   });
 
+  it('a check of space sees what other files have just taken', async function () {
+    disk = mountSmallDisk(path.dirname(directory), 64) ?? this.skip();
+    const storage = await open({ reserveBytes: 8 * MIB });
+    await storage.checkSpace(20 * MIB);
+    await writeFile(path.join(path.dirname(directory), 'other'), new Uint8Array(40 * MIB));
+    await refusal(storage.checkSpace(20 * MIB), 'STORAGE_FULL');
+    await storage.close();
+  });
+
   it('space freed by compaction is reused', async function () {
     disk = mountSmallDisk(path.dirname(directory), 64);
     if (disk === undefined) {

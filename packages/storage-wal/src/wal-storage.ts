@@ -129,7 +129,10 @@ export class WalStorage implements RaftStorage {
 
   async checkSpace(bytes: number): Promise<void> {
     this.#checkUsable();
-    await this.#enqueue(() => this.#admit(bytes));
+    // The last known free space may be old if the node has written no entries.
+    await this.#enqueue(async () => {
+      if (!(await this.#space.refreshAndTryAdmit(bytes))) await this.#admit(bytes);
+    });
   }
 
   noteCommit(group: GroupId, index: number): void {

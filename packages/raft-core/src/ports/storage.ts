@@ -112,9 +112,9 @@ export interface RaftStorage {
   write(writes: readonly GroupWrite[]): Promise<void>;
 
   /**
-   * Optional. Checks that entries of this size would leave the reserve free, and may reclaim space for that. May be
+   * Optional. Checks that this many bytes are free above the reserve now, and may reclaim space for that. May be
    * called at any time. A store that has it must honour `GroupWrite.reserveShare`.
-   * @throws {StorageFullError} if they would not. The store stays usable.
+   * @throws {StorageFullError} if they are not. The store stays usable.
    */
   checkSpace?(bytes: number): Promise<void>;
 

@@ -24,10 +24,11 @@ export class RocksSpaceGuard {
    */
   admit(bytes: number, reserveShare = 0): Promise<void> | undefined {
     const cost = bytes * AMPLIFICATION;
-    return this.#guard.tryAdmit(cost, reserveShare) ? undefined : this.#admitSlowly(cost, reserveShare);
+    return this.#guard.tryAdmit(cost, reserveShare) ? undefined : this.check(cost, reserveShare);
   }
 
-  async #admitSlowly(cost: number, reserveShare: number): Promise<void> {
+  /** Queries the file system. @param cost Bytes on the disk. @throws {StorageFullError} */
+  async check(cost: number, reserveShare = 0): Promise<void> {
     this.#isShort = !(await this.#guard.refreshAndTryAdmit(cost, reserveShare));
     if (this.#isShort) throw this.#guard.refusal();
   }

@@ -231,6 +231,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         step: (input) => {
           this.step(input);
         },
+        checkSpace: (bytes) => host.checkSpace(bytes),
         record: (snapshot, done) => {
           host.tidy(id, { record: { snapshot, done } });
         },

@@ -60,6 +60,8 @@ export interface HostServices {
   write(group: GroupId, effect: Extract<Effect, { type: 'write' }>): void;
   dropWrites(group: GroupId): void;
   diskFull(): boolean;
+  /** See `RaftStorage.checkSpace`. Resolves if the storage cannot tell. */
+  checkSpace(bytes: number): Promise<void>;
   /** See `DiskWriter.admit`. */
   admitToDisk(bytes: number, needsPeerReserve: boolean): boolean;
   /** See `DiskWriter.addHousekeeping`. */

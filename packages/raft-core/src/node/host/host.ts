@@ -336,6 +336,7 @@ export class RaftHost {
         this.#disk.drop(group);
       },
       diskFull: () => this.#disk.full,
+      checkSpace: async (bytes) => await options.storage.checkSpace?.(bytes),
       admitToDisk: (bytes, needsPeerReserve) => this.#disk.admit(bytes, needsPeerReserve),
       send: (member, group, message) => {
         const to = hostOfReplica(member);

@@ -37,6 +37,8 @@ export interface SnapshotDeps {
   readonly maxReadBytes: number;
   /** Committed entries from the cache or from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
+  /** See `RaftStorage.checkSpace`. */
+  checkSpace(bytes: number): Promise<void>;
   step(input: Input): void;
   /** Writes the record of a locally taken snapshot, and calls `done` once it is durable. */
   record(snapshot: SnapshotRecord, done: () => void): void;

@@ -325,7 +325,7 @@ export class GroupSnapshots {
       activity: this.#activity(),
       received: fetching?.received ?? 0,
       total: fetching?.record.size ?? 0,
-      failure: this.#creator.failure ?? this.#exporter?.failure,
+      failure: this.#receiver.failure ?? this.#creator.failure ?? this.#exporter?.failure,
     };
   }
 

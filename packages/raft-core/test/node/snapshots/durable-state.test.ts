@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
+import { StorageFullError } from '../../../src/model/errors.js';
 import { groupId } from '../../../src/model/ids.js';
 import { openResource } from '../../../src/node/snapshots/format/resource.js';
 import type { PeerIdentity } from '../../../src/ports/transport.js';
@@ -76,6 +77,23 @@ describe('an app with a durable state (rule 25)', () => {
     await all.clock.advance(100);
     expect([app.recorded, node.snapshots.committed.size]).to.deep.equal([[index], 1]);
   });
+
+  for (const when of ['before', 'after'])
+    it(`installs no snapshot while its files would not fit ${when} the fetch, and says why`, async () => {
+      const { all, leader, late } = await behind();
+      let fittingChecks = when === 'before' ? 0 : 1;
+      late.storage.checkSpace = async () => {
+        if (fittingChecks-- <= 0) throw new StorageFullError('add space');
+      };
+      const app = await restart(all, late);
+      all.heal();
+      await all.until('a retry has failed too', () => fittingChecks < -1);
+      expect(late.group.status().snapshot.failure).to.match(/1 MiB needs as much again.*add space/);
+      expect(app.state).to.deep.equal([]);
+      fittingChecks = Infinity;
+      await all.until('it has caught up', () => app.state.length === leader.app.state.length);
+      expect(late.group.status().snapshot.failure).to.equal(undefined);
+    });
 
   it('stops after a failed sync', async () => {
     const app = new DurableApp();

@@ -102,5 +102,12 @@ export const CHECKPOINTS: readonly Mutant[] = [
     'isAhead ? Math.max(releaseAt, now + 1)',
   ),
   one('the-throttle-waits-for-a-stalled-follower', MINORITY, THROTTLE, 'isStalled ? 0', 'isStalled && now < 0 ? 0'),
+  one(
+    'an-install-begins-without-space',
+    'rule 17',
+    'node/snapshots/transfer/snapshot-fetch',
+    'durableState !== undefined',
+    'durableState === null',
+  ),
   one('the-throttle-never-ends', MINORITY, THROTTLE, 'begunAt < options.electionTimeoutMax', 'begunAt < 0'),
 ];

@@ -3,6 +3,7 @@ import {
   SnapshotExistsError,
   SnapshotNotFoundError,
   SnapshotStoreError,
+  StorageFullError,
   UnknownEntryError,
 } from '../../../model/errors.js';
 import { drawHex128, type NodeId } from '../../../model/ids.js';
@@ -81,6 +82,7 @@ export class SnapshotFetch {
         `a snapshot of version ${record.version} is offered, and this build knows up to ${SNAPSHOT_VERSION}: ` +
           'run a newer build',
       );
+    if (this.#buildsFiles) await this.#checkSpace();
     const isShared = realm !== undefined && realm === offeredRealm(store.realm, record.tag);
     const { tag, measure }: Fetched = (isShared ? await this.#adopt() : undefined) ?? (await this.#pullAll());
     try {
@@ -92,6 +94,20 @@ export class SnapshotFetch {
       throw error;
     }
     return { ...record, tag };
+  }
+
+  get #buildsFiles(): boolean {
+    return this.#deps.app.durableState !== undefined;
+  }
+
+  /** An install cannot be undone, and the snapshot is deleted only after the app has built its files from it. */
+  async #checkSpace(): Promise<void> {
+    const { size } = this.offered.record;
+    await this.#deps.checkSpace(size).catch((error: unknown) => {
+      if (!(error instanceof StorageFullError)) throw error;
+      const needed = `${Math.ceil(size / 2 ** 20)} MiB`;
+      throw new StorageFullError(`a snapshot of ${needed} needs as much again for its install. ${error.message}`);
+    });
   }
 
   /**
@@ -140,6 +156,8 @@ export class SnapshotFetch {
         onProgress: this.#hooks.onProgress,
       });
       await this.#pull.run(this.signal);
+      // The copy may be on the same disk. It is kept if this fails, so a retry pulls nothing again.
+      if (this.#buildsFiles) await this.#checkSpace();
       committing = true;
       const measure = await writer.commit();
       return { tag: measure.tag, measure };

@@ -1,3 +1,4 @@
+import { errorMessage } from '../../../internal/error-message.js';
 import type { NodeId } from '../../../model/ids.js';
 import type { TransferMessage } from '../../../model/messages.js';
 import type { TaggedRecord } from '../../../model/state.js';
@@ -30,6 +31,7 @@ export class SnapshotReceiver {
   /** Serializes the handovers of fetched snapshots. */
   #handovers: Promise<void> = Promise.resolve();
   #handingOver = false;
+  #failed: { readonly index: number; readonly message: string } | undefined;
   #stopped = false;
 
   constructor(
@@ -54,6 +56,13 @@ export class SnapshotReceiver {
   /** While true, no other snapshot work may start, because the log may be replaced at any moment. */
   get isHandingOver(): boolean {
     return this.#handingOver;
+  }
+
+  /** The error message of the last fetch, until a fetch succeeds or the node has caught up in another way. */
+  get failure(): string | undefined {
+    const { applier, consensus } = this.#deps;
+    if (applier.applied >= (this.#failed?.index ?? 0) && !consensus.state.lacksState) this.#failed = undefined;
+    return this.#failed?.message;
   }
 
   fetch(offered: Offered): void {
@@ -95,6 +104,7 @@ export class SnapshotReceiver {
     } catch (error) {
       if (this.#fetching !== fetching || this.#stopped) return undefined;
       this.#fetching = undefined;
+      this.#failed = { index: fetching.offered.record.index, message: errorMessage(error) };
       this.#deps.events.emit('snapshotFailed', { group: this.#deps.group, what: 'fetch', error });
       this.#deps.step({ type: 'snapshotFailed', now: this.#deps.clock.now() });
       return undefined;
@@ -103,6 +113,7 @@ export class SnapshotReceiver {
 
   /** Waits until the group is idle, then hands a fetched snapshot to consensus. */
   async #handOverWhenIdle(fetching: SnapshotFetch, record: TaggedRecord): Promise<void> {
+    this.#failed = undefined;
     this.#handingOver = true;
     try {
       // Loop, because work that ends meanwhile may resume the applier or start another log read.
