@@ -30,4 +30,24 @@ describe('docs/sqlite.md', function () {
       rmSync(cwd, { recursive: true });
     }
   });
+
+  it('bundles a server, which does not start without the program of its threads', async () => {
+    const cwd = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
+    try {
+      symlinkSync(`${ROOT}node_modules`, path.join(cwd, 'node_modules'));
+      const page = readFileSync(`${ROOT}docs/sqlite.md`, 'utf8');
+      const bank = /^\/\/ bank\.mts\n([^]*?)^```/m.exec(page)![1]!;
+      const inWorker = bank.replace('.get(name)?.balance', '.allInWorker(name).then(([row]) => row.balance)');
+      expect(inWorker).to.not.equal(bank);
+      writeFileSync(path.join(cwd, 'bank.mts'), inWorker);
+      const { stdout } = await run('sh', ['-ec', /^(npx esbuild [^]*?)^```/m.exec(page)![1]!], { cwd });
+      expect(stdout.trim()).to.equal('bert has 30');
+
+      rmSync(path.join(cwd, 'out/thread-main.js'));
+      const outcome = await run(process.execPath, ['out/main.js'], { cwd }).then(() => 'started', String);
+      expect(outcome).to.include('thread-main.js is missing');
+    } finally {
+      rmSync(cwd, { recursive: true });
+    }
+  });
 });

@@ -28,6 +28,7 @@ import { TransactionLost, Writer } from '../sql/writer.js';
 import { LockWait } from './lock-wait.js';
 import { deleteResponses, readResponses, saveResponses, saveState, saveTasks } from './records.js';
 import { Store } from './store.js';
+import { checkThreadProgram } from './thread.js';
 
 /** Milliseconds after which a batch commits and yields. No transaction is open between turns of the event loop. */
 const SLICE = 8;
@@ -65,6 +66,7 @@ export class SqliteEngine implements Engine {
 
   constructor(machine: EngineMachine, options: EngineOptions) {
     ({ module: this.#module, build: this.build } = loadBinding(options.sqlite));
+    if (options.folder !== undefined) checkThreadProgram();
     this.#machine = machine;
     this.#checkSchema();
     this.#log = options.log;

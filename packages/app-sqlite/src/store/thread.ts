@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { AppError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 
 export interface ThreadData {
@@ -28,6 +30,14 @@ export type ThreadResponse =
 
 const MAX_PENDING = 1_000;
 
+const programPath = (): string => fileURLToPath(new URL('./thread-main.js', import.meta.url));
+
+/** A node would otherwise stop at the first use of a thread, long after its start. @throws {InvalidArgumentError} */
+export function checkThreadProgram(): void {
+  if (!existsSync(programPath()))
+    throw new InvalidArgumentError(`${programPath()} is missing: see "Bundle the server" in docs/sqlite.md`);
+}
+
 /** A worker thread that runs statements on the database, one at a time. */
 export class Thread {
   readonly #worker: Worker;
@@ -38,7 +48,7 @@ export class Thread {
 
   constructor(workerData: ThreadData) {
     // The main thread has already warned that node:sqlite is experimental.
-    this.#worker = new Worker(new URL('./thread-main.js', import.meta.url), {
+    this.#worker = new Worker(programPath(), {
       workerData,
       execArgv: ['--no-warnings'],
     });
