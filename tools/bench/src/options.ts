@@ -75,6 +75,8 @@ export interface BenchOptions {
   readonly writes: readonly WritesPart[] | undefined;
   /** Megabytes of values in the part `sqlite-size`. */
   readonly sqliteMb: number;
+  /** Whether the app in SQLite runs from a bundle. */
+  readonly sqliteBundle: boolean;
   /**
    * The log storage of kvs. `memory` only shows the cost of the disk, and is no fair comparison with other systems.
    */
@@ -117,6 +119,7 @@ export const USAGE = `npm run bench -- [options]
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --writes PARTS             costs of writes: all, or a list of ${WRITES_PARTS.join(', ')}
   --sqlite-mb MB             with --writes: the size of the values in sqlite-size (2000)
+  --sqlite-bundle            with --writes: run the app in SQLite from a bundle
   --help
 `;
 
@@ -154,6 +157,7 @@ const OPTIONS = {
   'go-client': { type: 'boolean' },
   overview: { type: 'boolean' },
   writes: { type: 'string' },
+  'sqlite-bundle': { type: 'boolean' },
   'sqlite-mb': { type: 'string' },
   help: { type: 'boolean' },
 } as const;
@@ -176,7 +180,7 @@ function writesPartsOf(text: string): readonly WritesPart[] {
 const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   module: ['profile', 'app', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   flame: ['profile'],
-  writes: ['sqlite-mb', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  writes: ['sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
 
 function checkCombination(names: readonly string[]): void {
@@ -208,6 +212,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const writes = values.writes === undefined ? undefined : writesPartsOf(values.writes);
   if (values['sqlite-mb'] !== undefined && writes?.includes('sqlite-size') !== true)
     throw new UsageError('--sqlite-mb needs --writes sqlite-size');
+  if (values['sqlite-bundle'] === true && writes === undefined) throw new UsageError('--sqlite-bundle needs --writes');
   const level = values['read-level'] ?? 'linearizable';
   if (level !== 'linearizable' && level !== 'local') {
     throw new UsageError(`--read-level must be linearizable or local, not ${level}`);
@@ -282,6 +287,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     goClient: values['go-client'] === true,
     overview: values.overview === true,
     writes,
+    sqliteBundle: values['sqlite-bundle'] === true,
     sqliteMb: number('sqlite-mb', values['sqlite-mb'], 2_000, { min: 1, max: 1_000_000, whole: true }),
     storage: values.memory === true ? 'memory' : storageOf(values.storage ?? 'wal'),
   };

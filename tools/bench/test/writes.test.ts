@@ -26,11 +26,12 @@ describe('the costs of writes', () => {
     for (const written of [rows[1]?.lol, rows[1]?.etcd]) expect(written).to.be.within(2, 20);
   });
 
-  it('count the memory and the restarts of an app in SQLite', async () => {
-    const rows = await sqliteSizeRows({ ...OPTIONS, sqliteMb: 2 });
-    expect(rows).to.have.length(3);
-    for (const { what, lol } of rows) expect(lol, what).to.be.above(0);
-  }).timeout(600_000);
+  for (const sqliteBundle of [false, true])
+    it(`count the memory and the restarts of an app in SQLite${sqliteBundle ? ', bundled' : ''}`, async () => {
+      const rows = await sqliteSizeRows({ ...OPTIONS, sqliteMb: 2, sqliteBundle });
+      expect(rows).to.have.length(3);
+      for (const { what, lol } of rows) expect(lol, what).to.be.above(0);
+    }).timeout(600_000);
 
   it('have a baseline, which writes each value to the log and to its file', async () => {
     const [, written] = await footprintRows(OPTIONS, { keys: 64, valueBytes: 16 * 1024, passes: 2 }, 'baseline');

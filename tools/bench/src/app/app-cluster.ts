@@ -7,6 +7,7 @@ import { Servers } from '../cluster/servers.js';
 import { KvsCluster, type KvsClusterOptions, profileFile } from '../kvs/kvs-cluster.js';
 import { prepareModule } from '../module/prepare.js';
 import { profilingFlags } from '../profile/flags.js';
+import { bundleSqliteNode } from './bundle-sqlite-node.js';
 
 const PROGRAMS = { app: 'node.js', sqlite: 'sqlite-node.js', baseline: '../baseline/node.js' };
 const LOG_LINES = 12;
@@ -14,6 +15,7 @@ const LOG_LINES = 12;
 export interface AppClusterOptions extends Omit<KvsClusterOptions, 'storage'> {
   /** The path of a user's module. Undefined means the benchmark's own app. */
   readonly module?: string | undefined;
+  readonly sqliteBundle?: boolean;
 }
 
 /** Compiled modules by path, so that all clusters of a run measure the same code. */
@@ -21,7 +23,7 @@ const prepared = new Map<string, string>();
 
 /** Three processes of an app under `start`, or of the baseline. */
 export async function startApp(
-  { data, profile, module }: AppClusterOptions,
+  { data, profile, module, sqliteBundle }: AppClusterOptions,
   target: keyof typeof PROGRAMS = 'app',
 ): Promise<Cluster> {
   if (target === 'sqlite') await prepareSqlite();
@@ -30,10 +32,12 @@ export async function startApp(
   const folder = makeDataFolder(data, 'app');
   const members = (await freePorts(3)).map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}` }));
   const addresses = JSON.stringify(Object.fromEntries(members.map(({ id, address }) => [id, address])));
+  const source = fileURLToPath(new URL(PROGRAMS[target], import.meta.url));
+  const isBundled = target === 'sqlite' && sqliteBundle === true;
+  const program = isBundled ? await bundleSqliteNode(source, path.join(folder.path, 'bundle')) : source;
   const launch = (id: string): Promise<ServerProcess> => {
     const own = path.join(folder.path, id);
     const flags = profile === undefined ? [] : profilingFlags(profileFile(profile, id));
-    const program = fileURLToPath(new URL(PROGRAMS[target], import.meta.url));
     const node = [program, id, own, addresses, ...(target === 'sqlite' ? [SQLITE_BINDING] : [])];
     const args = compiled === undefined ? node : ['--enable-source-maps', ...node, compiled];
     return ServerProcess.start(`app ${id}`, process.execPath, [...flags, ...args], `${own}.log`);
