@@ -154,12 +154,14 @@ export class SnapshotRetention {
   }
 
   /**
-   * Deletes incomplete snapshots before `index`, which a newer fetch cannot use. As with `collect`, no snapshot may be
-   * written meanwhile.
+   * Deletes incomplete snapshots that a fetch cannot resume. As with `collect`, no snapshot may be written meanwhile.
    */
-  collectPartial(index: number): Promise<void> {
+  collectPartial(canResume: (name: SnapshotName) => boolean): Promise<void> {
     if (this.#collecting !== undefined) return this.#collecting.done;
-    return this.#begin(({ tag, partial }) => partial && (nameOf(tag, this.#deps.owner)?.index ?? index) < index);
+    return this.#begin(({ tag, partial }) => {
+      const name = partial ? nameOf(tag, this.#deps.owner) : undefined;
+      return name !== undefined && !canResume(name);
+    });
   }
 
   #begin(isUnwanted: (found: ListedSnapshot) => boolean): Promise<void> {

@@ -95,6 +95,27 @@ describe('an app with a durable state (rule 25)', () => {
       expect(late.group.status().snapshot.failure).to.equal(undefined);
     });
 
+  it('deletes the partial copy of an earlier export, also if the next export has the same index', async () => {
+    const { all, leader, late } = await behind({ compaction: { keep: 1, pinLimit: 1_000 } });
+    let copies = 0;
+    late.storage.checkSpace = async () => {
+      if (new Set([...late.snapshots.partial.keys(), ...late.snapshots.making.keys()]).size > copies)
+        throw new StorageFullError('add space');
+    };
+    const app = await restart(all, late);
+    await all.clock.advance(100_000);
+    const { lastIndex } = leader.group.consensusState.log;
+    all.heal();
+    await all.until('the install does not fit', () => late.group.status().snapshot.failure !== undefined);
+    all.cut(late.id);
+    await all.clock.advance(100_000);
+    expect([leader.snapshots.committed.size, late.snapshots.partial.size]).to.deep.equal([1, 1]);
+    copies = 1;
+    all.heal();
+    await all.until('it has caught up', () => app.state.length === leader.app.state.length);
+    expect(leader.group.consensusState.log.lastIndex).to.equal(lastIndex);
+  }).timeout(60_000);
+
   it('stops after a failed sync', async () => {
     const app = new DurableApp();
     const { clock, node, write } = await alone({ entries: 1 }, { app });

@@ -72,6 +72,13 @@ export class SnapshotFetch {
     this.#stop.abort();
   }
 
+  /** Whether the partial data of this name belongs to the offered resource. Other exports may have its index. */
+  canResume({ nonce }: SnapshotName): boolean {
+    for (let attempt = 0; attempt <= MAX_NAMES; attempt++)
+      if (nonce === resourceNonce(this.offered.record, attempt)) return true;
+    return false;
+  }
+
   /** @returns the record with the local tag. */
   async run(): Promise<TaggedRecord> {
     const { record, realm } = this.offered;

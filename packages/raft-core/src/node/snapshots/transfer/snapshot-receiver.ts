@@ -94,7 +94,7 @@ export class SnapshotReceiver {
     try {
       await previous;
       await this.#retention.stopCollecting();
-      if (!this.#idle.isMaking()) await this.#retention.collectPartial(fetching.offered.record.index);
+      if (!this.#idle.isMaking()) await this.#retention.collectPartial((name) => fetching.canResume(name));
       const release = await this.#slots.take(fetching.signal);
       try {
         return await fetching.run();
