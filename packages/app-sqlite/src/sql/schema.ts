@@ -17,11 +17,26 @@ export function declarationOf({ state }: DeclaredApp): SqliteDeclaration {
 export type SchemaObject = [type: string, name: string, sql: string];
 
 /** The app's objects: the oldest first, and triggers last. The order decides between indexes of equal cost. */
-export function objectsOf(connection: Connection): SchemaObject[] {
+export function allObjectsOf(connection: Connection): SchemaObject[] {
   return connection.all(
     `SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' AND name NOT GLOB '_lol_*'
-     AND name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow') ORDER BY type = 'trigger', rowid`,
+     ORDER BY type = 'trigger', rowid`,
   );
+}
+
+/** Like `allObjectsOf`, without shadow tables. Their SQL differs between nodes after a rename. */
+export function objectsOf(connection: Connection): SchemaObject[] {
+  const shadows = connection.all<[string]>("SELECT name FROM pragma_table_list WHERE type = 'shadow'").flat();
+  return allObjectsOf(connection).filter(([type, name]) => type !== 'table' || !shadows.includes(name));
+}
+
+export function hasTable(connection: Connection, name: string): boolean {
+  return connection.all("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?", name).length > 0;
+}
+
+/** Skips a shadow table that its virtual table has created. */
+export function createObject(connection: Connection, [type, name, sql]: SchemaObject): void {
+  if (type !== 'table' || !hasTable(connection, name)) connection.run(sql);
 }
 
 export interface TableInfo {

@@ -3,6 +3,7 @@ import type { Environment, MigrationStep, StateTransaction } from '@lolraft/app/
 import { AppError } from '@lolraft/raft-core';
 import { AppDatabase, type Call, type WorkerRead } from './app-database.js';
 import { Connection } from './binding.js';
+import { checkCopyable } from './check-copyable.js';
 import { asAppError } from './errors.js';
 import { Functions } from './functions.js';
 import { schemaDifferences } from './outline.js';
@@ -129,9 +130,10 @@ export class Writer {
         if (call.failure !== undefined) throw call.failure;
         this.#checkOutline(app);
       }
-      // The check of foreign keys reads whole tables.
+      // These checks read whole tables.
       if (call.hasWritten !== true) return;
       this.#checkRowids(tablesOf(connection));
+      checkCopyable(this.#module, connection);
       const [orphan] = connection.all<[string, string]>('SELECT "table", parent FROM pragma_foreign_key_check LIMIT 1');
       if (orphan !== undefined)
         throw new AppError('SQLITE_CONSTRAINT', `a row of ${orphan[0]} refers to a missing row of ${orphan[1]}`);

@@ -5,7 +5,15 @@ import { DATABASE } from '@lolraft/app/internal';
 import { CorruptionError } from '@lolraft/raft-core';
 import type { SqlValue } from '../database.js';
 import type { Connection } from '../sql/binding.js';
-import { objectsOf, type SchemaObject, type TableInfo, tablesOf } from '../sql/schema.js';
+import {
+  allObjectsOf,
+  createObject,
+  hasTable,
+  objectsOf,
+  type SchemaObject,
+  type TableInfo,
+  tablesOf,
+} from '../sql/schema.js';
 import { quoteName, tokenize } from '../sql/tokens.js';
 import { toBlob } from '../sql/values.js';
 
@@ -14,13 +22,13 @@ type Cell = null | number | string | [type: 'integer' | 'real' | 'blob' | 'text'
 
 /** Characters after which a line ends. A line is written and read in one step. */
 const LINE_LENGTH = 32 * 1024;
-const SEQUENCES: TableInfo = { name: 'sqlite_sequence', isShadow: false, rowid: undefined, columns: ['name', 'seq'] };
+const SEQUENCES: TableInfo = { name: 'sqlite_sequence', isShadow: false, rowid: 'rowid', columns: ['name', 'seq'] };
 /** The layout of a full-text index depends on the borders of transactions. */
 const FULL_TEXT_INDEX = /_(data|idx|segments|segdir|stat)$/;
 
 /** The connection must be in a transaction. */
 export function* dump(connection: Connection, purpose: 'snapshot' | 'comparison'): Generator<Uint8Array, void> {
-  const objects = objectsOf(connection);
+  const objects = purpose === 'snapshot' ? allObjectsOf(connection) : objectsOf(connection);
   // Comments and white space of the schema may change without a new version.
   const words = (sql: string): string =>
     tokenize(sql)
@@ -31,14 +39,10 @@ export function* dump(connection: Connection, purpose: 'snapshot' | 'comparison'
     objects.map(([type, name, sql]) => JSON.stringify([type, name, purpose === 'snapshot' ? sql : words(sql)])),
   );
   const tables = tablesOf(connection);
-  if (hasSequences(connection)) tables.push(SEQUENCES);
+  if (hasTable(connection, SEQUENCES.name)) tables.push(SEQUENCES);
   for (const table of tables)
     if (purpose === 'snapshot' || !table.isShadow || !FULL_TEXT_INDEX.test(table.name))
       yield* dumpTable(connection, table);
-}
-
-function hasSequences(connection: Connection): boolean {
-  return connection.all('SELECT 1 FROM sqlite_schema WHERE name = ?', SEQUENCES.name).length > 0;
 }
 
 function line(table: string | null, rows: readonly string[]): Uint8Array {
@@ -70,7 +74,6 @@ function* dumpTable(connection: Connection, table: TableInfo): Generator<Uint8Ar
 
 /** The order in which the table is stored, so that SQLite need not sort. */
 function orderOf(connection: Connection, table: TableInfo): string {
-  if (table === SEQUENCES) return 'name';
   if (table.rowid !== undefined) return table.rowid;
   return connection
     .all<[string, string, bigint]>('SELECT name, coll, "desc" FROM pragma_index_xinfo(?) WHERE key', table.name)
@@ -112,7 +115,7 @@ export class DumpReader {
     const connection = this.#connection;
     if (name === null) {
       this.#objects = rows as SchemaObject[];
-      for (const [type, , sql] of this.#objects) if (type !== 'trigger') connection.run(sql);
+      for (const object of this.#objects) if (object[0] !== 'trigger') createObject(connection, object);
       this.#tables = [...tablesOf(connection), SEQUENCES];
       return;
     }
@@ -131,6 +134,9 @@ export class DumpReader {
 
   /** Adds the triggers, which must not fire for the copied rows, and commits. */
   finish(): void {
+    // The sequences come last. There may be none, because `OR FAIL` keeps rows without recording their sequence.
+    if (this.#current !== SEQUENCES && hasTable(this.#connection, SEQUENCES.name))
+      this.#connection.run(`DELETE FROM ${SEQUENCES.name}`);
     for (const [type, , sql] of this.#objects) if (type === 'trigger') this.#connection.run(sql);
     this.#connection.exec('COMMIT; PRAGMA ignore_check_constraints = OFF');
   }

@@ -1,0 +1,93 @@
+import { expect } from 'chai';
+import { defineApp } from 'lolraft';
+import { Connection } from '../src/sql/binding.js';
+import { Writer } from '../src/sql/writer.js';
+import type { Database } from '../src/index.js';
+import { sqlApp } from './support/app.js';
+import { BINDING } from './support/binding.js';
+import { stored, TestReplica, textOf } from './support/test-replica.js';
+
+const SEQUENCES = ['a', 'b'].map((name) => `CREATE TABLE ${name} (id INTEGER PRIMARY KEY AUTOINCREMENT)`).join(';');
+
+/** Keeps the rows that a failed statement has left. */
+function ignoreFailure(db: Database, sql: string): void {
+  expect(() => db.exec(sql)).to.throw('constraint');
+}
+
+describe('a snapshot of a database', () => {
+  for (const [what, schema, before, after] of [
+    [
+      'a table that is named like a shadow table',
+      `CREATE TABLE f_content (a); INSERT INTO f_content VALUES ('x'); CREATE INDEX i ON f_content (a);
+       CREATE VIRTUAL TABLE f USING fts5(a, content=f_content)`,
+      ['exec', "INSERT INTO f (f) VALUES ('rebuild')"],
+      "SELECT a FROM f('x')",
+    ],
+    [
+      'a trigger that is named like a shadow table',
+      `CREATE TABLE t (a); CREATE TRIGGER f_idx AFTER INSERT ON t BEGIN INSERT INTO f VALUES (new.a); END;
+       CREATE VIRTUAL TABLE f USING fts5(a)`,
+      ['exec', 'INSERT INTO t VALUES (1)'],
+      'INSERT INTO t VALUES (2)',
+    ],
+    [
+      'a shadow table that a command has caused',
+      'CREATE VIRTUAL TABLE f USING fts3(a)',
+      ['exec', "INSERT INTO f (f) VALUES ('automerge=2')"],
+      "INSERT INTO f VALUES ('x')",
+    ],
+    [
+      'the order of sequences',
+      SEQUENCES,
+      ['exec', 'INSERT INTO b VALUES (1); INSERT INTO a VALUES (2)'],
+      'SELECT * FROM sqlite_sequence',
+    ],
+    [
+      'rows without a sequence',
+      SEQUENCES,
+      ['ignoreFailure', 'INSERT OR FAIL INTO a VALUES (5), (5)'],
+      'SELECT * FROM sqlite_sequence',
+    ],
+  ] as const)
+    it(`keeps ${what}`, async () => {
+      const base = sqlApp(schema);
+      const app = defineApp({ ...base, commands: { ...base.commands, ignoreFailure } });
+      await using one = new TestReplica(app);
+      await using other = new TestReplica(app);
+      expect(await one.batch(before)).to.deep.equal([undefined]);
+      await other.replica.app.install(stored(await textOf(one.replica.machine.snapshot())));
+      expect(await other.sql(after))
+        .to.be.an('array')
+        .and.deep.equal(await one.sql(after));
+      expect(await other.state()).to.equal(await one.state());
+    });
+
+  for (const [schema, migration, message] of [
+    [
+      "CREATE TABLE t (v, a AS (v ->> 'a'))",
+      "ALTER TABLE t DROP a; INSERT INTO t VALUES ('{}'), (''); ALTER TABLE t ADD a AS (v ->> 'a')",
+      'the column t.a (malformed JSON)',
+    ],
+    [
+      'CREATE TABLE t (v, a AS (date(v)))',
+      "ALTER TABLE t DROP a; INSERT INTO t VALUES ('now'); ALTER TABLE t ADD a AS (date(v))",
+      "the column t.a (date('now')",
+    ],
+    [
+      'CREATE TABLE t (a); CREATE VIRTUAL TABLE f USING fts4(content=t)',
+      'CREATE TABLE n (a); DROP TABLE t; ALTER TABLE n RENAME TO t',
+      'the table f (no such table',
+    ],
+    [
+      `CREATE TABLE t (${Array.from({ length: 2_000 }, (_, i) => `c${i}`).join()})`,
+      '',
+      'the table t (too many columns',
+    ],
+  ] as const)
+    it(`stays possible, because a migration fails for ${message}`, () => {
+      const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
+      const step = { app: sqlApp(schema), run: (db: unknown) => (db as Database).exec(migration) };
+      expect(() => writer.migrate([step], { now: 0 }, true)).to.throw(`a snapshot could not copy ${message}`);
+      writer.connection.close();
+    });
+});
