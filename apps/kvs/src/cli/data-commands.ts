@@ -11,6 +11,7 @@ import {
 import { InvalidArgumentError, type ReadLevel } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import { keyValueView } from '../api/json/views.js';
+import { deleteInParts, needsParts } from './delete-in-parts.js';
 import {
   decodeText,
   type Encoding,
@@ -176,6 +177,13 @@ function get(): Command {
 interface DeleteFlags extends GuardFlags {
   readonly prefix?: string;
   readonly all?: true;
+  readonly inParts?: true;
+}
+
+interface Deletion {
+  /** Absent for a delete in parts. */
+  readonly revision?: number;
+  readonly deleted: number;
 }
 
 function del(): Command {
@@ -183,6 +191,7 @@ function del(): Command {
     .argument('[key]')
     .option('--prefix <prefix>', 'delete all keys with this prefix')
     .option('--all', 'delete every key; also needed with an empty prefix')
+    .option('--in-parts', 'delete any number of keys, also of several shards, but not atomically')
     .action(async (key: string | undefined, options: DeleteFlags) => {
       await withClient(options, async (client) => {
         const { revision, deleted } = await deleteKeys(client, key, options, encodingOf(options));
@@ -197,22 +206,32 @@ async function deleteKeys(
   key: string | undefined,
   { prefix, all, ...flags }: DeleteFlags,
   encoding: Encoding,
-): Promise<{ revision: number; deleted: number }> {
-  const guard = guardOptions(flags);
+): Promise<Deletion> {
   if (all === true) {
     // An empty prefix is allowed here. Without --all it is refused, since it may come from an unset shell variable.
     if (key !== undefined || (prefix ?? '') !== '')
       throw new InvalidArgumentError('--all deletes every key, so it takes no key or prefix');
-    return client.deleteRange('all', guard);
+    return deleteRange(client, 'all', flags);
   }
   if (key !== undefined && prefix === undefined) {
-    const { revision, deleted } = await client.delete(decodeText(key, encoding, 'the key'), guard);
+    const { revision, deleted } = await client.delete(decodeText(key, encoding, 'the key'), guardOptions(flags));
     return { revision, deleted: deleted ? 1 : 0 };
   }
   if (key !== undefined || prefix === undefined) throw new InvalidArgumentError('name a key, or --prefix');
   if (prefix === '')
     throw new InvalidArgumentError('every key begins with an empty prefix; to delete them all, use --all');
-  return client.deleteRange({ prefix: decodeText(prefix, encoding, 'the prefix') }, guard);
+  return deleteRange(client, { prefix: decodeText(prefix, encoding, 'the prefix') }, flags);
+}
+
+async function deleteRange(client: KvsClient, range: Range, flags: DeleteFlags): Promise<Deletion> {
+  const guard = guardOptions(flags);
+  if (flags.inParts === true) return { deleted: await deleteInParts(client, range, guard) };
+  try {
+    return await client.deleteRange(range, guard);
+  } catch (error) {
+    if (needsParts(error)) error.message += '. Add --in-parts if the delete need not be atomic';
+    throw error;
+  }
 }
 
 interface RangeFlags extends ReadFlags {
