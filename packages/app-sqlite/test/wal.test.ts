@@ -46,6 +46,15 @@ describe("SQLite's WAL", () => {
     expect(reports).to.deep.equal([]);
   });
 
+  it('counts towards the size of the state, and free pages do not', () => {
+    const { size } = file;
+    file.connection.exec('INSERT INTO t VALUES (0, randomblob(1000000))');
+    // The index has the value too.
+    expect(file.size - size).to.be.closeTo(2e6, 2e4);
+    file.connection.exec('DELETE FROM t WHERE id = 0');
+    expect(file.size).to.be.closeTo(size, 2e4);
+  });
+
   it('is reported once for each foreign reader that makes it grow, and shrinks afterwards', async () => {
     for (let readers = 0; readers < 2; readers++) {
       const reader = new Connection(BINDING, name);

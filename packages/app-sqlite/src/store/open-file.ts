@@ -75,9 +75,17 @@ export class OpenFile {
     this.#copier = new Thread({ module, file, access: 'write', applying: this.applying });
   }
 
-  /** Bytes, without the WAL. */
+  /** The bytes of the pages in use. A copy needs no space for the free ones. 0 if the file is closed or unreadable. */
   get size(): number {
-    return statSync(this.#file, { throwIfNoEntry: false })?.size ?? 0;
+    if (this.#isClosed) return 0;
+    try {
+      const pragma = (name: string): number => Number(this.connection.all(`PRAGMA ${name}`)[0]?.[0]);
+      return (pragma('page_count') - pragma('freelist_count')) * pragma('page_size');
+    } catch (error) {
+      // The caller may be within a step of consensus, which must end before the group stops.
+      if (!isBusy(error)) queueMicrotask(() => this.#failed(error));
+      return 0;
+    }
   }
 
   /** Begins a transaction, unless another program holds the write lock. It never waits. */

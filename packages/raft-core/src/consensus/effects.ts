@@ -233,6 +233,7 @@ export type Effect =
       readonly from: NodeId;
       readonly record: TaggedRecord;
       readonly realm: string | undefined;
+      readonly stateSize?: number;
     }
   /** Cancel the snapshot fetch in progress. */
   | { readonly type: 'cancelFetch' }

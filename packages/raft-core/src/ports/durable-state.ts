@@ -30,7 +30,10 @@ export interface DurableState {
    */
   open(checkpoint: StoredSnapshot): MaybePromise<void>;
 
-  /** The approximate bytes of the state, so that a large one is not compared at each start. Must not throw. */
+  /**
+   * The approximate bytes of the state. A follower waits for that much free space before an install, and a large state
+   * is not compared at each start. Must not throw.
+   */
   size?(): number;
 
   /** For an app that changes its files in place, so that they can be ahead of the checkpoint. */

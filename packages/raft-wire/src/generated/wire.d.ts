@@ -2658,6 +2658,9 @@ export namespace lol {
             /** The shared location in which others can read the tag; at most 1,024 characters. Absent: pull it from the sender. */
             realm?: (string|null);
 
+            /** The approximate bytes of the sender's durable state, if that is larger than the snapshot. */
+            stateSize?: (number|null);
+
             /** As in `AppendRequest`, but always set. */
             seat: lol.v1.Seat;
 
@@ -2696,6 +2699,9 @@ export namespace lol {
 
                 /** The shared location in which others can read the tag; at most 1,024 characters. Absent: pull it from the sender. */
                 realm?: (string|null);
+
+                /** The approximate bytes of the sender's durable state, if that is larger than the snapshot. */
+                stateSize?: (number|null);
 
                 /** As in `AppendRequest`, but always set. */
                 seat?: (lol.v1.Seat|null);

@@ -1173,6 +1173,7 @@ class lol_v1_SnapshotOffer {
     this.term = 0;
     this.record = $noBytes;
     this.realm = null;
+    this.stateSize = null;
     this.seat = 0;
     if (properties) $assign(this, properties);
   }
@@ -1182,6 +1183,7 @@ class lol_v1_SnapshotOffer {
     if ((v = m.term) != null && v !== 0) w.uint32(8).uint64(v);
     if ((v = m.record) != null && v.length) w.uint32(18).bytes(v);
     if ((v = m.realm) != null) w.uint32(26).string(v);
+    if ((v = m.stateSize) != null) w.uint32(32).uint64(v);
     if ((v = m.seat) != null && v !== 0) w.uint32(160).int32(v);
     return w;
   }
@@ -1194,6 +1196,7 @@ class lol_v1_SnapshotOffer {
         case 8: m.term = r.uint64(); break;
         case 18: m.record = r.bytes(); break;
         case 26: m.realm = r.stringVerify(); break;
+        case 32: m.stateSize = r.uint64(); break;
         case 160: m.seat = r.int32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }

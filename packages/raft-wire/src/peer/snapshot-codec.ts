@@ -65,7 +65,7 @@ function checkRange(what: string, offset: number, length: number): void {
 export function snapshotToProto(message: SnapshotMessage): SnapshotFields {
   switch (message.type) {
     case 'snapshotOffer': {
-      const { term, record, realm, seat } = message;
+      const { term, record, realm, seat, stateSize = null } = message;
       checkTag(record.tag);
       const bytes = checkRecord(encodeSnapshotRecord(record));
       return {
@@ -73,6 +73,7 @@ export function snapshotToProto(message: SnapshotMessage): SnapshotFields {
           term,
           record: bytes,
           realm: realm === undefined ? null : checkRealm(realm),
+          stateSize,
           seat: seatToProto(seat),
         },
       };
@@ -128,7 +129,14 @@ function offer(m: proto.SnapshotOffer.$Properties): SnapshotOffer {
   checkTag(record.tag);
   if (record.term > checkedTerm(term)) throw new ProtocolError('a snapshot has a higher term than its message');
   const realm = typeof m.realm === 'string' ? checkRealm(m.realm) : undefined;
-  return { type: 'snapshotOffer', term, record, realm, ...seatField('seat', m.seat) };
+  return {
+    type: 'snapshotOffer',
+    term,
+    record,
+    realm,
+    ...(typeof m.stateSize === 'number' && { stateSize: m.stateSize }),
+    ...seatField('seat', m.seat),
+  };
 }
 
 function ownTag(tag: Uint8Array): SnapshotTag {

@@ -177,12 +177,16 @@ const messages: { readonly [K in GroupMessage['type']]: fc.Arbitrary<GroupMessag
     id: uint53,
     index: uint53,
   }),
-  snapshotOffer: fc.record({
-    type: fc.constant('snapshotOffer'),
-    term: fc.constant(Number.MAX_SAFE_INTEGER),
-    record: snapshotRecord,
-    realm: optional(text),
-  }),
+  snapshotOffer: fc.record(
+    {
+      type: fc.constant('snapshotOffer'),
+      term: fc.constant(Number.MAX_SAFE_INTEGER),
+      record: snapshotRecord,
+      realm: optional(text),
+      stateSize: uint53,
+    },
+    { requiredKeys: ['type', 'term', 'record', 'realm'] },
+  ),
   snapshotReply: fc.record({
     type: fc.constant('snapshotReply'),
     term: positive,

@@ -80,7 +80,13 @@ export function onSnapshotOffer(s: ConsensusState, from: NodeId, m: SnapshotOffe
   const { fetching } = s;
   if (fetching === undefined || !shouldContinueFetch(s, fetching, from, record)) {
     s.fetching = { from, record, received: 0 };
-    s.emit({ type: 'fetchSnapshot', from, record, realm: m.realm });
+    s.emit({
+      type: 'fetchSnapshot',
+      from,
+      record,
+      realm: m.realm,
+      ...(m.stateSize !== undefined && { stateSize: m.stateSize }),
+    });
   }
   reply(s, from, record, s.fetching?.received ?? 0);
 }

@@ -81,14 +81,15 @@ describe('an app with a durable state (rule 25)', () => {
   for (const when of ['before', 'after'])
     it(`installs no snapshot while its files would not fit ${when} the fetch, and says why`, async () => {
       const { all, leader, late } = await behind();
+      appOf(leader).durableState.size = () => 3 * 2 ** 20;
       let fittingChecks = when === 'before' ? 0 : 1;
-      late.storage.checkSpace = async () => {
-        if (fittingChecks-- <= 0) throw new StorageFullError('add space');
+      late.storage.checkSpace = async (size) => {
+        if (size > 2 ** 21 && fittingChecks-- <= 0) throw new StorageFullError('add space');
       };
       const app = await restart(all, late);
       all.heal();
       await all.until('a retry has failed too', () => fittingChecks < -1);
-      expect(late.group.status().snapshot.failure).to.match(/1 MiB needs as much again.*add space/);
+      expect(late.group.status().snapshot.failure).to.match(/1 MiB needs 3 MiB more.*add space/);
       expect(app.state).to.deep.equal([]);
       fittingChecks = Infinity;
       await all.until('it has caught up', () => app.state.length === leader.app.state.length);

@@ -28,6 +28,8 @@ export interface Offered {
   readonly from: NodeId;
   readonly record: TaggedRecord;
   readonly realm: string | undefined;
+  /** See `SnapshotOffer.stateSize`. */
+  readonly stateSize?: number;
 }
 
 export interface SnapshotFetchHooks {
@@ -109,11 +111,13 @@ export class SnapshotFetch {
 
   /** An install cannot be undone, and the snapshot is deleted only after the app has built its files from it. */
   async #checkSpace(): Promise<void> {
-    const { size } = this.offered.record;
-    await this.#deps.checkSpace(size).catch((error: unknown) => {
+    const { record, stateSize = record.size } = this.offered;
+    await this.#deps.checkSpace(stateSize).catch((error: unknown) => {
       if (!(error instanceof StorageFullError)) throw error;
-      const needed = `${Math.ceil(size / 2 ** 20)} MiB`;
-      throw new StorageFullError(`a snapshot of ${needed} needs as much again for its install. ${error.message}`);
+      const inMiB = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20)} MiB`;
+      throw new StorageFullError(
+        `a snapshot of ${inMiB(record.size)} needs ${inMiB(stateSize)} more for its install. ${error.message}`,
+      );
     });
   }
 
