@@ -37,6 +37,13 @@ describe('a snapshot of a database', () => {
       "INSERT INTO f VALUES ('x')",
     ],
     [
+      'JSON that a default or a view builds, and that a column or an index reads',
+      `CREATE TABLE json_set (v DEFAULT (json_object('a', json('[1]'))), g AS (v -> 'a') STORED);
+       CREATE INDEX i ON json_set (json_extract(v, '$.a')); CREATE VIEW w AS SELECT json_array(v, g) FROM json_set`,
+      ['exec', 'INSERT INTO json_set DEFAULT VALUES'],
+      'SELECT * FROM w',
+    ],
+    [
       'the order of sequences',
       SEQUENCES,
       ['exec', 'INSERT INTO b VALUES (1); INSERT INTO a VALUES (2)'],
@@ -89,5 +96,14 @@ describe('a snapshot of a database', () => {
       const step = { app: sqlApp(schema), run: (db: unknown) => (db as Database).exec(migration) };
       expect(() => writer.migrate([step], { now: 0 }, true)).to.throw(`a snapshot could not copy ${message}`);
       writer.connection.close();
+    });
+
+  for (const schema of [
+    "CREATE TABLE t (v, g AS (json_object('a', v)) STORED)",
+    'CREATE TABLE t (v, g AS (JSON_QUOTE(v)) UNIQUE)',
+    'CREATE TABLE t (v); CREATE UNIQUE INDEX i ON t (jsonb_array(v))',
+  ])
+    it(`would compute other values, so this is refused: ${schema}`, () => {
+      expect(() => new TestReplica(sqlApp(schema))).to.throw('can differ after a snapshot');
     });
 });

@@ -1,8 +1,14 @@
 import { AppError } from '@lolraft/raft-core';
 import { Connection } from './binding.js';
-import { asAppError } from './errors.js';
-import { allObjectsOf, createObject, tablesOf } from './schema.js';
+import { asAppError, refused } from './errors.js';
+import { allObjectsOf, createObject, indexedFunctions, tablesOf } from './schema.js';
 import { quoteName } from './tokens.js';
+
+/**
+ * These functions treat the result of `json()` differently from the same text. SQLite keeps that subtype while it
+ * writes a row, but does not store it. So they would compute another value for a copy of the row.
+ */
+const READS_SUBTYPE = /^jsonb?_(array|array_insert|insert|object|quote|replace|set)$/;
 
 /**
  * A snapshot creates each object and inserts each row again. SQLite accepts changes of the schema after which that
@@ -10,6 +16,14 @@ import { quoteName } from './tokens.js';
  * @throws {AppError}
  */
 export function checkCopyable(module: string, connection: Connection): void {
+  for (const [type, name, sql] of allObjectsOf(connection)) {
+    const called = indexedFunctions(sql).find((each) => READS_SUBTYPE.test(each));
+    if (called !== undefined)
+      throw refused(
+        `${called}() in the ${type} ${name}`,
+        'in an index or a generated column, its result can differ after a snapshot. Use a view or an ordinary column',
+      );
+  }
   const copy = new Connection(module, ':memory:', 'load');
   try {
     for (const object of allObjectsOf(connection))

@@ -71,7 +71,7 @@ export function indexedFunctions(sql: string): string[] {
   const names = tokenize(sql).map(nameOf);
   const calls = (from: number, to: number): string[] =>
     names.slice(from, to).filter((_, i) => names[from + i + 1] === '(');
-  if (names.slice(1, 3).includes('index')) return calls(0, names.length);
+  if (names.slice(1, 3).includes('index')) return calls(names.indexOf('('), names.length);
   if (names[1] !== 'table') return [];
   return names.flatMap((name, start) => {
     if (name !== 'as' || names[start + 1] !== '(') return [];
