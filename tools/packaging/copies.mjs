@@ -28,6 +28,21 @@ function isPublished(folder, file) {
   return source !== undefined && existsSync(path.join(folder, `${source}.${kind}ts`));
 }
 
+/** The declaration files that the entry points of a package import, directly or not. Users can reach no others. */
+function reachableTypes(folder) {
+  const entries = Object.values(readManifest(folder).exports ?? {}).flatMap(({ types }) => types ?? []);
+  const found = new Set(entries.map((entry) => path.posix.normalize(entry)));
+  for (const file of found) {
+    const text = readFileSync(path.join(folder, file), 'utf8');
+    for (const [, imported] of text.matchAll(/['"](\.\.?\/[^'"\n]+)\.js['"]/g)) {
+      const types = path.posix.join(path.posix.dirname(file), `${imported}.d.ts`);
+      // A docstring may name a file of the user.
+      if (existsSync(path.join(folder, types))) found.add(types);
+    }
+  }
+  return found;
+}
+
 /** The published files of a package of this repository: their paths within it. */
 export function publishedFiles(name) {
   const { folder, files } = packages.get(name);
@@ -39,7 +54,9 @@ export function publishedFiles(name) {
       .filter((each) => each.isFile())
       .map((each) => path.relative(folder, path.join(each.parentPath, each.name)).replaceAll(path.sep, '/'));
   });
-  return all.filter((file) => isPublished(folder, file));
+  const types = reachableTypes(folder);
+  const isUnreachable = (file) => /^dist\/src\/.*\.d\.ts$/.test(file) && !types.has(file);
+  return all.filter((file) => isPublished(folder, file) && !isUnreachable(file));
 }
 
 /** Copies a built package of this repository into a folder, as it is published. */
