@@ -17,6 +17,8 @@ import { applyEdit, projectOf, type Mutant } from './mutant.js';
 
 /** Projects outside packages/ that test the packages in combination. */
 const MORE_PROJECTS = ['apps/kvs', 'apps/lock', 'apps/raftctl', 'tools/integration'];
+/** The tools that tests import. */
+const TEST_KITS = ['tools/process-kit', 'tools/demo', 'tools/storage-testkit', 'tools/browser-kit'];
 /** The parts of a project that its compiled code and its tests need. */
 const PARTS = ['package.json', 'dist', 'src/generated', 'test', 'proto', 'bin', 'bench', 'README.md', 'node_modules'];
 
@@ -41,17 +43,14 @@ export class Workspace {
     const modules = path.join(this.root, 'node_modules');
     mkdirSync(path.join(modules, '@lolraft'), { recursive: true });
     for (const name of readdirSync(path.join(repo, 'node_modules'))) {
-      if (name !== '@lolraft') symlinkSync(path.join(repo, 'node_modules', name), path.join(modules, name));
+      if (name !== '@lolraft' && name !== 'lolraft')
+        symlinkSync(path.join(repo, 'node_modules', name), path.join(modules, name));
     }
-    for (const name of readdirSync(path.join(repo, 'packages'))) {
-      if (this.#copy(`packages/${name}`))
-        symlinkSync(path.join(this.root, 'packages', name), path.join(modules, '@lolraft', name));
-    }
-    for (const project of MORE_PROJECTS) this.#copy(project);
-    // Tests use these to start programs.
-    for (const name of ['process-kit', 'demo']) {
-      if (this.#copy(`tools/${name}`))
-        symlinkSync(path.join(this.root, 'tools', name), path.join(modules, `@lolraft/tool-${name}`));
+    const packages = readdirSync(path.join(repo, 'packages')).map((name) => `packages/${name}`);
+    for (const project of [...packages, ...MORE_PROJECTS, ...TEST_KITS]) {
+      if (!this.#copy(project)) continue;
+      const { name } = JSON.parse(readFileSync(path.join(repo, project, 'package.json'), 'utf8')) as { name: string };
+      symlinkSync(path.join(this.root, project), path.join(modules, name));
     }
     // Some tests check the code against the docs.
     symlinkSync(path.join(repo, 'docs'), path.join(this.root, 'docs'));
