@@ -205,6 +205,11 @@ describe('a snapshot resource', () => {
     expect(await read(joined(parts))).to.equal('UNKNOWN_ENTRY');
   });
 
+  it('is told apart from a file of a snapshot folder', async () => {
+    const { source } = watched(new TextEncoder().encode('lolsnap\n'.padEnd(64)));
+    expect(await openResource(source).then(() => 'opened', String)).to.include('is not a backup');
+  });
+
   it('is refused with an invalid header that has a correct checksum', async () => {
     for (const text of ['', 'null', '[]', '{}', '{"cluster":1}', '\u0000']) {
       const header = encodeBlock(BlockKind.Header, new TextEncoder().encode(text));

@@ -37,6 +37,8 @@ const BLOCK_HEADER_BYTES = 9;
 /** The maximum payload of a block, which bounds a reader's memory. */
 export const MAX_BLOCK_BYTES = 1024 * 1024;
 const MAGIC = Uint8Array.of(0x6c, 0x6f, 0x6c, 0x73, 0x6e, 0x61, 0x70, SNAPSHOT_VERSION);
+/** The files of `snapshot-fs` begin with the same name, and have this byte in place of a version. */
+const STORE_FILE_MARK = 0x0a;
 
 export function encodeMagic(version = SNAPSHOT_VERSION): Uint8Array {
   return Uint8Array.of(...MAGIC.subarray(0, -1), version);
@@ -105,9 +107,9 @@ function checkMagic(found: Uint8Array, otherVersion: number | undefined): void {
   if (version === 0) throw new CorruptionError('a snapshot has no version');
   if (version === SNAPSHOT_VERSION || version === otherVersion) return;
   throw new UnknownEntryError(
-    version > MANIFEST_VERSION
+    version > MANIFEST_VERSION && version !== STORE_FILE_MARK
       ? `a snapshot has version ${version}, and this build knows up to ${MANIFEST_VERSION}: run a newer build`
-      : 'this file is incomplete without other files of its node: save a snapshot with "raftctl snapshot save"',
+      : 'this file is not a backup, and only its own node can use it: save a snapshot with "raftctl snapshot save"',
   );
 }
 
