@@ -16,7 +16,7 @@ const EXTERNAL = [
   'grpc-health-check',
 ];
 /** For CommonJS in an ES module. */
-const REQUIRE = "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
+const REQUIRE = "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);";
 /** Inside node_modules, so that Node can resolve the external packages. */
 const CACHE = fileURLToPath(new URL('../../../../node_modules/.cache/lol/', import.meta.url));
 
