@@ -76,6 +76,11 @@ describe('a snapshot of a database', () => {
       'the column t.a (malformed JSON)',
     ],
     [
+      'CREATE TABLE t (v, b NOT NULL DEFAULT (CAST(NULL AS INT)))',
+      'ALTER TABLE t DROP b; INSERT INTO t VALUES (1); ALTER TABLE t ADD b NOT NULL DEFAULT (CAST(NULL AS INT))',
+      'the column t.b (a row violates NOT NULL)',
+    ],
+    [
       'CREATE TABLE t (v, a AS (date(v)))',
       "ALTER TABLE t DROP a; INSERT INTO t VALUES ('now'); ALTER TABLE t ADD a AS (date(v))",
       "the column t.a (date('now')",
@@ -97,6 +102,24 @@ describe('a snapshot of a database', () => {
       expect(() => writer.migrate([step], { now: 0 }, true)).to.throw(`a snapshot could not copy ${message}`);
       writer.connection.close();
     });
+
+  it('gives the same ranks, because no rolled back option of FTS5 stays in the connection', () => {
+    const app = sqlApp("CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('a')");
+    const run = (db: unknown) => (db as Database).exec("INSERT INTO f (f, rank) VALUES ('rank', 'bm25(9)')");
+    const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
+    const ranks = () => writer.connection.all("SELECT rank FROM f('a')");
+    writer.migrate([{ app, run: () => undefined }], { now: 0 }, true);
+    writer.commit();
+    const before = ranks();
+    writer.migrate([{ app, run }], { now: 0 }, false);
+    expect(ranks()).to.not.deep.equal(before);
+    writer.rollBack();
+    expect(ranks()).to.deep.equal(before);
+    const command = writer.begin(app, 'write', { now: 0 });
+    expect(() => run(command.state)).to.throw('change it in migrate');
+    command.end();
+    writer.connection.close();
+  });
 
   for (const schema of [
     "CREATE TABLE t (v, g AS (json_object('a', v)) STORED)",

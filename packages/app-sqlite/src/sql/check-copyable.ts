@@ -39,6 +39,13 @@ export function checkCopyable(module: string, connection: Connection): void {
       check(`column ${name}.${column}`, 'correct its expression, or the rows for which that fails', () =>
         select(`count(${quoteName(column)})`),
       );
+    // ADD COLUMN does not check a computed default either.
+    const required = 'SELECT name FROM pragma_table_xinfo(?) WHERE "notnull" AND dflt_value LIKE \'%null%\'';
+    for (const [column] of connection.all<[string]>(required, name))
+      check(`column ${name}.${column}`, 'give it another default', () => {
+        const nulls = `SELECT 1 FROM ${quoteName(name)} WHERE typeof(${quoteName(column)}) = 'null' LIMIT 1`;
+        if (connection.all(nulls).length > 0) throw new AppError('SQLITE_CONSTRAINT', 'a row violates NOT NULL');
+      });
   }
 }
 

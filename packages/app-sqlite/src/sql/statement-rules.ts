@@ -26,6 +26,9 @@ const REFUSED = new Map([
 const LOCAL_NAME =
   /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
 
+/** FTS5 keeps this option in the connection, also after a rollback. So only a migration may set it. */
+const SETS_RANK = / (\S+) \( \1 , rank \) values \( 'rank' /;
+
 /**
  * Classifies one statement. better-sqlite3 has no authorizer, so this reads the tokens. It finds mistakes, and is no
  * barrier against hostile SQL.
@@ -37,8 +40,9 @@ export function checkStatement(text: string): StatementInfo {
   if (statement === undefined || second !== undefined)
     throw refused('this text', 'prepare takes one statement. Use exec for several');
   const tokens = tokenize(statement);
-  const kind = kindOf(tokens.map((token) => token.text));
   const names = tokens.map(nameOf);
+  const kindOfWords = kindOf(tokens.map((token) => token.text));
+  const kind = kindOfWords === 'write' && SETS_RANK.test(names.join(' ')) ? 'schema' : kindOfWords;
   const local = names.find((name) => LOCAL_NAME.test(name));
   if (local !== undefined) throw refused(local, 'it differs between nodes');
   if (kind !== 'read' && names.includes('sqlite_sequence'))

@@ -81,7 +81,10 @@ export class Writer {
 
   rollBack(): void {
     if (this.connection.inTransaction) this.connection.run('ROLLBACK');
-    if (this.#isMigrating) this.#adoptSchema();
+    if (!this.#isMigrating) return;
+    // Virtual tables have cached the options that the migration set.
+    this.connection.exec('PRAGMA writable_schema = RESET');
+    this.#adoptSchema();
   }
 
   begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment): StateTransaction {
