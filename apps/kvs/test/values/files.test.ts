@@ -86,6 +86,16 @@ describe('the files of values', function () {
     expect(replica.app.wantsSnapshot()).to.equal(false);
   });
 
+  it('stay for the sync of an aborted checkpoint, also if a compaction came before the sync', async () => {
+    using replica = await filled(100);
+    const checkpoint = replica.durable.checkpoint();
+    deleteAndCompact(replica);
+    const syncing = checkpoint.sync();
+    checkpoint.release?.();
+    await Promise.all([syncing, replica.app.install(storedAs(stateBytes(storeAfter([]))))]);
+    await until(() => replica.files.length === 0, 'the files are deleted');
+  });
+
   it('stay for a query in steps', async () => {
     using replica = await filled(400);
     const request = encodeQuery(range('0', '\0'));

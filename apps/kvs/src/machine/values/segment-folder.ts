@@ -108,6 +108,8 @@ export class SegmentFolder implements SegmentOwner {
     if (segments.length === 0) return;
     // An installed snapshot can delete the segments of a checkpoint that it has aborted.
     const unpin = this.pin();
+    // The pin must also cover those that commands have retired since the checkpoint began.
+    for (const segment of segments) if (this.#retired.has(segment)) this.#retired.set(segment, this.#lastPin);
     try {
       for (const segment of segments) if (!segment.isSynced) await this.#withDescriptor(() => segment.sync());
       // The folder and its parent may be new too.

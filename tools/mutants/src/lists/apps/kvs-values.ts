@@ -10,6 +10,7 @@ const VIEW = 'port: a view stays as it is';
 export const KVS_VALUES: readonly Mutant[] = [
   values('a-segment-of-a-view-is-deleted', VIEW, 'segment-folder', 'pin <= last;', 'pin < last;'),
   values('a-segment-of-a-checkpoint-is-deleted', DURABLE, 'segment-folder', 'this.#checkpointed.has(segment) || ', ''),
+  values('a-segment-is-deleted-during-its-sync', DURABLE, 'segment-folder', 'this.#retired.has(segment)', 'false'),
   values('a-begun-checkpoint-keeps-no-segment', DURABLE, 'state-files', '    this.#folder.keep(segments);\n', ''),
   values('a-checkpoint-syncs-no-segment', DURABLE, 'state-files', '#folder.sync(segments)', '#folder.sync([])'),
   values(
