@@ -121,6 +121,13 @@ describe('a snapshot of a database', () => {
     writer.connection.close();
   });
 
+  for (const rows of ["('secure-delete', 1)", "('insttoken', 1)", "('automerge', 4), ('RANK', 'bm25(9)')"])
+    it(`would lack a rolled back option of FTS5, so a command cannot set ${rows}`, async () => {
+      await using replica = new TestReplica(sqlApp('CREATE VIRTUAL TABLE f USING fts5(a)'));
+      expect(await replica.sql(`INSERT INTO f (f, rank) VALUES ${rows}`)).to.equal('SQL_REFUSED');
+      expect(await replica.sql("INSERT INTO f (f, rank) VALUES ('merge', 1)")).to.deep.equal([]);
+    });
+
   for (const schema of [
     "CREATE TABLE t (v, g AS (json_object('a', v)) STORED)",
     'CREATE TABLE t (v, g AS (JSON_QUOTE(v)) UNIQUE)',

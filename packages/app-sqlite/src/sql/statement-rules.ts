@@ -26,8 +26,8 @@ const REFUSED = new Map([
 const LOCAL_NAME =
   /^(_lol_.*|pragma_(?!table_x?info$|index_x?info$|index_list$|foreign_key_list$).*|dbstat|rootpage|sqlite_(dbpage|stmt|offset|temp_.*))$/;
 
-/** FTS5 keeps this option in the connection, also after a rollback. So only a migration may set it. */
-const SETS_RANK = / (\S+) \( \1 , rank \) values \( 'rank' /;
+/** FTS5 keeps these options in the connection, also after a rollback. So only a migration may set them. */
+const SETS_OPTION = / (\S+) \( \1 , rank \) values (.* , )?\( '(rank|secure-delete|insttoken)' /i;
 
 /**
  * Classifies one statement. better-sqlite3 has no authorizer, so this reads the tokens. It finds mistakes, and is no
@@ -42,7 +42,7 @@ export function checkStatement(text: string): StatementInfo {
   const tokens = tokenize(statement);
   const names = tokens.map(nameOf);
   const kindOfWords = kindOf(tokens.map((token) => token.text));
-  const kind = kindOfWords === 'write' && SETS_RANK.test(names.join(' ')) ? 'schema' : kindOfWords;
+  const kind = kindOfWords === 'write' && SETS_OPTION.test(names.join(' ')) ? 'schema' : kindOfWords;
   const local = names.find((name) => LOCAL_NAME.test(name));
   if (local !== undefined) throw refused(local, 'it differs between nodes');
   if (kind !== 'read' && names.includes('sqlite_sequence'))
