@@ -192,7 +192,7 @@ export interface SnapshotOffer {
   readonly record: TaggedRecord;
   /** Where the tag can be read (see `SnapshotStore.realm`). If undefined, the data must be pulled from the sender. */
   readonly realm: string | undefined;
-  /** The approximate bytes of the sender's durable state, if that is larger than the snapshot. */
+  /** The approximate bytes of the files that an install builds, if they are larger than the snapshot. */
   readonly stateSize?: number;
   /** Like `AppendRequest.seat`, but always included. */
   readonly seat?: Seat | undefined;

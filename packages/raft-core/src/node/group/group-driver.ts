@@ -641,7 +641,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
         case 'send':
           invariant(effect.after <= this.consensus.state.durableHardState, 'a message ahead of the write it waits for');
           if (effect.message.type === 'snapshotOffer') this.snapshots?.offered(effect.message.record.tag);
-          if (this.#maySendTo(effect.to)) host.send(effect.to, this.id, completeOffer(effect.message, this.app));
+          if (this.#maySendTo(effect.to)) host.send(effect.to, this.id, completeOffer(effect.message, this.snapshots));
           break;
         case 'readLog':
           this.#readLog(effect);
@@ -744,9 +744,9 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
 }
 
 /** Adds what only the driver knows to the offer of a snapshot. */
-function completeOffer(message: ConsensusMessage, app: RaftApp): ConsensusMessage {
+function completeOffer(message: ConsensusMessage, snapshots: GroupSnapshots | undefined): ConsensusMessage {
   if (message.type !== 'snapshotOffer') return message;
-  const stateSize = Math.ceil(app.durableState?.size?.() ?? 0);
+  const stateSize = Math.ceil(snapshots?.stateSizeOf(message.record.tag) ?? 0);
   const isLarger = Number.isSafeInteger(stateSize) && stateSize > message.record.size;
   return { ...message, realm: offeredRealm(message.realm, message.record.tag), ...(isLarger && { stateSize }) };
 }

@@ -43,6 +43,8 @@ export class GroupSnapshots {
   readonly #installer: SnapshotInstaller;
   readonly #server: SnapshotServer;
   readonly #reader: SnapshotReader;
+  /** The size of the durable state in each snapshot. The state may shrink before the snapshot is offered. */
+  readonly #stateSizes = new WeakMap<SnapshotTag, number | undefined>();
   #options: CompactionOptions;
   #keepingDiverged: Job | undefined;
   #stopped = false;
@@ -76,6 +78,7 @@ export class GroupSnapshots {
     this.#installer = new SnapshotInstaller(deps, options, {
       mayTryAgain: () => !this.#receiver.isHandingOver,
       installed: (record) => {
+        if (!isCheckpoint(record)) this.#stateSizes.set(record.tag, deps.app.durableState?.size?.());
         this.#creator.installed();
         if (!isCheckpoint(record)) this.#exporter?.installed(record);
         this.#replaced(record);
@@ -91,6 +94,7 @@ export class GroupSnapshots {
   get #exports(): SnapshotExporter {
     this.#exporter ??= new SnapshotExporter(this.#deps, this.#retention, () => this.#options, {
       isReady: () => !this.#stopped && this.#isAtCheckpoint && this.#creator.isStateReady(true),
+      exported: (tag, stateSize) => void this.#stateSizes.set(tag, stateSize),
       ended: () => {
         // The export may have prevented the collection that follows a checkpoint.
         if (!this.#stopped && !this.#receiver.isBusy && !this.#creator.isBusy && !this.#installer.isBusy)
@@ -291,6 +295,11 @@ export class GroupSnapshots {
     this.#creator.resolveWaiters(record);
     this.consider();
     this.#deps.wake();
+  }
+
+  /** The approximate bytes of the files that an install of this snapshot builds; 0 if unknown. */
+  stateSizeOf(tag: SnapshotTag): number {
+    return this.#stateSizes.get(tag) ?? this.#deps.app.durableState?.size?.() ?? 0;
   }
 
   /** Pins a snapshot that was offered to a peer. */

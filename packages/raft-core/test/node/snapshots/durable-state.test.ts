@@ -82,6 +82,9 @@ describe('an app with a durable state (rule 25)', () => {
     it(`installs no snapshot while its files would not fit ${when} the fetch, and says why`, async () => {
       const { all, leader, late } = await behind();
       appOf(leader).durableState.size = () => 3 * 2 ** 20;
+      await result(all, leader.group.takeSnapshot());
+      // The state shrinks after the snapshot.
+      appOf(leader).durableState.size = () => 0;
       let fittingChecks = when === 'before' ? 0 : 1;
       late.storage.checkSpace = async (size) => {
         if (size > 2 ** 21 && fittingChecks-- <= 0) throw new StorageFullError('add space');

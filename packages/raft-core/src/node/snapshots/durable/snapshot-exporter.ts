@@ -16,6 +16,8 @@ const STALL_MINUTES = 10;
 export interface SnapshotExporterHooks {
   /** Whether the app's state may be copied now. */
   isReady(): boolean;
+  /** An export has succeeded. `stateSize` is the result of `DurableState.size` at its start, if any. */
+  exported(tag: SnapshotTag, stateSize: number | undefined): void;
   /** An export has succeeded or failed. */
   ended(): void;
 }
@@ -112,7 +114,8 @@ export class SnapshotExporter {
     const { app, applier, clock, consensus, events, group } = this.#deps;
     const begun = clock.now();
     const index = applier.applied;
-    const estimate = app.durableState?.size?.() ?? this.#progress.copied;
+    const stateSize = app.durableState?.size?.();
+    const estimate = stateSize ?? this.#progress.copied;
     let copied = 0;
     const onStored = (bytes: number): void => {
       copied += bytes;
@@ -130,6 +133,7 @@ export class SnapshotExporter {
       this.#publish(consensus.state.exported);
     } else {
       this.#retry = NO_RETRY;
+      this.#hooks.exported(record.tag, stateSize);
       this.#retention.exported(record.tag);
       this.#publish(record);
       this.#waiters.resolve(record);
