@@ -134,6 +134,35 @@ describe('the files of values', function () {
     await until(() => replica.files.length === 0, 'the files are deleted');
   });
 
+  it('do not pile up by repeated rewrites during a slow backup', async () => {
+    using replica = await filled(1);
+    const backup = replica.app.snapshot();
+    for (let round = 0; round < 20; round++) {
+      replica.apply(put('a', 'a'.repeat(SIZE)));
+      await replica.checkpoint();
+      deleteAndCompact(replica, 'a');
+      await replica.durable.defragment();
+    }
+    await until(() => replica.diskBytes <= 6 * SIZE, 'only the first file and one copy are left');
+    expect((await bytesOf(backup)).equals(stateBytes(storeAfter(puts(1))))).to.equal(true);
+    await replica.durable.defragment();
+    await replica.checkpoint();
+    await until(() => replica.diskBytes === SIZE, 'the copy is rewritten');
+  });
+
+  it('do not pile up while a checkpoint with values from memory fails to open', async () => {
+    using replica = await filled(1);
+    replica.apply(put('full', 'x'.repeat(9000)));
+    replica.options.minFreeBytes = Infinity;
+    replica.apply(...puts(10));
+    const checkpoint = await replica.checkpoint();
+    const { files } = replica;
+    replica.options.minFreeBytes = 0;
+    await rejects(replica.restart(checkpoint.subarray(0, -1)), CORRUPTION);
+    await until(() => replica.files.length === files.length, 'the new files are deleted');
+    expect(replica.files).to.deep.equal(files);
+  });
+
   it('open after a kill, a checkpoint and a power loss', async () => {
     using replica = await filled(1);
     const first = await replica.checkpoint();

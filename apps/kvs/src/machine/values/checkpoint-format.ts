@@ -67,7 +67,12 @@ export async function decodeCheckpoint(source: AsyncIterable<Uint8Array>, folder
       if (verifies) version.copyValue(Buffer.allocUnsafe(version.valueLength), 0);
       return version;
     };
-    return await decodeState(prepend(first, pieces), { values, read });
+    return await decodeState(prepend(first, pieces), { values, read }).catch((error: unknown) => {
+      // Decoding moves large values from memory into new segments, and each retry would add more.
+      const listed = new Set(segments.values());
+      folder.retire(values.segments.filter((segment) => !listed.has(segment)));
+      throw error;
+    });
   } finally {
     for (const segment of segments.values()) closeDescriptor(segment);
     await pieces.return?.();

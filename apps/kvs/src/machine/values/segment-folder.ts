@@ -59,6 +59,7 @@ export class SegmentFolder implements SegmentOwner {
     mkdirSync(this.path, { recursive: true, mode: 0o700 });
     if (this.spareBytes(true) < 0) throw new RaftError('STORAGE_FULL', 'the disk is nearly full');
     const segment = new Segment(this, randomBytes(ID_BYTES).toString('hex'));
+    segment.createdAfterPin = this.#lastPin;
     segment.firstPin = this.#lastPin + 1;
     descriptorOf(segment, 'wx+');
     this.#segments.add(segment);
@@ -178,6 +179,11 @@ export class SegmentFolder implements SegmentOwner {
       this.#deletions.add(deletion);
       void deletion.then(() => this.#deletions.delete(deletion));
     }
+  }
+
+  /** Whether a view that is older than the segment keeps it, because a rewrite has moved values into it. */
+  hasOlderPin({ firstPin, createdAfterPin }: Segment): boolean {
+    return this.#hasPin(firstPin, createdAfterPin);
   }
 
   #hasPin(first: number, last: number): boolean {

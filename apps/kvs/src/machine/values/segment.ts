@@ -38,6 +38,8 @@ export class Segment {
   used = 0;
   /** The number of the first pin whose view may refer to this segment: see `SegmentFolder.pin`. */
   firstPin = 0;
+  /** The number of the last pin before this segment was created. */
+  createdAfterPin = 0;
   readonly #owner: SegmentOwner;
   #written: number;
   #synced: number;

@@ -170,7 +170,9 @@ export class StateFiles implements DurableState {
   }
 
   #sparseSegments(fraction: number): Segment[] {
-    return this.#values?.segments.filter(({ used, size }) => used < size * fraction) ?? [];
+    const sparse = this.#values?.segments.filter(({ used, size }) => used < size * fraction) ?? [];
+    // A view keeps the source and the target of a rewrite. If targets were rewritten too, it would keep ever more.
+    return sparse.filter((segment) => !this.#folder.hasOlderPin(segment));
   }
 
   #considerRewrite(): void {
