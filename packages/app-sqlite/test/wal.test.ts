@@ -46,6 +46,21 @@ describe("SQLite's WAL", () => {
     expect(reports).to.deep.equal([]);
   });
 
+  it('is emptied between two slow queries, so commands do not wait for all queued ones', async () => {
+    // This copy starts its thread, which could otherwise take longer than the queries.
+    file.connection.exec('INSERT INTO t VALUES (0, randomblob(2000000))');
+    await write();
+    // The next copy has nothing to sync, so a slow disk does not delay it.
+    file.connection.exec('INSERT INTO t VALUES (-1, randomblob(3000000)); PRAGMA wal_checkpoint(PASSIVE)');
+    let ended = 0;
+    const reads = Array.from({ length: 1000 }, () => file.read('SELECT sum(id) FROM t', [], 0).then(() => ended++));
+    expect(await file.read('SELECT 1', [], 0).catch(String)).to.include('1000 statements wait');
+    expect(await write()).to.be.below(3e6);
+    expect(ended).to.be.below(reads.length);
+    await Promise.all(reads);
+    expect(await file.read("SELECT 'a'", [], 0)).to.deep.equal([['a']]);
+  }).timeout(120_000);
+
   it('counts towards the size of the state, and free pages do not', () => {
     const { size } = file;
     file.connection.exec('INSERT INTO t VALUES (0, randomblob(1000000))');

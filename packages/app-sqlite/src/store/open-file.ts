@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { StorageFailedError } from '@lolraft/raft-core';
+import { AppError, StorageFailedError } from '@lolraft/raft-core';
 import { syncDirectory, syncFile } from '@lolraft/storage-kit';
 import type { WorkerRead } from '../sql/app-database.js';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
 import { isBusy, isDamage } from '../sql/errors.js';
-import { Thread } from './thread.js';
+import { Thread, type ThreadRequest } from './thread.js';
 import { View } from './view.js';
 
 /** Sizes of SQLite's WAL, in bytes. */
@@ -23,6 +23,7 @@ const MIB = 1024 * 1024;
 const WAL_LIMITS: WalLimits = { copy: 32 * MIB, spill: 128 * MIB, max: 256 * MIB };
 /** Milliseconds for which views are spilled in one turn of the event loop. */
 const SPILL_SLICE = 8;
+const MAX_PENDING_READS = 1_000;
 
 /** The open database file, with the work beside its writer: syncs, views, and the bound on its WAL. */
 export class OpenFile {
@@ -37,6 +38,9 @@ export class OpenFile {
   readonly #views = new Set<View>();
   readonly #copier: Thread;
   #reader: Thread | undefined;
+  /** Resolves when the reads so far have ended. They queue here, so that a copy waits only for the running one. */
+  #reads: Promise<unknown> = Promise.resolve();
+  #pendingReads = 0;
   #copying: Promise<void> | undefined;
   /** The last pass of a copy. SQLite reuses the WAL only if nothing was written during that pass. */
   #lastPass: Promise<unknown[][]> | undefined;
@@ -147,17 +151,28 @@ export class OpenFile {
   }
 
   readonly read: WorkerRead = async (sql, values, now) => {
+    if (this.#pendingReads >= MAX_PENDING_READS)
+      throw new AppError('QUERY_FAILED', `${MAX_PENDING_READS} statements wait for the worker thread: try later`);
+    // The caller may change a blob while the statement waits.
+    const request = structuredClone({ sql, values, now });
+    this.#pendingReads++;
+    const rows = this.#reads.then(() => this.#read(request));
+    this.#reads = Promise.allSettled([rows]).then(() => this.#pendingReads--);
+    return await rows;
+  };
+
+  async #read(request: ThreadRequest): ReturnType<WorkerRead> {
     // Slow statements must not follow each other without a gap in which the WAL is emptied.
     while (this.#lastPass !== undefined) await this.#copying;
     if (this.#reader?.hasFailed !== false)
       this.#reader = new Thread({ module: this.#module, file: this.#file, access: 'read' });
     try {
-      return await this.#reader.run({ sql, values, now });
+      return await this.#reader.run(request);
     } catch (error) {
       if (isDamage(error)) this.#failed(error);
       throw error;
     }
-  };
+  }
 
   /** Call it before each transaction, and await the promise, if any. It never rejects. */
   backpressure(): Promise<void> | undefined {
@@ -210,7 +225,7 @@ export class OpenFile {
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const view of this.#views) view.release();
-    await Promise.all([this.#copying, this.#syncing]);
+    await Promise.all([this.#copying, this.#syncing, this.#reads]);
     await Promise.all([this.#copier.close(), this.#reader?.close()]);
     this.connection.close();
   }

@@ -28,8 +28,6 @@ export type ThreadResponse =
       readonly errcode: unknown;
     };
 
-const MAX_PENDING = 1_000;
-
 const programPath = (): string => fileURLToPath(new URL('./thread-main.js', import.meta.url));
 
 /** A node would otherwise stop at the first use of a thread, long after its start. @throws {InvalidArgumentError} */
@@ -72,8 +70,6 @@ export class Thread {
 
   async run(request: ThreadRequest): Promise<SqlValue[][]> {
     if (this.#failure !== undefined) throw this.#failure;
-    if (this.#pending.length >= MAX_PENDING)
-      throw new AppError('QUERY_FAILED', `${MAX_PENDING} statements wait for the worker thread: try later`);
     this.#worker.ref();
     this.#worker.postMessage(request);
     const rows = new Promise<SqlValue[][]>((resolve, reject) => this.#pending.push({ resolve, reject }));
