@@ -119,7 +119,10 @@ export class AppDatabase implements Database {
           const reading =
             this.#current.#readInWorker?.(prepared.sql, values, environment.now) ??
             Promise.resolve(allRows(prepared, values));
-          return reading.then((rows) => rows.map((row) => shape(row, prepared)));
+          const result = reading.then((rows) => rows.map((row) => shape(row, prepared)));
+          // A query may await this late, or fail before it does. An unhandled rejection would end the process.
+          void Promise.allSettled([result]);
+          return result;
         }),
       raw: () => this.#statement(text, true),
     };

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { AppError, StorageFailedError } from '@lolraft/raft-core';
+import { AppError, StorageFailedError, UnavailableError } from '@lolraft/raft-core';
 import { syncDirectory, syncFile } from '@lolraft/storage-kit';
 import type { WorkerRead } from '../sql/app-database.js';
 import { BUSY_TIMEOUT, Connection } from '../sql/binding.js';
@@ -164,6 +164,9 @@ export class OpenFile {
   async #read(request: ThreadRequest): ReturnType<WorkerRead> {
     // Slow statements must not follow each other without a gap in which the WAL is emptied.
     while (this.#lastPass !== undefined) await this.#copying;
+    // An install or a shutdown waits only for the running statement.
+    if (this.#isClosed)
+      throw new UnavailableError('this node stops or installs a snapshot: repeat the query', 'not_applied');
     if (this.#reader?.hasFailed !== false)
       this.#reader = new Thread({ module: this.#module, file: this.#file, access: 'read' });
     try {

@@ -1,4 +1,4 @@
-import { AppError, type MaybePromise } from '@lolraft/raft-core';
+import { AppError, type MaybePromise, UnavailableError } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { callerError, errorStack, isBug, synchronous } from '../errors.js';
 import { checkInput, own } from '../schema.js';
@@ -73,7 +73,7 @@ export class Runner {
     return done;
   }
 
-  /** Returns the encoded result. `now` is in milliseconds since 1970. @throws {AppError} */
+  /** Returns the encoded result. `now` is in milliseconds since 1970. @throws {AppError | UnavailableError} */
   query(
     app: DeclaredApp,
     stored: StoredState,
@@ -85,6 +85,8 @@ export class Runner {
       engine?.begin(app, 'read', name, { now }) ?? new Transaction(stored, 'read', key);
     const encoded = (result: unknown): string => encode(result, () => `the result of ${name}`);
     const fail = (error: unknown): never => {
+      // The database has closed, so the client must repeat the query.
+      if (engine !== undefined && error instanceof UnavailableError) throw error;
       this.#logBug(name, `the query ${name}`, error);
       throw callerError(error, 'QUERY_FAILED');
     };
