@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
 import { Connection } from '../src/sql/binding.js';
@@ -102,6 +104,23 @@ describe('a snapshot of a database', () => {
       expect(() => writer.migrate([step], { now: 0 }, true)).to.throw(`a snapshot could not copy ${message}`);
       writer.connection.close();
     });
+
+  it('frees the result of its earlier install before a start repeats that, and keeps an older database', async () => {
+    await using one = new TestReplica(sqlApp('CREATE TABLE t (a)'));
+    await one.sql('INSERT INTO t VALUES (1)');
+    const bytes = await textOf(one.replica.machine.snapshot());
+    const hadDatabase: boolean[] = [];
+    async function* read() {
+      yield bytes;
+      hadDatabase.push(existsSync(path.join(one.folder, 'app.db')));
+    }
+    for (const index of [1, 7, 7, 8]) {
+      await one.replica.machine.engine?.close();
+      await one.replica.app.install({ index, term: 1, time: 0, read });
+    }
+    expect(hadDatabase).to.deep.equal([false, true, false, true]);
+    expect(await one.sql('SELECT a FROM t')).to.have.length(1);
+  });
 
   it('gives the same ranks, because no rolled back option of FTS5 stays in the connection', () => {
     const app = sqlApp("CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('a')");

@@ -351,8 +351,8 @@ export class SqliteEngine implements Engine {
     return this.#store.view(purpose);
   }
 
-  load(): DatabaseLoader {
-    return this.#store.load();
+  load(snapshot: { readonly index: number; readonly term: number }): DatabaseLoader {
+    return this.#store.load(snapshot);
   }
 
   clear(): Promise<void> {

@@ -1,8 +1,9 @@
+import { rmSync } from 'node:fs';
 import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } from '@lolraft/app/internal';
-import { ClosedError, CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
+import { ClosedError, CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
-import { asAppError, isDamage } from '../sql/errors.js';
+import { asAppError, isBusy, isDamage } from '../sql/errors.js';
 import { Writer } from '../sql/writer.js';
 import { dump, DumpReader } from './dump.js';
 import { Folder } from './folder.js';
@@ -109,8 +110,29 @@ export class Store {
     this.#openFile(folder);
   }
 
-  load(): DatabaseLoader {
+  /** Whether the closed database has the entry at `index`. A missing or damaged one has not. */
+  #hasReached(folder: Folder, index: number): boolean {
+    let connection: Connection | undefined;
+    try {
+      const { installed, position } = this.recover(() => {
+        folder.check();
+        connection = new Connection(this.#module, folder.database);
+        return readRecords(connection);
+      });
+      return (installed ?? position).index >= index;
+    } catch (error) {
+      if (error instanceof CorruptionError || isBusy(error)) return false;
+      throw error;
+    } finally {
+      connection?.close();
+    }
+  }
+
+  load(snapshot: Pick<StoredSnapshot, 'index' | 'term'>): DatabaseLoader {
     const folder = this.#folder;
+    // A crash before the next checkpoint repeats an install, and the disk may have no space for both results.
+    if (folder !== undefined && this.file === undefined && this.#hasReached(folder, snapshot.index))
+      rmSync(folder.database);
     const draft = folder?.newDraft() ?? ':memory:';
     const connection = new Connection(this.#module, draft, 'load');
     // A crash repeats the load, so a draft needs no journal.

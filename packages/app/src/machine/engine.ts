@@ -69,7 +69,7 @@ export interface Engine {
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void;
   /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource;
-  load(): DatabaseLoader;
+  load(snapshot: { readonly index: number; readonly term: number }): DatabaseLoader;
   /** Continues without a database. An existing file is kept under another name. */
   clear(): Promise<void>;
   close(): Promise<void>;

@@ -130,7 +130,7 @@ export class Machine implements Contents, EngineMachine {
     try {
       const contents = await readSnapshot(
         snapshot.read(),
-        ({ manifest }) => (loader = this.engineOf(manifest && rulesFor(this.latest, manifest).app)?.load()),
+        ({ manifest }) => (loader = this.engineOf(manifest && rulesFor(this.latest, manifest).app)?.load(snapshot)),
         (items) => loader?.add(items),
       );
       await loader?.finish(contents.meta, contents.tasks, snapshot);
