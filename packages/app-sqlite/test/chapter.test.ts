@@ -40,7 +40,8 @@ describe('docs/sqlite.md', function () {
       const inWorker = bank.replace('.get(name)?.balance', '.allInWorker(name).then(([row]) => row.balance)');
       expect(inWorker).to.not.equal(bank);
       writeFileSync(path.join(cwd, 'bank.mts'), inWorker);
-      const { stdout } = await run('sh', ['-ec', /^(npx esbuild [^]*?)^```/m.exec(page)![1]!], { cwd });
+      await run('sh', ['-ec', /^(npx esbuild [^]*?)^```/m.exec(page)![1]!], { cwd });
+      const { stdout } = await run(process.execPath, ['out/main.js'], { cwd });
       expect(stdout.trim()).to.equal('bert has 30');
 
       rmSync(path.join(cwd, 'out/thread-main.js'));
